@@ -6,7 +6,10 @@ package struct Released: Sendable, CustomStringConvertible {
     package let description: String
 
     package static let first = Released(description: "c260ec8")
-    package static let all = [first, Released(description: "7f972f3")]
+    package static let all = [first, Released(description: "7f972f3"), Released(description: "eaea8c3")]
+
+    /// The versions that have links, homework, folders of results and a list of the fields of `why --json`.
+    package static let withHomework = Array(all.dropFirst(2))
 
     package var directory: String {
         URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()

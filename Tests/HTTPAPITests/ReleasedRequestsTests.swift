@@ -9,10 +9,12 @@ import Testing
     @Test("requests of a released version have the same status, and at least the same fields", arguments: Released.all)
     func requests(version: Released) async throws {
         for line in try version.lines("requests") {
-            let parts = line.components(separatedBy: " -> ")
+            // A line can begin with headers: `Name: value | PUT /kv/x 1 -> 200 ok`.
+            var headers = line.components(separatedBy: " | ")
+            let parts = headers.removeLast().components(separatedBy: " -> ")
             let (request, expected) = (parts[0].split(separator: " ", maxSplits: 2), parts[1].split(separator: " "))
             let body = request.count > 2 ? String(request[2]) : ""
-            let answer = try await site.ask(String(request[0]), String(request[1]), body: body)
+            let answer = try await site.ask(String(request[0]), String(request[1]), headers, body: body)
             #expect("\(answer.code)" == expected[0], "\(line): \(answer.text)")
             guard expected.count > 1 else { continue }
             let fields = try JSONSerialization.jsonObject(with: Data(answer.body)) as? [String: Any] ?? [:]

@@ -3,6 +3,7 @@
 // usage: node Tests/Page/browser.mjs BINARY
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { pageAddress, startChromium } from './chromium.mjs'
 import { test } from './test.mjs'
 
@@ -174,6 +175,14 @@ await on(laptop, execFileSync(process.argv[2], ['link', 'two-down', '--variant',
     await tab.evaluate(`localStorage.clear(), visit(${JSON.stringify(link)})`)
     await tab.until("state.work === 'kill 2'")
   })
+
+await on(laptop, '', 'homework that a released version stored in the browser opens with its task', async tab => {
+  await tab.sees(/leader n/)
+  for (const [key, script] of Object.entries(JSON.parse(readFileSync('Tests/Released/eaea8c3/homework.json', 'utf8')))) {
+    await tab.evaluate(`localStorage.setItem(...${JSON.stringify([key, script])}), visit('${key.split(' ')[1]}')`)
+    await tab.until(`$('workText').value === ${JSON.stringify(script)}`)
+  }
+})
 
 await on(phone, `#v1&script=${'IyMj'.repeat(6000)}`, 'a script that is too large is refused with the limit', async tab => {
   await tab.until("$('noteText').textContent.includes('16384')")

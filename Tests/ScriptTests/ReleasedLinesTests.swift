@@ -18,4 +18,30 @@ struct ReleasedLinesTests {
             #expect(try PromptLine(parsing: line, nodes: 5) != nil, "\(line)")
         }
     }
+
+    @Test("every link of a released version still opens, and has the same meaning", arguments: Released.withHomework)
+    func links(version: Released) throws {
+        for line in try version.lines("links") {
+            let parts = line.split(separator: " -> ").map { String($0) }
+            let link = try PageLink(parsing: String(parts[0].drop { $0 != "#" }.dropFirst()))
+            #expect(meaning(of: link) == parts[1], "\(line)")
+            #expect(throws: Never.self, "\(line)") { try link.script() }
+        }
+    }
+
+    /// Returns a link's fields in the notation of `links.txt`.
+    private func meaning(of link: PageLink) -> String {
+        var fields: [String] = []
+        switch link.content {
+        case .cluster: fields.append("cluster")
+        case .lesson(let name): fields.append("lesson \(name)")
+        case .task(let name): fields.append("task \(name)")
+        case .script(let text): fields.append("script \(text)")
+        }
+        if link.step != 1 { fields.append("step \(link.step)") }
+        if let seed = link.seed { fields.append("seed \(seed)") }
+        if let variant = link.variant { fields.append("variant \(variant.word)") }
+        if let work = link.work { fields.append("work \(work)") }
+        return fields.joined(separator: ", ").replacing("\n", with: "\\n")
+    }
 }
