@@ -127,7 +127,7 @@ package struct Client: Sendable {
             calls[index] = open
             return renewSession(for: index, at: now) + wake(at: now, nodes: nodes, nextID: nextID)
         }
-        if ends(reply, open) { return [finish(index, with: reply.result)] }
+        if ends(reply, open) { return [finish(index, with: reply.result, from: open.target)] }
         let leader: NodeID? = if case .notLeader(let node) = reply.result { node } else { nil }
         if let leader, leader != open.target, nodes.contains(leader) {
             // The node knows the leader: ask the leader at once. Before every fourth retry, pause, in case two nodes
@@ -208,11 +208,11 @@ package struct Client: Sendable {
         return reply.isFinal || reply.result.isAnswer || open.call.via != nil
     }
 
-    private mutating func finish(_ index: Int, with result: ClientResult) -> Action {
+    private mutating func finish(_ index: Int, with result: ClientResult, from node: NodeID? = nil) -> Action {
         let open = calls.remove(at: index)
         if result != .unknown { preferred = open.call.via == nil ? open.target : preferred }
         if open.sequence != nil, open.session == session, result.isAnswer { isSessionKnown = true }
-        return .finish(ClientReturn(client: name, call: open.call.call, result: result))
+        return .finish(ClientReturn(client: name, call: open.call.call, result: result, node: node))
     }
 
     private func successor(of node: NodeID?, in nodes: [NodeID]) -> NodeID? {

@@ -27,8 +27,11 @@ package struct ClientReturn: Hashable, Sendable {
     package var result: ClientResult
     /// The store's revision to which the result refers; `nil` for stores that don't count revisions.
     package var revision: UInt64?
+    /// The node that has answered; `nil` if none has, or if it is unknown.
+    package var node: NodeID?
 
-    package init(client: String, call: UInt64, result: ClientResult, revision: UInt64? = nil) {
+    package init(client: String, call: UInt64, result: ClientResult, revision: UInt64? = nil, node: NodeID? = nil) {
+        self.node = node
         self.client = client
         self.call = call
         self.result = result

@@ -42,11 +42,17 @@ struct ReturnForm: Codable {
     var client: String
     var call: UInt64
     var revision: UInt64?
+    var answeredBy: NodeID?
 
-    init(_ answer: ClientReturn) { (client, call, revision) = (answer.client, answer.call, answer.revision) }
+    init(_ answer: ClientReturn) {
+        client = answer.client
+        call = answer.call
+        revision = answer.revision
+        answeredBy = answer.node
+    }
 
     func decoded(with result: ClientResult) -> ClientReturn {
-        ClientReturn(client: client, call: call, result: result, revision: revision)
+        ClientReturn(client: client, call: call, result: result, revision: revision, node: answeredBy)
     }
 }
 
