@@ -49,7 +49,6 @@ struct ANSITests {
                 switch code {
                 case 0: style = .plain
                 case 1: style.isBold = true
-                case 2: style.isDim = true
                 case 4: style.isUnderlined = true
                 case 7: style.isReversed = true
                 case 38:
@@ -73,7 +72,7 @@ struct ANSITests {
         let words = ["a", "漢", "e\u{301}", "字b漢", "\u{1b}[31m", "👍", "   ", "\"\\", "long words"]
         return (0..<count).map { _ in
             let style = Style(
-                Ink.allCases[random(Ink.allCases.count)], isBold: random(3) == 0, isDim: random(5) == 0,
+                Ink.allCases[random(Ink.allCases.count)], isBold: random(3) == 0,
                 isReversed: random(4) == 0, isUnderlined: random(6) == 0)
             canvas.write(words[random(words.count)], row: random(5), column: random(17), style: style)
             return canvas
@@ -149,7 +148,7 @@ struct ANSITests {
         var canvas = Canvas(Size(rows: 1, columns: 9))
         canvas.write("n3", row: 0, column: 0, style: Style(.green))
         var cast = Cast(size: canvas.size, timestamp: 0, terminal: "xterm")
-        #expect(cast.record(canvas, .dark, at: 0).contains("[0;38;5;36mn3"))
+        #expect(cast.record(canvas, .dark, at: 0).contains("[0;38;5;42mn3"))
         #expect(cast.record(canvas, .dark, at: 1).isEmpty)
         #expect(cast.record(canvas, .light, at: 2).contains("[2J\\u001b[1;1H\\u001b[0;38;5;29mn3"))
         #expect(cast.record(canvas, .mono, at: 3).contains("[0mn3"))

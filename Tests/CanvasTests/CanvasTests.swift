@@ -119,11 +119,8 @@ struct CanvasTests {
 
     @Test("a line of fine dots goes from end to end")
     func braille() {
-        var plane = Braille(Size(rows: 1, columns: 3))
-        plane.line(from: (0, 0), to: (5, 0))
-        var canvas = grid(1, 5)
-        plane.draw(on: &canvas, row: 0, column: 1, style: .plain)
-        #expect(canvas.text == " ⠉⠉⠉\n")
-        plane.line(from: (-5, -5), to: (50, 50))
+        let cells = Braille.line(from: (0, 0), to: (5, 0))
+        #expect(cells.map(\.dots) == ["⠉", "⠉", "⠉"] && cells.map(\.column) == [0, 1, 2])
+        #expect(Braille.line(from: (-5, -5), to: (50, 50)).allSatisfy { $0.row >= 0 && $0.column >= 0 })
     }
 }

@@ -29,30 +29,36 @@ struct ThemeTableTests {
         return "#" + parts.map { String(format: "%02x", $0) }.joined()
     }
 
+    /// The inks of text.
+    private let inks = Ink.allCases.filter { $0 != .shade }
+
+    @Test("in pictures, text has a contrast of at least 4.5", arguments: Theme.allCases)
+    func readable(theme: Theme) {
+        for ink in inks { #expect(contrast(theme.color(of: ink).hex, theme.background) >= 4.5, "\(ink)") }
+    }
+
     @Test(
-        "every ink is readable on the theme's background",
-        arguments: [(Theme.dark, 4.5), (.light, 4.5), (.contrast, 5), (.mono, 20)])
-    func readable(theme: Theme, least: Double) {
-        for ink in Ink.allCases {
-            let color = theme.color(of: ink)
-            #expect(contrast(color.hex, theme.background) >= least, "\(theme) \(ink)")
-            guard color.full >= 0 else { continue }
-            // The terminal's own background is only similar to the theme's.
-            #expect(contrast(hex(color.full), theme == .light ? "#ffffff" : "#000000") >= 4, "\(theme) \(ink)")
-            if theme == .contrast { #expect(contrast(hex(color.full), "#ffffff") > 2.8, "\(ink) on a light terminal") }
+        "with 256 colours, text has a contrast of at least 4.5 on black and on white terminals",
+        arguments: [(Theme.dark, false), (.light, true), (.contrast, false), (.contrast, true)])
+    func terminals(theme: Theme, isOnLight: Bool) {
+        for ink in inks {
+            let number = theme.color(of: ink, isOnLight: isOnLight).full
+            guard number >= 0 else { continue }
+            #expect(contrast(hex(number), isOnLight ? "#ffffff" : "#000000") >= 4.5, "\(ink)")
         }
     }
+
+    @Test("with eight colours, only faults are red", arguments: [Theme.dark, .light, .contrast])
+    func red(theme: Theme) { #expect(Ink.allCases.filter { theme.color(of: $0).eight == 1 } == [.red]) }
 
     @Test("an image of the screen has the theme's colours and its background", arguments: Theme.allCases)
     func picture(theme: Theme) {
         var canvas = Canvas(Size(rows: 2, columns: 20))
         canvas.write("leader", row: 0, column: 0, style: Style(.green, isBold: true))
         canvas.write("faint", row: 1, column: 0, style: .faint)
-        canvas.write("dim", row: 1, column: 10, style: Style(isDim: true))
         let svg = canvas.svg(theme)
         #expect(svg.contains("fill=\"\(theme.background)\"/>"))
         #expect(svg.contains("fill=\"\(theme.color(of: .green).hex)\" font-weight=\"bold\">leader"))
-        #expect(svg.contains("opacity") == (theme == .dark || theme == .light))
         #expect(Set(Theme.allCases.map { canvas.svg($0) }).count == Theme.allCases.count)
     }
 
@@ -60,7 +66,6 @@ struct ThemeTableTests {
     func faint() {
         #expect(Theme.contrast.appearance(of: .faint) == .plain)
         #expect(Theme.mono.appearance(of: .faint) == .plain)
-        #expect(Theme.mono.appearance(of: Style(.sky, isDim: true)) == Style(isUnderlined: true))
         #expect(Theme.contrast.appearance(of: Style(.orange)) == Style(.orange, isBold: true))
         #expect(Theme.dark.appearance(of: .faint) == .faint)
     }

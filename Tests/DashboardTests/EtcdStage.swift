@@ -24,6 +24,7 @@ struct EtcdStage {
         model = Model(
             size: Size(rows: rows, columns: columns), isASCII: isASCII, speed: 1,
             limits: limits.merging([.goingBack: "real processes can't go back"]) { $1 })
+        model.display.showsDetails = true
         var settings = Settings()
         settings.timing.electionTimeout = .milliseconds(5_000) ... .milliseconds(10_000)
         settings.timing.heartbeat = .milliseconds(1_000)

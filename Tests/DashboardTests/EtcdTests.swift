@@ -20,11 +20,11 @@ struct EtcdTests {
         try GoldenTests.check(EtcdStage.scene().model, "etcd")
     }
 
-    @Test("the stage view shows etcd's name, too")
+    @Test("the picture shows etcd's name, and that its timers can't be seen")
     func stageView() throws {
         var stage = EtcdStage.scene()
         stage.type("b")
-        try GoldenTests.check(stage.model, "etcd-stage")
+        try GoldenTests.check(stage.model, "etcd-picture")
     }
 
     // MARK: - Silence

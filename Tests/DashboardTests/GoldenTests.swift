@@ -35,13 +35,14 @@ struct GoldenTests {
     static func checkRows(of model: Model) {
         let canvas = model.view()
         #expect(canvas.size == model.size)
-        let framedRows = model.isLargeEnough && !model.showsStage ? model.body.rows : 0
+        let hasPanes = model.isLargeEnough && model.display.showsDetails
+        let framedRows = hasPanes ? 1 + model.lectureRows..<1 + model.body.rows : 0..<0
         for number in 0..<canvas.size.rows {
             let cells = canvas.row(number).map(\.text)
             let text = cells.joined()
             #expect(Glyph.width(of: text) == canvas.size.columns, "row \(number)")
             #expect(text.unicodeScalars.allSatisfy { isShown($0, isASCII: model.isASCII) }, "row \(number): \(text)")
-            guard number > 0, number <= framedRows else { continue }
+            guard framedRows.contains(number) else { continue }
             #expect(frame.isSuperset(of: [cells[0], cells[cells.count - 1]]), "row \(number): \(text)")
         }
     }
@@ -54,9 +55,9 @@ struct GoldenTests {
     /// The characters at the left and right edges of a frame.
     private static let frame = Set("│┃┌┐└┘┏┓┗┛|+".map(String.init))
 
-    /// The first word in each row of the screen.
+    /// The first word in each row below the status line.
     private func firstWords(_ stage: Stage) -> [Substring?] {
-        stage.screen.split(separator: "\n", omittingEmptySubsequences: false).map { row in
+        stage.screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst().map { row in
             row.split { !$0.isLetter }.first { $0.count > 2 }
         }
     }
@@ -69,9 +70,12 @@ struct GoldenTests {
         let stages = [false, true].map { view.stage(rows: size.rows, columns: size.columns, isASCII: $0) }
         for stage in stages {
             GoldenTests.checkRows(of: stage.model)
-            for text in view.essentials { #expect(stage.screen.contains(text), "\(text)\n\(stage.screen)") }
+            for text in view.essentials where !stage.model.isASCII || text.allSatisfy(\.isASCII) {
+                #expect(stage.screen.contains(text), "\(text)\n\(stage.screen)")
+            }
         }
-        #expect(firstWords(stages[0]) == firstWords(stages[1]))
+        // In ASCII, the picture's lines are letters.
+        if stages[0].model.display.showsDetails { #expect(firstWords(stages[0]) == firstWords(stages[1])) }
     }
 
     @Test("a small terminal shows all nodes, and one that is too small shows the minimum size")

@@ -2,6 +2,8 @@ import Canvas
 import Explanations
 import Foundation
 import KeyValue
+import Painter
+import Picture
 import RaftCore
 import RaftEvents
 import Script
@@ -11,7 +13,7 @@ import Testing
 
 /// What a lesson's sentences speak of is on the screen, at the sizes of a projector and of larger terminals.
 struct LessonScreenTests {
-    static let sizes = [Size(rows: 24, columns: 80), Size(rows: 30, columns: 100), Size(rows: 40, columns: 120)]
+    static let sizes = [Size(rows: 24, columns: 80), Size(rows: 40, columns: 120), Size(rows: 38, columns: 44)]
 
     @Test("at every step, the screen shows what the sentence speaks of", arguments: Lesson.all, sizes)
     func complete(lesson: Lesson, size: Size) throws {
@@ -26,73 +28,60 @@ struct LessonScreenTests {
         #expect(steps >= (try lesson.script()).slideCount)
     }
 
+    @Test(
+        "nothing moves between a question and its answer, and no sentence gives it away", arguments: Lesson.all, sizes)
+    func questions(lesson: Lesson, size: Size) throws {
+        var played = try PlayedLesson(lesson, rows: size.rows, columns: size.columns)
+        var asked: Model?
+        while let slide = played.next() {
+            defer { asked = played.model }
+            if played.model.isAsking { #expect(played.model.picture.claims.isEmpty) }
+            guard case .question(let question, isAnswered: true) = slide, let asked else { continue }
+            #expect(asked.pictureArea == played.model.pictureArea)
+            for text in question.lines.map({ String($0.prefix(12)) })
+                + played.model.picture.cards.map({ "\($0.id) \($0.role.words[0])" })
+            {
+                #expect(Self.place(of: text, in: asked) == Self.place(of: text, in: played.model), "\(text)")
+            }
+        }
+    }
+
+    private static func place(of text: String, in model: Model) -> [Int] {
+        let lines = model.view().text.split(separator: "\n", omittingEmptySubsequences: false).dropFirst(2)
+        return lines.enumerated().flatMap { row, line in
+            line.ranges(of: text).map { [row, line[..<$0.lowerBound].count] }
+        }.first ?? []
+    }
+
     /// Returns what the slide mentions, or what happens in the cluster, and isn't drawn.
     private static func missing(from model: Model, _ slide: Slide) -> [String] {
-        let screen = model.view().text
-        let drawn = screen.split(separator: "\n").dropFirst(1 + model.rowsOfText).joined(separator: "\n")
-        var needed = model.clusterState.nodes.map { node in
-            let (sign, word, _) = model.symbols.appearance(of: node)
-            return "\(node.id) \(sign) \(word)"
-        }
+        let (screen, picture) = (model.view().text, model.picture)
+        let drawn = screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst(1 + model.lectureRows)
+            .joined(separator: "\n")
+        // Each item is drawn in one of its forms.
+        var needed = picture.cards.map { card in card.role.words.map { "\(card.id) \($0)" } }
         let words = slide.text.split { !$0.isLetter && !$0.isNumber }
         // A value that doesn't exist yet is announced by the sentence, and can't be drawn.
-        let commands = Set(
-            model.clusterState.nodes.flatMap { node in
-                (node.log.base.index.rawValue...node.log.last.rawValue).compactMap {
-                    node.log.entry(at: LogIndex($0))?.shorthand
-                }
-            })
-        for (key, value) in zip(words, words.dropFirst()) where slide.text.contains("\(key) = \(value)") {
-            // A snapshot has replaced the entry with its effect.
-            if !drawn.contains("\(key)=\(value)") { needed += commands.filter { $0 == "\(key)←\(value)" } }
+        let entries = picture.logs.rows.flatMap(\.cells).compactMap {
+            if case .entry(let entry) = $0 { entry.words } else { nil }
         }
-        let operations = model.shownService.operations
-        if !Set(words).isDisjoint(with: ["client", "clients", "ok"]), !operations.isEmpty {
-            needed.append(model.lecture?.promises == nil ? "client →" : "promised")
+        for (key, value) in zip(words, words.dropFirst()) where slide.text.contains("\(key) = \(value)") {
+            guard entries.contains("\(key)←\(value)"), model.size.columns >= 80 else { continue }
+            needed.append(["\(key)←\(value)", "\(key)=\(value)"])
+        }
+        if !Set(words).isDisjoint(with: ["client", "clients", "ok"]), let call = picture.calls.last {
+            needed.append([model.lecture?.promises == nil ? String(call.request.prefix(5)) : "promised"])
         }
         // A sentence names only nodes that exist, unless it announces them.
         if !slide.text.contains("Next") {
-            needed += words.filter { $0.count == 2 && $0.first == "n" && $0.last?.isNumber == true }.map { "\($0) " }
+            needed += words.filter { $0.count == 2 && $0.first == "n" && $0.last?.isNumber == true }.map { ["\($0) "] }
         }
-        needed += ["Nodes", "Events", "Store", "Cluster"].filter { words.contains($0[...]) }
-        for sign: Character in ["★", "✕"] where slide.text.contains(sign) { needed.append(String(sign)) }
-        return needed.filter { !drawn.contains($0) } + hiddenText(of: model, screen) + hiddenMarks(in: model)
-    }
-
-    /// Returns the lines of the lesson's text that have no room.
-    private static func hiddenText(of model: Model, _ screen: String) -> [String] {
-        model.lectureLines(columns: model.size.columns - (model.showsStage ? 2 : 4)).map { $0.map(\.text).joined() }
-            .filter { !screen.contains($0.trimmingPrefix(while: \.isWhitespace)) }
-    }
-
-    /// Returns the messages in flight, and the cut or held links, whose marks are covered in the cluster pane.
-    private static func hiddenMarks(in model: Model) -> [String] {
-        guard let area = model.panes.first(where: { $0.0 == .cluster })?.1, !model.showsStage else { return [] }
-        let (pane, ring) = (
-            model.clusterPane(area.size),
-            model.ring(
-                inside: Size(
-                    rows: area.size.rows - 2, columns: area.size.columns - 2))
-        )
-        var scratch = pane
-        let messages = model.placedMessages(ring, beside: model.drawLinkMarks(ring, on: &scratch))
-        let cells = Set(messages.map { [$0.row, $0.column] })
-        var hidden = messages.filter {
-            pane[$0.row, $0.column].text != $0.kind.sign
-        }.map { "message #\($0.flight.sent.number)" }
-        if cells.count < messages.count { hidden.append("\(messages.count - cells.count) messages") }
-        for message in messages where message.count > 1 && !pane.text.contains("x\(message.count)") {
-            hidden.append("the number of messages \(message.kind.sign)x\(message.count)")
+        for sign: Character in ["★", "✕", "►"] where slide.text.contains(sign) { needed.append([String(sign)]) }
+        for message in picture.messages where message.progress == .held {
+            if case .words(let forms) = message.content { needed.append(forms) }
         }
-        let cut = model.clusterState.links.values.filter { $0.isCut }
-        let pairs = Set(cut.map { Set([$0.from, $0.to]) })
-        let marks = pane.text.dropLast(pane.size.columns + 1).filter { String($0) == model.symbols.cut }.count
-        if marks < pairs.count { hidden.append("\(pairs.count - marks) cut links") }
-        return hidden
+        let text = model.lectureLines(columns: model.size.columns - 2).map { $0.map(\.text).joined() }
+        return needed.filter { !$0.contains(where: drawn.contains) }.map { $0[0] }
+            + text.filter { !screen.contains($0.trimmingPrefix(while: \.isWhitespace)) }
     }
-}
-
-extension Model {
-    /// The height of the lesson's text.
-    fileprivate var rowsOfText: Int { showsStage ? lectureLines(columns: size.columns - 2).count : lectureRows }
 }

@@ -91,16 +91,15 @@ struct MouseTests {
         #expect(stage.model.past == nil)
     }
 
-    @Test("in the stage view, clicks and the wheel don't leave the present", arguments: [(24, 80), (40, 120)])
-    func stageView(rows: Int, columns: Int) {
-        var stage = Stage.scene(rows: rows, columns: columns)
-        stage.type("b")
-        // Clear the notice about the view, which has the same row as a small terminal's timeline bar.
-        stage.press(.end)
-        #expect(stage.model.barRow == nil)
-        for action in [Mouse.Action.press, .wheelUp] {
-            stage.press(.mouse(Mouse(action, row: rows - 2, column: 2)))
-            #expect(stage.model.past == nil)
+    @Test("in the picture, a click on a card or a log selects its node", arguments: [(24, 80), (40, 120), (12, 40)])
+    func picture(rows: Int, columns: Int) throws {
+        var stage = View.picture.stage(rows: rows, columns: columns)
+        for (text, node) in [("n4 follower", 4), ("n5 ✕", 5)] {
+            let lines = stage.screen.split(separator: "\n", omittingEmptySubsequences: false)
+            let row = try #require(lines.lastIndex { $0.contains(text) })
+            let start = try #require(lines[row].firstRange(of: text)).lowerBound
+            #expect(stage.press(.mouse(Mouse(.press, row: row, column: lines[row][..<start].count))).isEmpty)
+            #expect(stage.model.viewport.selected == NodeID(node) && !stage.model.display.showsDetails)
         }
     }
 

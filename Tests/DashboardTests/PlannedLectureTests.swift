@@ -72,13 +72,13 @@ struct PlannedLectureTests {
         #expect(played.model.audit.findings.isEmpty && played.refusals.isEmpty, "\(played.refusals)")
     }
 
-    @Test("the first screen has no word that the class hasn't heard, and a promised write stays filled and in sight")
+    @Test("the first screen has no word that the class hasn't heard, and a promised write stays in sight as committed")
     func copies() throws {
         var played = try PlayedLesson(try #require(Lesson(named: "copies")), rows: 24, columns: 80)
         while played.next() != nil {
             let screen = played.model.view().text
             for word in ["quorum", "linearizable", "copies 1/1"] { #expect(!screen.contains(word), "\(screen)") }
-            #expect(screen.contains("\(played.model.symbols.filledEdges.0)x←red"), "\(screen)")
+            #expect(screen.contains("x←red") && screen.contains("┫ committed"), "\(screen)")
         }
     }
 }

@@ -13,7 +13,7 @@ import Testing
 
 @testable import Dashboard
 
-/// A dashboard over nodes that the test drives, so that its screen is always the same.
+/// A dashboard over nodes that the test drives, so that its screen is always the same. It starts with the details.
 struct Stage {
     private(set) var bench: NodeBench
     private(set) var model: Model
@@ -23,7 +23,7 @@ struct Stage {
 
     init(
         _ nodes: Int, rows: Int = 24, columns: Int = 80, isASCII: Bool = false, settings: Settings = Settings(),
-        slowsTo: Double? = nil, canBranch: Bool = false, limits: [Capability: String] = [:]
+        slowsTo: Double? = nil, canBranch: Bool = false, limits: [Capability: String] = [:], showsDetails: Bool = true
     ) {
         _ = setlocale(LC_CTYPE, "C.UTF-8")
         bench = NodeBench(nodes, settings: settings)
@@ -31,6 +31,7 @@ struct Stage {
             size: Size(rows: rows, columns: columns), isASCII: isASCII, history: ["set old 1", "get old"], speed: 0.1,
             slowsTo: slowsTo, limits: canBranch ? limits : limits.merging([.goingBack: "it can't go back"]) { $1 },
             frameBytes: { $0.frame(number: $1) })
+        model.display.showsDetails = showsDetails
         emitNewEvents()
     }
 

@@ -63,7 +63,6 @@ struct ThemeTests {
         }
         #expect(cell(9, row) != cell(10, row))
         #expect(cell(1, down) != cell(1, row))
-        #expect(cell(10, row)?.isUnderlined == true)
     }
 
     @Test("a rule that is off, a right answer and the selected line are marked by more than colour")

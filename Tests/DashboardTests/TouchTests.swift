@@ -7,7 +7,7 @@ import Testing
 @testable import Dashboard
 
 struct TouchTests {
-    private var phone: Stage { Stage.scene(rows: 40, columns: 44) }
+    private var phone: Stage { View.picture.stage(rows: 40, columns: 44) }
 
     /// Returns a tap on the first cell of a text, or some rows below it.
     private func tap(on text: String, in stage: Stage, below: Int = 0) throws -> Key {
@@ -17,27 +17,46 @@ struct TouchTests {
         return .mouse(Mouse(.tap, row: row + below, column: lines[row][..<start].count))
     }
 
-    @Test("a tap beside a node selects it")
+    @Test("a tap on a card selects its node")
     func node() throws {
         var stage = phone
-        #expect(stage.press(try tap(on: "n2]", in: stage, below: 1)).isEmpty)
+        #expect(stage.press(try tap(on: "n2 follower", in: stage, below: 1)).isEmpty)
         #expect(stage.model.viewport.selected == NodeID(2))
     }
 
     @Test("a tap on the mark of a cut link heals that link", arguments: 1...4)
     func heal(from: Int) throws {
         for to in from + 1...5 {
-            var stage = Stage(5, rows: 40, columns: 44)
+            var stage = Stage(5, rows: 40, columns: 44, showsDetails: false)
             stage.emit(.link(from, to, isCut: true))
             stage.emit(.link(to, from, isCut: true))
             let (key, link) = (
-                try tap(on: "╳", in: stage), LinkReference(from: .node(NodeID(from)), to: .node(NodeID(to)))
+                try tap(on: "–n\(to)", in: stage), LinkReference(from: .node(NodeID(from)), to: .node(NodeID(to)))
             )
             #expect(stage.press(key) == [.perform(.links(.heal, [link]))])
             stage.emit(.link(from, to))
             stage.emit(.link(to, from))
             #expect(stage.press(key) == [.perform(.links(.cut, [link]))])
         }
+    }
+
+    @Test("a tap on a wall heals all links")
+    func wall() throws {
+        var stage = Stage(3, rows: 40, columns: 44, showsDetails: false)
+        for other in [2, 3] {
+            stage.emit(.link(1, other, isCut: true))
+            stage.emit(.link(other, 1, isCut: true))
+        }
+        let halves = ["▄▄▄▄", "▀▀▀▀"].filter(stage.screen.contains)
+        #expect(stage.press(try tap(on: try #require(halves.first), in: stage)) == [.perform(.links(.heal, []))])
+    }
+
+    @Test("a screen reader gets the picture in words")
+    func spokenPicture() {
+        let lines = phone.model.spokenLines(of: phone.model.view())
+        #expect(
+            lines.contains("The link from n1 to n2 is cut.") && lines.contains { $0.hasPrefix("n3 ★ LEADER, term 2") })
+        #expect(lines.contains { $0.hasPrefix("Log of n3:") && $0.contains("10: x←5 of term 2.") })
     }
 
     @Test("every key has a button, and every button presses keys that exist", arguments: View.allCases)

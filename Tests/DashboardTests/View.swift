@@ -8,7 +8,7 @@ import Script
 
 @testable import Dashboard
 
-/// The views of the dashboard: the panes, and everything that opens over them or replaces them.
+/// The views of the dashboard: the picture, the panes, and everything that opens over them.
 enum View: String, CaseIterable {
     case whole
     /// Nine nodes, for which the panes have the least room.
@@ -32,9 +32,9 @@ enum View: String, CaseIterable {
     case why = "page-why"
     case past
     case frozen
-    case stage
-    case stageSentence = "stage-sentence"
-    case stageQuestion = "stage-question"
+    case picture
+    case pictureSentence = "picture-sentence"
+    case pictureQuestion = "picture-question"
 
     /// The size in which the view is compared with a file. Some panes are complete only in large terminals.
     var goldenSize: Size {
@@ -53,8 +53,8 @@ enum View: String, CaseIterable {
         case .reads: ["2/5"]
         case .prompt: [":kill", "leader"]
         case .help: ["Select a node", "Esc: close"]
-        case .sentence, .stageSentence: ["their votes."]
-        case .question, .stageQuestion: ["1 n1", "2 n1 or n2", "3 each of them"]
+        case .sentence, .pictureSentence: ["their votes."]
+        case .question, .pictureQuestion: ["1 n1", "2 n1 or n2", "3 each of them"]
         case .lessons: [Lesson.all[0].name]
         case .node: ["currentTerm", "votedFor", "commitIndex"]
         case .messages: ["#18", "#21"]
@@ -66,7 +66,7 @@ enum View: String, CaseIterable {
         case .why: ["because"]
         case .past: ["PAST", "End: now"]
         case .frozen: ["FROZEN"]
-        case .stage: ["LEADER", "acks 1/5"]
+        case .picture: ["n3 ★ LEADER", "n3 leads term 2.", "copies 1/5", "n1→n2 cut"]
         }
     }
 
@@ -80,7 +80,7 @@ enum View: String, CaseIterable {
             return stage
         case .snapshot: return snapshot(rows, columns, isASCII)
         case .reads: return .reads(rows: rows, columns: columns, isASCII: isASCII)
-        case .sentence, .question, .stageSentence, .stageQuestion: return lesson(rows, columns, isASCII)
+        case .sentence, .question, .pictureSentence, .pictureQuestion: return lesson(rows, columns, isASCII)
         default: return scene(rows, columns, isASCII)
         }
     }
@@ -88,7 +88,7 @@ enum View: String, CaseIterable {
     private func scene(_ rows: Int, _ columns: Int, _ isASCII: Bool) -> Stage {
         var stage = Stage.scene(rows: rows, columns: columns, isASCII: isASCII)
         switch self {
-        case .whole, .nine, .snapshot, .reads, .sentence, .question, .stageSentence, .stageQuestion: break
+        case .whole, .nine, .snapshot, .reads, .sentence, .question, .pictureSentence, .pictureQuestion: break
         case .prompt: stage.type(":kill ")
         case .help: stage.type("?")
         case .lessons: stage.type("s")
@@ -102,7 +102,7 @@ enum View: String, CaseIterable {
         case .why: stage.type("/becomes leader\ne")
         case .past: stage.press(.left, .left, .left, .left)
         case .frozen: stage.emit(.clock(rate: 0))
-        case .stage: stage.type("b")
+        case .picture: stage.type("b")
         }
         return stage
     }
@@ -149,9 +149,9 @@ enum View: String, CaseIterable {
         var stage = Stage(5, rows: rows, columns: columns, isASCII: isASCII)
         stage.update(.presenting(script, name: "elections", step: 1))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
-        if self == .stageSentence || self == .stageQuestion { stage.type("b") }
+        if self == .pictureSentence || self == .pictureQuestion { stage.type("b") }
         stage.update(.progress(LectureProgress(slides: [.sentence(sentence)], work: nil, ending: nil)))
-        guard self == .question || self == .stageQuestion else { return stage }
+        guard self == .question || self == .pictureQuestion else { return stage }
         stage.act { $0.elect(NodeID(2)) }
         func ask(isAnswered: Bool) {
             let slides = [Slide.sentence(sentence), .question(question, isAnswered: isAnswered)]

@@ -61,7 +61,7 @@ await on(laptop, '', 'Back closes the help, and returns from a lesson', async ta
   await tab.press('?')
   await tab.until('history.state?.isOpen')
   await tab.evaluate('history.back()')
-  await tab.sees(/Cluster, /)
+  await tab.sees(/► heartbeat/)
   await tab.press('s', 'Enter')
   await tab.until("location.hash.includes('lesson=')")
   await tab.evaluate('history.back()')
@@ -80,14 +80,16 @@ await on(laptop, '', 'L makes a link that repeats the commands', async tab => {
 })
 
 await on(phone, '', 'fingers kill a node, cut and heal a link, and reach every key', async tab => {
-  await tab.sees(/leader n[^]*Cluster[^]*Nodes and their logs[^]*Events/)
+  await tab.sees(/leader n[^]*★ LEADER[^]*log[^]*what happened/)
   assert(await tab.evaluate('cell.size / cell.ratio') >= 14)
   await tab.tapButton('freeze')
   await tab.sees(/FROZEN/)
-  const [left, right] = [await tab.find('n4]'), await tab.find('n3]')]
-  await tab.touch({ x: (left.x + right.x) / 2, y: left.y })
+  const [left, right] = [await tab.find('n4 '), await tab.find('n3 ')]
+  // The link runs through the cards' second row, and a card is 14 columns wide.
+  const { width, height } = await tab.evaluate('({ width: cell.width / cell.ratio, height: cell.height / cell.ratio })')
+  await tab.touch({ x: (left.x + right.x) / 2 + 5 * width, y: left.y + height })
   await tab.sees(/cut 3-4/)
-  await tab.touch(await tab.find('╳'))
+  await tab.touch(await tab.find('✕'))
   await tab.sees(/heal 3-4/)
   await tab.touch(left)
   await tab.tapButton('kill n4')

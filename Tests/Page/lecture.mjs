@@ -32,7 +32,7 @@ if (hasPhones) {
   await room.sees(new RegExp(`${count} devices`))
   room.press('PageDown')
 }
-const start = Date.now(), text = screen => screen.split('\n').slice(1, 8).join('\n')
+const start = Date.now(), text = screen => screen.split('\n').slice(1, 5).join('\n')
 for (let presses = 0, shown; ; presses++) {
   await room.sees(screen => /^.*Page Down|The end/.test(screen) && text(screen) !== shown)
   await setTimeout(hasPhones ? 700 : 100)
@@ -44,7 +44,7 @@ for (let presses = 0, shown; ; presses++) {
     console.log(`${presses} presses, ${votes} votes, ${Math.round((Date.now() - start) / 1000)} s`)
     break
   }
-  if (hasPhones && /Now you are the nodes/.test(screen) && !/No leader in/.test(screen)) await savePicture('election', tabs[0])
+  if (hasPhones && /You are the nodes/.test(screen) && !/No leader in/.test(screen)) await savePicture('election', tabs[0])
   if (hasPhones && /tap "be a node"/.test(screen)) for (const tab of tabs) await tab.tapButton('Be a node')
   if (hasPhones && /lock it now/.test(screen)) {
     const number = screen.match(/★ leader n(\d)/)[1]
@@ -54,7 +54,7 @@ for (let presses = 0, shown; ; presses++) {
     await setLocked(locked[0], true)
     await room.sees(new RegExp(`n${number} \\S+ paused`))
   }
-  if (/unlock your phones/.test(screen.replace(/[┃\s]+/g, ' '))) {
+  if (/unlock your phones/.test(screen.replace(/\s+/g, ' '))) {
     await setLocked(locked[0], false)
     await locked[0].until("$('seatDetail').textContent.includes('lecturer')")
     await savePicture('paused', locked[0])

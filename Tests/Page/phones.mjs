@@ -24,7 +24,7 @@ async function leader(other = 0) {
 await test('seats are closed until the lecturer opens them, and the first five phones become n1 to n5', async () => {
   assert.equal(await status(spare, '/seat'), 409)
   room.press('Escape')
-  await room.sees(/Cluster, [^]*Events/)
+  await room.sees(/what happened|log .*store/)
   room.press('N', 'N')
   for (const [index, tab] of tabs.entries()) {
     await tab.tapButton('Be a node')

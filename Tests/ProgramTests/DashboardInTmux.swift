@@ -40,28 +40,27 @@ struct DashboardInTmux {
 
         try tmux.type(":speed 1\n", until: "LIVE 1")
         try tmux.type(":set x 5\n", until: "set x 5 → ok")
-        screen = try tmux.wait("the value on all servers") { $0.contains("n1,2,3,4,5 x=5") }
+        screen = try tmux.wait("the value on all servers") { $0.matches(of: /x=5/).count == 5 }
 
         let first = try leader(in: screen)
         try tmux.type("X")
         screen = try tmux.wait("another leader") {
-            $0.contains("leader n") && !$0.contains("leader \(first)") && $0.contains("on disk")
+            $0.contains("leader n") && !$0.contains("leader \(first)") && $0.contains("\(first) ✕ down")
         }
-        #expect(screen.contains("down"))
-        #expect(screen.contains("on disk"))
+        #expect(screen.contains("4 of 5"))
         try tmux.type(":get x\n", until: "get x → ok 5")
         try tmux.type("u")
         try tmux.wait("all servers") { !$0.contains("down") }
 
-        try tmux.type("1c2", until: "╳")
+        try tmux.type("1c2", until: "n1–n2")
         try tmux.type("H")
-        try tmux.wait("whole links") { !$0.contains("╳") }
+        try tmux.wait("whole links") { !$0.contains("n1–n2") }
 
         try tmux.type(" ", until: "FROZEN")
         try tmux.type(" ", until: "LIVE")
 
         try tmux.type("q")
-        try tmux.wait("the shell") { !$0.contains("Cluster") && $0.contains("ready") }
+        try tmux.wait("the shell") { !$0.contains("? help") && $0.contains("ready") }
         try tmux.shell(
             "stty -a > \(tmux.homePath)/after; cmp \(tmux.homePath)/before \(tmux.homePath)/after && echo sa''me")
         try tmux.wait(for: "same")
@@ -84,7 +83,8 @@ struct DashboardInTmux {
     func sizes() throws {
         let tmux = try Tmux(columns: 120, rows: 40)
         _ = try start(tmux)
-        try tmux.wait(for: "Store")
+        try tmux.wait(for: "what happened")
+        try tmux.type("b", until: "Store")
         try tmux.resize(columns: 80, rows: 24)
         try tmux.wait("80x24") { !$0.contains("Store") && $0.contains("Logs") && $0.contains("Events") }
         try tmux.resize(columns: 40, rows: 12)
@@ -98,7 +98,7 @@ struct DashboardInTmux {
     @Test("a value with control characters is shown, and doesn't disturb the screen")
     func hostile() throws {
         let tmux = try Tmux()
-        _ = try start(tmux, "--speed 1 --nodes 3")
+        _ = try start(tmux, "--speed 1 --nodes 3 --details")
         try tmux.type(#":set evil "\x1b[2J\x07\x9b31m漢字"#)
         try tmux.press("\"", "Enter", until: "→ ok")
         let screen = try tmux.wait("the value") { $0.contains("evil=") }
@@ -113,7 +113,7 @@ struct DashboardInTmux {
         _ = try start(tmux, "--speed 1 --nodes 1")
         try tmux.type(":set remembered 1\n", until: "→ ok")
         try tmux.type("q")
-        try tmux.wait("the shell") { !$0.contains("Cluster") }
+        try tmux.wait("the shell") { !$0.contains("? help") }
         _ = try start(tmux, "--speed 1 --nodes 1")
         try tmux.type(":")
         try tmux.press("Up", until: ":set remembered 1")
@@ -129,7 +129,7 @@ struct DashboardInTmux {
         try tmux.shell("PS1='status $? '")
         _ = try start(tmux, "--nodes 3")
         _ = try Program.command(["kill", "-" + name, "\(try tmux.process())"])
-        try tmux.wait("the shell") { $0.contains("status \(status)") && !$0.contains("Cluster") }
+        try tmux.wait("the shell") { $0.contains("status \(status)") && !$0.contains("? help") }
         #expect(try !tmux.reportsMouse)
         try tmux.shell("echo typed", until: "typed")
     }
@@ -141,7 +141,7 @@ struct DashboardInTmux {
         _ = try start(tmux, "--nodes 3; echo status $?")
         #expect(try tmux.reportsMouse)
         _ = try Program.command(["kill", "-ILL", "\(try tmux.process())"])
-        try tmux.wait("the shell") { $0.contains("status 132") && !$0.contains("Cluster") }
+        try tmux.wait("the shell") { $0.contains("status 132") && !$0.contains("? help") }
         #expect(try !tmux.reportsMouse)
         try tmux.shell(
             "stty -a > \(tmux.homePath)/after; cmp \(tmux.homePath)/before \(tmux.homePath)/after && echo sa''me")
@@ -154,9 +154,9 @@ struct DashboardInTmux {
         try tmux.shell("bash --norc -i", until: "bash")
         _ = try start(tmux, "--nodes 3")
         try tmux.press("C-z")
-        try tmux.wait("the shell") { $0.contains("Stopped") && !$0.contains("Cluster") }
+        try tmux.wait("the shell") { $0.contains("Stopped") && !$0.contains("? help") }
         #expect(try !tmux.reportsMouse)
-        try tmux.shell("fg", until: "Cluster")
+        try tmux.shell("fg", until: "? help")
         #expect(try tmux.reportsMouse)
         try tmux.type(":set x 1\n", until: "→ ok")
     }
@@ -184,7 +184,7 @@ struct DashboardInTmux {
     func mouse() throws {
         let tmux = try Tmux(columns: 120, rows: 40)
         try tmux.shell("export TERM=xterm-256color; echo ready", until: "ready")
-        _ = try start(tmux, "--nodes 3")
+        _ = try start(tmux, "--nodes 3 --details")
         #expect(try tmux.reportsMouse)
         try tmux.wait(for: "▌n1")
         try tmux.click(on: " n3]")
@@ -200,7 +200,7 @@ struct DashboardInTmux {
         try tmux.type("m", until: "mouse: click selects")
         #expect(try tmux.reportsMouse)
         try tmux.type("q")
-        try tmux.wait("the shell") { !$0.contains("Cluster") }
+        try tmux.wait("the shell") { !$0.contains("? help") }
         #expect(try !tmux.reportsMouse)
     }
 
@@ -227,14 +227,23 @@ struct DashboardInTmux {
         _ = try start(tmux, "--nodes 3")
         #expect(try !hasColors())
         try tmux.type("q")
-        try tmux.wait("the shell") { !$0.contains("Cluster") }
+        try tmux.wait("the shell") { !$0.contains("? help") }
         _ = try start(tmux, "--nodes 3 --theme light")
         #expect(try hasColors())
-        #expect(try tmux.colouredScreen.contains("38;5;29m"), "the leader's green")
+        #expect(try tmux.colouredScreen.contains("38;5;241m"), "the light theme's grey")
         try tmux.type("TT", until: "colours: mono")
         #expect(try !hasColors())
         try tmux.type("T", until: "colours: dark")
-        #expect(try tmux.colouredScreen.contains("38;5;36m"))
+        #expect(try tmux.colouredScreen.contains("38;5;247m"))
+    }
+
+    @Test("a light terminal gets the light theme, by COLORFGBG or by its answer", arguments: [true, false])
+    func lightTerminal(isAsked: Bool) throws {
+        let tmux = try Tmux()
+        try tmux.shell("export TERM=xterm-256color")
+        try tmux.shell(isAsked ? "tmux set-option -w window-style bg=#ffffff" : "export COLORFGBG='0;15'")
+        _ = try start(tmux, "--nodes 3")
+        try tmux.wait("the light theme's grey") { _ in try tmux.colouredScreen.contains("38;5;241m") }
     }
 
     @Test("the screen is recorded until the disk is full, and a session can be saved as a script")

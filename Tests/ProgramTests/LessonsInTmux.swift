@@ -5,10 +5,12 @@ import Testing
 /// Every lesson in a real terminal, presented by remote control from its first step to its end.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct LessonsInTmux {
-    /// The text in the lesson's pane.
+    /// The lesson's title and text: the rows between the first line and the picture or the panes.
     private func lesson(in screen: String) -> String {
         screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst()
-            .prefix { !$0.contains("Page Down: next") }.joined(separator: "\n")
+            .prefix {
+                !$0.contains(/[╭┏┌█▀▄\u{2800}-\u{28ff}]|n\d (★ LEADER|follower|CANDIDATE|✕|‖)|► heartbeat|‖ held/)
+            }.joined(separator: "\n")
     }
 
     /// Whether a step waits for the presenter.
@@ -53,9 +55,9 @@ struct LessonsInTmux {
         let steps = try present(tmux)
         #expect(steps >= (try lesson.script()).slideCount)
         try tmux.type("qq")
-        try tmux.wait("the cluster alone") { !$0.contains("Page Down: next") && $0.contains("Cluster") }
+        try tmux.wait("the cluster alone") { !$0.contains("end the lesson") && $0.contains("q quit") }
         try tmux.type("q")
-        try tmux.wait("the shell") { !$0.contains("Cluster") }
+        try tmux.wait("the shell") { !$0.contains("? help") }
     }
 
     @Test("a step back shows the cluster at that time, and a lesson that was quit resumes at the same step")
@@ -69,7 +71,7 @@ struct LessonsInTmux {
         try tmux.press("End")
         try tmux.wait("now") { $0.contains("leader n") && waits($0) }
         try tmux.type("qq")
-        try tmux.wait("free play") { !$0.contains("Page Down: next") && $0.contains("LIVE") }
+        try tmux.wait("free play") { !$0.contains("end the lesson") && $0.contains("LIVE") }
         try tmux.press("PageDown")
         try tmux.wait("the same step") { $0.contains("7 of ") && $0.contains("leader n") && waits($0) }
     }
@@ -105,8 +107,6 @@ struct LessonsInTmux {
             let before = step(in: screen)
             let keys = ["X", "xw", "Hz", "t.", "c2.i", "bu", "M[", "rx"][(before - 1) % 8]
             try tmux.type(keys)
-            // Return to all panes.
-            if keys.contains("b") { try tmux.type("b") }
             try tmux.press("Escape")
             screen = try settled(tmux) { $0.contains("q ends the lesson") }
             // If the cluster was changed, the step is repeated first. Then follow the answer to a question and the next

@@ -43,19 +43,13 @@ struct RandomKeysInTmux {
         try tmux.wait("no help any more") { !$0.contains("type: filter") }
     }
 
-    /// Returns to the panes, freezes the clock, and checks that the screen equals a fresh drawing of it.
+    /// Closes what is open, freezes the clock, and checks that the screen equals a fresh drawing of it.
     private func checkScreen(of tmux: Tmux) throws {
         // Close whatever is open, and discard a line that is being typed.
         try tmux.pressAtOnce(["C-u"] + Array(repeating: "Escape", count: 24))
         try settle(tmux)
-        // The screen may be read while it is drawn, or while a lesson starts. If the panes stay away, it is the stage view.
-        var misses = 0
-        try tmux.wait("the panes") { now in
-            if now.contains("Cluster"), now.contains("Nodes") { return true }
-            misses += 1
-            if misses.isMultiple(of: 20) { try tmux.type("b") }
-            return false
-        }
+        // The screen may be read while it is drawn, or while a lesson starts.
+        try tmux.wait("the picture or the panes") { $0.contains(" log ") || $0.contains("Nodes") }
         try tmux.type(":freeze\n")
         // If a lesson was started, the screen shows how to continue it instead.
         let screen = try tmux.wait("a clock that stands still") { $0.contains("FROZEN") || $0.contains("Page Down") }
@@ -81,7 +75,7 @@ struct RandomKeysInTmux {
         try checkScreen(of: tmux)
         #expect(try tmux.process() == process, "it is the same program still")
         try tmux.type(":quit\n")
-        try tmux.wait("the shell") { !$0.contains("Cluster") }
+        try tmux.wait("the shell") { !$0.contains("? help") }
     }
 
     @Test("the program survives five hundred random window sizes, with keys in between")
@@ -97,6 +91,6 @@ struct RandomKeysInTmux {
         try tmux.resize(columns: 100, rows: 30)
         try checkScreen(of: tmux)
         try tmux.type(":quit\n")
-        try tmux.wait("the shell") { !$0.contains("Cluster") }
+        try tmux.wait("the shell") { !$0.contains("? help") }
     }
 }

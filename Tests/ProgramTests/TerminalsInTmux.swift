@@ -33,7 +33,7 @@ struct TerminalsInTmux {
         try tmux.shell("exec bash --norc -i")
         try tmux.shell("\(Program.path) --nodes 3 --speed 1", until: "leader n")
         try tmux.press("C-z", until: "Stopped")
-        try tmux.shell("fg", until: "Cluster")
+        try tmux.shell("fg", until: "? help")
         try tmux.press("C-s")
         try tmux.type(":set x 1\n", until: "set x 1 → ok")
     }
@@ -42,7 +42,7 @@ struct TerminalsInTmux {
     func suspension() throws {
         let tmux = try Tmux(columns: 160, rows: 40)
         try tmux.shell("exec bash --norc -i")
-        try tmux.shell("\(Program.path) --paper --speed 1/5", until: "LEADER")
+        try tmux.shell("\(Program.path) --paper --speed 1/5 --details", until: "LEADER")
         let term = try #require(try tmux.screen.firstMatch(of: /term [0-9]+/)).0
         try tmux.press("C-z", until: "Stopped")
         // Longer than any election timeout.
@@ -102,7 +102,7 @@ struct TerminalsInTmux {
     func noShell() throws {
         let tmux = try Tmux(columns: 100, rows: 30)
         // tmux continues its own stopped children, so the program gets a session below another process.
-        try tmux.shell("script -q -c 'exec \(Program.path) --nodes 3 --speed 1' /dev/null", until: "leader n")
+        try tmux.shell("script -q -c 'exec \(Program.path) --nodes 3 --speed 1 --details' /dev/null", until: "leader n")
         // `script` outlives its terminal, and keeps the program running.
         let script = try tmux.process()
         defer { kill(script, SIGKILL) }

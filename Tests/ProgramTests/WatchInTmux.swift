@@ -59,9 +59,9 @@ struct WatchInTmux {
         try others.shell(
             "python3 -c \"import urllib.request; open = \(streams); input('FULL'.lower())\"", until: "full")
         try tmux.shell("\(Program.path) watch \(nodes.addresses)", until: "streams are in use")
-        try tmux.wait("an unseen node") { $0.contains("? unseen") && !$0.contains("✕ down") }
+        try tmux.wait("an unseen node") { $0.contains("? unknown") && !$0.contains("✕ down") }
         try others.press("Enter")
-        try tmux.wait("all nodes") { !$0.contains("? unseen") && !$0.contains("✕ down") && $0.contains("LEADER") }
+        try tmux.wait("all nodes") { !$0.contains("? unknown") && !$0.contains("✕ down") && $0.contains("LEADER") }
     }
 }
 

@@ -26,7 +26,7 @@ struct ForeignEventTests {
         let rejection = Self.message(.appendResponse, "MsgAppResp") {
             ($0.rejected, $0.hint) = (LogIndex(43), previous)
         }
-        #expect(rejection.contains(/^MsgAppResp \(reject\) t7: .* 43, .* 44$/))
+        #expect(rejection.contains(/^MsgAppResp \(reject\) t7: .* 43, hint 43$/))
         let proposal = Self.message(.proposal, "MsgProp") { $0.entries = [entry] }
         #expect(proposal == "MsgProp (forwarded) \(entry.summary)")
         #expect(Self.message(.other, "MsgForgetLeader") == "MsgForgetLeader t7")

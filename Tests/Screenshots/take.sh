@@ -31,28 +31,38 @@ type_line() {
     tmux send-keys -t "$session" : && tmux send-keys -t "$session" -l "$1" && tmux send-keys -t "$session" Enter
 }
 
-# Five nodes, an hour's lesson in three seconds: the first leader is down, the second has a write on its way.
-open_dashboard 120 40 --seed 4 --speed 1
-for line in 'set capital Reykjavik' 'incr visits' 'set x 1' 'kill leader'; do
-    type_line "$line"
-    sleep 0.25
-done
-wait_for 'leader n'
-for line in 'set x 2' 'cut 1>2' 'incr visits'; do
-    type_line "$line"
-    sleep 0.25
-done
-type_line 'speed 1/100'
-type_line 'set x 3'
+# The animation: a write, a partition, a new leader, and the repair.
+recording=$(mktemp)
+open_dashboard 80 24 --paper --seed 4
+type_line 'transfer 1'
+wait_for 'leader n1'
+sleep 5
+type_line "record $recording"
+type_line 'set x 1'
+wait_for 'set x 1 → ok'
 sleep 1.5
-type_line 'freeze'
-wait_for FROZEN
-type_line "screenshot $PWD/assets/dashboard.svg"
-wait_for 'screenshot saved to'
+type_line 'partition 1,2 | 3,4,5'
+sleep 1
+type_line 'set x 2 via 1 &'
+wait_for 'still leads'
+sleep 1.5
+type_line "set x 3 via $(tmux capture-pane -p -t "$session" | sed -n '1s/.*leader n\([0-9]\).*/\1/p')"
+wait_for 'set x 3 .*→ ok'
+sleep 2.5
+type_line 'heal'
+wait_for 'removed'
+sleep 4.5
+type_line 'record off'
+wait_for 'recording saved'
+Tests/Screenshots/animate.py "$recording" assets/dashboard.gif
+rm "$recording"
 
-# Why there is a leader: back to who killed the one before.
-type_line 'thaw'
-type_line 'speed 1'
+# Why there is a leader: back to the command that killed the one before.
+open_dashboard 120 40 --seed 4 --speed 1
+type_line 'set x 1'
+wait_for 'set x 1 → ok'
+type_line 'kill leader'
+wait_for 'wins term [2-9]'
 tmux send-keys -t "$session" Escape
 tmux send-keys -t "$session" / && tmux send-keys -t "$session" -l 'becomes leader' && tmux send-keys -t "$session" Enter
 tmux send-keys -t "$session" e
@@ -70,7 +80,7 @@ present() { # COLUMNS ROWS SENTENCE [OPTION...]
 }
 
 # A question of a lesson, before its answer: Figure 8 of the paper.
-present 120 40 'Does n1 commit the entry' figure-8 --step 5
+present 100 30 'Does n1 commit the entry' figure-8 --step 5
 tmux send-keys -t "$session" 1
 type_line "screenshot $PWD/assets/lesson.svg"
 wait_for 'screenshot saved to'
@@ -82,7 +92,7 @@ wait_for 'screenshot saved to'
 
 # Three members of real etcd: the first leader is down, and the second sends a new entry to the member that is left.
 tmux kill-session -t "$session"
-XDG_STATE_HOME=$(mktemp -d) tmux -u new-session -d -s "$session" -x 120 -y 40 "$program" etcd
+XDG_STATE_HOME=$(mktemp -d) tmux -u new-session -d -s "$session" -x 100 -y 30 "$program" etcd
 wait_for 'leader n'
 for line in 'set capital Reykjavik' 'incr visits' 'kill leader'; do
     type_line "$line"
@@ -91,7 +101,7 @@ done
 wait_for 'leader n'
 sleep 1.5
 type_line 'set x 1'
-wait_for 'put x'
+wait_for 'x←1'
 type_line 'freeze'
 wait_for FROZEN
 type_line "screenshot $PWD/assets/etcd.svg"

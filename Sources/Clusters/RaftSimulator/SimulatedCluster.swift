@@ -33,7 +33,7 @@ package final class SimulatedCluster: Cluster {
         }
     }
 
-    private var world: World
+    private(set) var world: World
     private var planner: CommandPlanner
 
     private init(world: World, planner: CommandPlanner, hasStarted: Bool) {

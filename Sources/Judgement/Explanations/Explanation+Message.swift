@@ -117,8 +117,9 @@ extension RecordedMessage {
         if let match { return "ack t\(term) up to \(match)" }
         if let lost { return "disk lost t\(term), log ends at \(lost)" }
         guard isRejection else { return "ack t\(term)" }
-        let hint = hint.map { ", retry from \($0.index.next)" } ?? ""
-        return "reject t\(term): no match at \(rejected?.description ?? "?")\(hint)"
+        // The message doesn't say whether the logs differ or the leader's term is old.
+        let hint = hint.map { ", hint \($0.index)" } ?? ""
+        return "reject t\(term): append after \(rejected?.description ?? "?")\(hint)"
     }
 
     /// A short summary of a snapshot part: `up to 40, bytes 0–511 of 2048`.

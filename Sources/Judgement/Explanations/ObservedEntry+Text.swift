@@ -39,7 +39,7 @@ extension ObservedEntry {
     }
 
     /// Whether the entry contains the write that a client requested.
-    func isWrite(of request: Request) -> Bool {
+    package func isWrite(of request: Request) -> Bool {
         guard case .write(let operation) = request, case .text(let text) = content else { return false }
         let key = " " + Word.quoted(operation.key.abridged)
         guard case .set(_, let value) = operation else { return (text + " ").contains(key + " ") }

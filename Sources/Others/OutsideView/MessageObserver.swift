@@ -211,8 +211,3 @@ extension MessageObserver {
         noteCommit(on: node)
     }
 }
-
-extension LogState {
-    /// The position of the last entry.
-    package var end: LogPosition { LogPosition(term: term(at: last) ?? base.term, index: last) }
-}

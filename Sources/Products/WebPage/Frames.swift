@@ -58,7 +58,7 @@ struct Frames {
     private static func runs(ofRow row: Int, of canvas: Canvas, _ theme: Theme) -> [JSON] {
         canvas.runs(ofRow: row).map { run in
             let style = theme.appearance(of: run.style)
-            let bits = [style.isUnderlined, style.isReversed, style.isDim, style.isBold].reduce(0) {
+            let bits = [style.isUnderlined, style.isReversed, style.isBold].reduce(0) {
                 2 * $0 + ($1 ? 1 : 0)
             }
             let isSimple =

@@ -2,6 +2,7 @@ import Canvas
 import ClusterControl
 import Conductor
 import Dashboard
+import Platform
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -82,6 +83,14 @@ final class PageSession {
         update(.events(conductor.takeEvents(after: model.auditedState), now: cluster.now))
         for message in conductor.advance(given: model.auditedState) { update(message) }
         return conductor.delay(at: model.present.rate)
+    }
+
+    /// Moves the cards that change their seats.
+    func animate() {
+        let wasMoving = model.isMoving
+        model.animate(at: RealTime.now)
+        // The last frame of a glide has the cards at their seats.
+        if wasMoving, !model.isMoving { frames.note(.resized(model.size)) }
     }
 
     func update(_ message: DashboardMessage) {

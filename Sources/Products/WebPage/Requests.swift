@@ -44,7 +44,7 @@ struct Requests {
             session?.update(.resized(size))
             session?.frames.forget()
         case .theme:
-            session?.model.display.theme = Theme(rawValue: text) ?? .dark
+            session?.model.display.chosenTheme = Theme(rawValue: text) ?? .dark
             session?.frames.forget()
         case .buttons: session?.model.display.hasButtons = numbers[0] != 0
         case .date: session?.date = text
@@ -59,7 +59,9 @@ struct Requests {
             if session?.model.display.mouse == .on {
                 press([.mouse(Mouse(action, row: numbers[0], column: numbers[1]))])
             }
-        case .frame: return session.flatMap { $0.frames.next(of: $0.model, at: $0.link, on: $0.workbench) }
+        case .frame:
+            session?.animate()
+            return session.flatMap { $0.frames.next(of: $0.model, at: $0.link, on: $0.workbench) }
         case .spoken: return session.map { JSON(strings: $0.frames.spokenLines(of: $0.model)) }
         case .keys:
             let groups = session?.model.allButtons ?? []

@@ -51,6 +51,9 @@ package struct LogState: Hashable, Sendable {
         return known[firstKnown.distance(to: index)]
     }
 
+    /// The position of the last entry.
+    package var end: LogPosition { LogPosition(term: term(at: last) ?? base.term, index: last) }
+
     /// The terms of all entries after ``base``, in order.
     package var terms: [Term] { runs.flatMap { repeatElement($0.term, count: $0.count) } }
 

@@ -76,9 +76,8 @@ extension Canvas {
 extension Style {
     /// The CSS classes for the style, separated by blanks.
     fileprivate var classes: String {
-        let isFaint = isDim || ink == .grey
         let names: [String?] = [
-            ink == .plain || ink == .grey ? nil : "\(ink)", isBold ? "bold" : nil, isFaint ? "dim" : nil,
+            ink == .plain ? nil : "\(ink)", isBold ? "bold" : nil,
             isReversed ? "reversed" : nil, isUnderlined ? "underlined" : nil,
         ]
         return names.compactMap { $0 }.joined(separator: " ")

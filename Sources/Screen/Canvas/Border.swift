@@ -7,7 +7,12 @@ package struct Border: Hashable, Sendable {
     package static let lines = Border(letters: ["┌", "┐", "└", "┘", "─", "│"])
     /// Thick lines, for the pane that has the focus.
     package static let strong = Border(letters: ["┏", "┓", "┗", "┛", "━", "┃"])
+    package static let rounded = Border(letters: ["╭", "╮", "╰", "╯", "─", "│"])
+    /// Dashed lines.
+    package static let broken = Border(letters: ["╭", "╮", "╰", "╯", "╌", "╎"])
     package static let ascii = Border(letters: ["+", "+", "+", "+", "-", "|"])
+    package static let strongASCII = Border(letters: ["#", "#", "#", "#", "=", "#"])
+    package static let brokenASCII = Border(letters: [".", ".", "'", "'", ".", ":"])
 }
 
 extension Canvas {

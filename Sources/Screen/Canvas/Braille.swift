@@ -1,44 +1,25 @@
-/// A grid of Braille dots, for fine lines. Each cell has two columns and four rows of dots.
-package struct Braille: Sendable {
-    private let size: Size
-    private var dots: [UInt8]
-
-    /// An empty plane that covers `size` cells.
-    package init(_ size: Size) {
-        self.size = size
-        dots = Array(repeating: 0, count: size.rows * size.columns)
-    }
-
+/// Fine lines of Braille dots. Each cell has two columns and four rows of dots.
+package enum Braille {
     /// The bit of a Braille letter (U+2800…) for each dot, by row and column.
-    private static let bits: [[UInt8]] = [[0x01, 0x08], [0x02, 0x10], [0x04, 0x20], [0x40, 0x80]]
+    private static let bits: [UInt8] = [0x01, 0x08, 0x02, 0x10, 0x04, 0x20, 0x40, 0x80]
 
-    /// Sets a dot. `x` is in half cells to the right, `y` in quarter cells down.
-    package mutating func set(x: Int, y: Int) {
-        let (row, column) = (y / 4, x / 2)
-        guard x >= 0, y >= 0, row < size.rows, column < size.columns else { return }
-        dots[row * size.columns + column] |= Braille.bits[y % 4][x % 2]
-    }
-
-    /// Draws a straight line, of which only every `step`th dot is set.
-    package mutating func line(from start: (x: Double, y: Double), to end: (x: Double, y: Double), step: Int = 1) {
-        let length = max(abs(end.x - start.x), abs(end.y - start.y))
-        guard length > 0 else { return set(x: Int(start.x), y: Int(start.y)) }
+    /// Returns the cells of a straight line, of which only every `step`th dot is set. `x` is in half cells to the right,
+    /// `y` in quarter cells down.
+    package static func line(
+        from start: (x: Double, y: Double), to end: (x: Double, y: Double), step: Int = 1, isThick: Bool = false
+    ) -> [(row: Int, column: Int, dots: String)] {
+        let length = max(1, abs(end.x - start.x), abs(end.y - start.y))
+        var cells: [(row: Int, column: Int, bits: UInt8)] = []
         for dot in stride(from: 0, through: Int(length), by: max(1, step)) {
             let share = Double(dot) / length
-            set(
-                x: Int((start.x + (end.x - start.x) * share).rounded()),
-                y: Int((start.y + (end.y - start.y) * share).rounded()))
+            let x = Int(start.x + (end.x - start.x) * share)
+            let y = Int(start.y + (end.y - start.y) * share)
+            guard x >= 0, y >= 0 else { continue }
+            // A thick line has blocks of four dots.
+            let mask = isThick ? (y % 4 < 2 ? 0x1b : 0xe4) : bits[y % 4 * 2 + x % 2]
+            if cells.last?.row != y / 4 || cells.last?.column != x / 2 { cells.append((y / 4, x / 2, 0)) }
+            cells[cells.count - 1].bits |= mask
         }
-    }
-
-    /// Draws the cells that have dots onto `canvas`.
-    package func draw(on canvas: inout Canvas, row: Int, column: Int, style: Style) {
-        for y in 0..<size.rows {
-            for x in 0..<size.columns {
-                let bits = dots[y * size.columns + x]
-                guard bits != 0, let scalar = Unicode.Scalar(0x2800 + UInt32(bits)) else { continue }
-                canvas.write(String(scalar), row: row + y, column: column + x, style: style)
-            }
-        }
+        return cells.map { ($0.row, $0.column, String(Unicode.Scalar(0x2800 + UInt32($0.bits)) ?? " ")) }
     }
 }

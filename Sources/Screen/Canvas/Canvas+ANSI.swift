@@ -34,7 +34,6 @@ extension Style {
         let look = theme.appearance(of: self)
         var codes = ["0"]
         if look.isBold { codes.append("1") }
-        if look.isDim { codes.append("2") }
         if look.isUnderlined { codes.append("4") }
         if look.isReversed { codes.append("7") }
         let color = theme.color(of: look.ink).full

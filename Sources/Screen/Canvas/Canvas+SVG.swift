@@ -34,7 +34,7 @@ extension Canvas {
             lines.append(
                 "<text x=\"\(x)\" y=\"\(y + SVG.baseline)\" textLength=\"\(length)\" lengthAdjust=\"spacingAndGlyphs\""
                     + " fill=\"\(style.isReversed ? theme.background : ink)\""
-                    + (style.isBold ? " font-weight=\"bold\"" : "") + (style.isDim ? " opacity=\"0.6\"" : "")
+                    + (style.isBold ? " font-weight=\"bold\"" : "")
                     + (style.isUnderlined ? " text-decoration=\"underline\"" : "") + ">\(SVG.escaped(run.text))</text>")
         }
         return lines

@@ -47,7 +47,8 @@ package struct Glyph: Hashable, Sendable {
     /// Returns the scalar to show for `scalar`, if any, and its number of columns.
     static func safe(_ scalar: Unicode.Scalar) -> (Unicode.Scalar?, Int) {
         switch scalar.value {
-        case 0x20..<0x7f: return (scalar, 1)
+        // Besides ASCII, these are lines, blocks, shapes and Braille dots, of which the screen has many.
+        case 0x20..<0x7f, 0x2500...0x25fc, 0x2800...0x28ff: return (scalar, 1)
         case 0..<0x20: return (Unicode.Scalar(0x2400 + scalar.value) ?? replacement, 1)
         case 0x7f: return ("\u{2421}", 1)
         case 0x80..<0xa0: return (replacement, 1)

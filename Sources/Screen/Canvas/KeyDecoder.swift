@@ -9,6 +9,10 @@ package struct KeyDecoder: Sendable {
     package private(set) var deadline: Int64?
     private var paste: Paste?
     private var skip: Skip?
+    /// The first bytes of the terminal's answer that is being skipped.
+    private var answer: [UInt8] = []
+    /// The terminal's background, once it has answered ``Background/query``.
+    package private(set) var background: Background?
     /// When Esc was pressed last. The rest of a sequence may come after its delay, over a slow connection.
     private var lastEscape: Int64?
     /// Whether ``pending`` is Esc and a letter that came after it, by itself.
@@ -22,11 +26,14 @@ package struct KeyDecoder: Sendable {
     private static let partDelay: Int64 = 1_000_000_000
     /// How long pasted text waits for its end. Single keys meanwhile don't extend it.
     private static let pasteDelay: Int64 = 5_000_000_000
+    /// The number of bytes of an answer that are read.
+    private static let answerMax = 40
+
     /// Input that is dropped up to its end, however long it is.
     enum Skip {
         /// A sequence that is too long for a key.
         case sequence
-        /// The terminal's answer to a question that another program has asked.
+        /// The terminal's answer to a question, which another program may have asked.
         case answer(isAfterEscape: Bool)
     }
 
@@ -63,7 +70,10 @@ package struct KeyDecoder: Sendable {
             let (key, length) = next(in: pending[start...])
             guard length > 0 else { break }
             if case .pasteBegins = key { (paste, deadline) = (Paste(), nil) }
-            if case .skipped(let rest) = key { skip = rest }
+            if case .skipped(let rest) = key {
+                skip = rest
+                answer = []
+            }
             if case .key(let key) = key { keys.append(key) }
             start += length
         }
@@ -116,8 +126,10 @@ package struct KeyDecoder: Sendable {
             }
             if byte == 0x07 || isAfterEscape && byte == 0x5c {
                 skip = nil
+                background = Background(answer: answer) ?? background
                 return index + 1
             }
+            if answer.count < KeyDecoder.answerMax { answer.append(byte) }
             isAfterEscape = byte == KeyDecoder.escape
         }
         if case .answer = what { skip = .answer(isAfterEscape: isAfterEscape) }

@@ -6,17 +6,18 @@ package enum Ink: UInt8, Hashable, Sendable, CaseIterable {
     case sky
     case green
     case yellow
-    case blue
-    case vermilion
+    /// For faults.
+    case red
     case purple
     /// For secondary text.
     case grey
+    /// For lines in the background. It is too weak for text.
+    case shade
 }
 
 package struct Style: Hashable, Sendable {
     package var ink: Ink
     package var isBold: Bool
-    package var isDim: Bool
     /// Whether the colours of text and background are swapped.
     package var isReversed: Bool
     package var isUnderlined: Bool
@@ -26,19 +27,16 @@ package struct Style: Hashable, Sendable {
     /// For secondary text.
     package static let faint = Style(.grey)
 
-    package init(
-        _ ink: Ink = .plain, isBold: Bool = false, isDim: Bool = false, isReversed: Bool = false,
-        isUnderlined: Bool = false
-    ) {
+    package init(_ ink: Ink = .plain, isBold: Bool = false, isReversed: Bool = false, isUnderlined: Bool = false) {
         self.ink = ink
         self.isBold = isBold
-        self.isDim = isDim
         self.isReversed = isReversed
         self.isUnderlined = isUnderlined
     }
 
     package var bold: Style { changed { $0.isBold = true } }
     package var reversed: Style { changed { $0.isReversed = true } }
+    package var underlined: Style { changed { $0.isUnderlined = true } }
 
     private func changed(_ change: (inout Style) -> Void) -> Style {
         var style = self

@@ -1,11 +1,13 @@
 /// The colours and the emphasis of styles, for the terminal and for pictures of the screen.
+///
+/// With 256 colours, text has a contrast of at least 4.5:1 (WCAG 2, level AA) on black, or on white if the theme is
+/// `light` or the terminal is known to be light.
 package enum Theme: String, Hashable, Sendable, CaseIterable {
-    /// For dark backgrounds: the eight colours of Okabe and Ito, which colour-blind people can tell apart.
+    /// For dark backgrounds. The hues follow Okabe and Ito, so that colour-blind people can tell them apart.
     case dark
-    /// For light backgrounds: darker versions of these colours, without yellow.
+    /// For light backgrounds: darker versions of these colours.
     case light
-    /// For weak projectors: few strong colours that are readable on any background. All are bold; nothing is grey or
-    /// dim.
+    /// For weak projectors: strong colours. All are bold, and no text is grey.
     case contrast
     /// No colours: bold, reversed and underlined only.
     case mono
@@ -37,41 +39,50 @@ package enum Theme: String, Hashable, Sendable, CaseIterable {
         }
     }
 
-    package func color(of ink: Ink) -> Color { Theme.colors[self]?[ink] ?? Color(-1, -1, "#000000") }
+    /// Returns the colour of an ink. No colour is readable on both black and white, so `contrast` has a set for each.
+    package func color(of ink: Ink, isOnLight: Bool = false) -> Color {
+        let colors: [Ink: Color] =
+            switch self {
+            case .dark: Theme.darkColors
+            case .light: Theme.lightColors
+            case .contrast: isOnLight ? Theme.lightColors : Theme.strongColors
+            case .mono: [:]
+            }
+        return colors[ink] ?? Color(-1, -1, "#000000")
+    }
 
-    /// Returns a style as this theme shows it. Themes without dim text or colours use other attributes instead.
+    /// Returns a style as this theme shows it.
     package func appearance(of style: Style) -> Style {
         var look = style
         switch self {
         case .dark, .light: break
         case .contrast:
-            look.isDim = false
-            if style.ink == .grey { look.ink = .plain } else if style.ink != .plain { look.isBold = true }
-        case .mono:
-            look.ink = .plain
-            // Underlined text replaces dim text, which marks an uncommitted entry, for example.
-            if style.isDim { (look.isDim, look.isUnderlined) = (false, true) }
+            if style.ink == .grey { look.ink = .plain }
+            if look.ink != .plain, look.ink != .shade { look.isBold = true }
+        case .mono: look.ink = .plain
         }
         return look
     }
 
     // MARK: - The themes' colours
 
-    private static let colors: [Theme: [Ink: Color]] = [
-        .dark: [
-            .plain: Color(-1, -1, "#e6e6e6"), .orange: Color(214, 3, "#e69f00"), .sky: Color(75, 6, "#56b4e9"),
-            .green: Color(36, 2, "#2fc08e"), .yellow: Color(227, 3, "#f0e442"), .blue: Color(32, 4, "#4f9fdc"),
-            .vermilion: Color(166, 1, "#e8703a"), .purple: Color(175, 5, "#d58fb8"), .grey: Color(244, -1, "#8a8f98"),
-        ],
-        .light: [
-            .plain: Color(-1, -1, "#1a1a1a"), .orange: Color(130, 1, "#af5f00"), .sky: Color(24, 4, "#005f87"),
-            .green: Color(29, 2, "#00875f"), .yellow: Color(58, -1, "#5f5f00"), .blue: Color(19, 4, "#0000af"),
-            .vermilion: Color(160, 1, "#d70000"), .purple: Color(127, 5, "#af00af"), .grey: Color(242, -1, "#6c6c6c"),
-        ],
-        .contrast: [
-            .plain: Color(-1, -1, "#ffffff"), .orange: Color(202, 3, "#ff5f00"), .sky: Color(33, 6, "#0087ff"),
-            .green: Color(34, 2, "#00af00"), .yellow: Color(-1, -1, "#ffffff"), .blue: Color(33, 6, "#0087ff"),
-            .vermilion: Color(196, 1, "#ff0000"), .purple: Color(-1, -1, "#ffffff"), .grey: Color(-1, -1, "#ffffff"),
-        ],
+    // Among eight colours, only `red` is red, and the inks of consecutive terms differ.
+
+    private static let darkColors: [Ink: Color] = [
+        .plain: Color(-1, -1, "#e6e6e6"), .sky: Color(75, 6, "#5fafff"), .orange: Color(214, 3, "#ffaf00"),
+        .green: Color(42, 2, "#00d787"), .purple: Color(177, 5, "#d787ff"), .yellow: Color(227, 3, "#ffff5f"),
+        .red: Color(203, 1, "#ff5f5f"), .grey: Color(247, -1, "#9e9e9e"), .shade: Color(240, -1, "#585858"),
+    ]
+
+    private static let lightColors: [Ink: Color] = [
+        .plain: Color(-1, -1, "#1a1a1a"), .sky: Color(25, 4, "#005faf"), .orange: Color(94, 5, "#875f00"),
+        .green: Color(29, 2, "#00875f"), .purple: Color(91, 5, "#8700af"), .yellow: Color(58, -1, "#5f5f00"),
+        .red: Color(160, 1, "#d70000"), .grey: Color(241, -1, "#626262"), .shade: Color(249, -1, "#b2b2b2"),
+    ]
+
+    private static let strongColors: [Ink: Color] = [
+        .plain: Color(-1, -1, "#ffffff"), .sky: Color(51, 6, "#00ffff"), .orange: Color(220, 3, "#ffd700"),
+        .green: Color(46, 2, "#00ff00"), .purple: Color(213, 5, "#ff87ff"), .yellow: Color(229, 3, "#ffffaf"),
+        .red: Color(196, 1, "#ff0000"), .grey: Color(-1, -1, "#ffffff"), .shade: Color(244, -1, "#808080"),
     ]
 }

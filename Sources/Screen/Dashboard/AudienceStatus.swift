@@ -84,18 +84,21 @@ extension Model {
     /// The text of the lesson's step on the screen, for screen readers.
     package var caption: String { lecture?.slide?.text ?? "" }
 
-    /// The stage view (only the lesson's text, the logs and the client), drawn for phones: 44 columns, and as high as
-    /// needed.
+    /// The picture with the lesson's text, drawn for phones: 44 columns, and as high as needed.
     package var phoneView: Canvas {
         var model = self
         model.size = Size(rows: 60, columns: 44)
-        (model.display.isStage, model.mode, model.notice) = (true, .watching, Notice(""))
+        model.display.showsDetails = false
+        model.mode = .watching
+        model.notice = Notice("")
         model.pageBehind = nil
         // The web page shows the question itself, with buttons.
         model.lecture?.isTextHidden = latestPoll != nil
-        let rows = 5 + model.lectureLines(columns: 42).count + 2 * clusterState.nodes.count + 2
-        model.size.rows = max(Model.leastSize.rows, rows)
-        return model.view()
+        model.size.rows = 23 + model.lectureRows + model.counterRows + clusterState.nodes.count
+        // The keys in the last row are the lecturer's.
+        var canvas = Canvas(Size(rows: model.size.rows - 1, columns: model.size.columns))
+        canvas.draw(model.view(), row: 0, column: 0)
+        return canvas
     }
 
     mutating func openAudience() {
@@ -109,7 +112,7 @@ extension Model {
         guard let audience else { return [Page.Line("opening the page …", .faint)] }
         if let error = audience.error {
             let lines = Glyph.wrapped("The page can't be opened: \(error)", columns: columns)
-            return lines.map { Page.Line($0, Style(.vermilion, isBold: true)) } + [
+            return lines.map { Page.Line($0, Style(.red, isBold: true)) } + [
                 Page.Line(""), Page.Line("close it, then press A to try again", .faint, action: .audience(.close)),
             ]
         }
@@ -154,7 +157,7 @@ extension Model {
 
     /// Returns `lines` with a QR code to their right. Its squares are dark on a light background in every theme.
     private func beside(_ lines: [Page.Line], _ code: [String]) -> [Page.Line] {
-        let style: Style = display.theme == .light ? .plain : .plain.reversed
+        let style: Style = display.theme == .light || display.background == .light ? .plain : .plain.reversed
         return (0..<max(lines.count, code.count)).map { row in
             var line = row < lines.count ? lines[row] : Page.Line("")
             guard row < code.count else { return line }

@@ -1,3 +1,4 @@
+import Picture
 import RaftAudit
 import RaftEvents
 import Script
@@ -13,6 +14,8 @@ package struct Chronicle: Sendable {
     /// The clients' calls, the entries that nodes removed from their logs, and the time that the cluster took to
     /// recover from faults.
     private(set) var service = Service()
+    /// What the picture needs to know of the past.
+    private(set) var recent = RecentEvents()
     /// The last use of each protocol rule.
     private(set) var rulesAtWork = RulesAtWork()
     var bar = TimelineBar()
@@ -31,9 +34,10 @@ package struct Chronicle: Sendable {
     mutating func fold(_ event: Event, isInLesson: Bool) {
         // Store no copy of the cluster's state in a variable here. With a copy, each event would copy the whole state
         // before it changes it.
-        if timeline.beginsChapter { timeline.beginChapter(with: auditedState.clusterState, service) }
+        if timeline.beginsChapter { timeline.beginChapter(with: auditedState.clusterState, service, recent) }
         let index = timeline.append(event)
-        service.noteRemovals(by: event, index: index, given: auditedState.clusterState)
+        service.noteRemovals(by: event, given: auditedState.clusterState)
+        recent.apply(event, index: index, before: auditedState.clusterState)
         auditedState.apply(event)
         transcript.apply(event, given: auditedState.clusterState)
         service.apply(event, index: index, given: auditedState.clusterState)

@@ -28,8 +28,7 @@ extension Model {
     }
 
     func ring(inside: Size) -> Ring {
-        // In a lesson, the pane beside this one has the terms, and the messages get all the room.
-        Ring(nodes: clusterState.nodes.map { $0.id }, inside: inside, isSmall: inside.rows < 13 || showsLogsAtNodes)
+        Ring(nodes: clusterState.nodes.map { $0.id }, inside: inside, isSmall: inside.rows < 13)
     }
 
     /// The nodes' positions on an ellipse: the first at the top, the others clockwise. Columns are counted within the
@@ -75,7 +74,6 @@ extension Model {
     /// Draws the links that aren't cut. Each half of a line stands for the messages from the node at its end.
     private func drawLinks(_ ring: Ring, on canvas: inout Canvas) {
         guard !isASCII else { return }
-        var plane = Braille(ring.inside)
         for node in clusterState.nodes {
             for other in clusterState.nodes
             where other.id != node.id && !clusterState.link(from: node.id, to: other.id).isCut {
@@ -83,11 +81,11 @@ extension Model {
                     let end = ring.positions[other.id]
                 else { continue }
                 let middle = ((start.column + end.column) / 2, (start.row + end.row) / 2)
-                plane.line(
+                let line = Braille.line(
                     from: (start.column * 2 + 1, start.row * 4 + 2), to: (middle.0 * 2 + 1, middle.1 * 4 + 2), step: 3)
+                for cell in line { canvas.write(cell.dots, row: 1 + cell.row, column: 1 + cell.column, style: .faint) }
             }
         }
-        plane.draw(on: &canvas, row: 1, column: 1, style: .faint)
     }
 
     /// True if an intact link is drawn. With more than five nodes, only the leader's are: all would be unreadable.
@@ -99,7 +97,7 @@ extension Model {
     private func drawNode(_ node: NodeState, _ ring: Ring, on canvas: inout Canvas) {
         guard let (name, row, column) = name(of: node, ring) else { return }
         let style = symbols.appearance(of: node).style
-        canvas.write(name, row: row, column: column, style: node.id == viewport.selected ? style.bold.reversed : style)
+        canvas.write(name, row: row, column: column, style: node.id == viewport.selected ? style.underlined : style)
         // A tall pane has room for the term and, of a running node, the commit index.
         guard !ring.isSmall else { return }
         let below = "t\(node.term)" + (node.isRunning ? " c\(node.commit)" : "")

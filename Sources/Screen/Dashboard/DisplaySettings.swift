@@ -2,16 +2,20 @@ import Canvas
 
 /// The user's display preferences. They stay when the cluster or the lesson changes.
 package struct DisplaySettings: Hashable, Sendable {
-    package var theme: Theme
+    /// The theme that the user has chosen; `nil` to follow the terminal's background.
+    package var chosenTheme: Theme?
+    /// The terminal's background; `nil` if it is unknown.
+    package var background: Background?
     package var mouse = MouseUse.none
     /// True if buttons beside the screen replace the keys in its last line.
     package var hasButtons = false
     /// True if commands become lines of a script, and the screen shows the cluster at that script's end.
     package var isWriting = false
 
-    /// Whether `b` has chosen the stage view (only the lesson's text, the logs and the client, readable from the last row
-    /// of a lecture hall) or all panes; `nil` before `b` was pressed.
-    package var isStage: Bool?
+    /// True if the panes are shown instead of the picture.
+    package var showsDetails = false
+    /// False if the user has hidden the picture's sentence.
+    package var hasSentence = true
 
     /// Why only ASCII is drawn; `nil` if the user wants it so, or all characters are drawn.
     package var asciiReason: String?
@@ -25,5 +29,7 @@ package struct DisplaySettings: Hashable, Sendable {
         case on
     }
 
-    package init(theme: Theme = .dark) { self.theme = theme }
+    package init(theme: Theme? = nil) { chosenTheme = theme }
+
+    package var theme: Theme { chosenTheme ?? (background == .light ? .light : .dark) }
 }

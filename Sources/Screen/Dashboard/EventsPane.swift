@@ -49,7 +49,7 @@ extension Model {
             switch line.weight {
             case .background, .normal: .plain
             case .important: .plain.bold
-            case .alarming: Style(.vermilion, isBold: true)
+            case .alarming: Style(.red, isBold: true)
             }
         let limit = room + 1 - start
         canvas.write(
@@ -62,7 +62,8 @@ extension Model {
 
     func storePane(_ size: Size) -> Canvas {
         let note = clusterState.foreignKeys.isEmpty ? "" : "? another client's: not checked"
-        var canvas = framed(.store, size, title: "Store", note: note)
+        let hidden = clusterState.isDerived ? "" : hiddenNodesNote(rows: size.rows - 2)
+        var canvas = framed(.store, size, title: "Store" + hidden, note: note)
         if clusterState.isDerived {
             drawClientStore(on: &canvas)
             return canvas
@@ -82,7 +83,8 @@ extension Model {
         let (rows, limit) = (canvas.inside.rows, canvas.size.columns - 2)
         canvas.write("as clients have seen it last", row: 1, column: 1, style: .faint, limit: limit)
         for (offset, key) in clusterState.clientStore.keys(limit: max(0, rows - 1)).enumerated() {
-            canvas.write(pair(key, in: clusterState.clientStore), row: 2 + offset, column: 1, limit: limit)
+            let pair = pair(key, in: clusterState.clientStore)
+            canvas.write(pair, row: 2 + offset, column: 1, limit: limit, cutMark: symbols.ellipsis)
         }
     }
 
@@ -95,22 +97,16 @@ extension Model {
             canvas.write(text, row: row, column: 7, style: .faint, limit: edge - 7)
             return
         }
-        var column = 7
         let keys = node.store.keys(limit: NodeKeyframe.storeMax)
-        for key in keys where column < edge {
+        var text: StyledText = keys.map { key in
             let isSame = leader.map { $0.store[key] == node.store[key] } ?? true
-            column =
-                canvas.write(
-                    pair(key, in: node.store), row: row, column: column,
-                    style: isSame ? .plain : Style(.orange, isBold: true), limit: edge - column) + 1
+            return ((key == keys[0] ? "" : " ") + pair(key, in: node.store), isSame ? .plain : .plain.bold)
         }
         if keys.isEmpty {
-            let text =
-                clusterState.isOnlyAsked ? "not shown: keys lists its keys" : clusterState.isDerived ? "?" : "empty"
-            canvas.write(text, row: row, column: 7, style: .faint, limit: edge - 7)
+            text = [(clusterState.isOnlyAsked ? "not shown: keys lists its keys" : "empty", .faint)]
+        } else if node.storeCount > keys.count {
+            text.append((" \(node.storeCount) keys", .faint))
         }
-        if node.storeCount > keys.count {
-            canvas.write("\(node.storeCount) keys", row: row, column: column, style: .faint, limit: edge - column)
-        }
+        canvas.write(text, row: row, column: 7, limit: edge - 7, cutMark: symbols.ellipsis)
     }
 }

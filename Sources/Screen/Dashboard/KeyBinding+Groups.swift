@@ -158,33 +158,31 @@ extension KeyBinding {
     ]
 
     private static let screen = [
-        KeyBinding("Tab", does: "Go to the next pane.") { $0.viewport.changeFocus(by: 1) },
-        KeyBinding("Shift-Tab", does: "Go to the pane before.") { $0.viewport.changeFocus(by: -1) },
-        KeyBinding("+", does: "Give the pane the whole screen, or shrink it again.") { $0.viewport.isZoomed.toggle() },
+        KeyBinding("Tab", isForPanes: true, does: "Go to the next pane.") { $0.viewport.changeFocus(by: 1) },
+        KeyBinding("Shift-Tab", isForPanes: true, does: "Go to the pane before.") { $0.viewport.changeFocus(by: -1) },
+        KeyBinding("+", isForPanes: true, does: "Give the pane the whole screen, or shrink it again.") {
+            $0.viewport.isZoomed.toggle()
+        },
         KeyBinding("Up", "Down", does: "Choose a node, or an event in Events.") {
             let step = $0.pressed == .up ? -1 : 1
             $0.viewport.focus == .events
                 ? $0.scrollEvents(by: -step) : $0.viewport.selectNext(step, among: $0.clusterState.nodes)
         },
         KeyBinding(
-            "/", does: "Filter the events. !prints hides what nodes print; Esc shows all again.",
+            "/", isForPanes: true, does: "Filter the events. !prints hides what nodes print; Esc shows all again.",
             hint: { $0.past == nil ? nil : "filter" }
         ) { $0.mode = .filter(LineEditor($0.viewport.filter)) },
         KeyBinding("Esc", does: "Return to the present; then to all panes and all events.") { $0.returnToPanes() },
         KeyBinding(
-            "b", in: .everywhere,
-            does: "Show only the lesson, the logs and the client, for the last row. Again: all panes.",
-            hint: { $0.lecture != nil && $0.past == nil ? "stage view" : nil }
-        ) { model in
-            let isStage = !(model.display.isStage ?? model.isCrowded)
-            model.display.isStage = isStage
-            model.notice = Notice(isStage ? "stage view (b: all panes)" : "")
-        },
+            "b", in: .everywhere, does: "Switch between the picture and the details, which have five panes.",
+            hint: { $0.display.showsDetails ? "picture" : "details" }
+        ) { $0.toggleDetails() },
+        KeyBinding("S", does: "Hide the picture's sentence, or show it again.") { $0.toggleSentence() },
         KeyBinding(
             "T", in: .everywhere, does: "Change the colours: dark, light, contrast for weak projectors, mono."
         ) { model in
             let theme = model.display.theme.next
-            model.display.theme = theme
+            model.display.chosenTheme = theme
             model.notice = Notice("colours: \(theme.rawValue) (T: \(theme.next.rawValue))")
         },
         KeyBinding("y", in: .everywhere, does: "Copy the chosen line, or the last event.") { $0.copy() },

@@ -7,9 +7,9 @@ import Script
 struct KeyBinding: Sendable {
     /// The places in which a key works.
     enum Reach: Hashable, Sendable {
-        /// Over the panes.
+        /// Over the picture and the panes.
         case panes
-        /// Over the panes and on pages. It may close the page.
+        /// There, and on pages. It may close the page.
         case pages(areClosed: Bool)
         /// Everywhere except where text is typed.
         case everywhere
@@ -18,6 +18,8 @@ struct KeyBinding: Sendable {
     let help: HelpEntry
     let keys: [Key]
     let reach: Reach
+    /// True if the key acts on a pane, so that it opens the details.
+    let isForPanes: Bool
     /// Whether the key has this meaning now. Two bindings can share a key, and the first one that holds acts.
     let holds: @Sendable (Model) -> Bool
     /// The key's effect in one or two words, for the last line of the screen; `nil` while it isn't worth the room.
@@ -27,13 +29,15 @@ struct KeyBinding: Sendable {
     let action: @Sendable (inout Model) -> Void
 
     init(
-        _ forms: String..., needs capability: Capability? = nil, in reach: Reach = .panes, does sentence: String,
+        _ forms: String..., needs capability: Capability? = nil, in reach: Reach = .panes, isForPanes: Bool = false,
+        does sentence: String,
         while holds: @escaping @Sendable (Model) -> Bool = { _ in true },
         hint: @escaping @Sendable (Model) -> String? = { _ in nil },
         question: @escaping @Sendable (Model) -> String? = { _ in nil },
         action: @escaping @Sendable (inout Model) -> Void
     ) {
         help = HelpEntry(forms.joined(separator: " or "), needs: capability, does: sentence)
+        self.isForPanes = isForPanes
         keys = forms.flatMap(KeyBinding.keys)
         (self.reach, self.holds, self.hint, self.question, self.action) = (reach, holds, hint, question, action)
     }
@@ -70,6 +74,7 @@ extension Model {
             return
         }
         pressed = key
+        if binding.isForPanes { display.showsDetails = true }
         binding.action(&self)
     }
 
@@ -78,8 +83,8 @@ extension Model {
 
     /// The order of the keys in the last line of the screen.
     private static let hintOrder: [Key] =
-        [.pageDown, .pageUp] + [":", "x", "z", "c", "H", "s", " ", "[", "]"].map { .character($0) }
-        + [.left, .right, .home, .end] + ["r", "b", "/", "u", "?", "q"].map { .character($0) }
+        [.pageDown, .pageUp] + [":", "x", "z", "c", "H", "s", " ", "b", "[", "]"].map { .character($0) }
+        + [.left, .right, .home, .end] + ["r", "/", "u", "?", "q"].map { .character($0) }
 
     /// The keys that work now and are worth knowing. Help and quit are the last two.
     var keyHints: [KeyHint] {

@@ -69,9 +69,6 @@ package struct Lecture: Sendable {
     /// The number of the step on the screen, and the number of all steps: `3 of 10`.
     var progress: String { "\(min(namedStep, allSlides.count)) of \(allSlides.count)" }
 
-    /// The words of the sentence or question on the screen.
-    var words: Set<Substring> { Set((slide?.text ?? "").split { !$0.isLetter && !$0.isNumber }) }
-
     /// Whether a step up to the one on the screen has a word that begins with one of these.
     func hasSaid(_ beginnings: String...) -> Bool {
         isSilent
@@ -93,8 +90,17 @@ package struct Lecture: Sendable {
     /// Whether the step must be repeated on a fresh cluster before the lesson can continue.
     var needsRestoring: Bool { isDisturbed || ending?.isTrouble == true }
 
-    /// The notice after a lesson has ended and the cluster is restored.
-    static let farewell = "the lesson ended, and its faults are undone"
+    /// Returns the notice after a lesson has ended and the cluster is restored. Its stopped nodes stay down.
+    static func farewell(_ state: ClusterState) -> String {
+        let down = NodeSet(state.nodes.filter { $0.standing == .down && !$0.hasLeft }.map { $0.id })
+        guard !down.isEmpty else { return "the lesson ended, and its faults are undone" }
+        return "the lesson ended, and \(down) \(down.count == 1 ? "stays" : "stay") down"
+    }
+
+    /// Whether the next slide is a question, whose answer the screen must not give away.
+    var isBeforeQuestion: Bool {
+        if case .question? = allSlides.dropFirst(slides.isEmpty ? 0 : step).first { !isDisturbed } else { false }
+    }
 
     /// The timeline index of the slide before the open question; `nil` if the screen shows none. Later events are
     /// hidden, because they would reveal the answer.
@@ -103,7 +109,7 @@ package struct Lecture: Sendable {
         return slides[shown - 1].index
     }
 
-    /// The timeline index after which the stage view shows removed entries as new: that of the previous slide or, while
+    /// The timeline index after which the picture shows removed entries as new: that of the previous slide or, while
     /// the script is running, of the slide on the screen.
     var indexOfChanges: Int {
         let before = isWorking ? shown : shown - 1

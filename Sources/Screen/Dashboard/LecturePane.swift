@@ -1,45 +1,59 @@
 import Canvas
+import Painter
 import RaftEvents
 import Script
 
 // The lesson's pane below the status line, and the list of lessons.
 
 extension Model {
-    /// The height of the lesson's pane; 0 without a lesson. It is the same for all steps, so that the panes below don't
-    /// move.
+    /// The height of the lesson's pane: its title and its text; 0 without a lesson. It is the same for all steps if
+    /// there is room for that, and always for a question and its answer, so that nothing below it moves.
     var lectureRows: Int {
-        guard let lecture else { return 0 }
-        let columns = size.columns - 4
-        // A narrow screen has no rows to spare for the longest step.
-        let longest = (isNarrow ? lecture.slide.map { [$0] } ?? [] : lecture.allSlides).map { slide in
-            // After a sentence, a row shows the script line that is running.
-            let isSentence = if case .sentence = slide { true } else { false }
-            let isElection =
-                if case .question(let question, _) = slide { question.answer == nil && question.commands.isEmpty } else
-                { false }
-            return lines(of: slide, columns: columns).count + (isSentence || isElection ? 1 : 0)
-        }
-        return min(max(longest.max() ?? 0, 3, lectureLines(columns: columns).count) + 2, mostLectureRows)
+        guard let lecture, !lecture.isTextHidden else { return 0 }
+        let most = mostLectureLines
+        let longest = lecture.allSlides.map { lineCount(of: $0) }.max() ?? 1
+        let own = lecture.slide.map { lineCount(of: $0) } ?? 1
+        let isSteady = longest <= most || size.columns >= Model.fullSize.columns && size.rows >= Model.fullSize.rows
+        let lines = max(isSteady ? longest : own, lectureLines(columns: size.columns - 2).count)
+        return 1 + min(lines, max(2, body.rows - 5))
     }
 
-    private var mostLectureRows: Int { max(lecture?.promises == nil ? 7 : 6, body.rows - leastLessonRows) }
+    /// The number of lines that leaves the picture enough room for its ring.
+    var mostLectureLines: Int {
+        let count = clusterState.nodes.count
+        let network = isNarrow ? 13 : count <= 3 ? 9 : 10
+        return max(3, body.rows - 1 - network - (count + 1) - max(1, counterRows))
+    }
+
+    private func lineCount(of slide: Slide) -> Int {
+        let columns = size.columns - 2
+        switch slide {
+        // After a sentence, a row shows the script line that is running.
+        case .sentence: return lines(of: slide, columns: columns).count + 1
+        case .question(let question, _):
+            let hasOutcome = question.answer == nil && question.commands.isEmpty
+            return lines(of: .question(question, isAnswered: false), columns: columns).count
+                + (hasOutcome ? (columns < 70 ? 2 : 1) : 0)
+        }
+    }
 
     func lecturePane(_ pane: Size) -> Canvas {
-        guard let lecture else { return Canvas(pane) }
-        let keys =
-            lecture.isSilent && lecture.ending == nil ? "plays by itself, q: end" : "Page Down: next, Page Up: back"
         var canvas = Canvas(pane)
-        let style = Style(.sky, isBold: true)
-        canvas.frame(
-            symbols.focusFrame, title: lectureTitle(lecture),
-            note: pane.columns >= 70 ? voteLine ?? keys : lecture.isSilent ? "" : lecture.progress,
-            style: style, titleStyle: style)
-        let lines = lectureLines(columns: pane.columns - 4)
-        for (index, line) in lines.prefix(canvas.inside.rows).enumerated() {
-            canvas.write(line, row: 1 + index, column: 2, limit: pane.columns - 4)
+        guard let lecture else { return canvas }
+        let note =
+            pane.columns < 70
+            ? (lecture.isSilent ? nil : lecture.progress)
+            : voteLine ?? (lecture.isSilent && lecture.ending == nil ? "plays by itself, q: end" : nil)
+        let end = pane.columns - (note.map { Glyph.width(of: $0) + 3 } ?? 0)
+        canvas.fill(symbols.barLine, row: 0, columns: 0..<pane.columns, style: .faint)
+        canvas.write(" \(lectureTitle(lecture)) ", row: 0, column: 0, style: .faint, limit: end, cutMark: "… ")
+        if let note { canvas.write(" \(note) ", row: 0, column: end, style: .plain) }
+        let lines = lectureLines(columns: pane.columns - 2)
+        for (index, line) in lines.prefix(pane.rows - 1).enumerated() {
+            canvas.write(line, row: 1 + index, column: 1, limit: pane.columns - 1)
         }
-        if lines.count > canvas.inside.rows {
-            canvas.writeRight(" \(symbols.ellipsis)", row: canvas.inside.rows, before: pane.columns - 2, style: style)
+        if lines.count >= pane.rows {
+            canvas.writeRight(" \(symbols.ellipsis)", row: pane.rows - 1, before: pane.columns, style: .plain.bold)
         }
         return canvas
     }
@@ -53,11 +67,6 @@ extension Model {
             .joined(separator: " \(symbols.separator) ")
     }
 
-    /// Returns `style`, highlighted while the lesson's text mentions the node.
-    func mark(_ style: Style, of node: NodeState) -> Style {
-        lecture?.words.contains("\(node.id)") == true ? style.bold.reversed : style
-    }
-
     private static func wrapped(_ text: String, columns: Int, _ style: Style) -> [StyledText] {
         Glyph.wrapped(text, columns: columns).map { [($0, style)] }
     }
@@ -69,17 +78,17 @@ extension Model {
         func lines(_ text: String, _ style: Style) -> [StyledText] { Model.wrapped(text, columns: columns, style) }
         if lecture.isRestoring {
             return lines("\(symbols.ellipsis) preparing step \(lecture.firstStep) on a fresh cluster", .faint)
-                + lines(missingPhones ?? "", Style(.orange)).filter { !$0[0].text.isEmpty }
+                + lines(missingPhones ?? "", .plain)
         }
         if lecture.isAtLatest, let ending = lecture.ending {
-            return lines(ending.text, ending.isTrouble ? Style(.vermilion, isBold: true) : Style(.green, isBold: true))
+            return lines(ending.text, ending.isTrouble ? .fault : .plain.bold)
                 + lines(afterEnding(of: lecture), .faint)
         }
         let work =
             lecture.isAtLatest && lecture.isDisturbed
-            ? lines("You changed the cluster. Page Down: take this step again, on a fresh one.", Style(.orange))
+            ? lines("You changed the cluster. Page Down: take this step again, on a fresh one.", .plain)
             : lecture.isWorking
-                ? missingPhones.map { lines($0, Style(.orange)) } ?? lines(workLine(of: lecture), .faint) : []
+                ? missingPhones.map { lines($0, .plain) } ?? lines(workLine(of: lecture), .faint) : []
         return (lecture.slide.map { self.lines(of: $0, columns: columns) } ?? []) + work
     }
 
@@ -87,54 +96,10 @@ extension Model {
         switch slide {
         case .sentence(let text): Model.wrapped(text, columns: columns, .plain.bold)
         case .question(let question, let isAnswered):
-            Model.wrapped(question.sentence, columns: columns, Style(.yellow, isBold: true))
+            Model.wrapped(question.sentence, columns: columns, .plain.bold)
                 + lines(ofChoicesOf: question, isAnswered: isAnswered, columns: columns)
-                + Model.wrapped(
-                    isAnswered ? outcome(of: question) ?? "" : "", columns: columns, Style(.green, isBold: true)
-                )
-                .filter { !$0[0].text.isEmpty }
+                + Model.wrapped(isAnswered ? outcome(of: question) ?? "" : "", columns: columns, .plain.bold)
         }
-    }
-
-    /// Returns the number of the choice in each row of a question, if no choices share a row. The sentence has none.
-    func choicesByRow(of question: Question, columns: Int) -> [Int?] {
-        var rows: [Int?] = Glyph.wrapped(question.sentence, columns: columns).map { _ in nil }
-        for (index, choice) in question.choices.enumerated() {
-            for _ in Glyph.wrapped("1 \(choice)", columns: columns - 2) { rows.append(index + 1) }
-        }
-        return rows
-    }
-
-    /// Returns the choices, each on its own line. They share lines if there isn't enough room for that.
-    private func lines(ofChoicesOf question: Question, isAnswered: Bool, columns: Int) -> [StyledText] {
-        let isCompact = choicesByRow(of: question, columns: columns).count > mostLectureRows - 2 && !showsStage
-        let choices = question.choices.enumerated().map { index, choice -> (text: String, style: Style) in
-            let isRight = isAnswered && index + 1 == question.answer
-            let mark = lecture?.guess == index + 1 ? symbols.selection : " "
-            let style: Style =
-                isRight ? Style(.green, isBold: true) : isAnswered && question.answer != nil ? .faint : .plain
-            let votes = isAnswered ? self.votes(forChoice: index + 1, of: question, isCompact: isCompact) : ""
-            return ("\(mark) \(index + 1) \(choice)\(isRight ? " \(symbols.tick)" : "")\(votes)", style)
-        }
-        guard isCompact, choices.allSatisfy({ Glyph.width(of: $0.text) < columns }) else {
-            // The first two columns show which choice was guessed.
-            return choices.flatMap { choice in
-                Glyph.wrapped(String(choice.text.dropFirst(2)), columns: columns - 2).enumerated().map { line, text in
-                    [((line == 0 ? choice.text.prefix(2) : "  ") + text, choice.style)]
-                }
-            }
-        }
-        var (lines, width) = ([StyledText](), 0)
-        for choice in choices {
-            let next = Glyph.width(of: choice.text) + 1
-            if lines.isEmpty || width + next > columns {
-                lines.append([])
-                width = 0
-            }
-            lines[lines.count - 1].append((choice.text + " ", choice.style))
-            width += next
-        }
-        return lines
     }
 
     private func workLine(of lecture: Lecture) -> String {

@@ -28,7 +28,7 @@ struct LectureStory: Sendable {
     /// A sentence or a question, with the cluster as it was then.
     struct Step: Sendable {
         var slide: Slide
-        /// The panes, as an SVG picture.
+        /// The picture, as SVG.
         var picture = ""
     }
 

@@ -36,7 +36,7 @@ extension Model {
             // A held message is drawn between its sender and the mark.
             let share = !state.isCut ? 0.2 : isBothWays ? 0.5 : 0.22
             guard let point = ring.point(from: state.from, to: state.to, share: share) else { continue }
-            let style = Style(state.isCut ? .vermilion : .purple, isBold: true)
+            let style = Style(state.isCut ? .red : .purple, isBold: true)
             let (row, column) = (1 + point.row, 1 + point.column)
             canvas.write(state.isCut ? symbols.cut : symbols.held, row: row, column: column, style: style)
             taken.insert([row, column])

@@ -1,4 +1,5 @@
 import Canvas
+import Painter
 import RaftCore
 import RaftEvents
 
@@ -14,7 +15,9 @@ extension Model {
             clusterState.isOnlyAsked
             ? "a running cluster tells only where each log ends"
             : "cell = term, filled = committed, \(symbols.nextMark) next, \(symbols.matchMark) match"
-        var canvas = framed(.logs, size, title: "Logs\(range)", note: size.columns >= 70 ? legend : "")
+        var canvas = framed(
+            .logs, size, title: "Logs\(range)" + hiddenNodesNote(rows: size.rows - 2),
+            note: size.columns >= 70 ? legend : "")
         // If there isn't enough room for all rows, omit the indices rather than a node.
         let top = canvas.inside.rows > clusterState.nodes.count ? 2 : 1
         if top > 1 { drawRuler(window, on: &canvas) }
@@ -115,11 +118,11 @@ extension Model {
 
     private func cellStyle(_ term: Term, at index: LogIndex, of node: NodeState) -> Style {
         if isAtFault(index, of: node.id) {
-            return Style(.vermilion, isBold: true, isReversed: true, isUnderlined: true)
+            return Style(.red, isBold: true, isReversed: true, isUnderlined: true)
         }
         guard node.isRunning else { return .faint }
-        let ink = Symbols.ink(of: term)
-        return index <= node.commit ? Style(ink, isReversed: true) : Style(ink, isDim: true)
+        let ink = Ink(term)
+        return index <= node.commit ? Style(ink, isReversed: true) : Style(ink, isBold: true)
     }
 
     private func drawMarks(

@@ -51,8 +51,7 @@ extension Model {
     mutating func showMoment(after index: Int) {
         guard !chronicle.timeline.isEmpty else { return }
         let index = min(max(index, chronicle.timeline.startIndex), chronicle.timeline.endIndex - 1)
-        let (clusterState, service) = chronicle.timeline.moment(after: index)
-        past = Past(index: index, clusterState: clusterState, service: service)
+        past = chronicle.timeline.moment(after: index)
         viewport.eventsBack = 0
         viewport.selectExisting(among: clusterState.nodes)
     }

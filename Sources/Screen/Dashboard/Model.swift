@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Picture
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -30,6 +31,9 @@ package struct Model: Sendable {
     var presentNow = Instant.zero
     /// The focus, the selected node and the scroll positions of the panes.
     var viewport = Viewport()
+    /// The order of the cards at the last drawing, and their way there.
+    var seats: [NodeID] = []
+    var glide: Glide?
     /// The lesson on the screen; `nil` if there is none.
     package internal(set) var lecture: Lecture?
     /// The lesson that ended last. Page Down leads on from there.
@@ -113,6 +117,7 @@ package struct Model: Sendable {
         var index: Int
         var clusterState: ClusterState
         var service: Service
+        var recent: RecentEvents
     }
 
     /// The view or line editor that receives the keys.

@@ -1,12 +1,17 @@
 import Canvas
+import Painter
 import RaftCore
 import RaftEvents
 
 /// The item under the mouse pointer.
 enum MouseTarget: Hashable, Sendable {
-    /// A node, in this pane.
-    case node(NodeID, Model.Pane)
-    /// A line of the events pane, by the timeline index of its event.
+    /// A node, in this pane; `nil` in the picture.
+    case node(NodeID, Model.Pane?)
+    /// A link in the picture.
+    case link(NodeID, NodeID)
+    /// The wall of a partition.
+    case wall
+    /// A line of the events pane or of the story, by the timeline index of its event.
     case event(Int)
     /// Anything else in a pane.
     case pane(Model.Pane)
@@ -32,7 +37,7 @@ extension Model {
         case .page(let page): return line(row: row - 1, column: column, of: page).map { .line($0) }
         case .watching, .prompt, .filter, .link: break
         }
-        if showsStage { return nil }
+        guard display.showsDetails else { return pictureTarget(row: row - 1, column: column) }
         for (pane, area) in panes {
             let (row, column) = (row - 1 - area.row, column - area.column)
             guard area.size.contains(row: row, column: column) else { continue }
@@ -41,17 +46,25 @@ extension Model {
         return nil
     }
 
+    private func pictureTarget(row: Int, column: Int) -> MouseTarget? {
+        let area = pictureArea
+        guard area.contains(row: row, column: column) else { return nil }
+        return switch painter(size: area.size).target(row: row - area.row, column: column) {
+        case .node(let node)?: .node(node, nil)
+        case .link(let one, let other)?: .link(one, other)
+        case .wall?: .wall
+        case .story(let index)?: .event(index)
+        case nil: nil
+        }
+    }
+
     private func target(in pane: Pane, _ size: Size, row: Int, column: Int) -> MouseTarget {
         switch pane {
         case .cluster:
             if let node = clusterNode(row: row, column: column, in: size) { return .node(node, pane) }
         case .nodes:
-            // The lesson's pane has no heading, and more rows for each node.
-            let height = showsLogsAtNodes ? rowsForNode(rows: size.rows - 2) : 1
-            let top = showsLogsAtNodes ? 1 : 2
-            let nodes = Array(visibleNodes(rows: (size.rows - 1 - top) / height))
-            let number = (row - top) / height
-            if nodes.indices.contains(number), row >= top, row < size.rows - 1 { return .node(nodes[number].id, pane) }
+            let nodes = Array(visibleNodes(rows: size.rows - 3))
+            if nodes.indices.contains(row - 2) { return .node(nodes[row - 2].id, pane) }
         case .events:
             let lines = eventRows(in: size)
             if lines.indices.contains(row - 1) { return .event(lines[row - 1].index) }
@@ -70,13 +83,6 @@ extension Model {
 
     private func lesson(row: Int, chosen: Int) -> Int? {
         row < 1 ? nil : visibleLessons(chosen: chosen).dropFirst((row - 1) / rowsForLesson).first
-    }
-}
-
-extension Model.Area {
-    /// Whether the rectangle contains a cell of the screen. Rows are counted from below the status line.
-    fileprivate func contains(row: Int, column: Int) -> Bool {
-        size.contains(row: row - self.row, column: column - self.column)
     }
 }
 

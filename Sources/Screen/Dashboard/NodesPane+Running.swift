@@ -22,7 +22,7 @@ extension Model {
             + clusterState.nodes.filter { $0.isRunning }.flatMap { node -> StyledText in
                 guard let report = node.report else { return [] }
                 let text = ([ByteCount.text(of: report.size)] + report.alarms).joined(separator: " ")
-                let style = report.alarms.isEmpty ? Style.plain : Style(.vermilion, isBold: true)
+                let style = report.alarms.isEmpty ? Style.plain : Style(.red, isBold: true)
                 return [("\(node.id) ", .faint), (text, style), ("  ", .plain)]
             }
     }
@@ -34,7 +34,7 @@ extension Model {
         return [
             .fact("name", report.name), .fact("address", report.address), .fact("version", report.version),
             .fact("database", report.database),
-        ] + (alarms.isEmpty ? [] : [.fact("alarms", alarms, Style(.vermilion, isBold: true))])
+        ] + (alarms.isEmpty ? [] : [.fact("alarms", alarms, Style(.red, isBold: true))])
     }
 }
 

@@ -1,4 +1,5 @@
 import Canvas
+import Picture
 import RaftCore
 import RaftEvents
 
@@ -6,14 +7,7 @@ import RaftEvents
 // visible. The column shows its leader instead, or the time since it last heard from one, with its election timeout.
 
 extension Model {
-    /// Returns the time since the node last heard from a leader; `nil` while heartbeats arrive on time, or if the time
-    /// is unknown.
-    func silence(of node: NodeState) -> Interval? {
-        guard !clusterState.isOnlyAsked, let since = node.silentSince, let heartbeat = clusterState.settings?.heartbeat
-        else { return nil }
-        let silence = now - since
-        return node.leader == nil || silence > heartbeat + heartbeat ? max(.zero, silence) : nil
-    }
+    func silence(of node: NodeState) -> Interval? { clusterState.silence(of: node, at: now) }
 
     /// Whether the screen shows the time since a node last heard from a leader. It changes as time passes.
     var showsSilence: Bool {

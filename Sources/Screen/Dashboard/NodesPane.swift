@@ -1,5 +1,7 @@
 import Canvas
 import KeyValue
+import Painter
+import Picture
 import RaftCore
 import RaftEvents
 
@@ -31,7 +33,7 @@ extension Model {
             return [(word, style)]
         },
         NodesColumn(title: "term", width: 4, isNumber: true) { _, node, _ in
-            [("\(node.term)", node.isRunning ? Style(Symbols.ink(of: node.term)) : .faint)]
+            [("\(node.term)", node.isRunning ? Style(Ink(node.term)) : .faint)]
         },
         indexColumn("last", width: 5) { $0.log.last },
         // A node keeps its commit index and its applied index only in memory.
@@ -64,15 +66,16 @@ extension Model {
             let cells: [StyledText] = [[(column.title, .faint)]] + nodes.map { column.value(self, $0, width) }
             for (row, cell) in cells.enumerated() {
                 let first = column.isNumber ? start + width - cell.reduce(0) { $0 + Glyph.width(of: $1.text) } : start
-                canvas.write(cell, row: 1 + row, column: first, limit: edge - first)
+                canvas.write(cell, row: 1 + row, column: first, limit: edge - first, cutMark: "…")
             }
             start += width + column.gap
         }
     }
 
     func nodesPane(_ size: Size) -> Canvas {
-        var canvas = framed(
-            .nodes, size, title: "Nodes" + (clusterState.began?.engine.map { ": \($0)" } ?? ""), note: loadNote)
+        let title =
+            "Nodes" + hiddenNodesNote(rows: size.rows - 3) + (clusterState.began?.engine.map { ": \($0)" } ?? "")
+        var canvas = framed(.nodes, size, title: title, note: loadNote)
         let inside = canvas.inside
         drawTable(of: visibleNodes(rows: inside.rows - 1), on: &canvas)
         let free = inside.rows - 1 - clusterState.nodes.count
@@ -80,34 +83,24 @@ extension Model {
             let stores =
                 clusterState.isDerived
                 ? [("?: messages don't show it", Style.faint)] : clusterState.isOnlyAsked ? databasesText : storesText
-            canvas.write(stores, row: inside.rows, column: 2, limit: inside.columns - 1)
+            canvas.write(stores, row: inside.rows, column: 2, limit: inside.columns - 1, cutMark: symbols.ellipsis)
         }
         if free >= 4 { drawActivity(row: inside.rows - 2, on: &canvas) }
         return canvas
     }
 
     /// The target rate of the load (steady writes by clients), and its actual rate.
-    private var loadNote: String {
+    var loadNote: String {
         guard let load = clusterState.load else { return "" }
         let through = Int(chronicle.statistics.perSecond({ $0.loaded }, at: now).rounded())
         return "load \(load.rate.grouped)/s: \(through.grouped)/s done"
-    }
-
-    /// Returns the nodes that fit into `rows`, including the selected one.
-    func visibleNodes(rows: Int) -> ArraySlice<NodeState> {
-        let nodes = clusterState.nodes
-        guard nodes.count > rows else { return nodes[...] }
-        guard rows > 0 else { return [] }
-        let index = nodes.firstIndex { $0.id == viewport.selected } ?? 0
-        let first = min(max(0, index - rows / 2), nodes.count - rows)
-        return nodes[first..<first + rows]
     }
 
     /// Returns a node's name and the sign of its role.
     func label(of node: NodeState) -> StyledText {
         let (sign, _, style) = symbols.appearance(of: node)
         return [
-            ("\(node.id)", mark(node.id == viewport.selected ? style.bold : style, of: node)), (" ", .plain),
+            ("\(node.id)", node.id == viewport.selected ? style.bold : style), (" ", .plain),
             (sign, style),
         ]
     }
@@ -136,7 +129,7 @@ extension Model {
             return node.hasLeft ? "" : node.isWiped ? "wiped" : clusterState.isDerived ? "" : "on disk"
         }
         if node.isPaused { return "paused" }
-        if node.disk != .ok { return Model.word(for: node.disk) }
+        if node.disk != .ok { return node.disk.word }
         let needed = (node.members ?? Configuration(count: max(1, clusterState.nodes.count))).majority
         switch node.standing {
         case .leader: return node.transferTarget.map { "to \($0)" }
@@ -152,16 +145,6 @@ extension Model {
     }
 
     private func isOff(_ rule: Rule) -> Bool { clusterState.settings?.rulesOff.contains(rule.name) == true }
-
-    /// Returns a disk's condition in at most eight letters, the minimum width of the column.
-    private static func word(for disk: DiskCondition) -> String {
-        switch disk {
-        case .ok: ""
-        case .stall: "stalled"
-        case .full: "full"
-        case .fail: "failing"
-        }
-    }
 
     /// Returns the time until the node's election timeout as a bar of at most ten columns.
     private func timer(of node: NodeState, width: Int) -> StyledText {
@@ -193,7 +176,8 @@ extension Model {
             if store.count > limit { pairs.append("\(symbols.ellipsis)\(store.count - limit) more") }
             // Messages don't show the stores of another program's nodes.
             let nothing = clusterState.isDerived ? "?" : "empty"
-            return [("n\(names) ", .faint), ((pairs.isEmpty ? nothing : pairs.joined(separator: " ")) + "  ", .plain)]
+            let gap = nodes == groups.first?.nodes ? "" : "  "
+            return [("\(gap)n\(names) ", .faint), (pairs.isEmpty ? nothing : pairs.joined(separator: " "), .plain)]
         }
     }
 

@@ -124,7 +124,10 @@ package struct Plain: Sendable {
     private mutating func perform(_ command: Command) -> (lines: [String], effects: [Effect]) {
         guard isLessonOver, !command.isOfClock else { return ([], [.perform(command)]) }
         isLessonOver = false
-        return ([Lecture.farewell], [.endLesson, .restore] + (command.isDoneByRestoring ? [] : [.perform(command)]))
+        return (
+            [Lecture.farewell(clusterState)],
+            [.endLesson, .restore] + (command.isDoneByRestoring ? [] : [.perform(command)])
+        )
     }
 
     private static func help(matching filter: String) -> [String] {

@@ -61,16 +61,17 @@ struct Promises: Sendable {
 }
 
 extension Model {
-    /// The height of the counter.
-    static let promiseRows = 3
-
-    /// The counter as words, for screens without room for large digits; `nil` if the lesson has none.
-    var promiseLine: (text: String, style: Style)? {
-        guard let count = lecture?.promises?.count(at: past?.index ?? .max) else { return nil }
-        return ("promised \(count.promised), lost \(count.lost)", Model.style(ofLost: count.lost))
+    /// The height of the counter in large digits; 0 if the lesson has none, or if there is no room for them.
+    var counterRows: Int {
+        lecture?.promises != nil && size.rows >= Model.fullSize.rows && !display.showsDetails ? 3 : 0
     }
 
-    private static func style(ofLost count: Int) -> Style { Style(count > 0 ? .vermilion : .green, isBold: true) }
+    /// The counter as words, for screens without room for large digits; `nil` if the lesson has none.
+    var promiseLine: String? {
+        lecture?.promises.map { $0.count(at: past?.index ?? .max) }.map { "promised \($0.promised), lost \($0.lost)" }
+    }
+
+    private static func style(ofLost count: Int) -> Style { Style(count > 0 ? .red : .plain, isBold: true) }
 
     /// Draws the counter, readable from the last row.
     func drawPromises(row: Int, on canvas: inout Canvas) {

@@ -35,45 +35,30 @@ struct Service: Sendable {
         var commit: Instant?
     }
 
-    /// An entry that a node has removed from its log.
-    struct Removed: Sendable {
-        var node: NodeID
-        var term: Term
-        /// The entry's content; `nil` if it is unknown.
-        var entry: ObservedEntry?
-        /// The timeline index of the event that reported the removal.
-        var index: Int
-    }
-
     private(set) var operations: [Operation] = []
     private(set) var faults: [Fault] = []
     /// When the cluster lost its leader; `nil` if it has one, or if the time is unknown.
     private(set) var leaderlessSince: Instant?
     /// The positions of clients' entries that nodes removed, because the leader has other entries there.
     private var struck: Set<LogPosition> = []
-    private var removed: [Removed] = []
-    /// The commit index of each node at its last stop.
-    private(set) var lastCommits: [NodeID: LogIndex] = [:]
 
     /// The number of clients' entries that were removed from logs. An entry counts once, even if several nodes removed
     /// it.
     var struckOut: Int { struck.count }
 
-    /// Returns the entries that `node` has removed since this timeline index.
-    func removed(from node: NodeID, since index: Int) -> [Removed] {
-        removed.filter { $0.node == node && $0.index > index }
-    }
-
-    private static let removedMax = 200
     private static let operationsMax = 200
     private static let faultsMax = 50
 
-    /// Remembers the entries and the commit index that an event removes. `clusterState` doesn't include the event yet, so that they are still
-    /// in its logs.
-    mutating func noteRemovals(by event: Event, index: Int, given clusterState: ClusterState) {
-        if case .node(let node, _, .stopped) = event.kind { lastCommits[node] = clusterState[node]?.commit }
-        guard case .node(let node, _, .raft(.truncated(let truncated))) = event.kind else { return }
-        strike(truncated, on: clusterState[node], index: index)
+    /// Counts the entries that an event removes. `clusterState` doesn't include the event yet, so that they are still in
+    /// its logs.
+    mutating func noteRemovals(by event: Event, given clusterState: ClusterState) {
+        guard case .node(let node, _, .raft(.truncated(let truncated))) = event.kind, let log = clusterState[node]?.log,
+            truncated.first <= truncated.last
+        else { return }
+        for raw in truncated.first.rawValue...truncated.last.rawValue {
+            guard let entry = log.entry(at: LogIndex(raw)), entry.isCommand else { continue }
+            struck.insert(LogPosition(term: entry.term, index: LogIndex(raw)))
+        }
     }
 
     /// Applies an event that `clusterState` already includes.
@@ -111,18 +96,6 @@ struct Service: Sendable {
         }
         operations.append(Operation(call: call, at: moment, index: index))
         if operations.count > 2 * Service.operationsMax { operations.removeFirst(Service.operationsMax) }
-    }
-
-    private mutating func strike(_ truncated: Truncated, on node: NodeState?, index: Int) {
-        guard let node, truncated.first <= truncated.last else { return }
-        for raw in truncated.first.rawValue...truncated.last.rawValue {
-            let position = LogIndex(raw)
-            guard let term = node.log.term(at: position) else { continue }
-            let entry = node.log.entry(at: position)
-            removed.append(Removed(node: node.id, term: term, entry: entry, index: index))
-            if entry?.isCommand == true { struck.insert(LogPosition(term: term, index: position)) }
-        }
-        if removed.count > 2 * Service.removedMax { removed.removeFirst(Service.removedMax) }
     }
 
     private mutating func noteLeader(_ hasLeader: Bool, at moment: Instant) {

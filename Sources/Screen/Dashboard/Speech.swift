@@ -1,10 +1,13 @@
 import Canvas
+import Painter
+import Picture
 import Script
 
 // The screen for screen readers.
 
 extension Model {
-    /// Returns the lines of a drawn screen in reading order: pane by pane, without frames and the dots of links.
+    /// Returns the lines of a drawn screen in reading order: the picture in words, or pane by pane without frames and
+    /// the dots of links.
     package func spokenLines(of canvas: Canvas) -> [String] {
         func lines(_ rows: Range<Int>, _ columns: Range<Int>) -> [String] {
             rows.clamped(to: 0..<canvas.size.rows).map { row in
@@ -17,7 +20,12 @@ extension Model {
             case .help, .lessons, .page: true
             case .watching, .prompt, .filter, .link: pageBehind != nil
             }
-        let areas = isCovered || showsStage || !isLargeEnough ? [] : panes.map { $0.1 }
+        if !isCovered, isLargeEnough, !display.showsDetails {
+            let area = pictureArea
+            return lines(0..<1 + area.row, 0..<size.columns) + picture.spokenLines
+                + lines(1 + area.rows.upperBound..<size.rows, 0..<size.columns)
+        }
+        let areas = isCovered || !isLargeEnough ? [] : panes.map { $0.1 }
         let top = areas.map { 1 + $0.row }.min() ?? 0
         let bottom = min(size.rows, areas.map { 1 + $0.row + $0.size.rows }.max() ?? 0)
         let middle = areas.flatMap { area in

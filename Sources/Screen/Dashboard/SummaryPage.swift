@@ -1,4 +1,5 @@
 import Canvas
+import Painter
 import RaftEvents
 import Script
 
@@ -10,17 +11,8 @@ extension Model {
 
     package var hasSummary: Bool { !plan.story.chapters.isEmpty }
 
-    /// The panes of the lesson as a picture, without the lesson's text.
-    var lessonPicture: String {
-        var model = self
-        (model.size, model.mode, model.notice, model.pageBehind) = (Model.fullSize, .watching, Notice(""), nil)
-        (model.viewport, model.display.isStage) = (Viewport(), nil)
-        model.viewport.selected = viewport.selected
-        let top = 1 + (model.showsStage ? model.lectureLines(columns: model.size.columns - 2).count : model.lectureRows)
-        var picture = Canvas(Size(rows: model.size.rows - 2 - top, columns: model.size.columns))
-        picture.draw(model.view(), row: -top, column: 0)
-        return picture.svg(.light)
-    }
+    /// The picture of the lesson's step, as SVG.
+    var lessonPicture: String { painter(size: Size(rows: 19, columns: 80)).paint().svg(.light) }
 
     package var summaryPage: String {
         let facts = summaryFacts.map { "<tr><th>\($0.subject.inHTML)<td>\($0.fact.inHTML)" }

@@ -1,5 +1,6 @@
 import Canvas
 import Explanations
+import Painter
 import RaftCore
 import RaftEvents
 
@@ -27,25 +28,19 @@ struct Symbols {
 
     /// Returns the sign, the word and the style for a node's role or condition.
     func appearance(of node: NodeState) -> (sign: String, word: String, style: Style) {
-        if node.isRunning, node.isPaused { return (held, "paused", Style(.purple)) }
+        if node.isRunning, node.isPaused { return (held, "paused", Style(.red)) }
         return switch node.standing {
         case .follower where node.isOutside: (isASCII ? "o" : "○", "outside", .faint)
         case .follower: (isASCII ? "o" : "○", "follower", .plain)
-        case .precandidate: (isASCII ? "?" : "◔", "pre-cand.", Style(.yellow))
-        case .candidate: (isASCII ? "%" : "◐", "CANDIDATE", Style(.orange, isBold: true))
-        case .leader: (star, "LEADER", Style(.green, isBold: true))
-        case .learner: (isASCII ? "," : "◌", "learner", Style(.blue))
+        case .precandidate: (isASCII ? "?" : "◔", "pre-cand.", Style(Ink(node.term)))
+        case .candidate: (isASCII ? "%" : "◐", "CANDIDATE", Style(Ink(node.term), isBold: true))
+        case .leader: (star, "LEADER", Style(Ink(node.term), isBold: true))
+        case .learner: (isASCII ? "," : "◌", "learner", .plain)
         case .starting: (isASCII ? "~" : "·", "starting", .faint)
-        case .down where node.isUnseen: ("?", "unseen", Style(.yellow))
+        case .down where node.isUnseen: ("?", "unseen", .faint)
         case .down: (isASCII ? "x" : "✕", node.hasLeft ? "removed" : "down", .faint)
-        case .halted: ("!", "halted", Style(.vermilion, isBold: true, isReversed: true))
+        case .halted: ("!", "halted", Style(.red, isBold: true, isReversed: true))
         }
-    }
-
-    /// Returns the colour of a term. Consecutive terms have different colours.
-    static func ink(of term: Term) -> Ink {
-        let inks: [Ink] = [.sky, .orange, .green, .purple, .yellow, .blue, .vermilion]
-        return inks[Int(term.rawValue % UInt64(inks.count))]
     }
 
     /// Returns the sign, the style and the importance of a message in flight.
@@ -56,7 +51,7 @@ struct Symbols {
                 ? (isASCII ? "." : "◦", Style(.sky), 1) : (isASCII ? "@" : "●", Style(.sky, isBold: true), 3)
         case .appendResponse:
             message.isRoutine
-                ? (isASCII ? "+" : "◂", Style(.green), 0) : (isASCII ? "!" : "◃", Style(.vermilion, isBold: true), 4)
+                ? (isASCII ? "+" : "◂", Style(.green), 0) : (isASCII ? "!" : "◃", Style(.red, isBold: true), 4)
         case .timeoutNow: (isASCII ? ">" : "»", Style(.green, isBold: true), 4)
         case .snapshot: (isASCII ? "#" : "▣", Style(.purple, isBold: true), 4)
         case .snapshotResponse: (isASCII ? "-" : "◁", Style(.purple), 2)
@@ -68,7 +63,7 @@ struct Symbols {
         case .voteRequest: ("?", Style(.orange, isBold: true), 4)
         case .voteResponse:
             message.isRejection
-                ? (isASCII ? "n" : "✗", Style(.vermilion), 4) : (isASCII ? "y" : "✓", Style(.orange, isBold: true), 4)
+                ? (isASCII ? "n" : "✗", Style(.red), 4) : (isASCII ? "y" : "✓", Style(.orange, isBold: true), 4)
         }
     }
 
@@ -76,15 +71,13 @@ struct Symbols {
     func sign(of mark: TimelineBar.Kind) -> (String, Style) {
         switch mark {
         case .write: (isASCII ? "." : "·", .plain)
-        case .fault: (isASCII ? "x" : "✕", Style(.vermilion, isBold: true))
-        case .election: (isASCII ? "?" : "◐", Style(.orange, isBold: true))
-        case .leader: (star, Style(.green, isBold: true))
-        case .violation: ("!", Style(.vermilion, isBold: true, isReversed: true))
+        case .fault: (isASCII ? "x" : "✕", Style(.red, isBold: true))
+        case .election: (isASCII ? "?" : "◐", .plain)
+        case .leader: (star, .plain.bold)
+        case .violation: ("!", Style(.red, isBold: true, isReversed: true))
         }
     }
 
-    /// The edges of a filled box. Each leaves half a cell free, so that boxes beside each other don't merge.
-    var filledEdges: (String, String) { isASCII ? ("[", "]") : ("▐", "▌") }
     /// The legend for the signs of messages.
     var legend: String { isASCII ? "@ entry . beat + ack ? vote" : "● entry ◦ beat ◂ ack ? vote" }
 }

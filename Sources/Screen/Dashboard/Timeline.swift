@@ -1,3 +1,4 @@
+import Picture
 import RaftEvents
 
 /// The latest events, from which the cluster's state after any of them can be rebuilt.
@@ -8,6 +9,7 @@ struct Timeline: RandomAccessCollection, Sendable {
     private struct Chapter: Sendable {
         let before: ClusterState
         let service: Service
+        let recent: RecentEvents
         var events: [Event]
     }
 
@@ -25,15 +27,17 @@ struct Timeline: RandomAccessCollection, Sendable {
         return startIndex + (chapters.count - 1) * Timeline.chapterLength + last.events.count
     }
 
-    /// Whether the next event needs a new chapter: call ``beginChapter(with:_:)`` first.
+    /// Whether the next event needs a new chapter: call ``beginChapter(with:_:_:)`` first.
     var beginsChapter: Bool { chapters.last.map { $0.events.count == Timeline.chapterLength } ?? true }
 
     /// Begins a chapter with the state before its first event. Drops the oldest chapter if there are too many.
-    mutating func beginChapter(with clusterState: ClusterState, _ service: Service = Service()) {
+    mutating func beginChapter(
+        with clusterState: ClusterState, _ service: Service = Service(), _ recent: RecentEvents = RecentEvents()
+    ) {
         var events: [Event] = []
         // A growing array can need twice its final memory, and the old buffer while it copies.
         events.reserveCapacity(Timeline.chapterLength)
-        chapters.append(Chapter(before: clusterState, service: service, events: events))
+        chapters.append(Chapter(before: clusterState, service: service, recent: recent, events: events))
         guard chapters.count > Timeline.chaptersMax else { return }
         chapters.removeFirst()
         startIndex += Timeline.chapterLength
@@ -53,16 +57,19 @@ struct Timeline: RandomAccessCollection, Sendable {
         return chapters[chapter].events[rest]
     }
 
-    /// Returns the cluster's state and the clients' calls after the event at `index`, which must still be kept.
-    func moment(after index: Int) -> (clusterState: ClusterState, service: Service) {
+    /// Returns the moment after the event at `index`, which must still be kept.
+    func moment(after index: Int) -> Model.Past {
         let (number, rest) = (index - startIndex).quotientAndRemainder(dividingBy: Timeline.chapterLength)
         let first = startIndex + number * Timeline.chapterLength
-        var (clusterState, service) = (chapters[number].before, chapters[number].service)
+        var clusterState = chapters[number].before
+        var service = chapters[number].service
+        var recent = chapters[number].recent
         for (offset, event) in chapters[number].events[...rest].enumerated() {
-            service.noteRemovals(by: event, index: first + offset, given: clusterState)
+            service.noteRemovals(by: event, given: clusterState)
+            recent.apply(event, index: first + offset, before: clusterState)
             clusterState.apply(event)
             service.apply(event, index: first + offset, given: clusterState)
         }
-        return (clusterState, service)
+        return Model.Past(index: index, clusterState: clusterState, service: service, recent: recent)
     }
 }

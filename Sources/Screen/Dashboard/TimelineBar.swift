@@ -1,4 +1,5 @@
 import Canvas
+import Painter
 import RaftCore
 import RaftEvents
 
@@ -73,10 +74,9 @@ struct TimelineBar: Sendable {
 }
 
 extension Model {
-    /// The row of the timeline bar; `nil` in the stage view, and while the prompt or a notice has its row.
+    /// The row of the timeline bar; `nil` while the prompt or a notice has its row.
     var barRow: Int? {
         if hasTimelineBar { return size.rows - 3 }
-        if showsStage { return nil }
         switch mode {
         case .watching, .lessons, .page:
             // With buttons, a short notice has the last line.
@@ -109,6 +109,7 @@ extension Model {
     /// Draws the bar for all events that are kept, and marks the moment on the screen.
     func drawTimelineBar(row: Int, on canvas: inout Canvas) {
         guard let first = chronicle.timeline.first?.at, let axis = timelineAxis else { return }
+        canvas.fill(symbols.barLine, row: row, columns: 0..<size.columns, style: Style(.shade))
         drawBands(axis, row: row, on: &canvas)
         drawMarks(chronicle.bar.marks.filter { $0.at >= first }, axis, row: row, on: &canvas)
         guard let past else { return }
@@ -124,7 +125,7 @@ extension Model {
                 index + 1 < chronicle.bar.bands.count
                 ? axis.column(of: chronicle.bar.bands[index + 1].at) : size.columns
             canvas.fill(
-                symbols.barLine, row: row, columns: min(start, end)..<end, style: Style(Symbols.ink(of: band.term)))
+                symbols.barLine, row: row, columns: min(start, end)..<end, style: Style(Ink(band.term)))
         }
     }
 
@@ -136,7 +137,7 @@ extension Model {
             return (at: mark.at, rank: mark.kind.rawValue, text: sign, style: style)
         }
         items += chronicle.bar.bands.filter { $0.term > .zero }.map { band in
-            (at: band.at, rank: Int.max, text: "\(band.term)", style: Style(Symbols.ink(of: band.term), isBold: true))
+            (at: band.at, rank: Int.max, text: "\(band.term)", style: Style(Ink(band.term), isBold: true))
         }
         items.sort { ($0.at, $1.rank) < ($1.at, $0.rank) }
         // Under load, the writes before an election would fill its columns, so draw them last. Sorting all marks by

@@ -97,7 +97,10 @@ extension Model {
 
     mutating func scrollLogs(by step: Int) { viewport.scrollLogs(by: step, length: Int(longestLog)) }
 
-    mutating func scrollEvents(by step: Int) { viewport.scrollEvents(by: step, count: shownLines.count) }
+    mutating func scrollEvents(by step: Int) {
+        viewport.scrollEvents(by: step, count: shownLines.count)
+        if viewport.eventsBack > 0 { display.showsDetails = true }
+    }
 
     /// Selects the node with this number, if there is one.
     mutating func select(_ number: Int) {

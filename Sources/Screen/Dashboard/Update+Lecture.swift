@@ -146,7 +146,8 @@ extension Model {
     private mutating func resumeLecture() {
         guard let continuation else {
             if viewport.eventsBack == 0, !isReplay {
-                notice = Notice("these are the latest events; s lists the lessons")
+                notice = Notice(
+                    display.showsDetails ? "these are the latest events; s lists the lessons" : "s lists the lessons")
             }
             scrollEvents(by: -10)
             return
@@ -206,8 +207,8 @@ extension Model {
         (lecture, lectureEnd) = (nil, chronicle.timeline.endIndex)
         returnToPresent()
         if isKept { return effects.append(.endLesson) }
-        notice = Notice(Lecture.farewell + (continuation.map { "; Page Down: \($0.title)" } ?? ""))
-        chronicle.log.add(Lecture.farewell, at: presentNow, weight: .normal)
+        notice = Notice(Lecture.farewell(present) + (continuation.map { "; Page Down: \($0.title)" } ?? ""))
+        chronicle.log.add(Lecture.farewell(present), at: presentNow, weight: .normal)
         // The lesson may have frozen the clock, or slowed it down.
         effects += [.endLesson, .restore, .perform(.speed(speed))]
         if present.rate == 0 { effects.append(.perform(.thaw)) }

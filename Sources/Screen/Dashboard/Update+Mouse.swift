@@ -27,10 +27,10 @@ extension Model {
         (notice, unconfirmed) = (Notice(""), nil)
         switch target {
         case .node(let node, let pane):
-            viewport.focus = pane
+            if let pane { viewport.focus = pane }
             if node == viewport.selected { open(.node(node)) } else { viewport.selected = node }
         case .event(let index):
-            viewport.focus = .events
+            if display.showsDetails { viewport.focus = .events }
             showMoment(after: index)
         case .moment(let index):
             if index == chronicle.timeline.endIndex - 1 { returnToPresent() } else { showMoment(after: index) }
@@ -44,7 +44,7 @@ extension Model {
             guard case .lessons(let chosen) = mode else { break }
             if chosen == number { return handle(.enter) }
             mode = .lessons(number)
-        case .help, nil: break
+        case .help, .link, .wall, nil: break
         }
     }
 
@@ -54,7 +54,7 @@ extension Model {
         let isUp = key == .up
         let lines = isUp ? Model.wheelLines : -Model.wheelLines
         switch target {
-        case .event, .pane(.events): scrollEvents(by: lines)
+        case .event, .pane(.events): if display.showsDetails { scrollEvents(by: lines) }
         case .pane(.logs): scrollLogs(by: lines)
         case .moment: isUp ? goBack(by: 1) : goForward(by: 1)
         case .line, .help: for _ in 0..<Model.wheelLines { handle(key) }
@@ -62,7 +62,7 @@ extension Model {
             // Unlike the arrow keys, the wheel stops at the ends.
             guard case .lessons(let chosen) = mode else { break }
             mode = .lessons(min(max(0, chosen + (isUp ? -1 : 1)), plan.parts.count - 1))
-        case .node, .pane, nil: break
+        case .node, .pane, .link, .wall, nil: break
         }
     }
 

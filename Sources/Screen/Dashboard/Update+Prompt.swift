@@ -102,7 +102,9 @@ extension Model {
             let holds = condition.holds(for: auditedState)
             notice = Notice(
                 holds ? "yes: \(condition)" : "no: \(condition.actual(for: auditedState))", isTrouble: !holds)
-        case .say(let sentence): chronicle.log.add("» \(sentence)", at: presentNow, weight: .important)
+        case .say(let sentence):
+            chronicle.log.add("» \(sentence)", at: presentNow, weight: .important)
+            if !display.showsDetails { notice = Notice("» \(sentence)") }
         case .lesson(let name):
             if let name { visit(name) } else { listLessons() }
         case .next: turnForward()

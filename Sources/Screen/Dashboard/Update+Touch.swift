@@ -1,17 +1,22 @@
 import Canvas
 import ClusterControl
+import Painter
 import RaftCore
 import RaftEvents
 import Script
 
-// A tap is a click that may miss. It also reaches links, and the choices of a question.
+// A tap is a click that may miss. It also reaches links, walls, and the choices of a question.
 
 extension Model {
     mutating func tap(row: Int, column: Int) {
         let target = target(row: row, column: column)
-        if case .watching = mode, !showsStage, row < lectureRows, let choice = choice(inLine: row - 2) {
-            lecture?.guess(choice)
-            return
+        if case .watching = mode {
+            if let choice = choice(row: row, column: column) {
+                lecture?.guess(choice)
+                return
+            }
+            if case .link(let one, let other) = target { return toggleLink(one, other) }
+            if target == .wall { return order(.links(.heal, [])) }
         }
         guard target == .pane(.cluster), let area = panes.first(where: { $0.0 == .cluster })?.1 else {
             return press(target)
@@ -26,18 +31,15 @@ extension Model {
         guard case .watching = mode, let (one, other) = ring.link(near: point, among: drawn) else {
             return press(target)
         }
+        toggleLink(one, other)
+    }
+
+    private mutating func toggleLink(_ one: NodeID, _ other: NodeID) {
         order(.links(isCut(one, other) ? .heal : .cut, [LinkReference(from: .node(one), to: .node(other))]))
     }
 
     private func isCut(_ one: NodeID, _ other: NodeID) -> Bool {
         clusterState.link(from: one, to: other).isCut || clusterState.link(from: other, to: one).isCut
-    }
-
-    /// Returns the number of the choice in this line of the lesson's text; `nil` if it has none, or several.
-    private func choice(inLine line: Int) -> Int? {
-        guard case .question(let question, isAnswered: false)? = lecture?.slide else { return nil }
-        let rows = choicesByRow(of: question, columns: size.columns - 4)
-        return rows.count <= lectureRows - 2 && rows.indices.contains(line) ? rows[line] : nil
     }
 }
 

@@ -78,7 +78,7 @@ extension Model {
         }
         if let first = audit.findings[reportedFindings...].min(by: { $0.sequence < $1.sequence }) {
             notice = Notice("\(first)", isTrouble: true)
-            if let entry = first.entry { showEntry(entry) }
+            if let entry = first.entry, display.showsDetails { showEntry(entry) }
         }
         reportedFindings = audit.findings.count
         // A cluster that is only watched can't be frozen, and a lesson stops at its next sentence.
@@ -95,6 +95,9 @@ extension Model {
             showKeys(answer.result)
         case .node(let node, _, .failed(let reason)):
             notice = Notice("\(node): \(reason)", isTrouble: true)
+        // The picture has no room for the reason.
+        case .node(_, _, .stopped(let stopped)) where stopped.isUnseen == true:
+            notice = Notice(event.explanation.line, isTrouble: true)
         case .command(let command):
             guard let before = command.takesBack else { return }
             notice = Notice("\(command.text): reverts \(before)")

@@ -18,6 +18,9 @@ struct Viewport: Sendable {
     /// Whether all panes show the latest events.
     var isPlain: Bool { !isZoomed && filter.isEmpty && eventsBack == 0 }
 
+    /// Resets everything that only the panes show.
+    mutating func leavePanes() { self = Viewport(selected: selected) }
+
     mutating func changeFocus(by step: Int) {
         let panes = Model.Pane.allCases
         focus = panes[(focus.rawValue + step + panes.count) % panes.count]

@@ -85,7 +85,7 @@ extension Model {
         let count = "\(audience.votes.reduce(0, +))/\(audience.present)"
         let text = count + (audience.isVoting ? audience.endsIn.map { " \($0)s" } ?? "" : "")
         canvas.writeLarge(
-            text, row: size.rows - 5, before: size.columns - 1, style: Style(.yellow, isBold: true), isASCII: isASCII)
+            text, row: size.rows - 5, before: size.columns - 1, style: .plain.bold, isASCII: isASCII)
     }
 
     /// Returns the votes for a choice as a bar, with the count of the previous vote on the question if there was one.

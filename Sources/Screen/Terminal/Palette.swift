@@ -13,12 +13,12 @@ struct Palette {
     private let theme: Theme
 
     /// Defines a colour pair for each ink in ncurses. The pair has the ink's number.
-    init(theme: Theme) {
+    init(theme: Theme, on background: Background?) {
         let colors = cn_colors()
         self.theme = theme
         depth = theme == .mono || colors < 8 ? .none : colors >= 256 ? .full : .eight
         for ink in Ink.allCases where ink != .plain && depth != .none {
-            let color = theme.color(of: ink)
+            let color = theme.color(of: ink, isOnLight: background == .light)
             cn_define_pair(Int16(ink.rawValue), depth == .full ? color.full : color.eight)
         }
     }
@@ -30,7 +30,7 @@ struct Palette {
         if look.isReversed { attributes |= CNReverse }
         if look.isUnderlined { attributes |= CNUnderline }
         // Terminals without grey show dim text instead.
-        if look.isDim || look.ink == .grey && depth != .full { attributes |= CNDim }
+        if depth != .full, look.ink == .grey || style.ink == .shade { attributes |= CNDim }
         return (UInt32(attributes), depth == .none ? 0 : Int16(look.ink.rawValue))
     }
 }

@@ -18,11 +18,17 @@ package final class Terminal {
     package private(set) var size: Size
     /// The colours of canvases. After a change, the next canvas is redrawn completely.
     package var theme: Theme {
-        didSet {
-            guard theme != oldValue else { return }
-            palette = Palette(theme: theme)
-            forget()
-        }
+        didSet { if theme != oldValue { changePalette() } }
+    }
+
+    /// The terminal's background; `nil` if it is unknown. It may change when the terminal's answer arrives with the keys.
+    package private(set) var background: Background? {
+        didSet { if (background == .light) != (oldValue == .light) { changePalette() } }
+    }
+
+    private func changePalette() {
+        palette = Palette(theme: theme, on: background)
+        forget()
     }
 
     /// The reason why the terminal can't be used, as a sentence for the user.
@@ -58,7 +64,9 @@ package final class Terminal {
                     ? "TERM is not set: set it to your terminal type, like xterm-256color"
                     : "this system can't draw on TERM='\(name)': set TERM to your terminal type, like xterm-256color")
         }
-        palette = Palette(theme: theme)
+        let known = getenv("COLORFGBG").flatMap { Background(colorFGBG: String(cString: $0)) }
+        background = known
+        palette = Palette(theme: theme, on: known)
         let name = getenv("TERM").map { String(cString: $0) } ?? ""
         hasMouse = cn_capability("kmous") != nil || name.contains("xterm")
         reportsMouse = hasMouse
@@ -71,6 +79,8 @@ package final class Terminal {
         // Otherwise ncurses has the size that LINES and COLUMNS say.
         cn_resize(Int32(size.rows), Int32(size.columns))
         enterModes()
+        // The first screen doesn't wait for the answer. Consoles and serial terminals may print the request.
+        if !name.hasPrefix("linux"), !name.hasPrefix("vt") { Terminal.write(Background.query) }
     }
 
     /// Whether the terminal supports mouse events.
@@ -153,6 +163,7 @@ package final class Terminal {
             if piece.bytes.isEmpty { kill(getpid(), SIGHUP) }
             keys += decoder.decode(piece.bytes, at: piece.at)
         }
+        background = decoder.background ?? background
         return keys + decoder.decode([], at: RealTime.now)
     }
 

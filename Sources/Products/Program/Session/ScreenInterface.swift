@@ -42,6 +42,7 @@ final class ScreenInterface: UserInterface {
         var display = options.screen.display
         terminal = try Terminal(theme: display.theme)
         display.mouse = terminal.hasMouse ? .on : .none
+        display.background = terminal.background
         let isASCII = options.screen.ascii || asciiReason != nil
         if !options.screen.ascii { display.asciiReason = asciiReason }
         model = Model(
@@ -100,6 +101,11 @@ final class ScreenInterface: UserInterface {
             nextDrawing = 0
         }
         let keys = terminal.takeKeys() + (audience?.takeKeys() ?? [])
+        if terminal.background != model.display.background {
+            model.display.background = terminal.background
+            isStale = true
+            nextDrawing = 0
+        }
         // Show the result at once, with the events that have arrived by then.
         if !keys.isEmpty { nextDrawing = 0 }
         return inputs + keys.map { .message(.key($0)) }
@@ -122,6 +128,7 @@ final class ScreenInterface: UserInterface {
 
     func show() {
         guard isStale || model.isMoving, RealTime.now >= nextDrawing else { return }
+        model.animate(at: RealTime.now)
         let canvas = model.view()
         terminal.theme = model.display.theme
         terminal.reportsMouse = model.display.mouse == .on

@@ -9,10 +9,13 @@ struct ScreenOptions: ParsableArguments {
     @Option(help: "Record the screen in this file, for asciinema.", completion: .file())
     var record: String?
 
+    @Flag(help: "Start with the details, which have five panes, instead of the picture.")
+    var details = false
+
     @Flag(help: "Use only ASCII characters.")
     var ascii = false
 
-    @Option(help: "The colours (default: dark, or mono if NO_COLOR is set).")
+    @Option(help: "The colours (default: dark or light, like the terminal; mono if NO_COLOR is set).")
     var theme: Theme?
 
     @Flag(help: "Use no screen: print a line for each event, and read commands from standard input.")
@@ -23,7 +26,11 @@ struct ScreenOptions: ParsableArguments {
     }
 
     /// The initial display settings.
-    var display: DisplaySettings { DisplaySettings(theme: theme ?? (Self.wantsNoColor ? .mono : .dark)) }
+    var display: DisplaySettings {
+        var display = DisplaySettings(theme: theme ?? (Self.wantsNoColor ? .mono : nil))
+        display.showsDetails = details
+        return display
+    }
 
     /// Prepares the terminal for drawing. Returns which characters it shows.
     ///

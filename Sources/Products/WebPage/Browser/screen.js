@@ -66,10 +66,10 @@ function paintRow(row, runs) {
   pen.rect(0, y, pen.canvas.width, height)
   pen.clip()
   for (const [ink, look, letters] of runs) {
-    const cells = [...letters], [isBold, isDim, isReversed, isUnderlined] = [1, 2, 4, 8].map(bit => look & bit)
-    Object.assign(pen, { globalAlpha: 1, fillStyle: isReversed ? colours.inks[ink] : colours.paper, font: font(isBold) })
+    const cells = [...letters], [isBold, isReversed, isUnderlined] = [1, 2, 4].map(bit => look & bit)
+    Object.assign(pen, { fillStyle: isReversed ? colours.inks[ink] : colours.paper, font: font(isBold) })
     pen.fillRect(x, y, cells.length * width, height)
-    Object.assign(pen, { globalAlpha: isDim ? .65 : 1, fillStyle: isReversed ? colours.paper : colours.inks[ink] })
+    pen.fillStyle = isReversed ? colours.paper : colours.inks[ink]
     if (isUnderlined) pen.fillRect(x, y + height - Math.ceil(cell.ratio), cells.length * width, Math.ceil(cell.ratio))
     // Letter by letter, because phones take signs from fonts with other widths. An empty cell is half of a wide letter.
     cells.forEach((letter, index) => {

@@ -1,5 +1,6 @@
 import Canvas
 import Explanations
+import Painter
 import RaftCore
 import RaftEvents
 
@@ -33,8 +34,8 @@ extension Model {
             let committed = holders.filter { $0.isRunning && $0.commit >= index }
             let style =
                 clusterState.nodes.contains { isAtFault(index, of: $0.id) }
-                ? Style(.vermilion, isBold: true, isReversed: true, isUnderlined: true)
-                : Style(Symbols.ink(of: term), isReversed: !committed.isEmpty)
+                ? Style(.red, isBold: true, isReversed: true, isUnderlined: true)
+                : Style(Ink(term), isReversed: !committed.isEmpty)
             let stored =
                 Model.names(clusterState.isDerived ? holders : holders.filter { $0.durable >= index })
                 + (waiting.isEmpty ? "" : " (+\(waiting.count) not yet)")

@@ -1,5 +1,6 @@
 import Canvas
 import KeyValue
+import Painter
 import RaftCore
 import RaftEvents
 
@@ -15,8 +16,8 @@ extension Model {
     private func standingLines(_ node: NodeState) -> [Page.Line] {
         let (sign, word, style) = symbols.appearance(of: node)
         var lines = [Page.Line.fact("role", "\(sign) \(word)" + (node.isPaused ? ", paused" : ""), style)]
-        if let halted = node.halted { lines.append(.fact("halted", halted, Style(.vermilion, isBold: true))) }
-        if let failure = node.failure { lines.append(.fact("failed", failure, Style(.vermilion, isBold: true))) }
+        if let halted = node.halted { lines.append(.fact("halted", halted, Style(.red, isBold: true))) }
+        if let failure = node.failure { lines.append(.fact("failed", failure, Style(.red, isBold: true))) }
         lines.append(.fact("leader", node.leader?.description ?? "unknown"))
         lines.append(.fact("members", node.members?.description ?? "as the cluster began"))
         if let port = node.port { lines.append(.fact("listens on", "127.0.0.1:\(port)")) }
@@ -37,8 +38,8 @@ extension Model {
 
     private func persistentLines(_ node: NodeState) -> [Page.Line] {
         var lines = [Page.Line.heading("Persistent state, on disk before the node answers (Figure 2)")]
-        if node.isWiped { return lines + [.fact("disk", "wiped: no term, vote or log", Style(.vermilion))] }
-        lines.append(.fact("currentTerm", "\(node.term)", Style(Symbols.ink(of: node.term))))
+        if node.isWiped { return lines + [.fact("disk", "wiped: no term, vote or log", Style(.red))] }
+        lines.append(.fact("currentTerm", "\(node.term)", Style(Ink(node.term))))
         lines.append(.fact("votedFor", node.vote?.description ?? "none in this term"))
         lines.append(
             .fact(
@@ -58,7 +59,7 @@ extension Model {
             lines.append(.fact("", "receiving the leader's: \(incoming.received) of \(incoming.size) bytes"))
         }
         lines.append(.fact("incarnation", "\(node.incarnation)"))
-        if node.disk != .ok { lines.append(.fact("disk", node.disk.rawValue, Style(.vermilion, isBold: true))) }
+        if node.disk != .ok { lines.append(.fact("disk", node.disk.rawValue, Style(.red, isBold: true))) }
         return lines
     }
 

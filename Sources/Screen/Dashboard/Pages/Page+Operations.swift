@@ -19,7 +19,7 @@ extension Model {
     /// The audit's verdict in one line.
     private var verdictLine: Page.Line {
         let findings = audit.findings.filter(isShown)
-        if let first = findings.first { return .fact("verdict", "\(first)", Style(.vermilion, isBold: true)) }
+        if let first = findings.first { return .fact("verdict", "\(first)", Style(.red, isBold: true)) }
         if clusterState.isOnlyAsked {
             return .fact("verdict", "nothing is checked on a cluster that is only looked at", .faint)
         }
@@ -45,10 +45,10 @@ extension Model {
                 shownService.struckOut.of("entry removed", "entries removed")
                     + (isBroken ? ", ACKNOWLEDGED DATA LOST" : ", not acknowledged"))
         }
-        return .fact("writes", words.joined(separator: "; "), isBroken ? Style(.vermilion, isBold: true) : .plain)
+        return .fact("writes", words.joined(separator: "; "), isBroken ? Style(.red, isBold: true) : .plain)
     }
 
-    private static let fault = Style(.vermilion, isBold: true, isReversed: true)
+    private static let fault = Style(.red, isBold: true, isReversed: true)
 
     private var stopwatchLine: Page.Line {
         guard let since = shownService.leaderlessSince else { return .fact("availability", "there is a leader") }
@@ -91,7 +91,7 @@ extension Model {
             marks[axis.column(of: fault.at)] = symbols.sign(of: TimelineBar.Kind.fault).0
         }
         let faults = Page.Line([
-            (Page.padded("faults", to: 48), .faint), (marks.joined(), Style(.vermilion, isBold: true)),
+            (Page.padded("faults", to: 48), .faint), (marks.joined(), Style(.red, isBold: true)),
         ])
         return (marks.contains { $0 != " " } ? [faults] : []) + operations.reversed().map { line(of: $0, axis) }
     }
@@ -103,7 +103,7 @@ extension Model {
             case nil: Style(.yellow)
             case .ok?, .value?, .keys?, .notFound?, .mismatch?: Style(.green)
             case .unknown?: Style(.orange, isBold: true)
-            case .notLeader?, .error?, .refused?: Style(.vermilion)
+            case .notLeader?, .error?, .refused?: Style(.red)
             }
         let isAtFault = audit.clients.findings.contains { $0.call == operation.call.call && isShown($0) }
         let start = axis.column(of: operation.at)

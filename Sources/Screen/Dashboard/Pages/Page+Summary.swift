@@ -54,7 +54,7 @@ extension Model {
             Glyph.wrapped(fact, columns: columns - 12).enumerated().map { line, text in
                 Page.Line([
                     (Page.padded(line == 0 ? subject : "", to: 12), .faint),
-                    (text, isTrouble ? Style(.vermilion, isBold: true) : .plain.bold),
+                    (text, isTrouble ? Style(.red, isBold: true) : .plain.bold),
                 ])
             }
         }

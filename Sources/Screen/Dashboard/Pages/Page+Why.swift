@@ -30,7 +30,7 @@ extension Model {
         let event = indices.first.flatMap { chronicle.timeline.indices.contains($0) ? chronicle.timeline[$0] : nil }
         for finding in audit.findings where finding.sequence == event?.sequence {
             for text in Glyph.wrapped("\(finding)", columns: columns) {
-                lines.append(Page.Line(text, Style(.vermilion, isBold: true)))
+                lines.append(Page.Line(text, Style(.red, isBold: true)))
             }
         }
         for (step, index) in indices.enumerated() where chronicle.timeline.indices.contains(index) {

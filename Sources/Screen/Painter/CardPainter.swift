@@ -1,0 +1,156 @@
+import Canvas
+import Picture
+import RaftCore
+
+/// Draws a node's card. Its hue is the node's term. A leader is filled, a candidate has a filled title and a heavy
+/// border, and the border of a node without a vote or a voice is broken.
+struct CardPainter {
+    let card: Picture.Card
+    let isSelected: Bool
+    let isASCII: Bool
+
+    private var ink: Ink {
+        switch card.role {
+        case .down, .halted: .red
+        case .starting, .removed, .unknown, .outsider: .grey
+        default: card.term.map { Ink($0) } ?? .plain
+        }
+    }
+
+    private var isFilled: Bool { card.role == .leader || card.role == .halted }
+
+    private var border: Border {
+        switch card.role {
+        case .candidate, .preCandidate: isASCII ? .strongASCII : .strong
+        case .follower: isASCII ? .ascii : .rounded
+        default: isASCII ? .brokenASCII : .broken
+        }
+    }
+
+    private var base: Style { Style(ink, isBold: isFilled, isReversed: isFilled) }
+
+    private var titleStyle: Style {
+        switch card.role {
+        case .leader, .halted, .candidate: Style(ink, isBold: true, isReversed: true)
+        case .paused, .down: .fault
+        default: .plain.bold
+        }
+    }
+
+    private var termStyle: Style { isFilled ? base : card.role == .down ? .faint : Style(ink, isBold: true) }
+
+    private func style(of fact: Picture.Fact) -> Style {
+        fact.isFault ? Style(.red, isBold: true, isReversed: isFilled) : isFilled ? base : .plain
+    }
+
+    private var terms: [String] { card.term.map { ["term \($0)", "t\($0)"] } ?? [] }
+
+    func paint(_ size: Size) -> Canvas {
+        var canvas = Canvas(size)
+        if isFilled {
+            for row in 0..<size.rows { canvas.fill(row: row, columns: 0..<size.columns, style: base) }
+        } else if size.rows > 1 {
+            canvas.frame(border, title: "", style: base, titleStyle: base)
+        }
+        switch size.rows {
+        case 1: drawTitleAndTerm(in: 0..<size.columns, on: &canvas)
+        case 2: drawTwoRows(on: &canvas)
+        case 3: drawThreeRows(on: &canvas)
+        default: drawLarge(on: &canvas)
+        }
+        return canvas
+    }
+
+    private func drawTwoRows(on canvas: inout Canvas) {
+        let inside = 1..<canvas.size.columns - 1
+        let hasTerm = drawTitleAndTerm(in: inside, on: &canvas)
+        // The timer needs a few columns, and the fact gets the others.
+        let hasStatus = card.timer != nil || card.condition != nil
+        let words = hasTerm ? card.fact?.words : terms
+        let text = words?.fitting(inside.count - (hasStatus ? 6 : 0)) ?? (isFilled ? words?.fitting(inside.count) : nil)
+        let style = hasTerm ? card.fact.map(style(of:)) ?? base : termStyle
+        canvas.fill(row: 1, columns: text == nil && !hasStatus ? 0..<0 : inside, style: base)
+        let end = text.map { canvas.write($0, row: 1, column: 1, style: style) + 1 } ?? 1
+        drawStatus(row: 1, columns: min(end, inside.upperBound)..<inside.upperBound, on: &canvas)
+    }
+
+    private func drawThreeRows(on canvas: inout Canvas) {
+        let margin = canvas.size.columns >= 18 ? 2 : 1
+        let inside = margin..<canvas.size.columns - margin
+        drawTitle(in: 1..<canvas.size.columns - 1, on: &canvas)
+        let status = card.timer != nil ? 5 : card.condition?.words.last?.width ?? -1
+        let term = terms.fitting(inside.count - status - 1) ?? terms.last
+        let end = term.map { canvas.write($0, row: 1, column: margin, style: termStyle) + 1 } ?? margin
+        drawStatus(row: 1, columns: min(end, inside.upperBound)..<inside.upperBound, on: &canvas)
+        guard let fact = card.fact, let text = padded(fact.words, in: canvas.size.columns - 2) else { return }
+        canvas.write(text, row: 2, column: 1, style: style(of: fact))
+    }
+
+    /// Draws the node's name in large letters, and three lines beside it.
+    private func drawLarge(on canvas: inout Canvas) {
+        let size = canvas.size
+        let scale = size.rows >= 7 ? 2 : 1
+        drawTitle(in: 1..<size.columns - 1, on: &canvas)
+        let isLarge = !isASCII && card.id.rawValue < 10
+        let start = isLarge ? 3 + 7 * scale : 2
+        if isLarge {
+            let style = card.role == .down ? Style.faint : Style(ink, isReversed: isFilled)
+            canvas.writeLarge("\(card.id)", row: 1, column: 2, scale: scale, style: style)
+        }
+        let inside = start + scale - 1..<size.columns - 1
+        let top = size.rows / 2 - 1
+        if let term = terms.fitting(inside.count) {
+            canvas.write(term, row: top, column: inside.lowerBound, style: termStyle)
+        }
+        let hasStatus = card.timer != nil || card.condition != nil
+        drawStatus(row: top + 1, columns: inside.dropLast(), on: &canvas)
+        guard let fact = card.fact, let text = fact.words.fitting(inside.count) else { return }
+        canvas.write(text, row: top + (hasStatus ? 2 : 1), column: inside.lowerBound, style: style(of: fact))
+    }
+
+    /// Returns the first text that fits, with a space on each side if there is room.
+    private func padded(_ texts: [String], in columns: Int) -> String? {
+        texts.flatMap { [" \($0) ", $0] }.fitting(columns)
+    }
+
+    private var titles: [String] { card.role.words.map { "\(card.id) \($0)" } }
+
+    private func drawTitle(in columns: Range<Int>, on canvas: inout Canvas) {
+        let title = padded(titles, in: columns.count) ?? (titles.last ?? "").cut(to: columns.count)
+        if card.role == .candidate { canvas.fill(row: 0, columns: columns, style: titleStyle) }
+        canvas.write(title, row: 0, column: columns.lowerBound, style: titleStyle)
+        guard isSelected else { return }
+        let start = columns.lowerBound + (title.first == " " ? 1 : 0)
+        canvas.restyle(row: 0, columns: start..<start + "\(card.id)".count) { $0.isUnderlined = true }
+    }
+
+    /// Draws the title, and the term after it if there is room. Returns false if there is none.
+    @discardableResult
+    private func drawTitleAndTerm(in columns: Range<Int>, on canvas: inout Canvas) -> Bool {
+        let term = terms.fitting(columns.count - (titles.last?.width ?? 0) - 1)
+        let end = columns.upperBound - (term.map { $0.width + 1 } ?? 0)
+        if term != nil { canvas.fill(row: 0, columns: columns, style: card.role == .candidate ? titleStyle : base) }
+        let title = titles.fitting(end - columns.lowerBound) ?? ""
+        // Without the spaces around it, the title is at the same place on all cards.
+        drawTitle(in: columns.lowerBound..<(title.isEmpty ? end : columns.lowerBound + title.width), on: &canvas)
+        guard let term else { return card.term == nil }
+        canvas.writeRight(
+            term, row: 0, before: columns.upperBound, style: card.role == .candidate ? titleStyle : termStyle)
+        return true
+    }
+
+    /// Draws the timer, or what takes its place.
+    private func drawStatus(row: Int, columns: Range<Int>, on canvas: inout Canvas) {
+        if let condition = card.condition {
+            let text = condition.words.fitting(columns.count) ?? ""
+            let style = condition.isFault || isFilled ? style(of: condition) : .faint
+            canvas.write(text, row: row, column: columns.lowerBound, style: style)
+        } else if let timer = card.timer {
+            let label = card.role != .leader ? "" : columns.count >= 10 ? "lease " : ""
+            let start = canvas.write(label, row: row, column: columns.lowerBound, style: base)
+            let gauge = Spark.gauge(timer, width: columns.upperBound - start, isASCII: isASCII)
+            let end = canvas.write(gauge.filled, row: row, column: start, style: isFilled ? base : .plain)
+            canvas.write(gauge.empty, row: row, column: end, style: isFilled ? base : .faint)
+        }
+    }
+}

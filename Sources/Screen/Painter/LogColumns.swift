@@ -1,0 +1,112 @@
+import Canvas
+import Picture
+import RaftCore
+
+/// The columns of the logs that fit into a width. If not all fit, the newest entries and those that differ between nodes
+/// keep their room.
+struct LogColumns {
+    struct Slot {
+        /// The position among the picture's columns; `nil` for entries that are left out.
+        let column: Int?
+        let start: Int
+        let width: Int
+        /// False if there is room only for the entries' terms.
+        let hasWords: Bool
+    }
+
+    private(set) var slots: [Slot] = []
+
+    /// The width of the mark for entries that are left out.
+    private static let gapWidth = 2
+    private static let wordsMax = 14
+
+    /// - Parameter isStacked: Whether an entry's term is above its words, and not before them.
+    init(_ logs: Picture.Logs, in columns: Range<Int>, isStacked: Bool) {
+        let widths = logs.columns.indices.map { LogColumns.widths(of: $0, in: logs, isStacked: isStacked) }
+        var chosen = LogColumns.choose(from: logs, widths, room: columns.count)
+        // Boxes grow with the window.
+        let spare = columns.count - LogColumns.total(of: chosen, logs)
+        let growth = min(isStacked ? max(4, columns.count / 40 * 2) : 2, spare / max(6, chosen.count) / 2 * 2)
+        for (column, width) in chosen { chosen[column] = width + growth }
+        var start = columns.lowerBound
+        var next = LogIndex(1)
+        for column in chosen.keys.sorted() {
+            if logs.columns[column].index != next {
+                slots.append(Slot(column: nil, start: start, width: LogColumns.gapWidth, hasWords: false))
+                start += LogColumns.gapWidth
+            }
+            let width = chosen[column] ?? 0
+            slots.append(Slot(column: column, start: start, width: width, hasWords: width >= widths[column].cut))
+            start += width
+            next = logs.columns[column].index.next
+        }
+    }
+
+    /// The widths of a column: with its words, with shortened words, and with terms only.
+    private struct Widths {
+        var full = 0
+        var cut = 0
+        var narrow = 0
+        var hasCommand = false
+    }
+
+    private static func widths(of column: Int, in logs: Picture.Logs, isStacked: Bool) -> Widths {
+        var widths = Widths()
+        var (term, words) = (2, 0)
+        for row in logs.rows {
+            switch row.cells[column] {
+            case .entry(let entry):
+                term = max(term, 1 + "\(entry.term)".count)
+                words = max(words, min(wordsMax, entry.words.width))
+                widths.hasCommand = widths.hasCommand || entry.isCommand
+            // The last column of a snapshot has its name.
+            case .compacted where column + 1 == row.cells.count || row.cells[column + 1] != .compacted:
+                widths.full = "snapshot".count + 2
+            case .compacted, .empty, .unknown: break
+            }
+        }
+        widths.narrow = max(term + 2, "\(logs.columns[column].index)".count + 1)
+        widths.full = max(widths.full, widths.narrow, (isStacked ? words + 2 : term + 1 + words) + 2)
+        widths.cut = min(widths.full, max(widths.narrow + 1, isStacked ? 7 : term + 8))
+        widths.hasCommand = widths.hasCommand || words == 0
+        return widths
+    }
+
+    /// Returns the width of each column that is shown.
+    private static func choose(from logs: Picture.Logs, _ widths: [Widths], room: Int) -> [Int: Int] {
+        let all = Dictionary(uniqueKeysWithValues: widths.indices.map { ($0, widths[$0].full) })
+        if total(of: all, logs) <= room { return all }
+        let order = widths.indices.sorted {
+            (logs.columns[$0].importance, $0) > (logs.columns[$1].importance, $1)
+        }
+        var chosen: [Int: Int] = [:]
+        func add(_ column: Int, width: Int) -> Bool {
+            let before = chosen.updateValue(width, forKey: column)
+            if total(of: chosen, logs) <= room { return true }
+            chosen[column] = before
+            return false
+        }
+        // First the landmarks with their terms, then their words, and then the others as long as they fit whole.
+        let landmarks = order.filter { logs.columns[$0].importance >= .high }
+        for column in landmarks { _ = add(column, width: widths[column].narrow) }
+        for column in landmarks where chosen[column] != nil && widths[column].hasCommand {
+            _ = add(column, width: widths[column].full) || add(column, width: widths[column].cut)
+        }
+        for column in order.dropFirst(landmarks.count) {
+            let width = widths[column].hasCommand ? widths[column].full : widths[column].narrow
+            if add(column, width: width) { continue }
+            guard logs.columns[column].importance == .medium, add(column, width: widths[column].narrow) else { break }
+        }
+        for column in order where chosen[column] != nil { _ = add(column, width: widths[column].full) }
+        return chosen
+    }
+
+    private static func total(of chosen: [Int: Int], _ logs: Picture.Logs) -> Int {
+        chosen.reduce(0) { sum, item in
+            let index = logs.columns[item.key].index
+            let follows =
+                index == LogIndex(1) || chosen[item.key - 1] != nil && logs.columns[item.key - 1].index.next == index
+            return sum + item.value + (follows ? 0 : gapWidth)
+        }
+    }
+}

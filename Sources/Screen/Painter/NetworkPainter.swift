@@ -1,0 +1,103 @@
+import Canvas
+import Picture
+import RaftCore
+
+/// Draws the network: the cards on their ring, links, walls, and messages.
+struct NetworkPainter {
+    let picture: Picture
+    let options: Painter.Options
+    let wall: Wall
+    /// The place of each card.
+    let cards: [NodeID: Rect]
+    var canvas: Canvas
+    var room: Room
+
+    init(_ picture: Picture, _ ring: Ring, _ options: Painter.Options) {
+        self.picture = picture
+        self.options = options
+        wall = Wall(between: picture.sides, seated: picture.seats, on: ring)
+        canvas = Canvas(ring.size)
+        room = Room(ring.size)
+        var cards: [NodeID: Rect] = [:]
+        for (node, seat) in zip(picture.seats, ring.seats) {
+            cards[node] = seat
+            guard let glide = options.glide, glide.from.count == ring.seats.count,
+                let before = glide.from.firstIndex(of: node)
+            else { continue }
+            cards[node] = Rect(seat.size, around: ring.seats[before].centre.moved(to: seat.centre, by: glide.share))
+        }
+        self.cards = cards
+    }
+
+    /// Things that stay get their places first, so that they don't move for things that pass.
+    mutating func paint() -> Canvas {
+        drawLinks()
+        for cell in wall.draw(on: &canvas, isASCII: options.isASCII) { room[cell.row, cell.column] = .wall }
+        drawCards()
+        if options.glide == nil {
+            drawCutMarks()
+            drawSideLabels()
+            drawMissedTerms()
+            drawLegend()
+            drawMessages()
+        }
+        return canvas
+    }
+
+    func path(from: NodeID, to: NodeID) -> Path? {
+        guard let start = cards[from], let end = cards[to] else { return nil }
+        return Path(from: start, to: end)
+    }
+
+    /// Writes a text, and takes its cells.
+    mutating func write(_ text: String, at place: Rect, style: Style) {
+        canvas.write(text, row: place.row, column: place.column, style: style)
+        room.take(place)
+    }
+
+    private mutating func drawCards() {
+        for card in picture.cards {
+            guard let place = cards[card.id] else { continue }
+            let painter = CardPainter(card: card, isSelected: card.id == options.selected, isASCII: options.isASCII)
+            canvas.draw(painter.paint(place.size), row: place.row, column: place.column)
+            // Nothing of the same colour may touch a filled card.
+            let margin = card.role == .leader ? 1 : 0
+            room.take(
+                Rect(
+                    row: place.row, column: place.column - margin, rows: place.size.rows,
+                    columns: place.size.columns + 2 * margin))
+        }
+    }
+
+    // MARK: - Links
+
+    /// The links that have a line. Among more than five nodes, idle links would cover everything.
+    var drawnLinks: [Picture.Link] { picture.links.filter { picture.cards.count <= 5 || $0.isInUse || $0.isFaulty } }
+
+    private mutating func drawLinks() {
+        // Later lines cover earlier ones.
+        let lines = drawnLinks.map { (link: $0, look: look(of: $0)) }.sorted { $0.look.step > $1.look.step }
+        for (link, look) in lines {
+            guard let path = path(from: link.one, to: link.other) else { continue }
+            let start = (x: path.from.centre.x * 2, y: path.from.centre.y * 2)
+            let end = (x: path.to.centre.x * 2, y: path.to.centre.y * 2)
+            for (row, column, dots) in Braille.line(from: start, to: end, step: look.step, isThick: look.step == 0) {
+                let plain = look.step == 0 ? "x" : look.step < 3 || (row + column).isMultiple(of: 2) ? "." : " "
+                canvas.fill(options.isASCII ? plain : dots, row: row, columns: column..<column + 1, style: look.style)
+            }
+            // Labels avoid the same cells whatever a link carries.
+            for (row, column, _) in Braille.line(from: start, to: end, step: 2) { room[row, column] = .line }
+        }
+    }
+
+    /// Returns the style of a link's line, and the distance between its dots; 0 for a thick line.
+    private func look(of link: Picture.Link) -> (style: Style, step: Int) {
+        if link.there == .cut || link.back == .cut { return (Style(.red), 0) }
+        if link.isFaulty { return (Style(.red), 2) }
+        let carried = picture.messages.first { message in
+            !message.content.isRoutine && [message.from, message.to].sorted() == [link.one, link.other]
+        }
+        if let carried { return (Style(Ink(carried.term)), 1) }
+        return link.isInUse ? (.faint, 2) : (Style(.shade), 4)
+    }
+}

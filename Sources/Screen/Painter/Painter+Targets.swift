@@ -1,0 +1,52 @@
+import Canvas
+import Picture
+import RaftCore
+
+// What a click or a tap reaches.
+
+extension Painter {
+    package enum Target: Hashable, Sendable {
+        /// A node's card or its log.
+        case node(NodeID)
+        case link(NodeID, NodeID)
+        case wall
+        /// A line of the story, by the timeline index of its event.
+        case story(Int)
+    }
+
+    /// The distance up to which a tap reaches a link or a wall, in columns.
+    private static let reach = 2.5
+
+    /// Returns what is at a cell, or near it; `nil` if nothing is.
+    package func target(row: Int, column: Int) -> Target? {
+        if let line = storyRows.first(where: { $0.row == row }), layout.story.columns.contains(column) {
+            return .story(line.line.index)
+        }
+        guard let ring = layout.ring else {
+            return listRows.first { $0.row == row }.flatMap { $0.node.map { .node($0) } }
+        }
+        if layout.logs.contains(row: row, column: column), row > layout.logs.row {
+            return .node(picture.cards[(row - layout.logs.row - 1) / layout.logHeight].id)
+        }
+        guard layout.network.contains(row: row, column: column) else { return nil }
+        let point = Point(row: row - layout.network.row, column: column - layout.network.column)
+        return target(at: point, in: NetworkPainter(picture, ring, options))
+    }
+
+    private func target(at point: Point, in network: NetworkPainter) -> Target? {
+        if let card = network.cards.first(where: { $0.value.contains(row: point.row, column: point.column) }) {
+            return .node(card.key)
+        }
+        if network.wall.covers(row: point.row, column: point.column) { return .wall }
+        var nearest: (distance: Double, target: Target?) = (Painter.reach, nil)
+        for link in network.drawnLinks {
+            guard let path = network.path(from: link.one, to: link.other) else { continue }
+            let way = path.to.centre - path.from.centre
+            let share = min(1, max(0, (point - path.from.centre).dot(way) / max(1, way.dot(way))))
+            // Where links cross, the one whose middle is nearer wins, because the mark of a cut is there.
+            let distance = path.point(at: share).distance(to: point) + abs(share - 0.5)
+            if distance < nearest.distance { nearest = (distance, .link(link.one, link.other)) }
+        }
+        return nearest.target
+    }
+}

@@ -1,0 +1,65 @@
+import Canvas
+import Picture
+import RaftCore
+
+extension Ink {
+    /// The colour of a term. Consecutive terms differ, and none is red.
+    package init(_ term: Term) {
+        let inks: [Ink] = [.yellow, .sky, .orange, .green, .purple]
+        self = term == .zero ? .plain : inks[Int(term.rawValue % UInt64(inks.count))]
+    }
+}
+
+extension Style {
+    /// The style of faults.
+    package static let fault = Style(.red, isBold: true)
+}
+
+extension Direction {
+    /// The arrowhead of a message. None of these signs is drawn as an emoji.
+    var arrow: String {
+        switch self {
+        case .left: "◄"
+        case .right: "►"
+        case .up: "▲"
+        case .down: "▼"
+        }
+    }
+
+    /// The arrowhead of the answer to a heartbeat.
+    var hollowArrow: String {
+        switch self {
+        case .left: "◁"
+        case .right: "▷"
+        case .up: "△"
+        case .down: "▽"
+        }
+    }
+}
+
+extension [String] {
+    /// Returns the first text that fits into `columns`; `nil` if none does.
+    func fitting(_ columns: Int) -> String? { first { Glyph.width(of: $0) <= columns } }
+}
+
+extension String {
+    var width: Int { Glyph.width(of: self) }
+
+    /// Returns the text in at most `columns`. A text that is cut ends with an ellipsis.
+    func cut(to columns: Int) -> String {
+        guard width > columns else { return self }
+        var room = columns - 1
+        let kept = Glyph.all(in: self).prefix { glyph in
+            room -= glyph.width
+            return room >= 0
+        }
+        return columns < 1 ? "" : kept.map { $0.text }.joined() + "…"
+    }
+
+    /// Returns the text in the middle of `columns`.
+    func centred(in columns: Int) -> String {
+        let text = cut(to: columns)
+        let free = Swift.max(0, columns - text.width)
+        return String(repeating: " ", count: free / 2) + text + String(repeating: " ", count: free - free / 2)
+    }
+}

@@ -1,0 +1,134 @@
+import RaftCore
+import RaftEvents
+
+extension Picture {
+    /// A part of the sentence that says what is going on.
+    package enum Claim: Hashable, Sendable {
+        /// A property of Raft is broken. The text is the evidence.
+        case violation(String)
+        case staleRead(Call)
+        case halted(NodeID)
+        /// The working voters are no majority. `isBinding` is false if the nodes may commit regardless, because a rule
+        /// is off or they run a user's program.
+        case tooFewWork(Int, of: Int, isBinding: Bool)
+        case noSideHasMajority(isBinding: Bool)
+        case leads(NodeID, Term)
+        /// A leader can't exchange messages with a majority of its term. `isReplaced` if a later term has a leader.
+        case leadsWithoutMajority(NodeID, Term, isReplaced: Bool, isBinding: Bool)
+        case leaderPaused(NodeID, Term)
+        case leaderDown(NodeID)
+        case noLeader
+        /// Some nodes don't reveal their state, and no other leads.
+        case leaderUnknown
+        case asksForVotes(NodeID, Term, votes: Int, needed: Int)
+        /// Nodes ask whether they could win (thesis §9.6).
+        case askForPreVotes(NodeSet)
+        /// Several nodes ask for votes in the same term. `isSplit` if none of them can get a majority any more.
+        case compete(NodeSet, Term, isSplit: Bool)
+        case steppedDown(NodeID, StepDownReason)
+        /// The leader that has appended a write knows of too few copies.
+        case waitsForCopies(String, leader: NodeID, copies: Int, needed: Int)
+        /// A call waits at a node that doesn't answer.
+        case waitsForNode(String, NodeID)
+        case waitsForLeader(String)
+        /// A majority has an entry, but it is of an earlier term than the leader's (paper §5.4.2).
+        case holdsBack(NodeID, LogIndex, Term)
+        case repairs(NodeID, followers: NodeSet)
+        /// Followers have just removed entries that the leader doesn't have.
+        case removed(NodeSet, String)
+        case sendsSnapshot(NodeID, to: NodeID)
+        case cutOneWay(from: NodeID, to: NodeID)
+        case cut(NodeID, NodeID)
+        /// These voters don't answer, but the others are a majority.
+        case absent(NodeSet, working: Int, of: Int)
+    }
+
+    package enum StepDownReason: Hashable, Sendable {
+        case laterTerm(Term)
+        /// No majority answered for an election timeout (thesis §6.2).
+        case majorityLost
+        case removed
+    }
+}
+
+extension Picture.Claim {
+    /// True if the claim reports that Raft's promises are broken.
+    package var isAlarming: Bool {
+        switch self {
+        case .violation, .staleRead, .halted: true
+        default: false
+        }
+    }
+
+    /// The claim in fewer words.
+    package var shortText: String {
+        switch self {
+        case .tooFewWork(let count, let all, _) where count > 0:
+            "Only \(count) of \(all) \(count == 1 ? "runs" : "run"): no majority."
+        case .noSideHasMajority: "No side has a majority."
+        case .asksForVotes(let node, let term, _, _): "\(node) asks for votes in term \(term)."
+        case .compete(let nodes, let term, isSplit: true): "Split vote in term \(term): \(nodes.inWords) can't win."
+        case .waitsForCopies(let write, _, let copies, let needed):
+            "\(write) waits: \(copies) of \(needed) needed copies."
+        case .removed(let nodes, let words): "\(nodes.inWords) removed \(words)."
+        case .cutOneWay(let from, let to): "\(to) can't hear \(from)."
+        case .steppedDown(let node, .laterTerm): "\(node) stepped down."
+        default: text
+        }
+    }
+
+    package var text: String {
+        switch self {
+        case .violation(let evidence): return "Broken: \(evidence)."
+        case .staleRead(let call): return "Stale read: \(call.words) missed a write that was acknowledged before."
+        case .halted(let node): return "\(node) has halted: it found a broken invariant."
+        case .tooFewWork(let count, let all, let isBinding):
+            let share = count == 0 ? "No voter runs" : "Only \(count) of \(all) voters \(count == 1 ? "runs" : "run")"
+            return "\(share): no majority" + (isBinding ? ", so nothing can commit." : ".")
+        case .noSideHasMajority(let isBinding):
+            return "No side has a majority" + (isBinding ? ", so nothing can commit." : ".")
+        case .leads(let node, let term): return "\(node) leads term \(term)."
+        case .leadsWithoutMajority(let node, let term, let isReplaced, let isBinding):
+            let consequence = isReplaced && isBinding ? "can't commit" : "reaches no majority"
+            return "\(node) \(isReplaced ? "still " : "")leads term \(term), but \(consequence)."
+        case .leaderPaused(let node, let term): return "\(node), the leader of term \(term), is paused."
+        case .leaderDown(let node): return "The leader \(node) is down."
+        case .noLeader: return "There is no leader."
+        case .leaderUnknown: return "The leader is unknown."
+        case .asksForVotes(let node, let term, let votes, let needed):
+            return "\(node) asks for votes in term \(term): it has \(votes), and needs \(needed)."
+        case .askForPreVotes(let nodes):
+            return
+                "\(nodes.inWords) \(nodes.count == 1 ? "asks whether it" : "ask whether they") could win an election."
+        case .compete(let nodes, let term, isSplit: false): return "\(nodes.inWords) ask for votes in term \(term)."
+        case .compete(let nodes, let term, isSplit: true):
+            return "Split vote: \(nodes.inWords) ask in term \(term), and none can get a majority."
+        case .steppedDown(let node, .laterTerm(let term)): return "\(node) stepped down: it heard of term \(term)."
+        case .steppedDown(let node, .majorityLost): return "\(node) stepped down: no majority answered it."
+        case .steppedDown(let node, .removed): return "\(node) stepped down: it was removed."
+        case .waitsForCopies(let write, let leader, let copies, let needed):
+            return "\(write) waits: \(leader) knows of \(copies.of("copy", "copies")), and needs \(needed)."
+        case .waitsForNode(let request, let node): return "\(request) waits: \(node) doesn't answer."
+        case .waitsForLeader(let request): return "\(request) waits for a leader."
+        case .holdsBack(let node, let index, let term):
+            return "\(node) doesn't commit entry \(index) by its copies: it is of term \(term)."
+        case .repairs(let leader, let followers):
+            return "\(leader) repairs the \(followers.count == 1 ? "log" : "logs") of \(followers.inWords)."
+        case .removed(let nodes, let words): return "\(nodes.inWords) removed \(words), which the leader doesn't have."
+        case .sendsSnapshot(let leader, let node): return "\(leader) sends \(node) its snapshot."
+        case .cutOneWay(let from, let to): return "\(to) can't hear \(from), but \(from) can hear \(to)."
+        case .cut(let one, let other): return "The link between \(one) and \(other) is cut."
+        case .absent(let nodes, let working, let all):
+            return "Without \(nodes.inWords), \(working) of \(all) are still a majority."
+        }
+    }
+}
+
+extension NodeSet {
+    /// `n1, n2 and n4`.
+    fileprivate var inWords: String {
+        let names = map { $0.description }
+        guard let last = names.last, names.count > 1 else { return names.joined() }
+        return names.dropLast().joined(separator: ", ") + " and " + last
+    }
+}

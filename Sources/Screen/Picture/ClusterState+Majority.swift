@@ -1,0 +1,90 @@
+import RaftCore
+import RaftEvents
+
+// Which nodes can form a majority, as an observer sees it.
+
+extension ClusterState {
+    /// The members according to the leader. Without one, the latest configuration that any node knows.
+    package var members: Configuration {
+        if let members = leader?.members { return members }
+        let known = nodes.filter { $0.members != nil }
+        let latest = known.max { ($0.log.end, $0.membersIndex) < ($1.log.end, $1.membersIndex) }
+        if let members = latest?.members { return members }
+        return nodes.isEmpty ? Configuration(count: 1) : Configuration(nodes.map { Configuration.Member(id: $0.id) })
+    }
+
+    /// The nodes that lead and aren't halted, the latest term first. Some may not know that they were replaced.
+    package var leaders: [NodeState] { nodes.filter { $0.standing == .leader }.sorted { $0.term > $1.term } }
+
+    /// The nodes that can answer and vote. A node whose state is unknown counts.
+    package var workingNodes: NodeSet { workingNodes(among: members) }
+
+    private func workingNodes(among members: Configuration) -> NodeSet {
+        let countsWipedNodes = settings?.rulesOff.contains(Rule.rememberIdentity.name) == true
+        let working = nodes.filter { node in
+            let isMember = members.incarnation(of: node.id) == node.incarnation || isForeign || countsWipedNodes
+            return node.isUnseen || node.isStarting || node.isAwake && isMember
+        }
+        return NodeSet(working.map { $0.id })
+    }
+
+    /// Whether the working nodes of some group are a majority.
+    package var hasMajority: Bool {
+        let members = members
+        let working = workingNodes
+        return groups.contains { members.isMajority($0.intersection(working)) }
+    }
+
+    /// The groups of nodes between which all links are cut in both directions, ordered by their first node.
+    package var groups: [NodeSet] {
+        let all = NodeSet(nodes.map { $0.id })
+        guard links.values.contains(where: { $0.isCut }) else { return [all] }
+        var groups: [NodeSet] = []
+        var rest = all
+        while let first = rest.first(where: { _ in true }) {
+            var group: NodeSet = [first]
+            var unvisited = [first]
+            while let node = unvisited.popLast() {
+                for other in rest.subtracting(group) where !isCutBothWays(node, other) {
+                    group.insert(other)
+                    unvisited.append(other)
+                }
+            }
+            groups.append(group)
+            rest = rest.subtracting(group)
+        }
+        return groups
+    }
+
+    private func isCutBothWays(_ one: NodeID, _ other: NodeID) -> Bool {
+        link(from: one, to: other).isCut && link(from: other, to: one).isCut
+    }
+
+    /// Whether a majority can receive a leader's entries, accept them and answer.
+    func canReachMajority(_ leader: NodeState) -> Bool {
+        let members = leader.members ?? members
+        let working = workingNodes(among: members)
+        let reached = nodes.filter { working.contains($0.id) && ($0.id == leader.id || isConnected($0, to: leader)) }
+        return members.isMajority(NodeSet(reached.map { $0.id }))
+    }
+
+    /// Whether a node can receive a leader's entries, accept them and answer.
+    func reaches(_ node: NodeState, from leader: NodeState) -> Bool { node.isAwake && isConnected(node, to: leader) }
+
+    private func isConnected(_ node: NodeState, to leader: NodeState) -> Bool {
+        node.term <= leader.term && !link(from: leader.id, to: node.id).isCut
+            && !link(from: node.id, to: leader.id).isCut
+    }
+
+    /// Returns the voters that a leader knows to have an entry on disk. It counts itself.
+    package func copies(of index: LogIndex, knownTo leader: NodeState) -> Int {
+        let followers = leader.peers.values.filter { $0.isCounted && $0.match >= index }.map { $0.peer }
+        let own = isForeign || leader.durable >= index ? [leader.id] : []
+        return NodeSet(followers + own).intersection((leader.members ?? members).electorate).count
+    }
+}
+
+extension NodeState {
+    /// True if the node runs, and is neither paused nor halted.
+    var isAwake: Bool { isRunning && !isPaused && halted == nil }
+}

@@ -1,0 +1,77 @@
+import Explanations
+import KeyValue
+import RaftCore
+import RaftEvents
+
+/// A message in the words of the picture.
+struct MessageWording {
+    private let message: RecordedMessage
+    private let sender: NodeState?
+    private let receiver: NodeState?
+
+    init(_ message: RecordedMessage, sender: NodeState?, receiver: NodeState?) {
+        self.message = message
+        self.sender = sender
+        self.receiver = receiver
+    }
+
+    var content: Picture.Content {
+        switch message.kind {
+        case .voteRequest: .words([message.isPreVote == true ? "pre-vote?" : "vote?"])
+        case .voteResponse: .words([message.isGranted.map { $0 ? "yes" : "no" } ?? "answer"])
+        case .append: message.isHeartbeat ? .heartbeat : .words(entryWords)
+        case .appendResponse: message.isRejection ? .words(["no"]) : acknowledgement
+        case .snapshot: message.isHeartbeat ? .heartbeat : .words(["snapshot"])
+        case .snapshotResponse: .acknowledgement
+        case .timeoutNow: .words(["take over"])
+        case .transferRequest: .words(["hand over"])
+        case .readIndexRequest: .words(["read?"])
+        case .readIndexResponse: .words(message.index.map { ["read at \($0)", "at \($0)"] } ?? ["no"])
+        case .proposal: .words(entryWords)
+        case .other: .words([message.name ?? "?", "?"])
+        }
+    }
+
+    var detail: String? {
+        switch message.kind {
+        case .voteRequest:
+            message.last.map { "\(message.from)'s log " + ($0.index == .zero ? "is empty" : "ends at \($0.inWords)") }
+        case .append where !message.isHeartbeat:
+            message.previous.map { $0.index == .zero ? "from the start" : "after \($0.inWords)" }
+        case .snapshot where !message.isHeartbeat: message.last.map { "up to \($0.inWords)" }
+        case .appendResponse where message.lost != nil: "\(message.from) has lost its disk"
+        case .proposal: "forwarded"
+        default: nil
+        }
+    }
+
+    private var entryWords: [String] {
+        let entries = message.entries ?? []
+        let count = entries.count.of("entry", "entries")
+        guard let last = entries.last(where: { $0.isCommand }) ?? entries.last else { return [count] }
+        guard entries.count > 1 else { return [last.words, count] }
+        return ["\(last.words) +\(entries.count - 1) more", count]
+    }
+
+    /// An answer has words if it reports entries that the leader doesn't know the follower to have.
+    private var acknowledgement: Picture.Content {
+        guard let match = message.match, let leader = receiver, leader.role == .leader, leader.term == message.term,
+            match > leader.peers[message.from]?.match ?? .zero
+        else { return .acknowledgement }
+        let entry = leader.log.entry(at: match).map { ["got \($0.words)"] } ?? []
+        return .words(entry + ["got \(match)"])
+    }
+}
+
+extension LogPosition {
+    /// `3 (term 1)`.
+    var inWords: String { "\(index) (term \(term))" }
+}
+
+extension ObservedEntry {
+    /// The entry's content in a box or a message: `x←3`, `no-op`.
+    var words: String {
+        let text = abridged.shorthand
+        return text.isEmpty ? "no-op" : text
+    }
+}

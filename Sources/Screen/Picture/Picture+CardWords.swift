@@ -1,0 +1,70 @@
+import RaftCore
+import RaftEvents
+
+// The words on a card. Each list has the same statement in several lengths, the longest first.
+
+extension Picture.Role {
+    package var words: [String] {
+        switch self {
+        case .leader: ["★ LEADER"]
+        case .candidate: ["CANDIDATE"]
+        case .preCandidate: ["pre-candidate", "pre-vote"]
+        case .follower: ["follower"]
+        case .learner: ["learner"]
+        case .outsider: ["not a member", "outside"]
+        case .starting: ["starting"]
+        case .paused: ["‖ paused"]
+        case .down: ["✕ down"]
+        case .halted: ["! HALTED"]
+        case .removed: ["removed"]
+        case .unknown: ["? unknown"]
+        }
+    }
+
+    /// True if the role is the result of a fault.
+    package var isFault: Bool { self == .paused || self == .down || self == .halted }
+}
+
+extension Picture.Fact {
+    package var words: [String] {
+        switch self {
+        case .heard(let count, let all): return ["heard \(count) of \(all)", "heard \(count)"]
+        case .confirmed(let count, let all):
+            return ["read: \(count) of \(all) confirm", "read: \(count) of \(all)", "read"]
+        case .handsOver(let target): return ["hands over to \(target)", "hands to \(target)", "to \(target)"]
+        case .votes(let count, let all): return ["\(count) of \(all) votes", count.of("vote", "votes")]
+        case .preVotes(let count, let all): return ["\(count) of \(all) say yes", "\(count) yes"]
+        case .votedFor(let candidate): return ["voted for \(candidate)", "voted \(candidate)"]
+        case .follows(let leader): return ["follows \(leader)"]
+        case .mayNotVote: return ["may not vote", "no vote"]
+        case .timerHeld: return ["timer held", "▱▱ held"]
+        case .silent(let time):
+            let tenths = time.nanoseconds / 100_000_000
+            return ["silent \(tenths / 10).\(tenths % 10) s", "\(tenths / 10).\(tenths % 10) s"]
+        case .timerUnknown: return ["timer ?"]
+        case .disk(let disk): return ["disk \(disk.word)", disk.word]
+        case .pausedAs(let role): return ["as \(role == .precandidate ? "pre-candidate" : role.rawValue)"]
+        case .wiped: return ["disk wiped", "wiped"]
+        case .failed: return ["failed"]
+        }
+    }
+
+    package var isFault: Bool {
+        switch self {
+        case .disk, .wiped, .failed, .mayNotVote: true
+        default: false
+        }
+    }
+}
+
+extension DiskCondition {
+    /// The condition in at most seven letters.
+    package var word: String {
+        switch self {
+        case .ok: "ok"
+        case .stall: "stalled"
+        case .full: "full"
+        case .fail: "failing"
+        }
+    }
+}

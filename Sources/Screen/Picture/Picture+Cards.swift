@@ -1,0 +1,149 @@
+import RaftCore
+import RaftEvents
+
+extension Picture {
+    /// A node, as far as it knows itself.
+    package struct Card: Hashable, Sendable {
+        package let id: NodeID
+        package let role: Role
+        /// `nil` if the node has no term, or if its term is unknown.
+        package let term: Term?
+        /// The share of the election timeout or of a leader's lease that is left; `nil` if neither runs visibly.
+        package let timer: Double?
+        /// What takes the timer's place, if there is no timer to show.
+        package let condition: Fact?
+        /// What matters most in the node's role.
+        package let fact: Fact?
+        /// A later term of which a leader hasn't heard. The node doesn't know this, so it belongs outside the card.
+        package let missedTerm: Term?
+    }
+
+    package enum Role: Hashable, Sendable, CaseIterable {
+        case leader, candidate, preCandidate, follower, learner
+        /// A node that wasn't added yet, or was removed.
+        case outsider
+        case starting, paused, down, halted
+        /// A node that was removed and has ended.
+        case removed
+        /// A node that doesn't reveal its state.
+        case unknown
+    }
+
+    /// A statement on a card.
+    package enum Fact: Hashable, Sendable {
+        /// The voters from which a leader has recently received a message, with the leader itself.
+        case heard(Int, of: Int)
+        /// The voters that have confirmed a leader, for a read (thesis §6.4).
+        case confirmed(Int, of: Int)
+        case handsOver(to: NodeID)
+        case votes(Int, of: Int)
+        case preVotes(Int, of: Int)
+        case votedFor(NodeID)
+        case follows(NodeID)
+        /// The node has forgotten its earlier votes, so it must not vote (thesis §4.1).
+        case mayNotVote
+        case timerHeld
+        /// The node's timer can't be seen. This is the time since it was restarted.
+        case silent(Interval)
+        case timerUnknown
+        case disk(DiskCondition)
+        /// The role in which a paused node will continue.
+        case pausedAs(RoleName)
+        case wiped
+        case failed
+    }
+}
+
+extension ClusterView {
+    func card(of node: NodeState) -> Picture.Card {
+        let role = role(of: node)
+        let latest = state.leaders.first?.term ?? .zero
+        let hasTerm = !node.isWiped && !node.isUnseen && !node.isStarting
+        return Picture.Card(
+            id: node.id, role: role, term: hasTerm ? node.term : nil, timer: timer(of: node, role),
+            condition: condition(of: node, role), fact: fact(of: node, role),
+            missedTerm: node.standing == .leader && node.term < latest ? latest : nil)
+    }
+
+    private func role(of node: NodeState) -> Picture.Role {
+        if node.isRunning, node.isPaused { return .paused }
+        return switch node.standing {
+        case .leader: .leader
+        case .candidate: .candidate
+        case .precandidate: .preCandidate
+        case .follower: node.isOutside ? .outsider : .follower
+        case .learner: .learner
+        case .starting: .starting
+        case .halted: .halted
+        case .down: node.isUnseen ? .unknown : node.hasLeft ? .removed : .down
+        }
+    }
+
+    private func timer(of node: NodeState, _ role: Picture.Role) -> Double? {
+        func share(until end: Instant, of length: Interval) -> Double {
+            min(1, max(0, Double((end - context.now).nanoseconds) / Double(max(1, length.nanoseconds))))
+        }
+        switch role {
+        case .leader:
+            guard state.settings?.hasLeases == true else { return nil }
+            return node.lease.flatMap { lease in lease.until.map { share(until: $0, of: lease.length) } } ?? 0
+        case .follower, .candidate, .preCandidate:
+            guard !node.isTimerHeld, node.disk == .ok, let timer = node.timer else { return nil }
+            return share(until: timer.deadline, of: timer.timeout)
+        default: return nil
+        }
+    }
+
+    private func condition(of node: NodeState, _ role: Picture.Role) -> Picture.Fact? {
+        if node.isRunning, node.disk != .ok { return .disk(node.disk) }
+        guard [.follower, .candidate, .preCandidate].contains(role) else { return nil }
+        if node.isTimerHeld { return .timerHeld }
+        guard state.isForeign else { return nil }
+        return state.silence(of: node, at: context.now).map { .silent($0) } ?? .timerUnknown
+    }
+
+    private func fact(of node: NodeState, _ role: Picture.Role) -> Picture.Fact? {
+        let voters = members(accordingTo: node).electorate
+        switch role {
+        case .leader:
+            if let target = node.transferTarget { return .handsOver(to: target) }
+            if let round = node.readRound { return .confirmed(round.confirmedBy.count, of: round.voters) }
+            return heard(by: node.id).map { .heard($0.intersection(voters).count, of: voters.count) }
+        case .candidate: return state.isOnlyAsked ? nil : .votes(node.votes?.votes ?? 0, of: voters.count)
+        case .preCandidate: return state.isOnlyAsked ? nil : .preVotes(node.votes?.votes ?? 1, of: voters.count)
+        case .follower where node.hasForgottenVotes && !state.workingNodes.contains(node.id): return .mayNotVote
+        case .follower, .learner, .outsider:
+            if let vote = node.vote, vote != node.id || node.leader == nil { return .votedFor(vote) }
+            return node.leader.flatMap { isInTouch(node, with: $0) ? .follows($0) : nil }
+        case .paused: return .pausedAs(node.role)
+        case .down: return node.failure != nil ? .failed : node.isWiped ? .wiped : nil
+        case .starting, .halted, .removed, .unknown: return nil
+        }
+    }
+
+    /// Whether a node has heard from its leader within the shortest election timeout. After that, it may have forgotten
+    /// the leader without an event.
+    private func isInTouch(_ node: NodeState, with leader: NodeID) -> Bool {
+        let start = context.now - (state.settings?.electionTimeout.first ?? .zero)
+        return state.isForeign || recent.traffic.senders(to: node.id, since: start).contains(leader)
+    }
+
+    /// Returns the nodes from which a node has heard within two heartbeats, and itself; `nil` if that is unknown.
+    private func heard(by node: NodeID) -> NodeSet? {
+        guard !state.isOnlyAsked else { return nil }
+        // The heartbeats of a user's program aren't known. Those of usual labs take up to 150 ms.
+        let start = context.now - heartbeat * (state.isDerived ? 7 : 2)
+        let heard = recent.traffic.senders(to: node, since: start).with(node)
+        return recent.traffic.isComplete(since: start) || heard.count == state.nodes.count ? heard : nil
+    }
+}
+
+extension ClusterState {
+    /// Returns the time since another program's node last heard from a leader; `nil` while heartbeats arrive on time,
+    /// or if the time is unknown.
+    package func silence(of node: NodeState, at now: Instant) -> Interval? {
+        guard !isOnlyAsked, let since = node.silentSince, let heartbeat = settings?.heartbeat else { return nil }
+        let silence = now - since
+        return node.leader == nil || silence > heartbeat + heartbeat ? max(.zero, silence) : nil
+    }
+}

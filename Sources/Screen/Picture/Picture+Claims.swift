@@ -1,0 +1,171 @@
+import KeyValue
+import RaftAudit
+import RaftCore
+import RaftEvents
+
+// Computes the sentence that says what is going on.
+
+extension ClusterView {
+    var claims: [Picture.Claim] {
+        guard state.nodes.contains(where: { !$0.isStarting }) else { return [] }
+        let shortage = shortage
+        let waiting = waitingCall
+        // Without a majority, it is clear why a leader reaches none.
+        guard shortage.isEmpty else { return alarms + shortage + waiting + leadership + elections }
+        return alarms + leadership + elections + repairs + cuts + waiting + absence
+    }
+
+    /// True if the nodes are known to commit only with a majority.
+    private var isBinding: Bool { !state.isDerived && state.settings?.rulesOff.isEmpty != false }
+
+    private var alarms: [Picture.Claim] {
+        var claims: [Picture.Claim] = []
+        if let finding = context.findings.min(by: { $0.sequence < $1.sequence }) {
+            claims.append(.violation(finding.sentence))
+        }
+        if let call = calls.last, case .stale = call.outcome { claims.append(.staleRead(call)) }
+        return claims + state.nodes.filter { $0.standing == .halted }.map { .halted($0.id) }
+    }
+
+    private var shortage: [Picture.Claim] {
+        guard !state.hasMajority else { return [] }
+        let members = state.members
+        let working = state.workingNodes.intersection(members.electorate)
+        if members.isMajority(working) { return [.noSideHasMajority(isBinding: isBinding)] }
+        return [.tooFewWork(working.count, of: members.electorate.count, isBinding: isBinding)]
+    }
+
+    private var leadership: [Picture.Claim] {
+        let leaders = state.leaders
+        var claims = leaders.map { leader -> Picture.Claim in
+            if leader.isPaused { return .leaderPaused(leader.id, leader.term) }
+            if state.canReachMajority(leader) { return .leads(leader.id, leader.term) }
+            return .leadsWithoutMajority(
+                leader.id, leader.term, isReplaced: leader.term < leaders[0].term, isBinding: isBinding)
+        }
+        if let stepDown { claims.append(stepDown) }
+        guard claims.isEmpty else { return claims }
+        if state.nodes.contains(where: { $0.isUnseen }) { return [.leaderUnknown] }
+        if let last = recent.lastLeader, state[last]?.isRunning == false { return [.leaderDown(last)] }
+        return candidates.isEmpty ? [.noLeader] : []
+    }
+
+    /// The latest step down, while it is recent or has left the cluster without a leader.
+    private var stepDown: Picture.Claim? {
+        guard let step = recent.stepDown, let node = state[step.node], node.isRunning, node.role != .leader,
+            context.now - step.at < heartbeat * 8 || recent.lastLeader == step.node
+        else { return nil }
+        return switch step.change.reason {
+        case .majorityLost: .steppedDown(step.node, .majorityLost)
+        case .laterTerm: .steppedDown(step.node, .laterTerm(step.term))
+        case .removed: .steppedDown(step.node, .removed)
+        default: nil
+        }
+    }
+
+    /// The candidates of the latest term that has any.
+    private var candidates: [NodeState] {
+        let all = state.nodes.filter { $0.isAwake && $0.role == .candidate }
+        let term = all.map { $0.term }.max()
+        return all.filter { $0.term == term }
+    }
+
+    private var elections: [Picture.Claim] {
+        let candidates = candidates
+        guard let first = candidates.first else {
+            let asking = NodeSet(state.nodes.filter { $0.isAwake && $0.role == .precandidate }.map { $0.id })
+            return asking.isEmpty ? [] : [.askForPreVotes(asking)]
+        }
+        // The election is decided, although the other candidates don't know it yet.
+        guard !state.leaders.contains(where: { $0.term >= first.term }), !state.isOnlyAsked else { return [] }
+        guard candidates.count > 1 else {
+            let needed = members(accordingTo: first).majority
+            return [.asksForVotes(first.id, first.term, votes: first.votes?.votes ?? 0, needed: needed)]
+        }
+        let isSplit = isBinding && !candidates.contains { canWin($0) }
+        return [.compete(NodeSet(candidates.map { $0.id }), first.term, isSplit: isSplit)]
+    }
+
+    /// Whether the nodes that have voted for a candidate, and the working ones that haven't voted, are a majority.
+    private func canWin(_ candidate: NodeState) -> Bool {
+        let working = state.workingNodes
+        let voters = state.nodes.filter { node in
+            // A node in a later term may have voted before.
+            guard node.term <= candidate.term else { return true }
+            if node.term == candidate.term, let vote = node.vote { return vote == candidate.id }
+            return working.contains(node.id) || node.isWiped
+        }
+        return members(accordingTo: candidate).isMajority(NodeSet(voters.map { $0.id }))
+    }
+
+    /// The reason why the oldest open call waits, if it is known.
+    private var waitingCall: [Picture.Claim] {
+        for record in recent.calls.records where record.result == nil {
+            let request = record.call.request.abridged.line
+            if let via = record.call.via, state[via]?.isAwake == false { return [.waitsForNode(request, via)] }
+            if let entry = record.entry, let leader = record.node.flatMap({ state[$0] }), leader.standing == .leader,
+                leader.term == entry.term, leader.commit < entry.index
+            {
+                let copies = state.copies(of: entry.index, knownTo: leader)
+                let needed = members(accordingTo: leader).majority
+                guard copies < needed else { continue }
+                let write = leader.log.entry(at: entry.index)?.words ?? request
+                return [.waitsForCopies(write, leader: leader.id, copies: copies, needed: needed)]
+            }
+            let isUnknown = state.nodes.contains { $0.isUnseen }
+            if state.leaders.isEmpty, !isUnknown, !record.call.request.isRead { return [.waitsForLeader(request)] }
+        }
+        return []
+    }
+
+    private var repairs: [Picture.Claim] {
+        guard let leader = state.leader, leader.isAwake, !state.isOnlyAsked else { return [] }
+        let reached = state.nodes.filter { $0.id != leader.id && state.reaches($0, from: leader) }
+        let receivers = reached.filter { leader.peers[$0.id]?.installing != nil }
+        var claims: [Picture.Claim] = receivers.map { .sendsSnapshot(leader.id, to: $0.id) }
+        let behind = reached.filter { leader.peers[$0.id]?.installing == nil && needsRepair($0, by: leader) }
+        if !behind.isEmpty, state.load == nil {
+            claims.append(.repairs(leader.id, followers: NodeSet(behind.map { $0.id })))
+        }
+        return claims + removals + heldBack(by: leader)
+    }
+
+    private var removals: [Picture.Claim] {
+        let all = state.nodes.compactMap { node in
+            recentRemoval(by: node.id).map { removal in
+                let words = removal.count == 1 ? removal.entry?.words : nil
+                return (node: node.id, words: words ?? removal.count.of("entry", "entries"))
+            }
+        }
+        guard let words = all.first?.words else { return [] }
+        return [.removed(NodeSet(all.filter { $0.words == words }.map { $0.node }), words)]
+    }
+
+    private func heldBack(by leader: NodeState) -> [Picture.Claim] {
+        let index = leader.commit.next
+        guard isBinding, let term = leader.log.term(at: index), term < leader.term,
+            state.copies(of: index, knownTo: leader) >= members(accordingTo: leader).majority
+        else { return [] }
+        return [.holdsBack(leader.id, index, term)]
+    }
+
+    private var cuts: [Picture.Claim] {
+        let claims = links(within: state.groups).compactMap { link -> Picture.Claim? in
+            switch (link.there, link.back) {
+            case (.cut, .cut): .cut(link.one, link.other)
+            case (.cut, .open): .cutOneWay(from: link.one, to: link.other)
+            case (.open, .cut): .cutOneWay(from: link.other, to: link.one)
+            default: nil
+            }
+        }
+        // Some of many cuts would read like all of them.
+        return claims.count > 1 ? [] : claims
+    }
+
+    private var absence: [Picture.Claim] {
+        let voters = state.members.electorate
+        let working = state.workingNodes.intersection(voters)
+        guard state.groups.count == 1, working != voters else { return [] }
+        return [.absent(voters.subtracting(working), working: working.count, of: voters.count)]
+    }
+}

@@ -1,0 +1,216 @@
+import KeyValue
+import RaftAudit
+import RaftCore
+import RaftEvents
+
+extension Picture {
+    /// The nodes' logs as a table, like the paper's Figure 6. Of long logs, it has only the columns that matter most.
+    package struct Logs: Sendable {
+        /// The columns in ascending order. There may be gaps between their indices.
+        package let columns: [Column]
+        /// A row for each node, in ascending order.
+        package let rows: [Row]
+        /// The last entry that any node has known to be committed.
+        package let committed: LogIndex
+    }
+
+    package struct Column: Hashable, Sendable {
+        package let index: LogIndex
+        package let importance: Importance
+    }
+
+    /// How much a column deserves its room.
+    package enum Importance: Hashable, Comparable, Sendable {
+        /// All nodes agree on the entry.
+        case low
+        /// The logs differ here.
+        case medium
+        /// The end of a log or of a snapshot.
+        case high
+        /// The newest entry, the beginning of a conflict, or the entry of a broken property.
+        case highest
+    }
+
+    package struct Row: Sendable {
+        package let node: NodeID
+        /// A cell for each column.
+        package let cells: [Cell]
+        /// The last entry that the node's snapshot covers.
+        package let snapshot: LogIndex?
+        /// `nil` if the node doesn't run: it keeps its commit index only in memory (paper, Figure 2).
+        package let commit: LogIndex?
+        /// `nil` if the store is unknown, or lost with the node's memory.
+        package let store: Store?
+        /// True if the node doesn't reveal its state now. The cells are those that were seen last.
+        package let isUnknown: Bool
+        package let remark: Remark?
+    }
+
+    package enum Cell: Hashable, Sendable {
+        /// The log ends before this index.
+        case empty
+        case entry(Entry)
+        /// A snapshot has replaced the entry (paper §7).
+        case compacted
+        /// The cluster doesn't reveal the entry.
+        case unknown
+    }
+
+    package struct Entry: Hashable, Sendable {
+        package let term: Term
+        /// The content: `x←3`, `no-op`; `?` if it is unknown.
+        package let words: String
+        package let isCommand: Bool
+        /// True if this node knows that the entry is committed.
+        package let isCommitted: Bool
+        /// True if the entry is part of a broken property.
+        package let isAtFault: Bool
+    }
+
+    package struct Store: Hashable, Sendable {
+        /// The first keys with their values: `x=1`.
+        package let pairs: [String]
+        /// The number of all keys.
+        package let count: Int
+    }
+
+    /// A remark after the end of a log.
+    package enum Remark: Hashable, Sendable {
+        /// The node has just removed entries. The words name one of them.
+        case removed(String, term: Term, count: Int)
+        /// The share of a snapshot that has arrived, in per cent.
+        case receivesSnapshot(Int)
+        /// The voters that this leader knows to have its last entry, which isn't committed yet.
+        case copies(Int, of: Int)
+        /// The leader's nextIndex and matchIndex for this follower (paper, Figure 2).
+        case progress(next: LogIndex, match: LogIndex)
+
+        /// The remark in several lengths, the longest first.
+        package var words: [String] {
+            switch self {
+            case .removed(let words, _, 1): ["✕ \(words) removed", "✕ \(words)", "✕"]
+            case .removed(let words, _, let count):
+                ["✕ \(words) and \(count - 1) more", "✕ \(count) removed", "✕ \(count)"]
+            case .receivesSnapshot(let share): ["snapshot \(share) %", "\(share) %"]
+            case .copies(let count, let all): ["copies \(count)/\(all)", "\(count)/\(all)"]
+            case .progress(let next, let match): ["next \(next), match \(match)", "next \(next)"]
+            }
+        }
+    }
+}
+
+extension ClusterView {
+    /// The number of latest entries that the table has.
+    private static let latestMax: UInt64 = 32
+    private static let pairsMax = 8
+
+    var logs: Picture.Logs {
+        let columns = columns
+        // Equal entries are decoded once.
+        var words: [LogPosition: String] = [:]
+        let rows = state.nodes.map { node in
+            Picture.Row(
+                node: node.id, cells: columns.map { cell(of: node, at: $0.index, &words) },
+                snapshot: node.snapshot?.index, commit: node.isRunning ? node.commit : nil, store: store(of: node),
+                isUnknown: node.isUnseen,
+                remark: remark(on: node))
+        }
+        let committed = state.nodes.map { $0.commit }.max() ?? .zero
+        return Picture.Logs(columns: columns, rows: rows, committed: max(committed, recent.forgottenCommit))
+    }
+
+    private var columns: [Picture.Column] {
+        guard let longest = state.nodes.max(by: { $0.log.last < $1.log.last })?.log, longest.last > .zero else {
+            return []
+        }
+        let reference = state.leaders.first?.log ?? longest
+        let conflicts = state.nodes.compactMap { $0.log.firstConflict(with: reference) }
+        let peaks = Set(context.findings.compactMap { $0.entry } + conflicts + [longest.last])
+        let landmarks = peaks.union(state.nodes.map { $0.log.last })
+        let first = longest.last.rawValue - min(longest.last.rawValue, ClusterView.latestMax) + 1
+        let latest = (first...longest.last.rawValue).map { LogIndex($0) }
+        // One column stands for each snapshot, unless it is long past.
+        let bases = state.nodes.map { $0.log.base.index }.filter { base in landmarks.contains { $0 <= base } }
+        return landmarks.union(latest).union(bases).filter { $0 > .zero && $0 <= longest.last }.sorted().map { index in
+            if peaks.contains(index) { return Picture.Column(index: index, importance: .highest) }
+            if landmarks.contains(index) || bases.contains(index) {
+                return Picture.Column(index: index, importance: .high)
+            }
+            let terms = Set(state.nodes.filter { $0.log.base.index < index }.map { $0.log.term(at: index) })
+            return Picture.Column(index: index, importance: terms.count > 1 ? .medium : .low)
+        }
+    }
+
+    private func cell(of node: NodeState, at index: LogIndex, _ words: inout [LogPosition: String]) -> Picture.Cell {
+        guard index <= node.log.last else { return .empty }
+        guard let term = node.log.term(at: index) else { return node.snapshot == nil ? .unknown : .compacted }
+        let position = LogPosition(term: term, index: index)
+        let entry = node.log.entry(at: index)
+        // With a broken property, two entries at the same position may differ.
+        if let entry, words[position] == nil || !context.findings.isEmpty { words[position] = entry.words }
+        return .entry(
+            Picture.Entry(
+                term: term, words: entry == nil ? "?" : words[position] ?? "?", isCommand: entry?.isCommand ?? false,
+                isCommitted: node.isRunning && index <= node.commit,
+                isAtFault: context.findings.contains { $0.entry == index && $0.nodes.contains(node.id) }))
+    }
+
+    private func store(of node: NodeState) -> Picture.Store? {
+        guard node.isRunning, !state.isDerived, !state.isOnlyAsked else { return nil }
+        let pairs = node.store.keys(limit: ClusterView.pairsMax).map { key in
+            "\(Word.shown(key.abridged))=\(Word.shown((node.store[key] ?? []).abridged))"
+        }
+        return Picture.Store(pairs: pairs, count: node.storeCount)
+    }
+
+    private func remark(on node: NodeState) -> Picture.Remark? {
+        if let removal = recentRemoval(by: node.id) {
+            return .removed(removal.entry?.words ?? "1 entry", term: removal.term, count: removal.count)
+        }
+        if let incoming = node.incoming {
+            return .receivesSnapshot(Int(Int64(incoming.received) * 100 / Int64(max(1, incoming.size))))
+        }
+        guard !state.isOnlyAsked else { return nil }
+        if node.standing == .leader {
+            let voters = members(accordingTo: node).electorate.count
+            return node.commit < node.log.last
+                ? .copies(state.copies(of: node.log.last, knownTo: node), of: voters) : nil
+        }
+        guard let leader = state.leader, let progress = leader.peers[node.id], !state.isForeign else { return nil }
+        return needsRepair(node, by: leader) ? .progress(next: progress.next, match: progress.match) : nil
+    }
+
+    /// Returns the entries that a node has just removed.
+    func recentRemoval(by node: NodeID) -> RecentEvents.Removal? {
+        guard let removal = recent.removals[node] else { return nil }
+        let isRecent = context.removalsSince.map { removal.index > $0 } ?? (context.now - removal.at < heartbeat * 8)
+        return isRecent ? removal : nil
+    }
+
+    /// Whether a leader reaches a follower that has entries to be replaced, or lacks more than those on their way.
+    func needsRepair(_ node: NodeState, by leader: NodeState) -> Bool {
+        guard state.reaches(node, from: leader), let progress = leader.peers[node.id] else { return false }
+        if node.log.firstConflict(with: leader.log) != nil { return true }
+        let isTooShort = node.log.last.next < min(progress.next, leader.log.last.next)
+        return progress.isProbing ? isTooShort || node.log.last < leader.commit : node.log.last.next < leader.commit
+    }
+}
+
+extension LogState {
+    /// Returns the first index at which both logs have entries, of different terms. By Log Matching, all later ones
+    /// differ too (paper §5.3).
+    func firstConflict(with other: LogState) -> LogIndex? {
+        var low = max(base.index, other.base.index).rawValue + 1
+        var high = min(last, other.last).rawValue
+        guard low <= high, term(at: LogIndex(high)) != other.term(at: LogIndex(high)) else { return nil }
+        while low < high {
+            let middle = low + (high - low) / 2
+            if term(at: LogIndex(middle)) == other.term(at: LogIndex(middle)) {
+                low = middle + 1
+            } else {
+                high = middle
+            }
+        }
+        return LogIndex(low)
+    }
+}

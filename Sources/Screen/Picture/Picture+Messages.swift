@@ -1,0 +1,120 @@
+import Explanations
+import RaftCore
+import RaftEvents
+
+extension Picture {
+    /// A message between two nodes.
+    package struct Message: Hashable, Sendable {
+        /// The number by which commands name it.
+        package let number: UInt64
+        package let from: NodeID
+        package let to: NodeID
+        package let term: Term
+        package let content: Content
+        /// What else the message says, or why it refuses; `nil` while time passes.
+        package let detail: String?
+        package let progress: Progress
+        /// The number of equal messages on this link that it stands for.
+        package fileprivate(set) var count = 1
+    }
+
+    package enum Content: Hashable, Sendable {
+        case heartbeat
+        /// The answer to a heartbeat.
+        case acknowledgement
+        /// A message in words, in several lengths, the longest first.
+        case words([String])
+
+        package var isRoutine: Bool { self == .heartbeat || self == .acknowledgement }
+    }
+
+    /// How far a message has come.
+    package enum Progress: Hashable, Sendable {
+        /// It has covered this share of its way.
+        case travelling(Double)
+        /// It waits on a held link.
+        case held
+        /// It has covered this share of the way to a wall or a cut. At 1, it has ended there.
+        case blocked(Double)
+        /// It has ended at a node that doesn't run.
+        case undeliverable
+        /// It was lost on the way.
+        case dropped
+    }
+}
+
+extension ClusterView {
+    /// The number of different messages in words that are shown in one direction of a link.
+    private static let wordsOnLinkMax = 2
+
+    /// The messages in flight and those that were just lost. Equal ones on a link are shown once.
+    var messages: [Picture.Message] {
+        var byLink: [ClusterState.LinkID: [Picture.Message]] = [:]
+        func add(_ sent: MessageSent, _ progress: Picture.Progress) {
+            let recorded = sent.message
+            let id = ClusterState.LinkID(from: recorded.from, to: recorded.to)
+            let shown = byLink[id] ?? []
+            let isFull = shown.count { !$0.content.isRoutine } >= ClusterView.wordsOnLinkMax
+            if isFull, !recorded.isRoutine { return }
+            let message = message(recorded, number: sent.number, progress)
+            if let index = shown.firstIndex(where: { $0.content == message.content && $0.term == message.term }) {
+                // A follower repeats its answer with each heartbeat.
+                if !recorded.isAnswerToAppend { byLink[id]?[index].count += 1 }
+            } else {
+                byLink[id, default: []].append(message)
+            }
+        }
+        for flight in state.inFlight.all {
+            if let progress = progress(of: flight) { add(flight.sent, progress) }
+        }
+        for loss in recent.traffic.losses {
+            if let progress = progress(of: loss) { add(loss.flight.sent, progress) }
+        }
+        return byLink.values.flatMap { $0 }.sorted { ($0.rank, $0.number) < ($1.rank, $1.number) }
+    }
+
+    private func message(_ message: RecordedMessage, number: UInt64, _ progress: Picture.Progress) -> Picture.Message {
+        let wording = MessageWording(message, sender: state[message.from], receiver: state[message.to])
+        return Picture.Message(
+            number: number, from: message.from, to: message.to, term: message.term, content: wording.content,
+            detail: context.isStill ? recent.traffic.refusals[number] ?? wording.detail : nil, progress: progress)
+    }
+
+    /// Returns `nil` if the message should have arrived long ago, or if its link has no delay.
+    private func progress(of flight: ClusterState.InFlight) -> Picture.Progress? {
+        guard let due = flight.sent.due else {
+            let link = state.link(from: flight.sent.message.from, to: flight.sent.message.to)
+            return link.isHeld ? .held : context.isStill ? .travelling(0) : nil
+        }
+        if state.link(from: flight.sent.message.from, to: flight.sent.message.to).isHeld { return .held }
+        let share = Double((context.now - flight.at).nanoseconds) / Double(max(1, (due - flight.at).nanoseconds))
+        return share <= 1.5 || context.isStill ? .travelling(min(1, max(0, share))) : nil
+    }
+
+    /// Returns `nil` if the loss is too long ago.
+    private func progress(of loss: Traffic.Loss) -> Picture.Progress? {
+        let shownFor = loss.isRoutine ? Interval(nanoseconds: heartbeat.nanoseconds * 3 / 5) : heartbeat * 2
+        guard context.now - loss.at < shownFor else { return nil }
+        let link = state.link(from: loss.link.from, to: loss.link.to)
+        switch loss.reason {
+        case .cut:
+            guard link.isCut else { return nil }
+            // A cut link loses a message at once. It is shown on its way for half of the link's usual delay.
+            let time = Double((link.latencyMin + link.latencyMax).nanoseconds) / 4
+            return .blocked(time > 0 ? min(1, Double((context.now - loss.flight.at).nanoseconds) / time) : 1)
+        case .unreachable: return state[loss.link.to]?.isRunning == true ? nil : .undeliverable
+        case .chance, .dropped, .full, .senderStopped: return .dropped
+        }
+    }
+}
+
+extension Picture.Message {
+    /// The message's place in the order of importance.
+    fileprivate var rank: Int {
+        switch content {
+        case .words: 0
+        case .heartbeat: 1
+        case .acknowledgement: 2
+        }
+    }
+}

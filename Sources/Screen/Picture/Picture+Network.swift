@@ -1,0 +1,76 @@
+import RaftCore
+import RaftEvents
+
+extension Picture {
+    /// The nodes on one side of a partition.
+    package struct Side: Hashable, Sendable {
+        package let nodes: NodeSet
+        /// The number of voters on this side that can answer.
+        package let working: Int
+        /// The number of voters in the cluster.
+        package let voters: Int
+        /// `nil` while the picture keeps it secret.
+        package let hasMajority: Bool?
+
+        /// The count: `2 of 5`.
+        package var share: String { "\(working) of \(voters)" }
+
+        package var verdict: String { hasMajority.map { $0 ? "majority" : "no majority" } ?? "" }
+    }
+
+    /// The connection between two nodes.
+    package struct Link: Hashable, Sendable {
+        /// The node with the lower number.
+        package let one: NodeID
+        package let other: NodeID
+        /// The direction from ``one`` to ``other``.
+        package let there: Passage
+        package let back: Passage
+        /// True if both ends run, and one of them leads or asks for votes.
+        package let isInUse: Bool
+
+        package var isFaulty: Bool { there != .open || back != .open }
+    }
+
+    /// The state of one direction of a link.
+    package enum Passage: Hashable, Sendable {
+        case open
+        /// Messages wait until a command releases them.
+        case held
+        case cut
+    }
+}
+
+extension ClusterView {
+    func side(of group: NodeSet) -> Picture.Side {
+        let members = state.members
+        let working = group.intersection(state.workingNodes).intersection(members.electorate)
+        return Picture.Side(
+            nodes: group, working: working.count, voters: members.electorate.count,
+            hasMajority: context.keepsSecrets ? nil : members.isMajority(working))
+    }
+
+    func links(within groups: [NodeSet]) -> [Picture.Link] {
+        let running = NodeSet(state.nodes.filter { $0.isRunning }.map { $0.id })
+        let senders = NodeSet(state.nodes.filter { $0.isAwake && $0.role != .follower }.map { $0.id })
+        var links: [Picture.Link] = []
+        for group in groups {
+            for one in group {
+                for other in group where other > one {
+                    let ends: NodeSet = [one, other]
+                    let isInUse = ends.subtracting(running).isEmpty && !ends.intersection(senders).isEmpty
+                    links.append(
+                        Picture.Link(
+                            one: one, other: other, there: passage(from: one, to: other),
+                            back: passage(from: other, to: one), isInUse: isInUse))
+                }
+            }
+        }
+        return links
+    }
+
+    private func passage(from: NodeID, to: NodeID) -> Picture.Passage {
+        let link = state.link(from: from, to: to)
+        return link.isCut ? .cut : link.isHeld ? .held : .open
+    }
+}

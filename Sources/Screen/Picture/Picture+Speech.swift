@@ -1,0 +1,45 @@
+import RaftCore
+
+// The picture in words, for screen readers.
+
+extension Picture {
+    /// The sentence, the sides, the faulty links, each node with its log, and the calls.
+    package var spokenLines: [String] {
+        let sentence = claims.isEmpty ? [] : [claims.map { $0.text }.joined(separator: " ")]
+        let sides = sides.map {
+            "Side of \($0.nodes): \($0.share) voters" + ($0.verdict.isEmpty ? "" : ", \($0.verdict)")
+        }
+        let faults = links.flatMap { [spoken($0.there, $0.one, $0.other), spoken($0.back, $0.other, $0.one)] }
+        let nodes = zip(cards, logs.rows).flatMap { [spoken($0), spoken($1)] }
+        return sentence + sides + faults.compactMap { $0 } + nodes + calls.suffix(3).map(spoken)
+    }
+
+    private func spoken(_ passage: Passage, _ from: NodeID, _ to: NodeID) -> String? {
+        passage == .open ? nil : "The link from \(from) to \(to) is \(passage == .cut ? "cut" : "held")."
+    }
+
+    private func spoken(_ card: Card) -> String {
+        let parts = [
+            card.role.words.first, card.term.map { "term \($0)" }, card.condition?.words.first, card.fact?.words.first,
+        ]
+        return "\(card.id) " + parts.compactMap { $0 }.joined(separator: ", ")
+    }
+
+    private func spoken(_ row: Row) -> String {
+        let entries = zip(logs.columns, row.cells).compactMap { column, cell -> String? in
+            guard case .entry(let entry) = cell else { return nil }
+            return "\(column.index): \(entry.words) of term \(entry.term)" + (entry.isCommitted ? ", committed" : "")
+        }
+        let parts = (row.snapshot.map { ["snapshot up to \($0)"] } ?? []) + entries.suffix(8)
+        let store = row.store.map { $0.pairs.isEmpty ? "" : ". Store: " + $0.pairs.joined(separator: " ") } ?? ""
+        return "Log of \(row.node): " + (parts.isEmpty ? "empty" : parts.joined(separator: "; ")) + store
+    }
+
+    private func spoken(_ call: Call) -> String {
+        switch call.outcome {
+        case .waiting: "\(call.words) waits"
+        case .answered(let text), .failed(let text): "\(call.words): \(text)"
+        case .stale(let text): "\(call.words): \(text), stale"
+        }
+    }
+}

@@ -1,0 +1,76 @@
+import RaftAudit
+import RaftCore
+import RaftEvents
+
+/// What the audience sees of a cluster at one moment, without cells or pixels. A painter draws it.
+///
+/// A card and the row of a log contain only what that node knows. Everything else is what an observer knows.
+package struct Picture: Sendable {
+    /// The nodes in ascending order.
+    package let cards: [Card]
+    /// The sides of a partition; empty if the network has no separate groups.
+    package let sides: [Side]
+    /// The nodes around the ring, clockwise. The nodes of a side sit next to each other.
+    package let seats: [NodeID]
+    /// The links that no wall crosses.
+    package let links: [Link]
+    /// The messages on their way, and those that were just lost. The most important one is first.
+    package let messages: [Message]
+    /// False if the cluster doesn't reveal its messages.
+    package let showsMessages: Bool
+    package let logs: Logs
+    /// The clients' latest calls, the oldest first.
+    package let calls: [Call]
+    /// The sentence that says what is going on, in parts. The most important one is first.
+    package let claims: [Claim]
+    /// The turning points so far, the oldest first.
+    package let story: [StoryLine]
+
+    /// What the picture depends on besides the cluster's events.
+    package struct Context: Sendable {
+        /// The cluster's time.
+        package var now: Instant
+        /// True if time stands still, so that there is time to read details.
+        package var isStill = false
+        /// True if the picture must not give away what happens next, because the audience is asked about it.
+        package var keepsSecrets = false
+        /// The broken properties so far.
+        package var findings: [Finding] = []
+        /// The number of the latest read, if it has returned an old value.
+        package var staleRead: UInt64?
+        /// The timeline index since which removed entries are shown; `nil` to show them for a short time.
+        package var removalsSince: Int?
+        /// The timeline index at which the story ends.
+        package var storyEnd = Int.max
+
+        package init(now: Instant) { self.now = now }
+    }
+
+    package init(_ state: ClusterState, _ recent: RecentEvents, _ context: Context) {
+        let view = ClusterView(state: state, recent: recent, context: context)
+        let groups = state.groups
+        cards = state.nodes.map { view.card(of: $0) }
+        sides = groups.count > 1 ? groups.map { view.side(of: $0) } : []
+        seats = Seating.seats(for: groups)
+        links = view.links(within: groups)
+        messages = view.messages
+        showsMessages = !state.isOnlyAsked
+        logs = view.logs
+        calls = view.calls
+        claims = context.keepsSecrets ? [] : view.claims
+        story = recent.story.lines.filter { $0.index <= context.storyEnd }
+    }
+}
+
+/// The sources of a picture. Each part of the picture is computed in an extension.
+struct ClusterView {
+    let state: ClusterState
+    let recent: RecentEvents
+    let context: Picture.Context
+
+    /// The time between two heartbeats. It is the measure for how long passing things are shown.
+    var heartbeat: Interval { state.settings?.heartbeat ?? .milliseconds(50) }
+
+    /// Returns the members according to a node's log.
+    func members(accordingTo node: NodeState) -> Configuration { node.members ?? state.members }
+}

@@ -1,0 +1,64 @@
+import Explanations
+import KeyValue
+import RaftCore
+import RaftEvents
+
+/// The latest calls of clients, without those of a load.
+struct RecentCalls: Sendable {
+    struct Record: Sendable {
+        let call: ClientCall
+        /// The node that has answered the call, or else the last one that is known to work on it.
+        var node: NodeID?
+        /// The entry in which ``node`` has appended the write.
+        var entry: LogPosition?
+        /// `nil` while the call is open.
+        var result: ClientResult?
+    }
+
+    /// The calls, the oldest first.
+    private(set) var records: [Record] = []
+
+    private static let recordsMax = 8
+
+    subscript(call: UInt64) -> Record? { records.last { $0.call.call == call } }
+
+    /// Applies an event that `state` doesn't include yet.
+    mutating func apply(_ event: Event, before state: ClusterState) {
+        switch event.kind {
+        case .called(let call) where Load.number(of: call.client) == nil:
+            if records.count >= RecentCalls.recordsMax {
+                records.remove(at: records.firstIndex { $0.result != nil } ?? 0)
+            }
+            records.append(Record(call: call, node: call.via))
+        case .returned(let answer):
+            guard let index = records.lastIndex(where: { $0.call.call == answer.call }) else { return }
+            records[index].result = answer.result
+            records[index].node = answer.node ?? records[index].node
+        case .node(let node, _, .raft(.appended(let appended))):
+            guard records.contains(where: { $0.result == nil }), state[node]?.role == .leader else { return }
+            note(appended, by: node)
+        default: break
+        }
+    }
+
+    /// Finds the open writes among the entries that a leader has appended.
+    private mutating func note(_ appended: Appended, by leader: NodeID) {
+        for (offset, entry) in appended.entries.enumerated() {
+            let position = LogPosition(term: entry.term, index: appended.first.advanced(by: offset))
+            let index = records.firstIndex { record in
+                record.result == nil && record.entry?.term != entry.term && record.call.via ?? leader == leader
+                    && entry.contains(record.call.request)
+            }
+            guard let index else { continue }
+            records[index].node = leader
+            records[index].entry = position
+        }
+    }
+}
+
+extension ObservedEntry {
+    fileprivate func contains(_ request: Request) -> Bool {
+        guard case .write(let operation) = request else { return false }
+        return command?.operation == operation || isWrite(of: request)
+    }
+}

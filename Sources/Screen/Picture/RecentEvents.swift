@@ -1,0 +1,72 @@
+import RaftCore
+import RaftEvents
+
+/// What a picture needs to know of the past, beyond the cluster's present state. Its size is bounded.
+package struct RecentEvents: Sendable {
+    /// Entries that a node has removed from its log, because the leader has others there (paper §5.3).
+    struct Removal: Sendable {
+        let count: Int
+        /// The last removed entry with a command, or else the last one; `nil` if its content is unknown.
+        let entry: ObservedEntry?
+        let term: Term
+        let at: Instant
+        /// The timeline index of the event.
+        let index: Int
+    }
+
+    /// A leader that has become a follower.
+    struct StepDown: Sendable {
+        let node: NodeID
+        let change: RoleChange
+        /// The node's term afterwards.
+        let term: Term
+        let at: Instant
+    }
+
+    private(set) var traffic = Traffic()
+    private(set) var calls = RecentCalls()
+    private(set) var story = Story()
+    /// The latest removal of each node.
+    private(set) var removals: [NodeID: Removal] = [:]
+    private(set) var stepDown: StepDown?
+    /// The node that was elected last.
+    private(set) var lastLeader: NodeID?
+    /// The highest commit index that a node had when it stopped.
+    private(set) var forgottenCommit = LogIndex.zero
+
+    package init() {}
+
+    /// Applies the event at a timeline index. `state` doesn't include it yet.
+    package mutating func apply(_ event: Event, index: Int, before state: ClusterState) {
+        if case .began = event.kind { self = RecentEvents() }
+        traffic.apply(event, before: state)
+        calls.apply(event, before: state)
+        story.apply(event, index: index, before: state, calls)
+        guard case .node(let id, let term, let nodeEvent) = event.kind else { return }
+        switch nodeEvent {
+        case .stopped, .started: forgottenCommit = max(forgottenCommit, state[id]?.commit ?? .zero)
+        case .raft(.truncated(let truncated)):
+            let entry = state[id].flatMap { truncated.mostTelling(in: $0.log) }
+            removals[id] = Removal(
+                count: truncated.count, entry: entry, term: entry?.term ?? truncated.had, at: event.at, index: index)
+        case .raft(.roleChanged(let change)) where change.role == .leader: lastLeader = id
+        case .raft(.roleChanged(let change)) where change.role == .follower && state[id]?.role == .leader:
+            stepDown = StepDown(node: id, change: change, term: term, at: event.at)
+        default: break
+        }
+    }
+}
+
+extension Truncated {
+    var count: Int { first <= last ? first.distance(to: last) + 1 : 0 }
+
+    /// Returns the last removed entry with a command, or else the last one. `log` still has them.
+    func mostTelling(in log: LogState) -> ObservedEntry? {
+        var index = last
+        while index >= first, let entry = log.entry(at: index) {
+            if entry.isCommand { return entry }
+            index = index.previous
+        }
+        return log.entry(at: last)
+    }
+}

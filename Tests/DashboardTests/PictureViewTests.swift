@@ -1,0 +1,105 @@
+import Bench
+import Canvas
+import KeyValue
+import RaftCore
+import RaftEvents
+import Testing
+
+@testable import Dashboard
+
+/// The picture in the dashboard, and the way to the details.
+struct PictureViewTests {
+    private var stage: Stage { View.picture.stage(rows: 24, columns: 80) }
+
+    private func firstLine(_ stage: Stage) -> Substring { stage.screen.prefix { $0 != "\n" } }
+
+    @Test("the dashboard opens on the picture, in the theme of the terminal's background")
+    func start() {
+        var display = Model(size: Size(rows: 24, columns: 80), isASCII: false, speed: 1).display
+        #expect(!display.showsDetails && display.theme == .dark)
+        display.background = .light
+        #expect(display.theme == .light)
+        display.chosenTheme = .contrast
+        #expect(display.theme == .contrast)
+    }
+
+    @Test(
+        "a key that needs a pane opens the details, and b returns to the picture",
+        arguments: [Key.tab, .backTab, .character("+"), .character("/"), .pageUp, .character("b")])
+    func details(key: Key) {
+        var stage = stage
+        stage.press(key)
+        #expect(!stage.model.panes.isEmpty)
+        if stage.model.typedLine != nil { stage.press(.enter) }
+        stage.type("b")
+        #expect(stage.screen.contains("n3 leads term 2."))
+        stage.press(.left)
+        #expect(stage.model.past != nil, "no pane has kept the arrow keys")
+    }
+
+    @Test("S hides the sentence, and shows it again")
+    func sentence() {
+        var stage = stage
+        stage.type("S")
+        #expect(!stage.screen.contains("leads term"))
+        stage.type("S")
+        #expect(stage.screen.contains("leads term"))
+    }
+
+    @Test("cards glide to other seats in real time, also while the cluster is frozen")
+    func glide() {
+        var stage = Stage(5, showsDetails: false)
+        stage.emit(.clock(rate: 0))
+        for (one, other) in [(1, 2), (1, 4), (1, 5), (3, 2), (3, 4), (3, 5)] {
+            stage.emit(.link(one, other, isCut: true))
+            stage.emit(.link(other, one, isCut: true))
+        }
+        var model = stage.model
+        model.seats = (1...5).map { NodeID($0) }
+        var rows: [Int?] = []
+        for milliseconds in [0, 200, 600] as [Int64] {
+            model.animate(at: milliseconds * 1_000_000)
+            rows.append(
+                model.view().text.split(separator: "\n", omittingEmptySubsequences: false).firstIndex {
+                    $0.contains("n3 f")
+                })
+            #expect(model.isMoving == (milliseconds < 600))
+        }
+        #expect(Set(rows).count == 3)
+    }
+
+    @Test("the first line gives each leader its own term, whatever term other nodes have")
+    func terms() {
+        var stage = Stage(5, columns: 120)
+        stage.act { $0.elect(NodeID(1)) }
+        stage.emit(.node(NodeID(2), Term(7), .raft(.roleChanged(RoleChange(role: .candidate, reason: .requested)))))
+        #expect(firstLine(stage).contains("leader n1 │ term 1 │"))
+        stage.emit(.node(NodeID(2), Term(7), .raft(.roleChanged(RoleChange(role: .leader, reason: .electionWon)))))
+        #expect(firstLine(stage).contains(/leader n2 │ term 7 │.*also n1 in term 1/))
+    }
+
+    @Test("the first line says when no majority runs")
+    func majority() {
+        var stage = Stage(5, columns: 120)
+        stage.act { $0.elect(NodeID(1)) }
+        #expect(firstLine(stage).contains("needs 3 of 5"))
+        stage.act { bench in for node in 1...3 { bench.crash(NodeID(node)) } }
+        #expect(firstLine(stage).contains("no majority") && !firstLine(stage).contains("needs"))
+    }
+
+    @Test("a pane says when it leaves out nodes, and marks a value that it cuts")
+    func cuts() {
+        var stage = Stage(5)
+        stage.act { $0.elect(NodeID(1)) }
+        stage.act {
+            _ = $0.perform(.set(key: String(repeating: "k", count: 69).bytes, value: "500000".bytes), sequence: 1)
+        }
+        stage.press(.tab, .tab)
+        #expect(stage.screen.contains(/Store, \d of 5 nodes/) && stage.screen.contains("k=5…"), "\(stage.screen)")
+    }
+
+    @Test("the end of a lesson names the nodes that stay down")
+    func farewell() {
+        #expect(Lecture.farewell(stage.model.present) == "the lesson ended, and n5 stays down")
+    }
+}

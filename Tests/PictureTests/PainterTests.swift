@@ -1,0 +1,96 @@
+import Canvas
+import RaftCore
+import Testing
+
+@testable import Painter
+@testable import Picture
+
+/// The picture's part of windows from 40x12 to 250x70.
+private let pictureSizes: [Size] = [(40, 9), (60, 15), (44, 35), (80, 16), (80, 20), (100, 26), (120, 32), (250, 66)]
+    .map { Size(rows: $0.1, columns: $0.0) }
+
+struct PainterTests {
+    private func text(_ picture: Picture, _ columns: Int, _ rows: Int) -> String {
+        Painter(picture, size: Size(rows: rows, columns: columns)).paint().text
+    }
+
+    @Test("in every size, each node is on the screen or is counted as left out", arguments: 1...9)
+    func sizes(count: Int) {
+        var session = Session(nodes: count, seed: UInt64(count))
+        for _ in 1...12 {
+            for _ in 1...12 { session.wander() }
+            let picture = session.picture { $0.isStill = true }
+            for size in pictureSizes {
+                let text = Painter(picture, size: size).paint().text
+                let hidden = picture.cards.count { card in
+                    !card.role.words.contains { text.contains("\(card.id) \($0)") }
+                }
+                #expect(hidden == 0 || text.contains("… \(hidden) more"), "\(text)")
+            }
+        }
+    }
+
+    @Test(
+        "every partition of three and five nodes has a wall between its sides, and a label on each",
+        arguments: [3, 5], [Size(rows: 16, columns: 80), Size(rows: 20, columns: 80), Size(rows: 32, columns: 120)])
+    func walls(count: Int, size: Size) throws {
+        for mask in 1..<1 << (count - 1) {
+            var session = try Session.led(nodes: count)
+            let sides = [0, 1].map { bit in (1...count).filter { mask >> ($0 - 1) & 1 == bit }.map(String.init) }
+            try session.run("partition " + sides.map { $0.joined(separator: ",") }.joined(separator: " | "))
+            let painter = Painter(session.picture, size: size)
+            let network = NetworkPainter(painter.picture, try #require(painter.layout.ring), painter.options)
+            let text = painter.paint().text
+            for (index, side) in painter.picture.sides.enumerated() {
+                let centres = side.nodes.compactMap { network.cards[$0]?.centre }
+                #expect(centres.allSatisfy { network.wall.side(row: $0.row, column: $0.column) == index }, "\(text)")
+            }
+            #expect(text.matches(of: /majority/).count >= 2 && text.contains("no majority"), "\(text)")
+        }
+    }
+
+    @Test("without colours, every role has a card of its own", arguments: [false, true], [1, 2, 3, 5])
+    func roles(isASCII: Bool, rows: Int) {
+        let looks = Picture.Role.allCases.map { role in
+            let card = Picture.Card(
+                id: NodeID(1), role: role, term: Term(1), timer: nil, condition: nil, fact: nil, missedTerm: nil)
+            return CardPainter(card: card, isSelected: false, isASCII: isASCII).paint(Size(rows: rows, columns: 23))
+                .text
+        }
+        #expect(Set(looks).count == looks.count)
+    }
+
+    @Test("a box is filled, also in plain text, only on the nodes that know of the commit")
+    func boxes() throws {
+        var session = try Session.led(nodes: 3)
+        try session.run("hold 2>1 3>1", "set y 7 via 1", "hold 1>2 1>3", "release 2>1")
+        let text = self.text(session.picture, 80, 15)
+        #expect(text.contains(/n1 ★ .*▐ *t1 y←7 *▌ +3 +x=1 y=7/), "\(text)")
+        #expect(text.contains(/n2 .*\[ *t1 y←7 *\] +2 +x=1\n/), "\(text)")
+    }
+
+    @Test("in a long log, the newest entry and the beginning of a conflict keep their words")
+    func longLog() throws {
+        var session = try Session.led()
+        try session.run("load 100/s", "load off", "isolate 1", "set lost 1 via 1", "timeout 2")
+        try session.run("load 500/s", "get x", "load off", "set new 2 via 2")
+        let text = self.text(session.picture, 80, 20)
+        #expect(text.contains("t1 lost←1") && text.contains("t2 new←2") && text.contains("…"), "\(text)")
+    }
+
+    @Test("a value that doesn't fit is cut with a mark", arguments: pictureSizes)
+    func cutValues(size: Size) throws {
+        var session = try Session.led(nodes: 3)
+        let value = "5" + String(repeating: "0", count: 60)
+        try session.run("set x \(value) via 1")
+        let text = Painter(session.picture, size: size).paint().text
+        for match in text.matches(of: /x[←= ](50*)(.?)/) { #expect(match.1 == value || match.2 == "…", "\(text)") }
+    }
+
+    @Test("a cut in one direction is named on its line")
+    func oneWay() throws {
+        var session = try Session.led()
+        try session.run("cut 4>1")
+        #expect(text(session.picture, 80, 20).contains("✕ n4→n1 cut"))
+    }
+}
