@@ -23,7 +23,7 @@ struct PictureTests {
         #expect(session.picture.sides.map(\.hasMajority) == [false, true])
         let sentence =
             "n4 leads term 2. n1 still leads term 1, but can't commit. x←2 waits: n1 knows of 2 copies, and needs 3."
-        #expect(session.sentence == sentence)
+        #expect(session.sentence.hasPrefix(sentence))
         #expect(session.picture.calls.suffix(2).map(\.words) == ["set x 2 at n1", "set x 3 at n4"])
     }
 

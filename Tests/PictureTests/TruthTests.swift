@@ -31,7 +31,7 @@ struct TruthTests {
             "tooFewWork", "noSideHasMajority", "leads", "leadsWithoutMajority", "leaderPaused", "leaderDown",
             "noLeader",
             "asksForVotes", "askForPreVotes", "compete", "steppedDown", "waitsForCopies", "waitsForNode",
-            "waitsForLeader", "repairs", "removed", "sendsSnapshot", "cutOneWay", "cut", "absent",
+            "waitsForLeader", "repairs", "removed", "sendsSnapshot", "cutOneWay", "cut", "absent", "cutLinks", "cutOff",
         ]
         #expect(wanted.subtracting(kinds).isEmpty)
     }
@@ -314,6 +314,10 @@ private struct Truth {
             return leadership.peers.contains { $0.peer == follower && $0.installing != nil }
         case .cutOneWay(let from, let to): return isCut(from, to) && !isCut(to, from)
         case .cut(let one, let other): return isCut(one, other) && isCut(other, one)
+        case .cutLinks(let count):
+            return count == picture.links.count { isCut($0.one, $0.other) || isCut($0.other, $0.one) }
+        case .cutOff(let nodes):
+            return nodes == NodeSet(picture.sides.filter { $0.hasMajority == false }.flatMap(\.nodes)) && !nodes.isEmpty
         case .absent(let nodes, let count, let all):
             return configurations.contains { members in
                 members.electorate.subtracting(working(members)) == nodes && members.isMajority(working(members))

@@ -96,7 +96,7 @@ extension Model {
     private var modeText: [(text: String, rank: Int)] {
         guard !clusterState.isDerived, let mode = clusterState.settings?.mode else { return [] }
         if size.columns >= 100 { return [(mode.rawValue, mode == .paper ? 2 : 4)] }
-        return mode == .paper ? [("paper", 2)] : []
+        return mode == .paper ? [("paper", 3)] : []
     }
 
     /// The rules that are switched off. They are shown because Raft isn't safe without them.

@@ -143,8 +143,7 @@ struct CardPainter {
     private func drawStatus(row: Int, columns: Range<Int>, on canvas: inout Canvas) {
         if let condition = card.condition {
             let text = condition.words.fitting(columns.count) ?? ""
-            let style = condition.isFault || isFilled ? style(of: condition) : .faint
-            canvas.write(text, row: row, column: columns.lowerBound, style: style)
+            canvas.write(text, row: row, column: columns.lowerBound, style: .faint)
         } else if let timer = card.timer {
             let label = card.role != .leader ? "" : columns.count >= 10 ? "lease " : ""
             let start = canvas.write(label, row: row, column: columns.lowerBound, style: base)

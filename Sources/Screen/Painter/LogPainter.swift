@@ -30,7 +30,7 @@ struct LogPainter {
         boxes = area.columns.dropLast(storeWidth + commitWidth)
         // The place for remarks is always there, so that boxes don't move when one appears.
         let isRemoving = logs.rows.contains { if case .removed = $0.remark { true } else { false } }
-        let remarks = width >= 100 ? 20 : width >= 60 ? 10 : isRemoving ? 6 : width >= 34 ? 3 : 0
+        let remarks = width >= 100 ? 20 : width >= 60 ? (isRemoving ? 15 : 10) : isRemoving ? 6 : width >= 34 ? 3 : 0
         slots = LogColumns(logs, in: boxes.dropLast(remarks), isStacked: rowHeight > 1).slots
     }
 
@@ -153,12 +153,11 @@ struct LogPainter {
         canvas.write(text, row: row, column: start, style: style)
     }
 
-    /// Returns as many whole pairs as fit, and the number of the others.
+    /// Returns as many whole pairs as fit, and a mark if there are more.
     private func storeText(of log: Picture.Row) -> String {
         guard let store = log.store else { return log.commit == nil && !log.isUnknown ? "–" : "?" }
         let forms = (0..<store.pairs.count).reversed().map { last in
-            let rest = store.count - last - 1
-            return store.pairs[...last].joined(separator: " ") + (rest > 0 ? " +\(rest)" : "")
+            store.pairs[...last].joined(separator: " ") + (last + 1 < store.count ? " …" : "")
         }
         guard store.count > 1 else { return store.pairs.first?.cut(to: stores.count) ?? "" }
         return forms.fitting(stores.count) ?? "\(store.count) keys".cut(to: stores.count)

@@ -18,7 +18,13 @@ extension NetworkPainter {
             if message.progress == .held, message.content.isRoutine, waiting.contains([message.from, message.to]) {
                 continue
             }
-            guard let rect = draw(message) else { continue }
+            // Equal messages of one node that end at a wall are named once.
+            let isRepeated =
+                message.isBlocked
+                && placed.contains { other, _ in
+                    other.isBlocked && other.from == message.from && other.content == message.content
+                }
+            guard let rect = draw(message, hasWords: !isRepeated) else { continue }
             placed.append((message, rect))
             if message.progress == .held { waiting.insert([message.from, message.to]) }
         }
@@ -35,17 +41,17 @@ extension NetworkPainter {
     }
 
     /// Draws a message as near to its position as there is room. Returns its place; `nil` if there is none.
-    private mutating func draw(_ message: Picture.Message) -> Rect? {
+    private mutating func draw(_ message: Picture.Message, hasWords: Bool) -> Rect? {
         guard let path = path(from: message.from, to: message.to) else { return nil }
         let mark = message.mark
-        for text in texts(of: message, path.direction) {
+        for text in texts(of: message, path.direction).suffix(hasWords ? .max : 1) {
             let width = text.width + mark.width
             guard let rect = place(width: width, on: path, at: share(of: message, on: path, width: width)) else {
                 continue
             }
             // The mark is at the message's front, where it ends or waits.
             let isLeft = path.to.centre.x < path.from.centre.x
-            let isRoutine = message.content.isRoutine
+            let isRoutine = text.width == 1
             let style = Style(Ink(message.term), isBold: true, isReversed: !isRoutine)
             canvas.write(text, row: rect.row, column: rect.column + (isLeft ? mark.width : 0), style: style)
             canvas.write(
@@ -150,6 +156,8 @@ extension NetworkPainter {
 }
 
 extension Picture.Message {
+    var isBlocked: Bool { if case .blocked = progress { true } else { false } }
+
     /// The sign of a message that has ended or waits; empty while it travels.
     var mark: String {
         switch progress {

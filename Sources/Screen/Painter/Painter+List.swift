@@ -8,7 +8,7 @@ import RaftCore
 extension Painter {
     /// A row of the list. Without a node, it is the wall before a side, or the note on what is left out.
     struct ListRow {
-        let row: Int
+        var row = 0
         var node: NodeID?
         var side: Picture.Side?
     }
@@ -18,10 +18,11 @@ extension Painter {
     /// The rows below the indices. If not all nodes fit, the selected one is among them, and the last row is left free.
     var listRows: [ListRow] {
         let room = layout.logs.size.rows - 1
-        var items: [(node: NodeID?, side: Picture.Side?)] = picture.cards.map { ($0.id, nil) }
+        var items = picture.cards.map { ListRow(node: $0.id) }
         if !picture.sides.isEmpty {
+            items = picture.sides.flatMap { side in [ListRow(side: side)] + side.nodes.map { ListRow(node: $0) } }
             // The first side is named in the row of the indices.
-            items = Array(picture.sides.flatMap { side in [(nil, side)] + side.nodes.map { ($0, nil) } }.dropFirst())
+            items.removeFirst()
         }
         if items.count > room {
             let selected = items.firstIndex { $0.node == options.selected } ?? 0
@@ -71,11 +72,11 @@ extension Painter {
     }
 
     private func drawStatus(of card: Picture.Card, row: Int, columns: Range<Int>, on canvas: inout Canvas) {
-        if let timer = card.timer, card.role == .follower {
+        if let timer = card.timer, card.role == .follower, card.fact?.isFault != true {
             let gauge = Spark.gauge(timer, width: min(10, columns.count), isASCII: options.isASCII)
             let end = canvas.write(gauge.filled, row: row, column: columns.lowerBound)
             canvas.write(gauge.empty, row: row, column: end, style: .faint)
-        } else if let fact = card.condition.flatMap({ $0.isFault ? $0 : nil }) ?? card.fact ?? card.condition {
+        } else if let fact = card.fact ?? card.condition {
             let text = fact.words.fitting(columns.count) ?? ""
             canvas.write(text, row: row, column: columns.lowerBound, style: fact.isFault ? .fault : .plain)
         }
@@ -96,9 +97,7 @@ extension Painter {
             canvas.write(text, row: row, column: columns.lowerBound, style: .fault)
             return
         }
-        let arriving = picture.messages.first { message in
-            if case .blocked = message.progress { false } else { message.to == node }
-        }
+        let arriving = picture.messages.first { $0.to == node && !$0.isBlocked }
         guard let message = arriving else { return }
         let start = canvas.write(message.mark, row: row, column: columns.lowerBound, style: .fault)
         let room = columns.upperBound - start

@@ -4,7 +4,8 @@ import RaftCore
 
 /// The walls of a partition, and the territory of each side between them.
 ///
-/// A wall is straight where the cards leave room for that. Otherwise it goes around a corner.
+/// The wall between two sides is straight where the cards leave room for that, or goes around a single card. Otherwise
+/// walls meet in the middle of the ring.
 struct Wall {
     /// The border of a side's territory.
     private enum Fence {
@@ -29,7 +30,7 @@ struct Wall {
         size = ring.size
         guard sides.count > 1 else { return }
         let owners = seated.map { node in sides.firstIndex { $0.nodes.contains(node) } ?? 0 }
-        let side = Wall.fences(around: owners, ring) ?? Wall.sectors(of: owners, ring)
+        let side = (sides.count == 2 ? Wall.twoSides(of: owners, ring) : nil) ?? Wall.sectors(of: owners, ring)
         self.sides.reserveCapacity(2 * size.rows * size.columns)
         for y in 0..<2 * size.rows {
             for x in 0..<size.columns { self.sides.append(UInt8(side(Point(x: Double(x) + 0.5, y: Double(y) + 0.5)))) }
@@ -70,28 +71,18 @@ struct Wall {
 
     // MARK: - Territories
 
-    /// Fences off one side after the other, the smallest first. Returns the side of each point; `nil` if a side has no
-    /// room for a fence.
+    /// Fences off the smaller of two sides. Returns the side of each point; `nil` if there is no room for a fence.
     ///
-    /// - Parameter owners: The side of each seat.
-    private static func fences(around owners: [Int], _ ring: Ring) -> ((Point) -> Int)? {
-        func cards(of sides: some Collection<Int>) -> [Rect] {
-            zip(owners, ring.seats).filter { sides.contains($0.0) }.map { $0.1 }
-        }
-        let order = Set(owners).sorted { (cards(of: [$0]).count, $0) < (cards(of: [$1]).count, $1) }
-        var fences: [(side: Int, fence: Fence)] = []
-        for (place, side) in order.dropLast().enumerated() {
-            let own = cards(of: [side])
-            let others = cards(of: order[(place + 1)...])
-            let fence =
-                straight(between: own, and: others, normals: uprightNormals)
-                ?? (own.count == 1 ? box(around: own[0], beside: others, in: ring.size) : nil)
-                ?? straight(between: own, and: others, normals: slantedNormals)
-            guard let fence else { return nil }
-            fences.append((side, fence))
-        }
-        let last = order.last ?? 0
-        return { point in fences.first { $0.fence.contains(point) }?.side ?? last }
+    /// - Parameter owners: The side of each seat, 0 or 1.
+    private static func twoSides(of owners: [Int], _ ring: Ring) -> ((Point) -> Int)? {
+        let smaller = 2 * owners.count { $0 == 0 } <= owners.count ? 0 : 1
+        let own = zip(owners, ring.seats).filter { $0.0 == smaller }.map { $0.1 }
+        let others = zip(owners, ring.seats).filter { $0.0 != smaller }.map { $0.1 }
+        let fence =
+            straight(between: own, and: others, normals: uprightNormals)
+            ?? (own.count == 1 ? box(around: own[0], beside: others, in: ring.size) : nil)
+            ?? straight(between: own, and: others, normals: slantedNormals)
+        return fence.map { fence in { fence.contains($0) ? smaller : 1 - smaller } }
     }
 
     /// Gives each seat a sector of the ring.

@@ -39,6 +39,10 @@ extension Picture {
         case sendsSnapshot(NodeID, to: NodeID)
         case cutOneWay(from: NodeID, to: NodeID)
         case cut(NodeID, NodeID)
+        /// This many links are cut, in one or both directions, and no wall explains them.
+        case cutLinks(Int)
+        /// A wall separates these nodes from the side that has a majority.
+        case cutOff(NodeSet)
         /// These voters don't answer, but the others are a majority.
         case absent(NodeSet, working: Int, of: Int)
     }
@@ -116,8 +120,10 @@ extension Picture.Claim {
             return "\(leader) repairs the \(followers.count == 1 ? "log" : "logs") of \(followers.inWords)."
         case .removed(let nodes, let words): return "\(nodes.inWords) removed \(words), which the leader doesn't have."
         case .sendsSnapshot(let leader, let node): return "\(leader) sends \(node) its snapshot."
-        case .cutOneWay(let from, let to): return "\(to) can't hear \(from), but \(from) can hear \(to)."
+        case .cutOneWay(let from, let to): return "\(to) can't hear \(from): their link is cut in one direction."
         case .cut(let one, let other): return "The link between \(one) and \(other) is cut."
+        case .cutLinks(let count): return "\(count) links are cut."
+        case .cutOff(let nodes): return "\(nodes.inWords) \(nodes.count == 1 ? "is" : "are") cut off from the majority."
         case .absent(let nodes, let working, let all):
             return "Without \(nodes.inWords), \(working) of \(all) are still a majority."
         }

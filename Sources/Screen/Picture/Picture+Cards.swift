@@ -88,14 +88,13 @@ extension ClusterView {
             guard state.settings?.hasLeases == true else { return nil }
             return node.lease.flatMap { lease in lease.until.map { share(until: $0, of: lease.length) } } ?? 0
         case .follower, .candidate, .preCandidate:
-            guard !node.isTimerHeld, node.disk == .ok, let timer = node.timer else { return nil }
+            guard !node.isTimerHeld, let timer = node.timer else { return nil }
             return share(until: timer.deadline, of: timer.timeout)
         default: return nil
         }
     }
 
     private func condition(of node: NodeState, _ role: Picture.Role) -> Picture.Fact? {
-        if node.isRunning, node.disk != .ok { return .disk(node.disk) }
         guard [.follower, .candidate, .preCandidate].contains(role) else { return nil }
         if node.isTimerHeld { return .timerHeld }
         guard state.isForeign else { return nil }
@@ -103,6 +102,7 @@ extension ClusterView {
     }
 
     private func fact(of node: NodeState, _ role: Picture.Role) -> Picture.Fact? {
+        if node.isAwake, node.disk != .ok { return .disk(node.disk) }
         let voters = members(accordingTo: node).electorate
         switch role {
         case .leader:

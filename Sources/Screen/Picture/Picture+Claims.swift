@@ -153,19 +153,24 @@ extension ClusterView {
         let claims = links(within: state.groups).compactMap { link -> Picture.Claim? in
             switch (link.there, link.back) {
             case (.cut, .cut): .cut(link.one, link.other)
-            case (.cut, .open): .cutOneWay(from: link.one, to: link.other)
-            case (.open, .cut): .cutOneWay(from: link.other, to: link.one)
+            case (.cut, _): .cutOneWay(from: link.one, to: link.other)
+            case (_, .cut): .cutOneWay(from: link.other, to: link.one)
             default: nil
             }
         }
-        // Some of many cuts would read like all of them.
-        return claims.count > 1 ? [] : claims
+        return claims.count > 1 ? [.cutLinks(claims.count)] : claims
     }
 
     private var absence: [Picture.Claim] {
-        let voters = state.members.electorate
-        let working = state.workingNodes.intersection(voters)
-        guard state.groups.count == 1, working != voters else { return [] }
+        let members = state.members
+        let working = state.workingNodes.intersection(members.electorate)
+        let groups = state.groups
+        guard groups.count == 1 else {
+            let minority = groups.filter { !members.isMajority($0.intersection(working)) }
+            return [.cutOff(NodeSet(minority.flatMap { $0 }))]
+        }
+        guard working != members.electorate else { return [] }
+        let voters = members.electorate
         return [.absent(voters.subtracting(working), working: working.count, of: voters.count)]
     }
 }

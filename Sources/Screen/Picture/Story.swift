@@ -31,38 +31,56 @@ struct Story: Sendable {
 
     /// Applies an event that `state` doesn't include yet, and `calls` does.
     mutating func apply(_ event: Event, index: Int, before state: ClusterState, _ calls: RecentCalls) {
-        func add(_ text: String, _ section: String? = nil, _ tone: Picture.Tone = .plain) {
-            if lines.count >= Story.linesMax { lines.removeFirst() }
-            lines.append(Picture.StoryLine(text: text, section: section, tone: tone, index: index))
-            lastCandidate = nil
+        guard let (text, section, tone) = Story.line(about: event, state, calls) else { return }
+        var candidate: NodeID?
+        if case .node(let node, _, .raft(.roleChanged(let change))) = event.kind, change.role == .candidate {
+            candidate = node
+            if lastCandidate == node { lines.removeLast() }
         }
+        lastCandidate = candidate
+        if lines.count >= Story.linesMax { lines.removeFirst() }
+        lines.append(Picture.StoryLine(text: text, section: section, tone: tone, index: index))
+    }
+
+    private typealias Line = (text: String, section: String?, tone: Picture.Tone)
+
+    /// Returns `nil` if the event isn't a turning point.
+    private static func line(about event: Event, _ state: ClusterState, _ calls: RecentCalls) -> Line? {
         switch event.kind {
-        case .command(let command) where command.isFault: add(command.text, nil, .fault)
-        case .command(let command) where Story.isRepair(command):
-            add(command.text + (command.takesBack.map { " \($0)" } ?? ""))
+        case .command(let command) where command.isFault: (command.text, nil, .fault)
+        case .command(let command) where isRepair(command):
+            (command.text + (command.takesBack.map { " \($0)" } ?? ""), nil, .plain)
         case .returned(let answer):
-            guard let record = calls[answer.call] else { return }
-            add("\(record.call.request.abridged.line): \(answer.result.words)")
-        case .node(let node, let term, .raft(.roleChanged(let change))):
-            switch change.role {
-            case .candidate:
-                if lastCandidate == node { lines.removeLast() }
-                add("\(node) starts term \(term)", "§5.2", .term(term))
-                lastCandidate = node
-            case .leader: add("\(node) wins term \(term)", "§5.2", .term(term))
-            case .follower where state[node]?.role == .leader:
-                add("\(node) steps down", change.reason == .majorityLost ? "thesis §6.2" : "§5.1")
-            case .follower, .precandidate: break
-            }
-        case .node(let node, _, .raft(.truncated(let truncated))):
+            calls[answer.call].map { ("\($0.call.request.abridged.line): \(answer.result.words)", nil, .plain) }
+        case .node(let node, let term, let event): line(about: event, of: node, in: term, state)
+        default: nil
+        }
+    }
+
+    private static func line(about event: NodeEvent, of node: NodeID, in term: Term, _ state: ClusterState) -> Line? {
+        switch event {
+        case .raft(.roleChanged(let change)):
+            if change.role == .candidate { return ("\(node) starts term \(term)", "§5.2", .term(term)) }
+            if change.role == .leader { return ("\(node) wins term \(term)", "§5.2", .term(term)) }
+            guard state[node]?.role == .leader else { return nil }
+            return ("\(node) steps down", section(of: change.reason), .plain)
+        case .raft(.truncated(let truncated)):
             let entry = truncated.count == 1 ? state[node].flatMap { truncated.mostTelling(in: $0.log) } : nil
-            add("\(node) removes \(entry?.words ?? truncated.count.of("entry", "entries"))", "§5.3")
-        case .node(let node, _, .raft(.snapshotInstalled)): add("\(node) installs a snapshot", "§7")
-        case .node(let node, _, .raft(.halted)): add("\(node) halts", nil, .fault)
-        case .node(let node, _, .failed): add("\(node) fails", nil, .fault)
-        case .node(let node, _, .stopped(let stopped)) where stopped.unreachable != nil:
-            add("\(node) can't be reached", nil, .fault)
-        default: break
+            return ("\(node) removes \(entry?.words ?? truncated.count.of("entry", "entries"))", "§5.3", .plain)
+        case .raft(.snapshotInstalled): return ("\(node) installs a snapshot", "§7", .plain)
+        case .raft(.halted): return ("\(node) halts", nil, .fault)
+        case .failed: return ("\(node) fails", nil, .fault)
+        case .stopped(let stopped) where stopped.unreachable != nil: return ("\(node) can't be watched", nil, .fault)
+        default: return nil
+        }
+    }
+
+    private static func section(of reason: RoleChange.Reason) -> String? {
+        switch reason {
+        case .laterTerm: "§5.1"
+        case .majorityLost: "thesis §6.2"
+        case .removed: "thesis §4.2.2"
+        default: nil
         }
     }
 
