@@ -1,8 +1,10 @@
 import Bench
 import Canvas
 import KeyValue
+import Picture
 import RaftCore
 import RaftEvents
+import Script
 import Testing
 
 @testable import Dashboard
@@ -96,6 +98,13 @@ struct PictureViewTests {
         }
         stage.press(.tab, .tab)
         #expect(stage.screen.contains(/Store, \d of 5 nodes/) && stage.screen.contains("k=5…"), "\(stage.screen)")
+    }
+
+    @Test("a stale read keeps its mark after later reads")
+    func stale() throws {
+        var played = try PlayedLesson(try #require(Lesson(named: "split-brain")), rows: 24, columns: 120)
+        while played.next() != nil {}
+        #expect(played.model.picture.calls.suffix(2).map(\.outcome) == [.stale("red"), .answered("blue")])
     }
 
     @Test("the end of a lesson names the nodes that stay down")

@@ -87,6 +87,44 @@ struct PainterTests {
         for match in text.matches(of: /x[←= ](50*)(.?)/) { #expect(match.1 == value || match.2 == "…", "\(text)") }
     }
 
+    @Test(
+        "the commit mark never stands at an earlier index, and a short log isn't drawn as empty",
+        arguments: pictureSizes)
+    func gaps(size: Size) throws {
+        var session = try Session.led()
+        try session.run(
+            "kill 5", "load 100/s", "load off", "kill 4", "set a 1 via 1", "set b 1 via 1", "kill 3", "set c 1 via 1")
+        let text = Painter(session.picture, size: size).paint().text
+        let mark = try #require(text.firstMatch(of: /(\d+|…)[ ━]*┫/), "\(text)").1
+        #expect(mark == "…" || mark == "\(session.picture.logs.committed)", "\(text)")
+        #expect(text.contains(/n5 ?✕.*[…╎╰]/), "\(text)")
+    }
+
+    @Test(
+        "a link within a side goes around the wall", arguments: 1...5,
+        [Size(rows: 17, columns: 80), Size(rows: 20, columns: 80)])
+    func detours(isolated: Int, size: Size) throws {
+        var session = try Session.led()
+        try session.run("isolate \(isolated)")
+        let painter = Painter(session.picture, size: size)
+        let network = NetworkPainter(painter.picture, try #require(painter.layout.ring), painter.options)
+        for link in painter.picture.links {
+            let path = try #require(network.path(from: link.one, to: link.other))
+            let points = (0...20).map { path.point(at: Double($0) / 20) }
+            #expect(
+                !points.contains { network.wall.covers(row: $0.row, column: $0.column) },
+                "\(link)\n\(painter.paint().text)")
+        }
+    }
+
+    @Test("an isolated leader that was replaced has its note", arguments: 1...5)
+    func note(leader: Int) throws {
+        var session = try Session.led()
+        if leader > 1 { try session.run("transfer \(leader)") }
+        try session.run("isolate \(leader)", "timeout \(leader % 5 + 1)")
+        #expect(text(session.picture, 80, 20).contains("n\(leader) hasn't"), "\(text(session.picture, 80, 20))")
+    }
+
     @Test("a cut in one direction is named on its line")
     func oneWay() throws {
         var session = try Session.led()

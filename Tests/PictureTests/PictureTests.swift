@@ -102,14 +102,34 @@ struct PictureTests {
         try session.run("kill 1 2 3 4 5", "revive 1")
         #expect(session.picture.logs.committed == LogIndex(2))
         #expect(session.picture.logs.rows[0].commit == .zero)
-        #expect(session.sentence.hasPrefix("Only 1 of 5 voters runs: no majority, so nothing can commit."))
+        #expect(session.sentence.hasPrefix("Only 1 of 5 runs: no majority, so nothing can commit."))
     }
 
     @Test("with a rule switched off, the sentence doesn't promise that nothing can commit")
     func ruleOff() throws {
         var session = try Session.led()
         try session.run("rule electionRestriction off", "kill 3 4 5")
-        #expect(session.sentence.hasPrefix("Only 2 of 5 voters run: no majority. "))
+        #expect(session.sentence.hasPrefix("Only 2 of 5 run: no majority. "))
+    }
+
+    @Test(
+        "the sentence gives the true reason why nothing can commit",
+        arguments: [
+            (["cut 1-4 1-5 2-4 2-5", "kill 3"], "No node reaches a majority"),
+            (["wipe 3 4 5", "revive 3 4 5"], "Only 2 of 5 can vote"),
+            (["kill 2 3", "remove 4 5"], "The old or the new members lack a majority"),
+        ])
+    func shortage(commands: [String], reason: String) throws {
+        var session = try Session.led()
+        for command in commands { try session.run(command) }
+        #expect(session.sentence.hasPrefix(reason))
+    }
+
+    @Test("a voter's card says whom it has refused")
+    func refusedVote() throws {
+        var session = try Session.led()
+        try session.run("isolate 4", "set y 1 via 1", "kill 1", "heal", "timeout 4")
+        #expect(session.picture.cards[1].fact == .refused(nodes[3]))
     }
 
     @Test("a split vote is named only when no candidate can win")

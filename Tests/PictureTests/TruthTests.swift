@@ -64,6 +64,16 @@ private struct Truth {
         raft(node)?.role.name == .leader && raft(node)?.currentTerm == term
     }
 
+    /// The latest term in which a node was elected.
+    private var latestLedTerm: Term {
+        events.reduce(.zero) { latest, event in
+            guard case .node(_, let term, .raft(.roleChanged(let change))) = event.kind, change.role == .leader else {
+                return latest
+            }
+            return max(latest, term)
+        }
+    }
+
     private var leaders: [Raft] { replicas.keys.compactMap(raft).filter { $0.role.name == .leader } }
 
     /// The configurations that running nodes have. An observer must use one of them.
@@ -135,7 +145,7 @@ private struct Truth {
                 members.learners.contains(card.id) ? .learner : members.contains(card.id) ? .follower : .outsider
             }
         let isMissed = card.missedTerm.map { term in
-            term > raft.currentTerm && leaders.contains { $0.currentTerm == term }
+            term > raft.currentTerm && term == latestLedTerm
         }
         let share = raft.electionTimer.map { Double(($0.deadline - now).nanoseconds) / Double($0.timeout.nanoseconds) }
         return card.role == role && card.term == raft.currentTerm && isMissed != false
@@ -162,6 +172,14 @@ private struct Truth {
         case .handsOver(let target):
             return if case .leader(let leadership) = raft.role { leadership.transfer?.target == target } else { false }
         case .votedFor(let candidate): return raft.votedFor == candidate
+        case .refused(let candidate):
+            return raft.votedFor == nil
+                && events.contains { event in
+                    guard case .sent(let sent) = event.kind else { return false }
+                    return (sent.message.kind, sent.message.from, sent.message.term) == (
+                        .voteRequest, candidate, raft.currentTerm
+                    )
+                }
         case .follows(let leader): return raft.leader == leader
         case .mayNotVote: return raft.configuration.incarnation(of: raft.id) != raft.incarnation
         case .disk(let condition): return replicas[raft.id]?.disk == condition
@@ -265,16 +283,19 @@ private struct Truth {
         switch claim {
         case .violation, .staleRead, .leaderUnknown: return false
         case .halted(let node): return raft(node)?.violation != nil
-        case .tooFewWork(let count, let all, _):
+        case .noJointMajority: return configurations.contains(where: \.isJoint) && !isAnyCommitPossible
+        case .noNodeReachesMajority: return picture.links.contains(where: \.isFaulty) && !isAnyCommitPossible
+        case .tooFewWork(let count, let all, let areOthersDown, _):
             return configurations.contains { members in
                 working(members).count == count && members.electorate.count == all
                     && !members.isMajority(working(members))
+                    && areOthersDown == members.electorate.subtracting(working(members)).allSatisfy { raft($0) == nil }
             } && !isAnyCommitPossible
         case .noSideHasMajority: return picture.sides.count > 1 && !isAnyCommitPossible
         case .leads(let node, let term): return leads(node, term) && isAwake(node) && reachesMajority(node)
         case .leadsWithoutMajority(let node, let term, let isReplaced, _):
             return leads(node, term) && !reachesMajority(node)
-                && isReplaced == leaders.contains { $0.currentTerm > term }
+                && isReplaced == (latestLedTerm > term)
         case .leaderPaused(let node, let term): return leads(node, term) && !isAwake(node)
         case .leaderDown(let node): return raft(node) == nil && leaders.isEmpty
         case .noLeader, .waitsForLeader: return leaders.isEmpty

@@ -20,6 +20,7 @@ extension Help {
                 sign("‖", "=", "A paused node, or a link that holds its messages."),
                 sign("[t2 x←1]", "[t2 x=1]", "An entry of term 2 that this node doesn't know to be committed."),
                 sign("▐t2 x←1▌", "#t2 x=1#", "A filled box: this node knows that the entry is committed."),
+                sign("╎t2 x←1╎", ":t2 x=1:", "An entry on the disk of a node that is down."),
                 sign("━━┫", "==|", "The entries up to here are committed in the cluster."),
                 HelpEntry("copies 2/5", does: "The voters that the leader knows to have its last entry."),
                 HelpEntry("next 4, match 2", does: "The leader's nextIndex and matchIndex for a log that it repairs.")),

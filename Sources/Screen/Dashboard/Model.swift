@@ -25,6 +25,8 @@ package struct Model: Sendable {
     package internal(set) var chronicle = Chronicle()
     /// The number of the audit's findings that were already reported to the user.
     var reportedFindings = 0
+    /// The numbers of the latest reads that have returned old values.
+    var staleReads: [UInt64] = []
     /// The earlier moment that the screen shows; `nil` while it shows the present.
     var past: Past?
     /// The cluster's current time, also while the screen shows an earlier moment.
@@ -93,6 +95,7 @@ package struct Model: Sendable {
     package var clusterState: ClusterState { past?.clusterState ?? auditedState.clusterState }
     /// The clients' calls and the availability at the moment on the screen.
     var shownService: Service { past?.service ?? chronicle.service }
+    var shownRecent: RecentEvents { past?.recent ?? chronicle.recent }
     /// The cluster's current state.
     package var present: ClusterState { auditedState.clusterState }
     /// The cluster's time at the moment on the screen.

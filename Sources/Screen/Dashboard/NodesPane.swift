@@ -130,13 +130,11 @@ extension Model {
         }
         if node.isPaused { return "paused" }
         if node.disk != .ok { return node.disk.word }
-        let needed = (node.members ?? Configuration(count: max(1, clusterState.nodes.count))).majority
+        let voters = (node.members ?? clusterState.members).electorate.count
         switch node.standing {
         case .leader: return node.transferTarget.map { "to \($0)" }
-        // Omit the majority in a lesson: it may be the answer to the next question.
-        case .candidate where lecture != nil: return (node.votes?.votes ?? 0).of("vote", "votes")
-        case .candidate: return "\(node.votes?.votes ?? 0)/\(needed) votes"
-        case .precandidate: return "\(node.votes?.votes ?? 1)/\(needed) yes"
+        case .candidate: return "\(node.votes?.votes ?? 0)/\(voters) votes"
+        case .precandidate: return "\(node.votes?.votes ?? 1)/\(voters) yes"
         case .halted: return "halted"
         case .learner: return "learning"
         case .follower where node.hasForgottenVotes && !isOff(.rememberIdentity): return "no vote"

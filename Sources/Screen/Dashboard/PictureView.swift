@@ -25,10 +25,10 @@ extension Model {
         context.isStill = clusterState.rate == 0 || past != nil || display.isWriting
         context.keepsSecrets = isAsking
         context.findings = audit.findings.filter(isShown)
-        context.staleRead = audit.clients.staleRead
+        context.staleReads = staleReads
         context.removalsSince = lecture.flatMap { $0.isSilent || $0.isDisturbed ? nil : $0.indexOfChanges }
         context.storyEnd = lecture?.indexBeforeQuestion ?? .max
-        return Picture(clusterState, past?.recent ?? chronicle.recent, context)
+        return Picture(clusterState, shownRecent, context)
     }
 
     /// The part of the body below the lesson's text and above its counter.

@@ -56,7 +56,7 @@ extension Model {
         if canBranch { items.append(("SIMULATED", 1, .faint)) }
         if audit.isMidway { items.append(("WATCHED", 3, .faint)) }
         items += modeText.map { ($0.text, $0.rank, .faint) }
-        items += switches.map { ($0, 1, .fault) }
+        items += switches.map { ($0, size.columns < 60 ? 1 : 0, .fault) }
         // There is no verdict before the cluster has started.
         guard count > 0 else { return items }
         let isBad = wasFound(audit.findings) || isStale || !alarms.isEmpty
@@ -73,9 +73,9 @@ extension Model {
         // If no node runs, use the terms on the disks.
         let term =
             leaders.first?.term ?? (running.isEmpty ? clusterState.nodes : running).map { $0.term }.max() ?? .zero
-        let commit = leaders.first?.commit ?? clusterState.nodes.map { $0.commit }.max() ?? .zero
+        let commit = leaders.first?.commit ?? shownRecent.committed(in: clusterState)
         let none = clusterState.nodes.contains { $0.isUnseen } ? "leader unknown" : "no leader"
-        let name = leaders.first.map { "\(symbols.star) leader \($0.id)" } ?? none
+        let name = leaders.first.map { "\(symbols.star) leader \($0.id)" + ($0.isPaused ? " (paused)" : "") } ?? none
         // A phone has room only for the leader.
         let rank = size.columns < 60 ? 3 : 0
         return [(name, 0, .plain), ("term \(term)", rank, Style(Ink(term))), ("commit \(commit)", rank, .faint)]

@@ -58,6 +58,10 @@ extension Model {
             }
             if lecture?.isRestoring == false { plan.story.apply(event) }
         }
+        if events.contains(where: { $0.isAnswerToUser }), let read = audit.clients.staleRead, !staleReads.contains(read)
+        {
+            staleReads = staleReads.suffix(7) + [read]
+        }
         if audit.findings.count > reportedFindings { return reportFindings() }
         reportedFindings = audit.findings.count
         viewport.selectExisting(among: clusterState.nodes)
@@ -101,11 +105,20 @@ extension Model {
         case .command(let command):
             guard let before = command.takesBack else { return }
             notice = Notice("\(command.text): reverts \(before)")
-        case .began: openCall = nil
+        case .began:
+            openCall = nil
+            staleReads = []
         // In a replay, this is the replay's rate, not the recorded one. A lesson changes the rate by itself, so keep
         // the user's choice.
         case .clock(let rate) where rate > 0 && lecture == nil: speed = rate
         default: break
         }
+    }
+}
+
+extension Event {
+    /// True if a call has ended that isn't part of a load.
+    fileprivate var isAnswerToUser: Bool {
+        if case .returned(let answer) = kind { Load.number(of: answer.client) == nil } else { false }
     }
 }

@@ -16,6 +16,11 @@ package struct Rect: Hashable, Sendable {
         self.init(row: row, column: column, size: Size(rows: rows, columns: columns))
     }
 
+    /// A part of one row.
+    init(row: Int, columns: Range<Int>) {
+        self.init(row: row, column: columns.lowerBound, rows: 1, columns: columns.count)
+    }
+
     /// A rectangle whose centre is as near to `centre` as cells allow.
     init(_ size: Size, around centre: Point) {
         let row = (centre.y / 2 - Double(size.rows) / 2).rounded()
@@ -89,15 +94,33 @@ struct Point: Hashable, Sendable {
     }
 }
 
-/// The straight way from one card to another.
+/// The way from one card to another.
 struct Path {
     let from: Rect
     let to: Rect
+    /// How far the middle of the way is from the straight line. A way bends to get around a wall.
+    var bend = Point(x: 0, y: 0)
 
     var length: Double { from.centre.distance(to: to.centre) }
 
     /// Returns the point at this share of the way from centre to centre.
-    func point(at share: Double) -> Point { from.centre.moved(to: to.centre, by: share) }
+    func point(at share: Double) -> Point {
+        let straight = from.centre.moved(to: to.centre, by: share)
+        let part = 4 * share * (1 - share)
+        return Point(x: straight.x + bend.x * part, y: straight.y + bend.y * part)
+    }
+
+    /// The straight pieces that the way is drawn with.
+    var pieces: [(start: Point, end: Point)] {
+        let count = bend == Point(x: 0, y: 0) ? 1 : 8
+        return (0..<count).map { (point(at: Double($0) / Double(count)), point(at: Double($0 + 1) / Double(count))) }
+    }
+
+    /// The direction at right angles to the straight line, with length 1.
+    var across: Point {
+        let way = to.centre - from.centre
+        return Point(x: -way.y / max(1, length), y: way.x / max(1, length))
+    }
 
     /// Returns the shares between which a label of one row and this width touches neither card.
     func span(for width: Int) -> ClosedRange<Double> {

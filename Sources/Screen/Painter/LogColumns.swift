@@ -8,10 +8,14 @@ struct LogColumns {
     struct Slot {
         /// The position among the picture's columns; `nil` for entries that are left out.
         let column: Int?
+        /// The index of the first entry that it stands for.
+        let first: LogIndex
         let start: Int
         let width: Int
         /// False if there is room only for the entries' terms.
         let hasWords: Bool
+
+        var columns: Range<Int> { start..<start + width }
     }
 
     private(set) var slots: [Slot] = []
@@ -32,14 +36,22 @@ struct LogColumns {
         var next = LogIndex(1)
         for column in chosen.keys.sorted() {
             if logs.columns[column].index != next {
-                slots.append(Slot(column: nil, start: start, width: LogColumns.gapWidth, hasWords: false))
+                slots.append(Slot(column: nil, first: next, start: start, width: LogColumns.gapWidth, hasWords: false))
                 start += LogColumns.gapWidth
             }
             let width = chosen[column] ?? 0
-            slots.append(Slot(column: column, start: start, width: width, hasWords: width >= widths[column].cut))
+            slots.append(
+                Slot(
+                    column: column, first: logs.columns[column].index, start: start, width: width,
+                    hasWords: width >= widths[column].cut))
             start += width
             next = logs.columns[column].index.next
         }
+    }
+
+    /// Returns the width that all columns need with their words.
+    static func fullWidth(of logs: Picture.Logs, isStacked: Bool) -> Int {
+        logs.columns.indices.reduce(gapWidth) { $0 + widths(of: $1, in: logs, isStacked: isStacked).full }
     }
 
     /// The widths of a column: with its words, with shortened words, and with terms only.

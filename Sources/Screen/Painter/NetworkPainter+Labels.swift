@@ -24,12 +24,16 @@ extension NetworkPainter {
                 let size = Size(
                     rows: form.lines.count, columns: max(form.width, form.lines.map { $0.width }.max() ?? 0))
                 let place = room.place(for: size, near: anchor, reach: 30) { row, column, use in
-                    use == .wall ? 1.5 : wall.side(row: row, column: column) != index ? nil : use == .line ? 2 : 0
+                    use == .wall
+                        ? (side.working * 2 > side.voters ? nil : 1.5)
+                        : wall.side(row: row, column: column) != index ? nil : use == .line ? 2 : 0
                 }
                 return place.map { (lines: form.lines, rect: $0.rect, cost: $0.cost + form.cost) }
             }
             guard var place = places.min(by: { $0.cost < $1.cost }) else { continue }
-            let style = side.hasMajority == false ? Style.fault : .plain.bold
+            // On the wall, the label is a part of it.
+            let isOnWall = place.rect.rows.contains { row in place.rect.columns.contains { room[row, $0] == .wall } }
+            let style = isOnWall ? Style.fault.reversed : side.hasMajority == false ? .fault : .plain.bold
             for line in place.lines {
                 write(line.centred(in: place.rect.size.columns), at: place.rect.takeTop(1), style: style)
             }
@@ -58,14 +62,18 @@ extension NetworkPainter {
         for card in picture.cards {
             guard let term = card.missedTerm, let rect = cards[card.id] else { continue }
             let own = wall.side(row: rect.centre.row, column: rect.centre.column)
-            for lines in [["\(card.id) hasn't heard of term \(term)"], ["\(card.id) hasn't heard", "of term \(term)"]] {
-                let size = Size(rows: lines.count, columns: lines[0].width + 2)
-                let reach = (size.columns + rect.size.columns) / 2 + 2
+            let forms = [
+                ["\(card.id) hasn't heard of term \(term)"], ["\(card.id) hasn't heard", "of term \(term)"],
+                ["\(card.id) hasn't", "heard of", "term \(term)"],
+            ]
+            for lines in forms {
+                let size = Size(rows: lines.count, columns: lines[0].width + (lines.count < 3 ? 2 : 0))
+                let reach = (size.columns + rect.size.columns) / 2 + 8
+                // Where the leader's side has no room, the note is just behind the wall.
                 let place = room.place(for: size, near: rect.centre, reach: reach) { row, column, use in
-                    use == .wall || wall.side(row: row, column: column) != own ? nil : use == .line ? 8 : 0
+                    use == .wall ? nil : (use == .line ? 8 : 0) + (wall.side(row: row, column: column) == own ? 0 : 2)
                 }
-                guard var place = place?.rect, max(place.gap(to: rect).rows, place.gap(to: rect).columns / 2) <= 1
-                else {
+                guard var place = place?.rect, place.gap(to: rect).rows <= 1, place.gap(to: rect).columns <= 8 else {
                     continue
                 }
                 for line in lines { write(line.centred(in: size.columns), at: place.takeTop(1), style: .plain) }

@@ -112,16 +112,22 @@ extension NetworkPainter {
         let size = Size(rows: 1, columns: width)
         let own = wall.side(row: path.from.centre.row, column: path.from.centre.column)
         let ideal = Rect(size, around: point)
-        if room.isFree(ideal), wall.side(row: ideal.row, column: ideal.column) == own { return ideal }
-        let way = path.to.centre - path.from.centre
-        let across = Point(x: -way.y / max(1, path.length), y: way.x / max(1, path.length))
+        // A message that touches a filled card looks like a part of it.
+        let filled = picture.cards.filter { $0.role == .leader }.compactMap { cards[$0.id] }
+        func touchesFilledCard(_ rect: Rect) -> Bool {
+            width > 2 && filled.contains { rect.gap(to: $0).rows == 0 && rect.gap(to: $0).columns < 0 }
+        }
+        if room.isFree(ideal), wall.side(row: ideal.row, column: ideal.column) == own, !touchesFilledCard(ideal) {
+            return ideal
+        }
+        let across = path.across
         var best: (rect: Rect, cost: Double)?
         for row in ideal.row - 3...ideal.row + 3 {
             for column in ideal.column - 14...ideal.column + 14 {
                 let rect = Rect(row: row, column: column, size: size)
                 // A text that leaves its line could be on another link.
                 let aside = abs((rect.centre - point).dot(across))
-                let cost = rect.centre.distance(to: point) + 3 * aside
+                let cost = rect.centre.distance(to: point) + 3 * aside + (touchesFilledCard(rect) ? 10 : 0)
                 guard aside <= 2.5 + abs(across.x) * Double(width) / 2, cost < best?.cost ?? .infinity,
                     room.isFree(rect), wall.side(row: row, column: column) == own
                 else { continue }

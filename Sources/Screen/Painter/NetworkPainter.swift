@@ -46,7 +46,11 @@ struct NetworkPainter {
 
     func path(from: NodeID, to: NodeID) -> Path? {
         guard let start = cards[from], let end = cards[to] else { return nil }
-        return Path(from: start, to: end)
+        guard from < to else {
+            // Both directions take the same way.
+            return path(from: to, to: from).map { Path(from: start, to: end, bend: $0.bend) }
+        }
+        return wall.detour(Path(from: start, to: end))
     }
 
     /// Writes a text, and takes its cells.
@@ -79,14 +83,18 @@ struct NetworkPainter {
         let lines = drawnLinks.map { (link: $0, look: look(of: $0)) }.sorted { $0.look.step > $1.look.step }
         for (link, look) in lines {
             guard let path = path(from: link.one, to: link.other) else { continue }
-            let start = (x: path.from.centre.x * 2, y: path.from.centre.y * 2)
-            let end = (x: path.to.centre.x * 2, y: path.to.centre.y * 2)
-            for (row, column, dots) in Braille.line(from: start, to: end, step: look.step, isThick: look.step == 0) {
-                let plain = look.step == 0 ? "x" : look.step < 3 || (row + column).isMultiple(of: 2) ? "." : " "
-                canvas.fill(options.isASCII ? plain : dots, row: row, columns: column..<column + 1, style: look.style)
+            for piece in path.pieces {
+                let start = (x: piece.start.x * 2, y: piece.start.y * 2)
+                let end = (x: piece.end.x * 2, y: piece.end.y * 2)
+                for (row, column, dots) in Braille.line(from: start, to: end, step: look.step, isThick: look.step == 0)
+                {
+                    let plain = look.step == 0 ? "x" : look.step < 3 || (row + column).isMultiple(of: 2) ? "." : " "
+                    canvas.fill(
+                        options.isASCII ? plain : dots, row: row, columns: column..<column + 1, style: look.style)
+                }
+                // Labels avoid the same cells whatever a link carries.
+                for (row, column, _) in Braille.line(from: start, to: end, step: 2) { room[row, column] = .line }
             }
-            // Labels avoid the same cells whatever a link carries.
-            for (row, column, _) in Braille.line(from: start, to: end, step: 2) { room[row, column] = .line }
         }
     }
 

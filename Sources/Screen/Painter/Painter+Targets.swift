@@ -41,11 +41,12 @@ extension Painter {
         var nearest: (distance: Double, target: Target?) = (Painter.reach, nil)
         for link in network.drawnLinks {
             guard let path = network.path(from: link.one, to: link.other) else { continue }
-            let way = path.to.centre - path.from.centre
-            let share = min(1, max(0, (point - path.from.centre).dot(way) / max(1, way.dot(way))))
-            // Where links cross, the one whose middle is nearer wins, because the mark of a cut is there.
-            let distance = path.point(at: share).distance(to: point) + abs(share - 0.5)
-            if distance < nearest.distance { nearest = (distance, .link(link.one, link.other)) }
+            for step in 0...Int(path.length) {
+                let share = Double(step) / max(1, path.length)
+                // Where links cross, the one whose middle is nearer wins, because the mark of a cut is there.
+                let distance = path.point(at: share).distance(to: point) + abs(share - 0.5)
+                if distance < nearest.distance { nearest = (distance, .link(link.one, link.other)) }
+            }
         }
         return nearest.target
     }

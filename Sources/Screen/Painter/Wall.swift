@@ -42,6 +42,25 @@ struct Wall {
 
     func covers(row: Int, column: Int) -> Bool { isWall(x: column, y: 2 * row) || isWall(x: column, y: 2 * row + 1) }
 
+    /// Returns a way between two cards of the same side that stays off the wall, if it can.
+    func detour(_ path: Path) -> Path {
+        guard !sides.isEmpty else { return path }
+        let own = side(row: path.from.centre.row, column: path.from.centre.column)
+        guard side(row: path.to.centre.row, column: path.to.centre.column) == own else { return path }
+        let steps = max(1, Int(path.length / 2))
+        for distance in [0.0, 2, -2, 4, -4, 6, -6, 9, -9] {
+            let bent = Path(
+                from: path.from, to: path.to, bend: Point(x: path.across.x * distance, y: path.across.y * distance))
+            let isClear = (0...steps).allSatisfy { step in
+                let point = bent.point(at: Double(step) / Double(steps))
+                return (0..<size.rows).contains(point.row) && side(row: point.row, column: point.column) == own
+                    && !covers(row: point.row, column: point.column)
+            }
+            if isClear { return bent }
+        }
+        return path
+    }
+
     /// Draws the wall, and returns its cells.
     func draw(on canvas: inout Canvas, isASCII: Bool) -> [(row: Int, column: Int)] {
         guard !sides.isEmpty else { return [] }

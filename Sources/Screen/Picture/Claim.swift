@@ -10,8 +10,12 @@ extension Picture {
         case halted(NodeID)
         /// The working voters are no majority. `isBinding` is false if the nodes may commit regardless, because a rule
         /// is off or they run a user's program.
-        case tooFewWork(Int, of: Int, isBinding: Bool)
+        case tooFewWork(Int, of: Int, areOthersDown: Bool, isBinding: Bool)
+        /// During a membership change, the old or the new voters lack a majority (paper §6).
+        case noJointMajority(isBinding: Bool)
         case noSideHasMajority(isBinding: Bool)
+        /// No wall is in the way, but each node lacks working links to a majority.
+        case noNodeReachesMajority(isBinding: Bool)
         case leads(NodeID, Term)
         /// A leader can't exchange messages with a majority of its term. `isReplaced` if a later term has a leader.
         case leadsWithoutMajority(NodeID, Term, isReplaced: Bool, isBinding: Bool)
@@ -64,11 +68,17 @@ extension Picture.Claim {
         }
     }
 
+    private static func share(_ count: Int, of all: Int, _ areOthersDown: Bool) -> String {
+        guard count > 0 else { return areOthersDown ? "No voter runs" : "No node can vote" }
+        return "Only \(count) of \(all) " + (!areOthersDown ? "can vote" : count == 1 ? "runs" : "run")
+    }
+
     /// The claim in fewer words.
     package var shortText: String {
         switch self {
-        case .tooFewWork(let count, let all, _) where count > 0:
-            "Only \(count) of \(all) \(count == 1 ? "runs" : "run"): no majority."
+        case .tooFewWork(let count, let all, let areDown, _): Self.share(count, of: all, areDown) + ": no majority."
+        case .noJointMajority: "The old or the new members lack a majority."
+        case .noNodeReachesMajority: "No node reaches a majority."
         case .noSideHasMajority: "No side has a majority."
         case .asksForVotes(let node, let term, _, _): "\(node) asks for votes in term \(term)."
         case .compete(let nodes, let term, isSplit: true): "Split vote in term \(term): \(nodes.inWords) can't win."
@@ -86,11 +96,9 @@ extension Picture.Claim {
         case .violation(let evidence): return "Broken: \(evidence)."
         case .staleRead(let call): return "Stale read: \(call.words) missed a write that was acknowledged before."
         case .halted(let node): return "\(node) has halted: it found a broken invariant."
-        case .tooFewWork(let count, let all, let isBinding):
-            let share = count == 0 ? "No voter runs" : "Only \(count) of \(all) voters \(count == 1 ? "runs" : "run")"
-            return "\(share): no majority" + (isBinding ? ", so nothing can commit." : ".")
-        case .noSideHasMajority(let isBinding):
-            return "No side has a majority" + (isBinding ? ", so nothing can commit." : ".")
+        case .tooFewWork(_, _, _, let isBinding), .noJointMajority(let isBinding), .noSideHasMajority(let isBinding),
+            .noNodeReachesMajority(let isBinding):
+            return isBinding ? shortText.dropLast() + ", so nothing can commit." : shortText
         case .leads(let node, let term): return "\(node) leads term \(term)."
         case .leadsWithoutMajority(let node, let term, let isReplaced, let isBinding):
             let consequence = isReplaced && isBinding ? "can't commit" : "reaches no majority"

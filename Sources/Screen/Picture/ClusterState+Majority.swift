@@ -28,11 +28,16 @@ extension ClusterState {
         return NodeSet(working.map { $0.id })
     }
 
-    /// Whether the working nodes of some group are a majority.
+    /// Whether some working node can exchange messages with a majority.
     package var hasMajority: Bool {
         let members = members
         let working = workingNodes
-        return groups.contains { members.isMajority($0.intersection(working)) }
+        return working.contains { node in members.isMajority(NodeSet(working.filter { isOpen(between: node, and: $0) }))
+        }
+    }
+
+    private func isOpen(between one: NodeID, and other: NodeID) -> Bool {
+        !link(from: one, to: other).isCut && !link(from: other, to: one).isCut
     }
 
     /// The groups of nodes between which all links are cut in both directions, ordered by their first node.
@@ -72,8 +77,7 @@ extension ClusterState {
     func reaches(_ node: NodeState, from leader: NodeState) -> Bool { node.isAwake && isConnected(node, to: leader) }
 
     private func isConnected(_ node: NodeState, to leader: NodeState) -> Bool {
-        node.term <= leader.term && !link(from: leader.id, to: node.id).isCut
-            && !link(from: node.id, to: leader.id).isCut
+        node.term <= leader.term && isOpen(between: node.id, and: leader.id)
     }
 
     /// Returns the voters that a leader knows to have an entry on disk. It counts itself.

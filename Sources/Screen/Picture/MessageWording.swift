@@ -37,7 +37,7 @@ struct MessageWording {
         case .voteRequest:
             message.last.map { "\(message.from)'s log " + ($0.index == .zero ? "is empty" : "ends at \($0.inWords)") }
         case .append where !message.isHeartbeat:
-            message.previous.map { $0.index == .zero ? "from the start" : "after \($0.inWords)" }
+            message.previous.flatMap { $0.index == .zero ? nil : "after \($0.inWords)" }
         case .snapshot where !message.isHeartbeat: message.last.map { "up to \($0.inWords)" }
         case .appendResponse where message.lost != nil: "\(message.from) has lost its disk"
         case .proposal: "forwarded"

@@ -33,7 +33,7 @@ extension ClusterView {
         let outcome: Picture.Outcome =
             switch record.result {
             case nil: .waiting
-            case let result? where record.call.call == context.staleRead: .stale(result.words)
+            case let result? where context.staleReads.contains(record.call.call): .stale(result.words)
             case let result?: result.isAnswer ? .answered(result.words) : .failed(result.words)
             }
         return Picture.Call(request: record.call.request.abridged.line, node: record.node, outcome: outcome)

@@ -35,12 +35,13 @@ extension Picture.Fact {
         case .votes(let count, let all): return ["\(count) of \(all) votes", count.of("vote", "votes")]
         case .preVotes(let count, let all): return ["\(count) of \(all) say yes", "\(count) yes"]
         case .votedFor(let candidate): return ["voted for \(candidate)", "voted \(candidate)"]
+        case .refused(let candidate): return ["refused \(candidate)"]
         case .follows(let leader): return ["follows \(leader)"]
         case .mayNotVote: return ["may not vote", "no vote"]
         case .timerHeld: return ["timer held", "▱▱ held"]
         case .silent(let time):
             let tenths = time.nanoseconds / 100_000_000
-            return ["silent \(tenths / 10).\(tenths % 10) s", "\(tenths / 10).\(tenths % 10) s"]
+            return ["silent \(tenths / 10).\(tenths % 10) s", "silent \(tenths / 10) s"]
         case .timerUnknown: return ["timer ?"]
         case .disk(let disk): return ["disk \(disk.word)", disk.word]
         case .pausedAs(let role): return ["as \(role == .precandidate ? "pre-candidate" : role.rawValue)"]

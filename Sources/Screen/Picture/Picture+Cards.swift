@@ -39,6 +39,8 @@ extension Picture {
         case votes(Int, of: Int)
         case preVotes(Int, of: Int)
         case votedFor(NodeID)
+        /// The node has refused this candidate its vote, and has voted for no other.
+        case refused(NodeID)
         case follows(NodeID)
         /// The node has forgotten its earlier votes, so it must not vote (thesis §4.1).
         case mayNotVote
@@ -57,7 +59,7 @@ extension Picture {
 extension ClusterView {
     func card(of node: NodeState) -> Picture.Card {
         let role = role(of: node)
-        let latest = state.leaders.first?.term ?? .zero
+        let latest = latestLedTerm
         let hasTerm = !node.isWiped && !node.isUnseen && !node.isStarting
         return Picture.Card(
             id: node.id, role: role, term: hasTerm ? node.term : nil, timer: timer(of: node, role),
@@ -97,8 +99,7 @@ extension ClusterView {
     private func condition(of node: NodeState, _ role: Picture.Role) -> Picture.Fact? {
         guard [.follower, .candidate, .preCandidate].contains(role) else { return nil }
         if node.isTimerHeld { return .timerHeld }
-        guard state.isForeign else { return nil }
-        return state.silence(of: node, at: context.now).map { .silent($0) } ?? .timerUnknown
+        return state.isForeign ? .timerUnknown : nil
     }
 
     private func fact(of node: NodeState, _ role: Picture.Role) -> Picture.Fact? {
@@ -112,13 +113,25 @@ extension ClusterView {
         case .candidate: return state.isOnlyAsked ? nil : .votes(node.votes?.votes ?? 0, of: voters.count)
         case .preCandidate: return state.isOnlyAsked ? nil : .preVotes(node.votes?.votes ?? 1, of: voters.count)
         case .follower where node.hasForgottenVotes && !state.workingNodes.contains(node.id): return .mayNotVote
-        case .follower, .learner, .outsider:
-            if let vote = node.vote, vote != node.id || node.leader == nil { return .votedFor(vote) }
-            return node.leader.flatMap { isInTouch(node, with: $0) ? .follows($0) : nil }
+        case .follower, .learner, .outsider: return allegiance(of: node)
         case .paused: return .pausedAs(node.role)
         case .down: return node.failure != nil ? .failed : node.isWiped ? .wiped : nil
         case .starting, .halted, .removed, .unknown: return nil
         }
+    }
+
+    /// Returns what a follower has done in this term's election, or whom it follows.
+    private func allegiance(of node: NodeState) -> Picture.Fact? {
+        if state.isForeign, !node.isTimerHeld, let silence = state.silence(of: node, at: context.now),
+            node.leader != nil || node.vote == nil
+        {
+            return .silent(silence)
+        }
+        if node.vote == nil, node.leader == nil, let refusal = recent.refusedVotes[node.id], refusal.term == node.term {
+            return .refused(refusal.candidate)
+        }
+        if let vote = node.vote, vote != node.id || node.leader == nil { return .votedFor(vote) }
+        return node.leader.flatMap { isInTouch(node, with: $0) ? .follows($0) : nil }
     }
 
     /// Whether a node has heard from its leader within the shortest election timeout. After that, it may have forgotten

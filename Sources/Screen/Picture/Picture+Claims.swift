@@ -31,8 +31,13 @@ extension ClusterView {
         guard !state.hasMajority else { return [] }
         let members = state.members
         let working = state.workingNodes.intersection(members.electorate)
-        if members.isMajority(working) { return [.noSideHasMajority(isBinding: isBinding)] }
-        return [.tooFewWork(working.count, of: members.electorate.count, isBinding: isBinding)]
+        if members.isMajority(working) {
+            let isWalled = !state.groups.contains { members.isMajority($0.intersection(working)) }
+            return [isWalled ? .noSideHasMajority(isBinding: isBinding) : .noNodeReachesMajority(isBinding: isBinding)]
+        }
+        if members.isJoint { return [.noJointMajority(isBinding: isBinding)] }
+        let areDown = members.electorate.subtracting(working).allSatisfy { state[$0]?.isRunning != true }
+        return [.tooFewWork(working.count, of: members.electorate.count, areOthersDown: areDown, isBinding: isBinding)]
     }
 
     private var leadership: [Picture.Claim] {
@@ -41,19 +46,19 @@ extension ClusterView {
             if leader.isPaused { return .leaderPaused(leader.id, leader.term) }
             if state.canReachMajority(leader) { return .leads(leader.id, leader.term) }
             return .leadsWithoutMajority(
-                leader.id, leader.term, isReplaced: leader.term < leaders[0].term, isBinding: isBinding)
+                leader.id, leader.term, isReplaced: leader.term < latestLedTerm, isBinding: isBinding)
         }
         if let stepDown { claims.append(stepDown) }
         guard claims.isEmpty else { return claims }
         if state.nodes.contains(where: { $0.isUnseen }) { return [.leaderUnknown] }
-        if let last = recent.lastLeader, state[last]?.isRunning == false { return [.leaderDown(last)] }
+        if let last = recent.lastLeader?.node, state[last]?.isRunning == false { return [.leaderDown(last)] }
         return candidates.isEmpty ? [.noLeader] : []
     }
 
     /// The latest step down, while it is recent or has left the cluster without a leader.
     private var stepDown: Picture.Claim? {
         guard let step = recent.stepDown, let node = state[step.node], node.isRunning, node.role != .leader,
-            context.now - step.at < heartbeat * 8 || recent.lastLeader == step.node
+            context.now - step.at < heartbeat * 8 || recent.lastLeader?.node == step.node
         else { return nil }
         return switch step.change.reason {
         case .majorityLost: .steppedDown(step.node, .majorityLost)

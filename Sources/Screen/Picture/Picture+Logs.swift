@@ -25,7 +25,7 @@ extension Picture {
         case low
         /// The logs differ here.
         case medium
-        /// The end of a log or of a snapshot.
+        /// The end of a log, of a snapshot, or of the committed entries.
         case high
         /// The newest entry, the beginning of a conflict, or the entry of a broken property.
         case highest
@@ -35,6 +35,8 @@ extension Picture {
         package let node: NodeID
         /// A cell for each column.
         package let cells: [Cell]
+        /// The log's last index. It may be missing among the columns that a painter has room for.
+        package let last: LogIndex
         /// The last entry that the node's snapshot covers.
         package let snapshot: LogIndex?
         /// `nil` if the node doesn't run: it keeps its commit index only in memory (paper, Figure 2).
@@ -111,12 +113,12 @@ extension ClusterView {
         let rows = state.nodes.map { node in
             Picture.Row(
                 node: node.id, cells: columns.map { cell(of: node, at: $0.index, &words) },
-                snapshot: node.snapshot?.index, commit: node.isRunning ? node.commit : nil, store: store(of: node),
+                last: node.log.last, snapshot: node.snapshot?.index, commit: node.isRunning ? node.commit : nil,
+                store: store(of: node),
                 isUnknown: node.isUnseen,
                 remark: remark(on: node))
         }
-        let committed = state.nodes.map { $0.commit }.max() ?? .zero
-        return Picture.Logs(columns: columns, rows: rows, committed: max(committed, recent.forgottenCommit))
+        return Picture.Logs(columns: columns, rows: rows, committed: recent.committed(in: state))
     }
 
     private var columns: [Picture.Column] {
@@ -126,7 +128,7 @@ extension ClusterView {
         let reference = state.leaders.first?.log ?? longest
         let conflicts = state.nodes.compactMap { $0.log.firstConflict(with: reference) }
         let peaks = Set(context.findings.compactMap { $0.entry } + conflicts + [longest.last])
-        let landmarks = peaks.union(state.nodes.map { $0.log.last })
+        let landmarks = peaks.union(state.nodes.map { $0.log.last } + [recent.committed(in: state)])
         let first = longest.last.rawValue - min(longest.last.rawValue, ClusterView.latestMax) + 1
         let latest = (first...longest.last.rawValue).map { LogIndex($0) }
         // One column stands for each snapshot, unless it is long past.
@@ -183,8 +185,8 @@ extension ClusterView {
     /// Returns the entries that a node has just removed.
     func recentRemoval(by node: NodeID) -> RecentEvents.Removal? {
         guard let removal = recent.removals[node] else { return nil }
-        let isRecent = context.removalsSince.map { removal.index > $0 } ?? (context.now - removal.at < heartbeat * 8)
-        return isRecent ? removal : nil
+        guard let since = context.removalsSince else { return context.now - removal.at < heartbeat * 8 ? removal : nil }
+        return removal.index > since && context.now - removal.at < heartbeat * 16 ? removal : nil
     }
 
     /// Whether a leader reaches a follower that has entries to be replaced, or lacks more than those on their way.

@@ -36,8 +36,8 @@ package struct Picture: Sendable {
         package var keepsSecrets = false
         /// The broken properties so far.
         package var findings: [Finding] = []
-        /// The number of the latest read, if it has returned an old value.
-        package var staleRead: UInt64?
+        /// The numbers of the latest reads that have returned old values.
+        package var staleReads: [UInt64] = []
         /// The timeline index since which removed entries are shown; `nil` to show them for a short time.
         package var removalsSince: Int?
         /// The timeline index at which the story ends.
@@ -70,6 +70,9 @@ struct ClusterView {
 
     /// The time between two heartbeats. It is the measure for how long passing things are shown.
     var heartbeat: Interval { state.settings?.heartbeat ?? .milliseconds(50) }
+
+    /// The latest term that has or had a leader.
+    var latestLedTerm: Term { max(state.leaders.first?.term ?? .zero, recent.lastLeader?.term ?? .zero) }
 
     /// Returns the members according to a node's log.
     func members(accordingTo node: NodeState) -> Configuration { node.members ?? state.members }

@@ -29,12 +29,19 @@ package struct RecentEvents: Sendable {
     /// The latest removal of each node.
     private(set) var removals: [NodeID: Removal] = [:]
     private(set) var stepDown: StepDown?
-    /// The node that was elected last.
-    private(set) var lastLeader: NodeID?
+    /// The node that was elected last, and its term.
+    private(set) var lastLeader: (node: NodeID, term: Term)?
+    /// The candidate that each node has refused last, and the term that it asked about.
+    private(set) var refusedVotes: [NodeID: (candidate: NodeID, term: Term)] = [:]
     /// The highest commit index that a node had when it stopped.
-    private(set) var forgottenCommit = LogIndex.zero
+    private var forgottenCommit = LogIndex.zero
 
     package init() {}
+
+    /// Returns the last entry that any node has known to be committed.
+    package func committed(in state: ClusterState) -> LogIndex {
+        state.nodes.reduce(forgottenCommit) { max($0, $1.commit) }
+    }
 
     /// Applies the event at a timeline index. `state` doesn't include it yet.
     package mutating func apply(_ event: Event, index: Int, before state: ClusterState) {
@@ -44,12 +51,16 @@ package struct RecentEvents: Sendable {
         story.apply(event, index: index, before: state, calls)
         guard case .node(let id, let term, let nodeEvent) = event.kind else { return }
         switch nodeEvent {
-        case .stopped, .started: forgottenCommit = max(forgottenCommit, state[id]?.commit ?? .zero)
+        case .stopped, .started:
+            forgottenCommit = max(forgottenCommit, state[id]?.commit ?? .zero)
+            refusedVotes[id] = nil
         case .raft(.truncated(let truncated)):
             let entry = state[id].flatMap { truncated.mostTelling(in: $0.log) }
             removals[id] = Removal(
                 count: truncated.count, entry: entry, term: entry?.term ?? truncated.had, at: event.at, index: index)
-        case .raft(.roleChanged(let change)) where change.role == .leader: lastLeader = id
+        case .raft(.roleChanged(let change)) where change.role == .leader: lastLeader = (id, term)
+        case .raft(.voteCast(let cast)) where !cast.isGranted && !cast.isPreVote:
+            refusedVotes[id] = (cast.candidate, cast.forTerm)
         case .raft(.roleChanged(let change)) where change.role == .follower && state[id]?.role == .leader:
             stepDown = StepDown(node: id, change: change, term: term, at: event.at)
         default: break
