@@ -84,7 +84,7 @@ await on(phone, '', 'fingers kill a node, cut and heal a link, and reach every k
   assert(await tab.evaluate('cell.size / cell.ratio') >= 14)
   await tab.tapButton('freeze')
   await tab.sees(/FROZEN/)
-  const [left, right] = [await tab.find('n4 '), await tab.find('n3 ')]
+  const [left, right] = [await tab.find(/n4 (★ LEADER|follower)/), await tab.find(/n3 (★ LEADER|follower)/)]
   // The link runs through the cards' second row, and a card is 14 columns wide.
   const { width, height } = await tab.evaluate('({ width: cell.width / cell.ratio, height: cell.height / cell.ratio })')
   await tab.touch({ x: (left.x + right.x) / 2 + 5 * width, y: left.y + height })

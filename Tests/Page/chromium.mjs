@@ -117,10 +117,11 @@ class Tab {
     await this.touch(now)
   }
 
-  /** Returns the point of the first cell of a text on the dashboard, when the dashboard fits its window. */
+  /** Returns the point of the first cell of a text or pattern on the dashboard, when the dashboard fits its window. */
   find(text) {
+    const search = text instanceof RegExp ? `search(${text})` : `indexOf(${JSON.stringify(text)})`
     return this.until(`cell && measure().startsWith(rowTexts.length + ' ') && rowTexts.flatMap((line, row) => {
-      const column = line.indexOf(${JSON.stringify(text)}), { x, y } = $('canvas').getBoundingClientRect()
+      const column = line.${search}, { x, y } = $('canvas').getBoundingClientRect()
       return column < 0 ? [] : { x: x + (column + .5) * cell.width / cell.ratio, y: y + (row + .5) * cell.height / cell.ratio }
     })[0]`)
   }

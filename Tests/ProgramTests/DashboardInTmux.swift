@@ -169,7 +169,7 @@ struct DashboardInTmux {
         let arguments = ["simulate", "--seed", "1", "--without", rule, "--trace", trace]
         try Program.run(arguments, status: 1)
         try tmux.shell("\(Program.path) replay \(trace); echo status $?")
-        let screen = try tmux.wait("the violation") { $0.contains("FROZEN") && $0.contains(" votes for n") }
+        let screen = try tmux.wait("the violation") { $0.contains("FROZEN") && $0.contains("Broken: n") }
         #expect(screen.contains("NOT SAFE"))
         #expect(screen.contains("WITHOUT \(rule)"))
         try tmux.type("x", until: "can't be changed")

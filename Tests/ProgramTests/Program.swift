@@ -66,9 +66,11 @@ final class Tmux {
 
     init(columns: Int = 80, rows: Int = 24) throws {
         home = try TemporaryDirectory()
+        // `swift test` may set NO_COLOR, and the developer's terminal COLORFGBG.
+        let variables = "-u NO_COLOR -u COLORFGBG HOME=\(home.path) XDG_STATE_HOME=\(home.path)/state"
         _ = try tmux(
             "-f", "/dev/null", "new-session", "-d", "-x", "\(columns)", "-y", "\(rows)",
-            "env HOME=\(home.path) XDG_STATE_HOME=\(home.path)/state TMPDIR=\(home.path) LC_ALL=C.UTF-8 PS1='$ ' sh")
+            "env \(variables) TMPDIR=\(home.path) LC_ALL=C.UTF-8 PS1='$ ' sh")
         try wait(for: "$")
     }
 
