@@ -16,7 +16,7 @@ struct CopyTests {
     func chosen() throws {
         var stage = Stage.scene(rows: 24, columns: 80)
         let message = try #require(copied(&stage))
-        #expect(message.hasPrefix("n3 → n1,n4  append ") && message.hasSuffix("  #18,21"))
+        #expect(message.hasPrefix("n3 → n1,n4  append ") && message.hasSuffix("  messages #18, #21"))
         #expect(stage.screen.contains("copied: \(message)"))
         stage.type("/leader of term 2\n")
         let event = copied(&stage)

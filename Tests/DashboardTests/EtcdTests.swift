@@ -159,12 +159,12 @@ struct EtcdTests {
     @Test("the help lists etcd's differences in 8 lines, and omits them for this program's own nodes")
     func help() {
         var stage = EtcdStage.running()
-        stage.type("?")
+        stage.press(.character("?"), .tab)
         let rows = stage.screen.split(separator: "\n")
         #expect(rows.firstIndex { $0.contains(Help.etcd.title) } == 2)
         #expect(rows.firstIndex { $0.contains("Keys: nodes") } ?? 99 <= 10)
         var own = Stage(3)
-        own.type("?")
+        own.press(.character("?"), .tab)
         #expect(!own.screen.contains("etcd"))
     }
 

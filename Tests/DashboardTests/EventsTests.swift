@@ -67,12 +67,12 @@ struct EventsTests {
     func acknowledgements() {
         var stage = Stage(3, rows: 40, columns: 120)
         stage.act { $0.elect(NodeID(1)) }
-        #expect(stage.screen.contains("acks 3/3"))
+        #expect(stage.screen.contains("copies 3/3"))
         stage.emit(.node(NodeID(2), Term(1), .paused))
-        #expect(stage.screen.contains("acks 2/3"))
+        #expect(stage.screen.contains("copies 2/3"))
         stage.emit(.node(NodeID(2), Term(1), .resumed))
         stage.emit(.link(3, 1, isCut: true))
         stage.emit(.node(NodeID(2), Term(1), .stopped(NodeStopped(how: .kill))))
-        #expect(stage.screen.contains("acks 1/3"))
+        #expect(stage.screen.contains("copies 1/3"))
     }
 }

@@ -105,9 +105,9 @@ struct GoldenTests {
         let leader = try #require(model.clusterState.leader)
         func text(_ width: Int) -> String { model.leadership(of: leader, width: width).map(\.text).joined() }
         #expect(text(5) == "▰▰▰▰▱")
-        #expect(text(11) == "read 2/5")
-        #expect(text(25) == "▰▰▰▰▰▰▰▰▱▱ read 2/5")
-        #expect(text(55) == "acks 5/5 ▰▰▰▰▰▰▰▰▱▱ read round 2: 2/5")
+        #expect(text(11) == "read 2 of 5")
+        #expect(text(25) == "▰▰▰▰▰▰▰▰▱▱ read 2 of 5")
+        #expect(text(55) == "copies 5/5 ▰▰▰▰▰▰▰▰▱▱ read round 2: 2 of 5")
     }
 
     @Test("before the first event there is no leader")

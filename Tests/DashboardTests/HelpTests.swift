@@ -10,7 +10,7 @@ struct HelpTests {
     @Test("the whole help can be read page by page, even in the smallest terminal", arguments: [(12, 40), (24, 80)])
     func pages(rows: Int, columns: Int) {
         var stage = Stage(3, rows: rows, columns: columns)
-        stage.type("?")
+        stage.press(.character("?"), .tab)
         var seen = ""
         var last = ""
         while stage.screen != last {
@@ -38,7 +38,9 @@ struct HelpTests {
             guard !letter.isNumber else { continue }
             var stage = Stage(3)
             stage.type("\(letter)")
-            #expect(stage.screen.contains("unknown key '\(letter)'") != letters.contains("\(letter)"), "\(letter)")
+            let isUnknown =
+                stage.screen.contains("unknown key '\(letter)'") || stage.model.typedLine?.text == "\(letter)"
+            #expect(isUnknown != letters.contains("\(letter)"), "\(letter)")
         }
     }
 
@@ -47,7 +49,7 @@ struct HelpTests {
         var stage = Stage(3, rows: 40, columns: 120, limits: [.clock: "time can't be stopped here"])
         let footer = try #require(stage.screen.split(separator: "\n").last)
         #expect(footer.contains("kill") && !footer.contains("freeze"))
-        stage.type("?")
+        stage.press(.character("?"), .tab)
         let canvas = stage.model.view()
         let rows = canvas.text.split(separator: "\n", omittingEmptySubsequences: false)
         func style(ofRowWith text: String) throws -> Style {
@@ -61,7 +63,7 @@ struct HelpTests {
     @Test("the help shows which of its lines are visible, and doesn't scroll beyond its end")
     func part() {
         var stage = Stage(3, rows: 24, columns: 80)
-        stage.type("?")
+        stage.press(.character("?"), .tab)
         let count = stage.model.helpRows(matching: "", columns: 80).count
         #expect(stage.screen.contains("1 to 19 of \(count)"))
         for _ in 0..<count { stage.press(.pageDown) }

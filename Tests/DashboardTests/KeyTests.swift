@@ -123,7 +123,7 @@ struct KeyTests {
         #expect(stage.type("x") == [.perform(.nodes(.kill, [node(5)]))])
         stage.type("9")
         #expect(stage.type("x") == [.perform(.nodes(.kill, [node(5)]))], "there is no node 9")
-        for letter in "hjklJKG0;'" { #expect(stage.type(String(letter)) == []) }
+        for letter in "JKG0;'" { #expect(stage.type(String(letter)) == []) }
         #expect(stage.type("~") == [])
         #expect(stage.screen.contains("'~'"))
         #expect(stage.press(.control("l")) == [.screen(.redraw)])

@@ -15,12 +15,12 @@ extension LectureTests {
         var stage = stage()
         stage.update(
             .planned(LecturePlan([.init(name: "test", title: "A test"), .init(name: "own.raft", title: "My own")])))
-        #expect(stage.screen.contains("1/2 │ A test │ 1 of 3"))
+        #expect(stage.screen.contains("lesson 1 of 2 │ A test │ 1 of 3"))
         let end = Notice("The end.")
         emit(.sentence("Three."), ending: end, &stage)
         #expect(stage.effects == [.lesson("own.raft", step: 1)], "a lecture has one end")
         stage.update(.presenting(Self.script, name: "own.raft", step: 1))
-        #expect(stage.screen.contains("2/2 │ A test"))
+        #expect(stage.screen.contains("lesson 2 of 2 │ A test"))
         emit(.sentence("Three."), ending: end, &stage)
         #expect(
             stage.press(.pageDown) == [] && stage.screen.contains("The end."), "nothing is lost by one press too many")

@@ -118,7 +118,7 @@ struct MouseTests {
                 for row in -1...rows {
                     for column in stride(from: -1, through: columns, by: 3) {
                         let target = stage.model.target(row: row, column: column)
-                        if row <= 0 || row >= rows - 1 { #expect(target == nil) }
+                        if row <= 0 || row >= rows { #expect(target == nil) }
                     }
                 }
             }
@@ -163,7 +163,7 @@ struct MouseTests {
         stage.press(.mouse(Mouse(.wheelDown, row: row, column: 5)))
         stage.press(.mouse(Mouse(.wheelDown, row: row, column: 5)))
         #expect(stage.model.past == nil)
-        stage.type("?")
+        stage.press(.character("?"), .tab)
         try turn(.wheelDown, over: "Select a node", &stage)
         #expect(!stage.screen.contains("Keys: nodes"))
         stage.press(.escape)

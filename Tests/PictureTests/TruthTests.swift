@@ -281,7 +281,7 @@ private struct Truth {
 
     private func holds(_ claim: Picture.Claim, _ picture: Picture) -> Bool {
         switch claim {
-        case .violation, .staleRead, .leaderUnknown: return false
+        case .violation, .staleRead, .leaderUnknown, .preview: return false
         case .halted(let node): return raft(node)?.violation != nil
         case .noJointMajority: return configurations.contains(where: \.isJoint) && !isAnyCommitPossible
         case .noNodeReachesMajority: return picture.links.contains(where: \.isFaulty) && !isAnyCommitPossible

@@ -237,6 +237,23 @@ struct DashboardInTmux {
         #expect(try tmux.colouredScreen.contains("38;5;247m"))
     }
 
+    @Test("the first minute needs only keys, and commands without the colon")
+    func firstMinute() throws {
+        let tmux = try Tmux()
+        _ = try start(tmux, "--speed 1")
+        try tmux.type("put kept 1\n", until: "set kept 1 → ok")
+        try tmux.type("nodes 3\n", until: "That deletes all data")
+        try tmux.type("y")
+        try tmux.wait("three nodes") { $0.contains("3 nodes") && $0.contains("LEADER") && !$0.contains("kept=") }
+        try tmux.type("=", until: "x=1")
+        try tmux.type("||", until: "CheckQuorum made")
+        try tmux.type("HM")
+        try tmux.wait("one cluster") { $0.contains("heard 3 of 3") && !$0.contains("majority") }
+        try tmux.type("||", until: "still leads")
+        try tmux.type("rr")
+        try tmux.wait("empty disks") { $0.contains("LEADER") && !$0.contains("x=1") }
+    }
+
     @Test("a light terminal gets the light theme, by COLORFGBG or by its answer", arguments: [true, false])
     func lightTerminal(isAsked: Bool) throws {
         let tmux = try Tmux()

@@ -27,6 +27,8 @@ open_dashboard() { # COLUMNS ROWS [OPTION...]
     wait_for 'leader n'
 }
 
+press() { tmux send-keys -t "$session" -l "$1"; }
+
 type_line() {
     tmux send-keys -t "$session" : && tmux send-keys -t "$session" -l "$1" && tmux send-keys -t "$session" Enter
 }
@@ -41,15 +43,17 @@ type_line "record $recording"
 type_line 'set x 1'
 wait_for 'set x 1 → ok'
 sleep 1.5
-type_line 'partition 1,2 | 3,4,5'
+press '|'
+sleep 1.5
+press '|'
 sleep 1
-type_line 'set x 2 via 1 &'
+press '='
 wait_for 'still leads'
 sleep 1.5
-type_line "set x 3 via $(tmux capture-pane -p -t "$session" | sed -n '1s/.*leader n\([0-9]\).*/\1/p')"
+press '='
 wait_for 'set x 3 .*→ ok'
 sleep 2.5
-type_line 'heal'
+press H
 wait_for 'removed'
 sleep 4.5
 type_line 'record off'

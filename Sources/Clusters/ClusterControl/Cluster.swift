@@ -130,7 +130,7 @@ package struct CommandError: Error, Hashable, Sendable, CustomStringConvertible 
     package init(_ description: String) { self.description = description }
 
     /// The command needs a leader, and there is none.
-    static let noLeader = CommandError("there is no leader")
+    package static let noLeader = CommandError("there is no leader")
 
     static let alreadyFrozen = CommandError("the clock is already frozen")
 

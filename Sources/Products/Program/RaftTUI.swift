@@ -7,17 +7,29 @@ package struct RaftTUI: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "raft-tui",
         abstract: "A real Raft cluster in one terminal.",
-        discussion: """
-            Without a subcommand it opens a dashboard on five nodes. Press ? there for help, q to quit. Outside it, \
-            raft-tui help keys lists the keys, raft-tui help commands the commands, and raft-tui lessons the lessons.
+        usage: """
+            raft-tui                   # open the dashboard on five nodes
+            raft-tui -n 3              # or on three (--nodes)
+            raft-tui lesson election   # take a lesson; raft-tui lessons lists them
+            raft-tui lecture           # present the lessons to a class
             """,
+        discussion: "In the dashboard, ? shows what you can do, and q quits. raft-tui open --help lists its options.",
         version: "raft-tui 0.1.0",
-        subcommands: [
-            Open.self, Run.self, Lessons.self, PresentLecture.self, PresentLesson.self, PresentScript.self,
-            MakeLink.self, Tasks.self, GradeScript.self, Simulate.self, Explore.self,
-            Soak.self, Bench.self, Check.self, ReplayTrace.self, Rules.self, ShowLog.self, NodeProcess.self,
-            Status.self,
-            Watch.self, Etcd.self, Heal.self, GoTests.self, MakeTests.self, Exam.self, Why.self, ShowHelp.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Everybody's",
+                subcommands: [Open.self, Lessons.self, PresentLesson.self, Run.self, Rules.self, ShowHelp.self]),
+            CommandGroup(
+                name: "Teachers'",
+                subcommands: [PresentLecture.self, PresentScript.self, MakeLink.self, Tasks.self, GradeScript.self]),
+            CommandGroup(
+                name: "Raft authors'",
+                subcommands: [Exam.self, GoTests.self, MakeTests.self, Check.self, ReplayTrace.self]),
+            CommandGroup(
+                name: "Cluster operators'",
+                subcommands: [NodeProcess.self, Status.self, Watch.self, Heal.self, ShowLog.self]),
+            CommandGroup(name: "etcd users'", subcommands: [Etcd.self, Why.self]),
+            CommandGroup(name: "Testers'", subcommands: [Simulate.self, Explore.self, Soak.self, Bench.self]),
         ],
         defaultSubcommand: Open.self)
 

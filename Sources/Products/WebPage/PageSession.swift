@@ -79,10 +79,12 @@ final class PageSession {
 
     /// Carries out what is due. Returns the nanoseconds until more is due; `nil` if only the user can change anything.
     func advance() -> Int64? {
-        guard workbench == nil else { return nil }
+        if let deadline = model.keyDeadline, RealTime.now >= deadline { update(.silence) }
+        let keys = model.keyDeadline.map { max(0, $0 - RealTime.now) }
+        guard workbench == nil else { return keys }
         update(.events(conductor.takeEvents(after: model.auditedState), now: cluster.now))
         for message in conductor.advance(given: model.auditedState) { update(message) }
-        return conductor.delay(at: model.present.rate)
+        return [keys, conductor.delay(at: model.present.rate)].compactMap { $0 }.min()
     }
 
     /// Moves the cards that change their seats.
@@ -112,6 +114,13 @@ final class PageSession {
             return conductor.noteBranch(with: command, call: call)
         case .lesson(let name, let step): try begin(name, from: step)
         case .turnPage: conductor.turnPage()
+        case .hurry: conductor.hurry()
+        case .newCluster(let nodes):
+            cluster = PageSession.cluster(nodes: nodes, seed: origin.link.seed, isLesson: false)
+            conductor.replace(by: cluster)
+            conductor.endLesson()
+            cluster.start()
+            return [.newCluster(limits: cluster.limits)]
         case .choose(let number): conductor.choose(number)
         case .openSeats, .freeSeat: throw CommandError("phones as nodes need raft-tui in a terminal")
         case .endLesson: conductor.endLesson()

@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import Dashboard
+import Platform
 import RaftCore
 import RaftEvents
 import RaftSimulator
@@ -16,7 +17,7 @@ struct Requests {
         /// The surroundings.
         case size, theme, buttons, date
         /// The user's input.
-        case key, line, paste, tap, wheel, close
+        case key, typed, line, paste, tap, wheel, close
         /// Output.
         case frame, spoken, keys, script, link
         /// A task: replace its script, add a line, and three questions.
@@ -48,9 +49,10 @@ struct Requests {
             session?.frames.forget()
         case .buttons: session?.model.display.hasButtons = numbers[0] != 0
         case .date: session?.date = text
-        case .key where text == "L" && session?.model.typedLine == nil: session?.frames.requestLink()
+        case .key where isLinkKey(text), .typed where isLinkKey(text): session?.frames.requestLink()
         case .close: while session?.model.isAnythingOpen == true { press([.escape]) }
         case .key: if let key = Key(named: text) { press([key]) }
+        case .typed: if let key = Key(named: text) { session?.update(.typed(key, at: RealTime.now)) }
         // A phone's keyboard edits the line by itself, so the page sends all of it.
         case .line: if session?.model.typedLine != nil { press([.end, .control("u")] + text.map { .character($0) }) }
         case .paste: press([text.utf8.count > 1 << 20 ? .pasteTooLong : .paste(text)])
@@ -81,6 +83,8 @@ struct Requests {
         }
         return nil
     }
+
+    private func isLinkKey(_ name: String) -> Bool { name == "L" && session?.model.typedLine == nil }
 
     private func press(_ keys: [Key]) { for key in keys { session?.update(.key(key)) } }
 

@@ -163,11 +163,11 @@ package struct SettingsChanged: Hashable, Sendable, Codable {
     package var hasLeases: Bool { options.contains(SettingsChanged.lease) }
 
     /// How far the nodes extend the Raft paper.
-    package enum Mode: String, Sendable {
+    package enum Mode: Sendable {
         /// No extensions: nodes neither ask for pre-votes nor step down by themselves.
-        case paper = "as in the paper"
+        case paper
         /// PreVote (thesis §9.6) and CheckQuorum (thesis §6.2), as in production systems.
-        case production = "as in production"
+        case production
     }
 
     /// The mode; `nil` if only one of PreVote and CheckQuorum is on.

@@ -75,6 +75,8 @@ package struct Conductor {
 
     package mutating func turnPage() { presenter?.turnPage() }
 
+    package mutating func hurry() { presenter?.hurry() }
+
     package mutating func choose(_ number: Int) { presenter?.choose(number) }
 
     package mutating func endLesson() {

@@ -57,6 +57,9 @@ package struct Presenter {
     /// Continues a script that waits for the presenter.
     mutating func turnPage() { player.next() }
 
+    /// Plays the rest of the step at full speed.
+    mutating func hurry() { if !isWaiting { player.performance?.isHurried = true } }
+
     /// Sets the clock's pace. Slow motion changes in proportion. Returns false if the presentation doesn't control the
     /// clock, or has ended.
     mutating func play(at pace: Double) -> Bool {

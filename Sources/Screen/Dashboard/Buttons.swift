@@ -3,7 +3,7 @@ import RaftCore
 import RaftEvents
 import Script
 
-/// A button that presses keys, for screens without a keyboard.
+/// A button that presses keys: in the key bar, in the help, or beside a screen without a keyboard.
 package struct Button: Hashable, Sendable {
     /// The key as the screen names it; empty for a completion or a guess.
     package let name: String
@@ -31,6 +31,12 @@ extension Model {
                 } + [Button("Up", "earlier")]
         case .filter: return [Button("Esc", "show all"), Button("Enter", "keep")]
         case .help: return [close, Button("Page Up", "up"), Button("Page Down", "down")]
+        case .actions: return [close] + arrows + [Button("Enter", "do it"), Button("Tab", "all help")]
+        case .partition:
+            return [Button("Esc", "cancel"), Button("Enter", "apply")]
+                + clusterState.nodes.map { Button("\($0.id.rawValue)", "move \($0.id)") }
+        case .size(nil): return [Button("Esc", "cancel"), Button("3", "three nodes"), Button("5", "five nodes")]
+        case .size: return [Button("Esc", "cancel"), Button("y", "yes")]
         case .link:
             let others = clusterState.nodes.filter { $0.id != viewport.selected }
             return [Button("Esc", "done")] + others.map { Button("\($0.id.rawValue)", "to \($0.id)") }
@@ -44,7 +50,7 @@ extension Model {
     private var watchingButtons: [Button] {
         let node = viewport.selected
         let kill = Button("x", "\(clusterState[node]?.isRunning == false ? "revive" : "kill") \(node)")
-        let clock = Button("Space", present.rate == 0 ? "thaw" : "freeze")
+        let clock = Button("Space", present.rate == 0 ? "continue" : "freeze")
         if let lecture {
             let first = lecture.isSilent ? clock : Button("Page Up", "back")
             let change = lecture.ending == nil ? kill : Button(":", "command")
@@ -70,6 +76,7 @@ extension Model {
     /// The advice in the last line of a screen with buttons.
     var touchHint: String {
         if let typedLine { return "Type \(typedLine.purpose)." }
+        if let question { return question }
         if isAnythingOpen || lecture?.isWorking == true { return "" }
         if lecture != nil { return guessButtons.isEmpty ? "Swipe left: next step." : "Tap your guess, then next." }
         if display.isWriting, past == nil { return "What you do becomes a line of your script." }
@@ -82,11 +89,10 @@ extension Model {
             let buttons = bindings.filter { $0.holds(self) }.flatMap { binding -> [Button] in
                 // An earlier binding of the same key acts instead.
                 guard self.binding(of: binding.keys[0])?.help.sentence == binding.help.sentence else { return [] }
-                let (form, sentence) = (binding.help.forms[0], binding.help.sentence)
+                let (form, sentence) = (binding.shortForm, binding.help.sentence)
                 if form == "1-9" { return clusterState.nodes.map { Button("\($0.id.rawValue)", "Select \($0.id).") } }
-                // Further forms that are single letters only repeat the first.
-                let others = binding.help.forms.dropFirst().filter { $0.count > 1 }
-                return ([form.replacing(" 1-9", with: "")] + others).map { Button($0, sentence) }
+                // Other keys of a binding only repeat the first.
+                return ([form] + (form == "Up" ? ["Down"] : [])).map { Button($0, sentence) }
             }
             return (title, buttons)
         }
@@ -98,7 +104,7 @@ extension Model {
         case .prompt(let prompt): ("a command, such as set x 1", prompt.line.line)
         case .filter(let line): ("a word in the events", line.line)
         case .help(let line, _): ("a word in the help", line.line)
-        case .watching, .link, .page, .lessons: nil
+        case .watching, .actions, .link, .partition, .size, .page, .lessons: nil
         }
     }
 

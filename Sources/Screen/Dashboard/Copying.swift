@@ -9,7 +9,8 @@ extension Model {
         switch mode {
         case .page(let page): page.chosenLine(of: laidOut(page).lines)
         case .lessons(let chosen): "\(plan.parts[chosen].name): \(plan.parts[chosen].title)"
-        case .watching, .link, .prompt, .filter, .help: nil
+        case .actions(let chosen): chosen.flatMap { actions.dropFirst($0).first?.effect }
+        case .watching, .link, .partition, .size, .prompt, .filter, .help: nil
         }
     }
 

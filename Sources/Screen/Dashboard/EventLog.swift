@@ -1,6 +1,8 @@
 import Canvas
 import ClusterControl
 import Explanations
+import KeyValue
+import Picture
 import RaftCore
 import RaftEvents
 
@@ -55,7 +57,7 @@ package struct EventLog: Sendable {
         guard explanation.weight >= (isLoaded && event.isOfNode ? .important : .normal) else { return }
         append(
             Line(
-                at: event.at, index: index, nodes: explanation.nodes, text: explanation.line,
+                at: event.at, index: index, nodes: explanation.nodes, text: event.screenLine,
                 weight: explanation.weight, section: explanation.section, isAside: event.isAboutClock))
     }
 
@@ -81,19 +83,19 @@ package struct EventLog: Sendable {
     private mutating func addRoutine(_ sent: MessageSent, at moment: Instant, index: Int) {
         let message = sent.message
         guard message.name != nil else { return }
-        let text = "\(message.from) → \(message.to)  \(message.summary)  #\(sent.number)"
+        let text = "\(message.from) → \(message.to)  \(message.summary)  \(EventLog.text(of: [sent.number]))"
         routine.append(
             Line(at: moment, index: index, nodes: [message.from, message.to], text: text, weight: .background))
         if routine.count > 2 * EventLog.routineMax { routine.removeFirst(EventLog.routineMax) }
     }
 
-    /// Returns the numbers of a message's copies, in the syntax of `deliver`: `#17`, `#17-20`, or `#17,19`.
+    /// Returns the numbers of a message's copies, in the syntax of `deliver`: `message #17`, `messages #17 to #20`.
     private static func text(of numbers: [UInt64]) -> String {
         guard let first = numbers.first, let last = numbers.last, numbers.count > 1 else {
-            return numbers.map { "#\($0)" }.joined()
+            return numbers.map { "message #\($0)" }.joined()
         }
         let isRow = last &- first == UInt64(numbers.count - 1)
-        return "#" + (isRow ? "\(first)-\(last)" : numbers.map(String.init).joined(separator: ","))
+        return "messages " + (isRow ? "#\(first) to #\(last)" : numbers.map { "#\($0)" }.joined(separator: ", "))
     }
 
     /// Adds a message of the program itself, which has no event.
@@ -156,6 +158,12 @@ extension EventLog.Line {
 }
 
 extension Event {
+    /// The event's sentence. Programs read the result of a call in its own terms, and people in plain words.
+    var screenLine: String {
+        guard case .returned(let answer) = kind, !answer.result.isAnswer else { return explanation.line }
+        return "\(answer.client): \(answer.result.wordsWithLeader)"
+    }
+
     /// Whether the event reports a change of the clock, or a command that changes it.
     var isAboutClock: Bool {
         switch kind {

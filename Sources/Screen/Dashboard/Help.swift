@@ -29,7 +29,11 @@ package enum Help {
     /// The mouse's actions.
     private static let mouse = HelpGroup(
         "Mouse",
-        HelpEntry("Click", does: "Select a node, an event or a line. A second click opens it."),
+        HelpEntry(
+            "Click",
+            does:
+                "Press a key that the screen names. Cut or heal a link. Select a node, an event or a line; a second click opens it."
+        ),
         HelpEntry("Wheel", does: "Scroll what is under the pointer."),
         HelpEntry("Shift", does: "Hold it to select text. This works in most terminals."))
 
@@ -37,7 +41,9 @@ package enum Help {
         [
             Topic(name: "keys", groups: keys + [mouse]),
             Topic(name: "signs", groups: signs(symbols)),
-            Topic(name: "commands", groups: Catalogue.commands + [Catalogue.suffixes, Catalogue.prompt]),
+            Topic(
+                name: "commands",
+                groups: Catalogue.commands + [Catalogue.suffixes, Catalogue.prompt, Catalogue.synonyms]),
             Topic(name: "scripts", groups: [Catalogue.scripts]),
             Topic(name: "conditions", groups: [Catalogue.conditions]),
         ]

@@ -1,3 +1,4 @@
+import Picture
 import Canvas
 import ClusterControl
 import RaftAudit
@@ -9,7 +10,8 @@ import Script
 
 extension KeyBinding {
     static let groups: [(title: String, bindings: [KeyBinding])] = [
-        ("Nodes", nodes), ("Links", links), ("Time", time), ("Pages", pages), ("Lessons", lessons), ("Screen", screen),
+        ("Nodes", nodes), ("Links", links), ("Writes", writes), ("Time", time), ("Pages", pages), ("Lessons", lessons),
+        ("Screen", screen),
         ("Session", session),
     ]
 
@@ -17,7 +19,9 @@ extension KeyBinding {
         KeyBinding("1-9", does: "Select a node.", while: { !$0.isAsking }) { $0.select($0.pressedNumber) },
         KeyBinding(
             "x", needs: .faults, does: "Kill the node, or revive it.",
-            hint: { $0.isLive ? $0.present[$0.viewport.selected]?.isRunning == false ? "revive" : "kill" : nil }
+            hint: {
+                $0.isLive ? "\($0.shownNode?.isRunning == false ? "revive" : "kill") \($0.viewport.selected)" : nil
+            }
         ) { $0.order(.nodes($0.shownNode?.isRunning == false ? .revive : .kill, [.node($0.viewport.selected)])) },
         KeyBinding("X", needs: .faults, does: "Kill the leader.") { $0.order(.nodes(.kill, [.leader])) },
         KeyBinding("P", needs: .powerCuts, does: "Cut the node's power. Writes that were not synced are lost.") {
@@ -26,26 +30,43 @@ extension KeyBinding {
         KeyBinding(
             "w", needs: .faults, does: "Wipe the node's disk. Until the node starts again, u brings it back."
         ) { $0.order(.nodes(.wipe, [.node($0.viewport.selected)])) },
-        KeyBinding(
-            "z", needs: .faults, does: "Pause the node, or resume it.",
-            hint: {
-                guard $0.isLive, let node = $0.present[$0.viewport.selected], node.isRunning else { return nil }
-                return node.isPaused ? "resume" : "pause"
-            }
-        ) { $0.order(.nodes($0.shownNode?.isPaused == true ? .resume : .pause, [.node($0.viewport.selected)])) },
+        KeyBinding("z", needs: .faults, does: "Pause the node, or resume it.") {
+            $0.order(.nodes($0.shownNode?.isPaused == true ? .resume : .pause, [.node($0.viewport.selected)]))
+        },
         KeyBinding("t", needs: .faults, does: "Start an election at the node now.") {
             $0.order(.nodes(.timeout, [.node($0.viewport.selected)]))
+        },
+        KeyBinding(
+            "# 1-9", does: "Start a new cluster of this many nodes.",
+            hint: { $0.isLive && $0.resizeRefusal == nil && !$0.present.hasFaults ? "3 or 5 nodes" : nil }
+        ) { $0.resize(to: nil) },
+    ]
+
+    private static let writes = [
+        KeyBinding(
+            "=", needs: .calls, does: "Write the next value at the leader: x←1, x←2, and so on.",
+            hint: { $0.isLive ? "write" : nil }
+        ) { $0.writeNext(at: $0.clusterState.leader?.id) },
+        KeyBinding("@", needs: .calls, does: "Write the next value at the selected node.") {
+            $0.writeNext(at: $0.viewport.selected)
         },
     ]
 
     private static let links = [
         KeyBinding(
+            "| |", needs: .faults,
+            does: """
+                Partition the cluster, with the leader in the minority. The first press shows a preview, in which \
+                digits move nodes across the wall.
+                """,
+            hint: { $0.isLive ? "partition" : nil }
+        ) { $0.planPartition() },
+        KeyBinding(
             "c 1-9", needs: .faults,
             does: """
                 Cut the node's link to another. The same digit again: cut in one direction, in the other, restored. \
                 Esc ends.
-                """,
-            hint: { $0.isLive ? "cut" : nil }
+                """
         ) { if $0.past == nil { $0.mode = .link } else { $0.reject(Model.pastNotice) } },
         KeyBinding("i", needs: .faults, does: "Isolate the node: cut all its links.") {
             $0.order(.isolate(.node($0.viewport.selected)))
@@ -59,19 +80,21 @@ extension KeyBinding {
     private static let time = [
         KeyBinding(
             "Space", ".", needs: .clock, in: .pages(areClosed: false), does: "Freeze the clock, or start it again.",
-            hint: { $0.past != nil ? nil : $0.display.isWriting ? "wait" : $0.present.rate == 0 ? "thaw" : "freeze" }
+            hint: {
+                $0.past != nil ? nil : $0.display.isWriting ? "wait" : $0.present.rate == 0 ? "continue" : "freeze"
+            }
         ) { $0.order($0.present.rate == 0 || $0.display.isWriting ? .thaw : .freeze) },
         KeyBinding(
             "[", needs: .clock, in: .pages(areClosed: true), does: "Slow the clock down.",
             hint: { $0.past == nil && !$0.display.isWriting ? "slower" : nil }
-        ) { $0.changeSpeed(by: -1) },
+        ) { $0.changeSpeed(.slower) },
         KeyBinding(
             "]", needs: .clock, in: .pages(areClosed: true), does: "Speed the clock up.",
             hint: { $0.past == nil && !$0.display.isWriting ? "faster" : nil }
-        ) { $0.changeSpeed(by: 1) },
+        ) { $0.changeSpeed(.faster) },
         KeyBinding(
             "Left", does: "Go back in time by one event. The cluster itself continues.",
-            hint: { $0.past == nil ? nil : "back" }
+            hint: { $0.past != nil ? "back" : $0.lecture == nil ? "back in time" : nil }
         ) { $0.viewport.focus == .logs ? $0.scrollLogs(by: 1) : $0.goBack(by: 1) },
         KeyBinding(
             "Right", does: "Go forward by one event. In the present, with the clock frozen: run the next step.",
@@ -109,7 +132,9 @@ extension KeyBinding {
             "o", in: .pages(areClosed: true), does: "Show the options of the protocol. Enter changes one."
         ) { $0.open(.options) },
         KeyBinding(
-            "M", needs: .options, does: "Run Raft as in the paper, or as in production: PreVote and CheckQuorum."
+            "M", needs: .options,
+            does: "Switch PreVote and CheckQuorum off, as in the paper, or on. Without them, a cut-off leader stays.",
+            hint: { $0.isLive && $0.canKeepTwoLeaders && $0.present.groups.count > 1 ? "two leaders" : nil }
         ) { $0.switchMode() },
     ]
 
@@ -119,12 +144,17 @@ extension KeyBinding {
             hint: { $0.isLive && $0.limits[.clock] == nil ? "lessons" : nil }
         ) { $0.isReplay || $0.limits[.clock] != nil ? $0.reject("there are no lessons here") : $0.listLessons() },
         KeyBinding(
-            "Page Down", "n", does: "Go to the next step, show the answer, or begin the next lesson.",
-            hint: { $0.lecture != nil ? "on" : $0.isReplay && $0.past == nil ? "1,000 events on" : nil },
+            "n", "Page Down",
+            does: "Go to the next step, show the answer, or begin the next lesson. Hurry a step that is playing.",
+            hint: {
+                $0.lecture != nil
+                    ? $0.lecture?.isWorking == true ? "hurry" : "next"
+                    : $0.isReplay && $0.past == nil ? "1,000 events on" : nil
+            },
             question: { $0.continuationQuestion }
         ) { $0.pageForward() },
         KeyBinding(
-            "Page Up", "p", does: "Go back to the step before, and to the cluster as it was then.",
+            "p", "Page Up", does: "Go back to the step before, and to the cluster as it was then.",
             hint: { $0.lecture == nil ? nil : "back" }
         ) { $0.lecture == nil ? $0.scrollEvents(by: 10) : $0.turnBack() },
         KeyBinding(
@@ -151,7 +181,7 @@ extension KeyBinding {
             question: { _ in "press r again to take this step again, on a fresh cluster" }
         ) { $0.repeatStep() },
         KeyBinding(
-            "q q", does: "End the lesson, and use the cluster freely. Page Down returns to it.",
+            "q q", does: "End the lesson, and use the cluster freely. n returns to it.",
             while: { $0.lecture != nil }, hint: { _ in "end the lesson" },
             question: { _ in "press q again to end the lesson; the cluster keeps running" }
         ) { $0.endLecture() },
@@ -167,6 +197,7 @@ extension KeyBinding {
             let step = $0.pressed == .up ? -1 : 1
             $0.viewport.focus == .events
                 ? $0.scrollEvents(by: -step) : $0.viewport.selectNext(step, among: $0.clusterState.nodes)
+            $0.showsNodeActions = $0.viewport.focus != .events
         },
         KeyBinding(
             "/", isForPanes: true, does: "Filter the events. !prints hides what nodes print; Esc shows all again.",
@@ -195,14 +226,11 @@ extension KeyBinding {
         KeyBinding(
             ":", in: .pages(areClosed: false),
             does: """
-                Type a command. Tab completes it; Up and Down recall earlier ones. Pasted lines wait there, and Enter \
+                Type a command. Typed quickly, it needs no colon. Tab completes it; Up and Down recall earlier ones. Pasted lines wait there, and Enter \
                 runs one after the other.
                 """,
             hint: { $0.isLive ? "command" : nil }
-        ) { model in
-            if case .page(let page) = model.mode { model.pageBehind = page }
-            model.openPrompt()
-        },
+        ) { $0.openPrompt() },
         KeyBinding(
             "u", needs: .faults, in: .pages(areClosed: true), does: "Undo the last fault.",
             hint: { $0.isLive && ($0.present.hasFaults || $0.display.isWriting) ? "undo" : nil }
@@ -211,8 +239,11 @@ extension KeyBinding {
             "r r", needs: .reset, does: "Reset: start the same cluster again, with empty disks.",
             hint: { $0.isReplay && $0.past == nil ? "to the beginning" : nil }, question: { $0.resetQuestion }
         ) { if $0.past == nil { $0.effects.append(.perform(.reset)) } else { $0.reject(Model.pastNotice) } },
-        KeyBinding("?", in: .pages(areClosed: true), does: "Show this help.", hint: { _ in "help" }) {
-            $0.mode = .help(LineEditor(), top: 0)
+        KeyBinding(
+            "?", in: .pages(areClosed: true), does: "Show what you can do now. Tab then shows the whole help.",
+            hint: { _ in "help" }
+        ) {
+            $0.mode = .actions(nil)
         },
         KeyBinding("q", does: "Quit.", hint: { _ in "quit" }, question: { $0.quitQuestion }) {
             $0.effects.append(.quit)
@@ -230,25 +261,17 @@ extension Model {
     }
 
     /// The digit that is being carried out.
-    fileprivate var pressedNumber: Int {
-        if case .character(let digit) = pressed { digit.wholeNumberValue ?? 0 } else { 0 }
-    }
+    fileprivate var pressedNumber: Int { pressed.digit ?? 0 }
 
     /// The selected node at the moment on the screen.
     fileprivate var shownNode: NodeState? { clusterState[viewport.selected] }
 
-    /// Shows a command, and carries it out.
-    mutating func order(_ command: Command) {
-        notice = Notice("\(command)")
-        perform(command)
-    }
-
     /// The warning before the cluster restarts without its data, or a replay returns to its start.
     fileprivate var resetQuestion: String? {
         if past != nil { return nil }
-        return isReplay
-            ? "press r again to return to the start of the trace"
-            : "press r again to delete all data and restart the cluster"
+        if isReplay { return "press r again to return to the start of the trace" }
+        let advice = shownNode?.isRunning == false ? "; x revives \(viewport.selected)" : ""
+        return "press r again to delete all data and restart the cluster" + advice
     }
 
     /// Nodes in separate processes keep running after this program ends, and keep their faults.

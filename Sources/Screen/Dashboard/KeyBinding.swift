@@ -42,6 +42,9 @@ struct KeyBinding: Sendable {
         (self.reach, self.holds, self.hint, self.question, self.action) = (reach, holds, hint, question, action)
     }
 
+    /// The keys to press, without those that choose something afterwards.
+    var shortForm: String { help.forms[0].replacing(" 1-9", with: "").replacing("| |", with: "|") }
+
     /// Returns the keys that a form such as `x`, `r r` or `Page Down` begins with.
     private static func keys(of form: String) -> [Key] {
         if let key = Key(named: form) { return [key] }
@@ -64,6 +67,8 @@ extension Model {
         notice = Notice("")
         let isConfirmed = unconfirmed == key
         unconfirmed = nil
+        showsNodeActions = false
+        if beginsCommand(key) { return }
         guard let binding = binding(of: key) else {
             if case .character(let letter) = key { reject("unknown key '\(letter)': ? lists the keys") }
             return
@@ -76,24 +81,5 @@ extension Model {
         pressed = key
         if binding.isForPanes { display.showsDetails = true }
         binding.action(&self)
-    }
-
-    /// A key with its effect, for the last line of the screen.
-    typealias KeyHint = (keys: String, effect: String)
-
-    /// The order of the keys in the last line of the screen.
-    private static let hintOrder: [Key] =
-        [.pageDown, .pageUp] + [":", "x", "z", "c", "H", "s", " ", "b", "[", "]"].map { .character($0) }
-        + [.left, .right, .home, .end] + ["r", "/", "u", "?", "q"].map { .character($0) }
-
-    /// The keys that work now and are worth knowing. Help and quit are the last two.
-    var keyHints: [KeyHint] {
-        Model.hintOrder.compactMap { key in
-            guard let binding = binding(of: key), limit(on: binding.help.capability) == nil,
-                let effect = binding.hint(self)
-            else { return nil }
-            // `c 1-9` is a key with a digit after it.
-            return (binding.help.forms[0].replacing(" 1-9", with: ""), effect)
-        }
     }
 }

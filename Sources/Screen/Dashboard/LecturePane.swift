@@ -86,7 +86,7 @@ extension Model {
         }
         let work =
             lecture.isAtLatest && lecture.isDisturbed
-            ? lines("You changed the cluster. Page Down: take this step again, on a fresh one.", .plain)
+            ? lines("You changed the cluster. n: take this step again, on a fresh one.", .plain)
             : lecture.isWorking
                 ? missingPhones.map { lines($0, .plain) } ?? lines(workLine(of: lecture), .faint) : []
         return (lecture.slide.map { self.lines(of: $0, columns: columns) } ?? []) + work
@@ -104,15 +104,15 @@ extension Model {
 
     private func workLine(of lecture: Lecture) -> String {
         present.rate == 0
-            ? "The clock is frozen. Page Down or . lets it run." : "\(symbols.ellipsis) \(lecture.work ?? "")"
+            ? "The clock is frozen. n or Space lets it run." : "\(symbols.ellipsis) \(lecture.work ?? "")"
     }
 
     /// Returns what the user can do after the lesson has ended.
     private func afterEnding(of lecture: Lecture) -> String {
-        if lecture.ending?.isTrouble == true { return "Page Down: take this step again, on a fresh cluster." }
-        if lecture.isSilent { return "Page Down closes the lesson. The cluster keeps running." }
-        let next = plan.part(after: lecture.name).map { "Page Down: next lesson, \"\($0.title)\"." }
-        return (next ?? "Page Down: what happened in this room.") + " Any command: use this cluster freely."
+        if lecture.ending?.isTrouble == true { return "n: take this step again, on a fresh cluster." }
+        if lecture.isSilent { return "n closes the lesson. The cluster keeps running." }
+        let next = plan.part(after: lecture.name).map { "n: next lesson, \"\($0.title)\"." }
+        return (next ?? "n: what happened in this room.") + " Any command: use this cluster freely."
     }
 
     /// The height of a lesson in the list. On a narrow screen, its title needs two rows, and so does a finger.

@@ -78,6 +78,6 @@ package struct LecturePlan: Sendable {
     /// Returns the position in the lecture, like `2/6`; `nil` unless several parts were chosen.
     func progress(at name: String) -> String? {
         guard chosen.count > 1 else { return nil }
-        return chosen.firstIndex { $0.name == name }.map { "\($0 + 1)/\(chosen.count)" }
+        return chosen.firstIndex { $0.name == name }.map { "lesson \($0 + 1) of \(chosen.count)" }
     }
 }

@@ -61,6 +61,13 @@ package struct Model: Sendable {
     var pressed = Key.escape
     /// The last key, if it takes effect only when it is pressed twice in a row; otherwise `nil`.
     var unconfirmed: Key?
+    var keyboard = Keyboard()
+    /// Whether a node was selected by the last key or click, so that its actions are offered.
+    var showsNodeActions = false
+    /// The letter that has chosen an action in the help. With a second letter, it becomes a search.
+    var typedInActions = ""
+    /// The number that a key has written last.
+    var lastWritten = 0
     /// The client command that was typed last, and the number of its call; `nil` once it has its result.
     var openCall: (call: UInt64, line: String)?
     /// The clock rate that the user chose, in seconds of cluster time per second of real time. It stays the same while
@@ -131,10 +138,16 @@ package struct Model: Sendable {
         case prompt(Prompt)
         /// The events' filter is typed.
         case filter(LineEditor)
-        /// The help is open, with its filter and its first visible row.
+        /// The first page of the help is open, with the index of the chosen action.
+        case actions(Int?)
+        /// The whole help is open, with its filter and its first visible row.
         case help(LineEditor, top: Int)
         /// `c` was pressed. A digit cuts or restores the selected node's link to the node with this number.
         case link
+        /// A partition that cuts these nodes off is previewed.
+        case partition(NodeSet)
+        /// A new cluster is offered: of this size, or of any.
+        case size(Int?)
         /// A page, which is a list about one subject, is open over the panes.
         case page(Page)
         /// The list of lessons is open, with the lesson at this index selected.
@@ -156,7 +169,12 @@ package struct Notice: Hashable, Sendable {
 
 /// The input of ``Model/update(_:)``.
 package enum DashboardMessage: Sendable {
+    /// A key that acts at once, such as that of a button.
     case key(Key)
+    /// A key from a keyboard, with the real time in nanoseconds. It may wait for the next key, or for ``silence``.
+    case typed(Key, at: Int64)
+    /// No key has come until ``Model/keyDeadline``.
+    case silence
     /// New events, and the cluster's time.
     case events([Event], now: Instant)
     case resized(Size)
@@ -170,6 +188,8 @@ package enum DashboardMessage: Sendable {
     case branched
     /// Phones have replaced the nodes, or ordinary nodes the phones. The new cluster lacks these capabilities.
     case phones(Bool, limits: [Capability: String])
+    /// A cluster of another size has replaced the nodes. It lacks these capabilities.
+    case newCluster(limits: [Capability: String])
     /// The cluster begins again. Its events replace all earlier ones.
     case restarted
     /// The state of the audience's web page; `nil` if it is closed.
@@ -190,6 +210,10 @@ package enum Effect: Hashable, Sendable {
     case lesson(String, step: Int)
     /// Continue the lesson that waits for the presenter.
     case turnPage
+    /// Play the rest of the lesson's step at full speed.
+    case hurry
+    /// Replace the cluster by a new one of this size.
+    case newCluster(Int)
     /// Replace the nodes by phones, and open their seats.
     case openSeats
     /// Let another phone take this node's seat.

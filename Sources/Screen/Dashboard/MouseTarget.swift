@@ -21,7 +21,11 @@ enum MouseTarget: Hashable, Sendable {
     case line(Int)
     /// A line of the list of lessons, by its index.
     case lesson(Int)
+    /// A line of the first page of the help, by its index.
+    case action(Int)
     case help
+    /// A key that the screen names.
+    case button(Button)
 }
 
 // Hit testing, with the same layout as drawing.
@@ -30,12 +34,17 @@ extension Model {
     /// Returns the item at a cell of the screen; `nil` if it can't be clicked.
     func target(row: Int, column: Int) -> MouseTarget? {
         guard isLargeEnough, row >= 0, row < size.rows, column >= 0, column < size.columns else { return nil }
-        if row == barRow { return index(atBarColumn: column).map { .moment($0) } }
+        if let button = button(row: row, column: column) { return .button(button) }
+        if row == barRow, row != size.rows - 2 || placedUpperBar.isEmpty {
+            return index(atBarColumn: column).map { .moment($0) }
+        }
         switch mode {
         case .help: return body.contains(row: row - 1, column: column) ? .help : nil
         case .lessons(let chosen): return lesson(row: row - 1, chosen: chosen).map { .lesson($0) }
         case .page(let page): return line(row: row - 1, column: column, of: page).map { .line($0) }
-        case .watching, .prompt, .filter, .link: break
+        case .actions(let chosen):
+            return row < 2 ? nil : visibleActions(chosen: chosen).dropFirst(row - 2).first.map { .action($0) }
+        case .watching, .prompt, .filter, .link, .partition, .size: break
         }
         guard display.showsDetails else { return pictureTarget(row: row - 1, column: column) }
         for (pane, area) in panes {

@@ -9,12 +9,11 @@ extension Model {
     /// Returns as much as fits. The read round has priority, then the lease, because they last the shortest.
     func leadership(of node: NodeState, width: Int) -> StyledText {
         let voters = node.members?.electorate.count ?? clusterState.nodes.count
-        // A lesson speaks of copies, because the leader counts its own.
         let acknowledgements =
             lecture != nil && voters == 1
-            ? "" : "\(lecture == nil ? "acks" : "copies") \(clusterState.acknowledgements(of: node))/\(voters)"
+            ? "" : "copies \(clusterState.acknowledgements(of: node))/\(voters)"
         let round = node.readRound.map { step in
-            let share = "\(step.confirmedBy.count)/\(step.voters)"
+            let share = "\(step.confirmedBy.count) of \(step.voters)"
             return (short: "read \(share)", long: "read round \(step.round.rawValue): \(share)")
         }
         let leaseWidth = min(Model.leaseWidth, width)

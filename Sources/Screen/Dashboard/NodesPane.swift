@@ -130,11 +130,10 @@ extension Model {
         }
         if node.isPaused { return "paused" }
         if node.disk != .ok { return node.disk.word }
-        let voters = (node.members ?? clusterState.members).electorate.count
         switch node.standing {
         case .leader: return node.transferTarget.map { "to \($0)" }
-        case .candidate: return "\(node.votes?.votes ?? 0)/\(voters) votes"
-        case .precandidate: return "\(node.votes?.votes ?? 1)/\(voters) yes"
+        case .candidate: return "has " + (node.votes?.votes ?? 0).of("vote", "votes")
+        case .precandidate: return (node.votes?.votes ?? 1).of("says yes", "say yes")
         case .halted: return "halted"
         case .learner: return "learning"
         case .follower where node.hasForgottenVotes && !isOff(.rememberIdentity): return "no vote"

@@ -28,6 +28,7 @@ extension Model {
         context.staleReads = staleReads
         context.removalsSince = lecture.flatMap { $0.isSilent || $0.isDisturbed ? nil : $0.indexOfChanges }
         context.storyEnd = lecture?.indexBeforeQuestion ?? .max
+        context.plannedSide = plannedSide
         return Picture(clusterState, shownRecent, context)
     }
 
@@ -61,7 +62,7 @@ extension Model {
 
     /// Moves the cards that change their seats. Call this before each drawing, with the real time in nanoseconds.
     package mutating func animate(at time: Int64) {
-        let wanted = Seating.seats(for: clusterState.groups)
+        let wanted = Seating.seats(for: clusterState.groups(cuttingOff: plannedSide))
         if wanted != seats {
             glide = NodeSet(wanted) == NodeSet(seats) && !display.showsDetails ? Glide(from: seats, start: time) : nil
             seats = wanted

@@ -15,6 +15,8 @@ package struct Plain: Sendable {
     private var reportedFindings = 0
     private var preVoteRepeats = PreVoteRepeats()
     private var slide: Slide?
+    /// The clock's rate while it isn't frozen.
+    private var speed = 1.0
     /// Whether a lesson has ended but its faults still stand. The next command undoes them first, unless it is
     /// `freeze`, `thaw` or `speed`.
     private var isLessonOver = false
@@ -37,6 +39,7 @@ package struct Plain: Sendable {
         for event in events {
             auditedState.apply(event)
             transcript.apply(event, given: clusterState)
+            if case .clock(let rate) = event.kind, rate > 0 { speed = rate }
             if !preVoteRepeats.apply(event), Plain.isPrinted(event) {
                 lines.append("\(event.at.clockText)  \(event.explanation.line)")
             }
@@ -60,9 +63,12 @@ package struct Plain: Sendable {
 
     /// Discards the state of the previous cluster, because a script starts on a fresh one. Returns the lines to print.
     package mutating func begin(_ script: Script, named name: String) -> [String] {
-        self = Plain(lessons: lessons)
+        restart()
         return ["\(script.title ?? name): send an empty line to continue"]
     }
+
+    /// Discards the state of the previous cluster.
+    package mutating func restart() { self = Plain(lessons: lessons) }
 
     /// Updates the progress of the script. Returns the lines to print.
     package mutating func apply(_ progress: LectureProgress) -> [String] {
@@ -106,6 +112,11 @@ package struct Plain: Sendable {
     private mutating func carryOut(_ line: PromptLine) -> (lines: [String], effects: [Effect]) {
         switch line {
         case .command(let command): perform(command)
+        case .shorthand(let shorthand): perform(shorthand)
+        case .status: (clusterState.table, [])
+        case .nodes(let count):
+            clusterState.hasData
+                ? ([Plain.error("a new cluster deletes all data: run reset first")], []) : ([], [.newCluster(count)])
         case .expect(let condition):
             condition.holds(for: auditedState)
                 ? (["yes: \(condition)"], []) : (["no: \(condition.actual(for: auditedState))"], [])
@@ -118,6 +129,12 @@ package struct Plain: Sendable {
         case .quit: ([], [.quit])
         case .why, .previous, .hands, .presenter, .summary, .back, .live, .screenshot, .record:
             ([Plain.error("this needs a screen: start raft-tui without --plain")], [])
+        }
+    }
+
+    private mutating func perform(_ shorthand: Shorthand) -> (lines: [String], effects: [Effect]) {
+        do { return perform(try shorthand.command(in: clusterState, speed: speed)) } catch {
+            return ([Plain.error(error.description)], [])
         }
     }
 

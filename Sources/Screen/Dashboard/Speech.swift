@@ -17,8 +17,8 @@ extension Model {
         }
         let isCovered =
             switch mode {
-            case .help, .lessons, .page: true
-            case .watching, .prompt, .filter, .link: pageBehind != nil
+            case .actions, .help, .lessons, .page: true
+            case .watching, .prompt, .filter, .link, .partition, .size: pageBehind != nil
             }
         if !isCovered, isLargeEnough, !display.showsDetails {
             let area = pictureArea

@@ -29,7 +29,7 @@ extension Model {
     }
 
     /// The clock's state. It stands out while the clock is frozen or the screen shows an earlier moment.
-    private var pace: (text: String, style: Style) {
+    var pace: (text: String, style: Style) {
         let isShort = size.columns < 60
         if past != nil {
             return (isShort ? " PAST " : " PAST \(now.clockText) \(symbols.separator) End: now ", .plain.bold.reversed)
@@ -39,7 +39,7 @@ extension Model {
             return (display.isWriting ? "END OF YOUR SCRIPT " : rate, .plain)
         }
         // In a lesson, the clock is frozen while the presenter speaks. That needs no warning.
-        if lecture?.isPresenting == true { return ("Page Down ", .plain) }
+        if lecture?.isPresenting == true { return (isShort ? "Page Down " : "n or Page Down ", .plain) }
         let hint = isShort ? "" : "\(symbols.separator) \(size.columns < 120 ? "Space" : "Space continues") "
         return (" FROZEN " + hint, .plain.bold.reversed)
     }
@@ -92,11 +92,13 @@ extension Model {
         return ("needs " + shares.joined(separator: " and "), members.isJoint && lecture == nil ? 2 : 5, .faint)
     }
 
-    /// Whether Raft runs as in the paper or as in production. A narrow terminal shows only `paper`.
+    /// Whether Raft runs as in the paper. Only a wide terminal names the extensions that are on by default.
     private var modeText: [(text: String, rank: Int)] {
         guard !clusterState.isDerived, let mode = clusterState.settings?.mode else { return [] }
-        if size.columns >= 100 { return [(mode.rawValue, mode == .paper ? 2 : 4)] }
-        return mode == .paper ? [("paper", 3)] : []
+        if mode == .paper {
+            return [(lecture == nil ? "CheckQuorum off" : "as in the paper", size.columns >= 100 ? 2 : 3)]
+        }
+        return size.columns >= 100 ? [("CheckQuorum on", 4)] : []
     }
 
     /// The rules that are switched off. They are shown because Raft isn't safe without them.

@@ -32,7 +32,7 @@ struct Symbols {
         return switch node.standing {
         case .follower where node.isOutside: (isASCII ? "o" : "○", "outside", .faint)
         case .follower: (isASCII ? "o" : "○", "follower", .plain)
-        case .precandidate: (isASCII ? "?" : "◔", "pre-cand.", Style(Ink(node.term)))
+        case .precandidate: (isASCII ? "?" : "◔", "pre-vote", Style(Ink(node.term)))
         case .candidate: (isASCII ? "%" : "◐", "CANDIDATE", Style(Ink(node.term), isBold: true))
         case .leader: (star, "LEADER", Style(Ink(node.term), isBold: true))
         case .learner: (isASCII ? "," : "◌", "learner", .plain)

@@ -78,10 +78,10 @@ extension Model {
     var barRow: Int? {
         if hasTimelineBar { return size.rows - 3 }
         switch mode {
-        case .watching, .lessons, .page:
+        case .watching, .actions, .lessons, .page:
             // With buttons, a short notice has the last line.
             return Glyph.width(of: notice.text) <= (display.hasButtons ? size.columns : 0) ? size.rows - 2 : nil
-        case .prompt, .filter, .help, .link: return nil
+        case .prompt, .filter, .help, .link, .partition, .size: return nil
         }
     }
 

@@ -3,6 +3,7 @@ import ClusterControl
 import RaftAudit
 import RaftCore
 import RaftEvents
+import Script
 
 // How keys reach what is open, and what the keys of the panes do (``KeyBinding``).
 
@@ -22,39 +23,53 @@ extension Model {
             reopenPage()
         case .filter(let line): filter(key, line)
         case .help(let line, let top): help(key, line, top)
+        case .actions(let chosen): chooseAction(key, chosen)
         case .link: chooseLink(key)
+        case .partition(let side): choosePartition(key, side)
+        case .size(let count): chooseSize(key, count)
         case .lessons(let index): chooseLesson(key, index)
         case .page(let page): handle(key, on: page)
         }
     }
 
     /// Whether letters are text rather than commands.
-    private var isTyping: Bool { typedLine != nil }
+    var isTyping: Bool {
+        switch mode {
+        case .actions, .size: true
+        default: typedLine != nil
+        }
+    }
+
+    /// Opens the prompt with a lowercase letter that is no key. Returns false for any other key.
+    mutating func beginsCommand(_ key: Key) -> Bool {
+        guard case .character(let letter) = key, letter.isLowercase, binding(of: key) == nil else { return false }
+        notice = Notice("")
+        openPrompt(String(letter))
+        return true
+    }
 
     /// Shows why a key or a command has no effect.
     mutating func reject(_ reason: String) { notice = Notice(reason, isTrouble: true) }
 
-    /// Switches PreVote and CheckQuorum on or off together. Production systems add them to the paper's Raft.
-    mutating func switchMode() {
-        let isOn = present.settings?.mode == .paper
-        notice = Notice("PreVote and CheckQuorum \(isOn ? "on, as in production" : "off, as in the paper")")
-        perform(.option(.preVote(isOn)))
-        perform(.option(.checkQuorum(isOn)))
+    /// Carries out a line whose command depends on the cluster's state.
+    mutating func order(_ shorthand: Shorthand) {
+        do { order(try shorthand.command(in: clusterState, speed: speed)) } catch { reject(error.description) }
     }
 
-    /// The speeds for `[` and `]`. Each is about three times the previous one.
-    private static let speeds = [0.001, 1.0 / 300, 0.01, 1.0 / 30, 0.1, 1.0 / 3, 1, 2, 4]
-
-    mutating func changeSpeed(by step: Int) {
-        let speeds = Model.speeds
-        let next = step > 0 ? speeds.first { $0 > speed * 1.01 } : speeds.last { $0 < speed * 0.99 }
-        guard let next else {
-            notice = Notice("this is the \(step > 0 ? "highest" : "lowest") speed")
-            return
+    /// Shows a command with its effect, and carries it out.
+    mutating func order(_ command: Command) {
+        if case .speed(let rate) = command {
+            speed = rate
+            slowsTo = nil
         }
-        slowsTo = nil
-        speed = next
-        effects.append(.perform(.speed(next)))
+        notice = Notice(command.answer(in: clusterState, arrow: symbols.arrow))
+        perform(command)
+    }
+
+    /// Goes to the next speed. The first line shows it, so that only a refusal needs a notice.
+    mutating func changeSpeed(_ shorthand: Shorthand) {
+        order(shorthand)
+        notice = Notice(notice.isTrouble ? notice.text : "")
     }
 
     /// Goes forward by one event. In the present, with the clock frozen, runs the next step.
@@ -104,7 +119,12 @@ extension Model {
 
     /// Selects the node with this number, if there is one.
     mutating func select(_ number: Int) {
-        if let node = NodeID(rawValue: UInt8(number)), clusterState[node] != nil { viewport.selected = node }
+        if let node = NodeID(rawValue: UInt8(number)), clusterState[node] != nil { select(node) }
+    }
+
+    mutating func select(_ node: NodeID) {
+        viewport.selected = node
+        showsNodeActions = !isAsking
     }
 
     // MARK: - Links
@@ -112,7 +132,7 @@ extension Model {
     /// Handles the digit of the node at the link's other end. Each press changes the link: from intact to cut, to cut
     /// in one direction, to cut in the other, and back to intact.
     private mutating func chooseLink(_ key: Key) {
-        guard case .character(let letter) = key, let number = letter.wholeNumberValue, letter.isASCII else {
+        guard let number = key.digit else {
             if key == .character("c") { return }
             // Any other key ends this mode. Except for Esc and Enter, it also acts as usual.
             mode = .watching

@@ -11,13 +11,14 @@ import Script
 extension Model {
     /// Starts a lesson on a fresh cluster, and discards earlier events.
     mutating func begin(_ script: Script, named name: String, from step: Int) {
-        let kept = (plan, audience, whatIf, speedWithoutPhones)
+        let kept = (plan, audience, whatIf, speedWithoutPhones, keyboard)
         // A pasted line may follow the command that has started the lesson.
         let waiting: Mode? = if case .prompt(let prompt) = mode, prompt.isPasted { mode } else { nil }
         self = Model(
             size: size, isASCII: isASCII, history: history, speed: slowsTo ?? speed, isReplay: isReplay, limits: limits,
             display: display, frameBytes: frameBytes)
-        (plan, audience, whatIf, speedWithoutPhones) = kept
+        (plan, audience, whatIf, speedWithoutPhones, keyboard) = kept
+        keyboard.forgetScreen()
         self.plan.begin(name)
         if let waiting { mode = waiting }
         let lecture = Lecture(name: name, script: script, from: step)
@@ -102,7 +103,7 @@ extension Model {
             if let next = plan.part(after: lecture.name) { return effects.append(.lesson(next.name, step: 1)) }
             return open(.summary)
         }
-        if lecture.isWorking, present.rate > 0 { notice = Notice("the lesson goes on by itself") }
+        if lecture.isWorking, present.rate > 0 { effects.append(.hurry) }
         if let choice = chosenCommand { effects.append(.choose(choice)) }
         effects.append(.turnPage)
     }
@@ -207,7 +208,7 @@ extension Model {
         (lecture, lectureEnd) = (nil, chronicle.timeline.endIndex)
         returnToPresent()
         if isKept { return effects.append(.endLesson) }
-        notice = Notice(Lecture.farewell(present) + (continuation.map { "; Page Down: \($0.title)" } ?? ""))
+        notice = Notice(Lecture.farewell(present) + (continuation.map { "; n: \($0.title)" } ?? ""))
         chronicle.log.add(Lecture.farewell(present), at: presentNow, weight: .normal)
         // The lesson may have frozen the clock, or slowed it down.
         effects += [.endLesson, .restore, .perform(.speed(speed))]
@@ -237,7 +238,7 @@ extension Model {
         case .escape, .character("s"), .character("q"): mode = .watching
         // Open the prompt. Otherwise the Enter after a typed command would start a lesson.
         case .character(":"): openPrompt()
-        default: break
+        default: _ = beginsCommand(key)
         }
     }
 }

@@ -1,34 +1,46 @@
+import RaftEvents
 import Canvas
+import ClusterControl
 import RaftCore
 
-// The mouse: a click selects an item, and a click on a selected item opens it.
+// The mouse: a click presses a key that the screen names, cuts or heals a link, or selects an item. A click on a selected
+// item opens it.
 
 extension Model {
     mutating func handle(_ mouse: Mouse) {
         let target = target(row: mouse.row, column: mouse.column)
         switch mouse.action {
-        case .press: press(target)
+        case .press: click(row: mouse.row, column: mouse.column, on: target)
         case .tap: tap(row: mouse.row, column: mouse.column)
         case .wheelUp: turnWheel(.up, over: target)
         case .wheelDown: turnWheel(.down, over: target)
         }
     }
 
+    /// Handles a click at a cell.
+    mutating func click(row: Int, column: Int, on target: MouseTarget?) {
+        guard case .watching = mode, let choice = choice(row: row, column: column) else { return press(target) }
+        lecture?.guess(choice)
+    }
+
     mutating func press(_ target: MouseTarget?) {
+        if case .button(let button) = target { return push(button) }
         switch mode {
         // A click doesn't interrupt typing.
-        case .prompt, .filter, .help: return
-        case .link:
-            // The keys for links are single digits.
+        case .prompt, .filter, .help, .size: return
+        case .link, .partition:
+            if target == .wall, plannedSide != nil { return handle(.enter) }
+            // The keys for nodes are single digits.
             guard case .node(let node, _) = target, node.rawValue < 10 else { return }
             return handle(.character(Character("\(node.rawValue)")))
-        case .watching, .page, .lessons: break
+        case .watching, .actions, .page, .lessons: break
         }
         (notice, unconfirmed) = (Notice(""), nil)
         switch target {
         case .node(let node, let pane):
             if let pane { viewport.focus = pane }
-            if node == viewport.selected { open(.node(node)) } else { viewport.selected = node }
+            let isSecond = node == viewport.selected && (showsNodeActions || display.showsDetails || display.hasButtons)
+            if isSecond { open(.node(node)) } else { select(node) }
         case .event(let index):
             if display.showsDetails { viewport.focus = .events }
             showMoment(after: index)
@@ -44,7 +56,12 @@ extension Model {
             guard case .lessons(let chosen) = mode else { break }
             if chosen == number { return handle(.enter) }
             mode = .lessons(number)
-        case .help, .link, .wall, nil: break
+        case .action(let index):
+            mode = .actions(index)
+            handle(.enter)
+        case .link(let one, let other): toggleLink(one, other)
+        case .wall: order(.links(.heal, []))
+        case .help, .button, nil: break
         }
     }
 
@@ -62,7 +79,8 @@ extension Model {
             // Unlike the arrow keys, the wheel stops at the ends.
             guard case .lessons(let chosen) = mode else { break }
             mode = .lessons(min(max(0, chosen + (isUp ? -1 : 1)), plan.parts.count - 1))
-        case .node, .pane, .link, .wall, nil: break
+        case .action: handle(key)
+        case .node, .pane, .link, .wall, .button, nil: break
         }
     }
 

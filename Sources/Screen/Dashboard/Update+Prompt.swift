@@ -7,7 +7,10 @@ import Script
 // Lines from the prompt, and pasted text.
 
 extension Model {
-    mutating func openPrompt(_ text: String = "") { mode = .prompt(Prompt(text, after: history)) }
+    mutating func openPrompt(_ text: String = "") {
+        if case .page(let page) = mode { pageBehind = page }
+        mode = .prompt(Prompt(text, after: history))
+    }
 
     mutating func type(_ key: Key, at prompt: Prompt) {
         var prompt = prompt
@@ -51,7 +54,9 @@ extension Model {
         case .help(var line, _):
             line.insert(lines.joined(separator: " "))
             mode = .help(line, top: 0)
-        case .watching, .link, .page, .lessons: reject("pasted text does nothing here: press : first, then paste it")
+        case .actions: mode = .help(LineEditor(lines.joined(separator: " ")), top: 0)
+        case .watching, .link, .partition, .size, .page, .lessons:
+            reject("pasted text does nothing here: press : first, then paste it")
         }
     }
 
@@ -61,7 +66,7 @@ extension Model {
         var isRejected = false
         defer {
             // Whatever the line has opened, the pasted lines after it go on.
-            if !isRejected, let next = waiting.first, !effects.contains(.quit) {
+            if !isRejected, question == nil, let next = waiting.first, !effects.contains(.quit) {
                 var prompt = Prompt(next, after: history, waiting: Array(waiting.dropFirst()))
                 prompt.isPasted = true
                 mode = .prompt(prompt)
@@ -83,7 +88,7 @@ extension Model {
             prompt.isRejected = true
             mode = .prompt(prompt)
             let isIncomplete = error.column > text.unicodeScalars.count
-            let form = isIncomplete ? Catalogue.form(of: text).map { ": \($0)" } : nil
+            let form = isIncomplete ? Catalogue.entry(for: text).map { ": \($0.form)" } : nil
             reject(error.description + (form ?? ""))
         }
     }
@@ -91,13 +96,13 @@ extension Model {
     private mutating func carryOut(_ line: PromptLine) {
         notice = Notice("")
         switch line {
-        case .command(let command):
-            if case .speed(let rate) = command {
-                speed = rate
-                slowsTo = nil
-            }
-            notice = Notice("\(command)")
-            perform(command)
+        case .command(let command): order(command)
+        case .shorthand(let shorthand): order(shorthand)
+        case .status(nil): notice = Notice(clusterState.summary)
+        case .status(let node?):
+            viewport.selected = node
+            open(.node(node))
+        case .nodes(let count): resize(to: count)
         case .expect(let condition):
             let holds = condition.holds(for: auditedState)
             notice = Notice(
@@ -123,6 +128,9 @@ extension Model {
         case .screenshot(let path): effects.append(.screen(.screenshot(path)))
         case .save(let path): effects.append(.save(path))
         case .record(let path): effects.append(.screen(.record(path)))
+        case .help(""):
+            let rows = helpRows(matching: "", columns: body.columns)
+            mode = .help(LineEditor(), top: rows.firstIndex { $0.isHeading && $0.left.hasPrefix("Commands") } ?? 0)
         case .help(let filter): mode = .help(LineEditor(filter), top: 0)
         case .quit: effects.append(.quit)
         }

@@ -5,21 +5,13 @@ import RaftCore
 import RaftEvents
 import Script
 
-// A tap is a click that may miss. It also reaches links, walls, and the choices of a question.
+// A tap is a click that may miss. It also reaches the links in the pane Cluster.
 
 extension Model {
     mutating func tap(row: Int, column: Int) {
         let target = target(row: row, column: column)
-        if case .watching = mode {
-            if let choice = choice(row: row, column: column) {
-                lecture?.guess(choice)
-                return
-            }
-            if case .link(let one, let other) = target { return toggleLink(one, other) }
-            if target == .wall { return order(.links(.heal, [])) }
-        }
         guard target == .pane(.cluster), let area = panes.first(where: { $0.0 == .cluster })?.1 else {
-            return press(target)
+            return click(row: row, column: column, on: target)
         }
         let ring = ring(inside: Size(rows: area.size.rows - 2, columns: area.size.columns - 2))
         let point = (row: Double(row - area.row - 2), column: Double(column - area.column - 1))
@@ -34,7 +26,7 @@ extension Model {
         toggleLink(one, other)
     }
 
-    private mutating func toggleLink(_ one: NodeID, _ other: NodeID) {
+    mutating func toggleLink(_ one: NodeID, _ other: NodeID) {
         order(.links(isCut(one, other) ? .heal : .cut, [LinkReference(from: .node(one), to: .node(other))]))
     }
 

@@ -2,6 +2,7 @@ import Canvas
 import ClusterControl
 import Explanations
 import KeyValue
+import Picture
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -15,11 +16,16 @@ extension Model {
         effects = []
         switch message {
         case .key(let key):
-            handle(key)
-            adaptEffectsToLesson()
+            endKeys()
+            act(key)
+        case .typed(let key, let time): receive(key, at: time)
+        case .silence: endKeys()
+        case .newCluster(let limits): adoptNewCluster(limits: limits)
         case .events(let events, let now): apply(events, at: now)
         case .resized(let size): self.size = size
         case .called(let call, let line):
+            // At the prompt, no command waits for the one before, so the `&` tells nothing.
+            let line = line.hasSuffix(" &") ? String(line.dropLast(2)) : line
             openCall = (call, line)
             notice = Notice("\(line) …")
         case .done(let sentence): notice = Notice(sentence)
@@ -94,7 +100,8 @@ extension Model {
         switch event.kind {
         case .returned(let answer):
             guard let call = openCall, call.call == answer.call else { return }
-            notice = Notice("\(call.line) \(symbols.arrow) \(answer.result)", isTrouble: !answer.result.isOK)
+            let words = answer.result.isAnswer ? answer.result.description : answer.result.wordsWithLeader
+            notice = Notice("\(call.line) \(symbols.arrow) \(words)", isTrouble: !answer.result.isOK)
             openCall = nil
             showKeys(answer.result)
         case .node(let node, _, .failed(let reason)):
@@ -102,12 +109,18 @@ extension Model {
         // The picture has no room for the reason.
         case .node(_, _, .stopped(let stopped)) where stopped.isUnseen == true:
             notice = Notice(event.explanation.line, isTrouble: true)
+        case .node(let node, _, .raft(.roleChanged(let change)))
+        where change.reason == .majorityLost && canKeepTwoLeaders && present.groups.count > 1 && !isTyping:
+            notice = Notice("CheckQuorum made \(node) step down. To keep two leaders, press M, then | | again.")
+            // The failure of a write at that node would replace the advice at once.
+            openCall = nil
         case .command(let command):
             guard let before = command.takesBack else { return }
             notice = Notice("\(command.text): reverts \(before)")
         case .began:
             openCall = nil
             staleReads = []
+            lastWritten = 0
         // In a replay, this is the replay's rate, not the recorded one. A lesson changes the rate by itself, so keep
         // the user's choice.
         case .clock(let rate) where rate > 0 && lecture == nil: speed = rate

@@ -22,10 +22,9 @@ extension Model {
         switch mode {
         case .help(let line, let top): canvas.draw(helpPane(body, filter: line.line, top: top), row: 1, column: 0)
         case .lessons(let chosen): canvas.draw(lessonsPane(body, chosen: chosen), row: 1, column: 0)
-        case .page(let page):
-            let keys = keyHint(of: page, draw(page, on: &canvas))
-            if !display.hasButtons { canvas.write(keys, row: size.rows - 1, column: 0, style: .faint) }
-        case .watching, .prompt, .filter, .link:
+        case .actions(let chosen): canvas.draw(actionsPane(body, chosen: chosen), row: 1, column: 0)
+        case .page(let page): draw(page, on: &canvas)
+        case .watching, .prompt, .filter, .link, .partition, .size:
             if let pageBehind {
                 draw(pageBehind, on: &canvas)
             } else {
@@ -42,16 +41,14 @@ extension Model {
         return isASCII ? canvas.inASCII() : canvas
     }
 
-    /// Draws a page (a list about one subject) over the picture or the panes. Returns its lines.
-    @discardableResult
-    private func draw(_ page: Page, on canvas: inout Canvas) -> [Page.Line] {
+    /// Draws a page (a list about one subject) over the picture or the panes.
+    private func draw(_ page: Page, on canvas: inout Canvas) {
         drawCluster(on: &canvas)
         let (area, lines) = laidOut(page)
         canvas.draw(pagePane(area.size, page, lines), row: 1 + area.row, column: area.column)
         if isNarrow, area.size.rows < body.rows {
             canvas.draw(wholeLinePane(page.chosenLine(of: lines)), row: 1 + area.size.rows, column: 0)
         }
-        return lines
     }
 
     /// Whether the terminal has the minimum size.

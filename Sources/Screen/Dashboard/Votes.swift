@@ -79,8 +79,8 @@ extension Model {
     func drawVoteCount(on canvas: inout Canvas) {
         guard let audience, audience.present > 0, poll?.isAnswered == false else { return }
         switch mode {
-        case .help, .lessons: return
-        case .watching, .prompt, .filter, .link, .page: break
+        case .actions, .help, .lessons: return
+        case .watching, .prompt, .filter, .link, .partition, .size, .page: break
         }
         let count = "\(audience.votes.reduce(0, +))/\(audience.present)"
         let text = count + (audience.isVoting ? audience.endsIn.map { " \($0)s" } ?? "" : "")

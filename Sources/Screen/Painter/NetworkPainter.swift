@@ -32,14 +32,17 @@ struct NetworkPainter {
     /// Things that stay get their places first, so that they don't move for things that pass.
     mutating func paint() -> Canvas {
         drawLinks()
-        for cell in wall.draw(on: &canvas, isASCII: options.isASCII) { room[cell.row, cell.column] = .wall }
+        for cell in wall.draw(on: &canvas, isASCII: options.isASCII, isPreview: picture.isPreview) {
+            room[cell.row, cell.column] = .wall
+        }
         drawCards()
         if options.glide == nil {
             drawCutMarks()
             drawSideLabels()
             drawMissedTerms()
             drawLegend()
-            drawMessages()
+            // They would seem to pass through the wall.
+            if !picture.isPreview { drawMessages() }
         }
         return canvas
     }

@@ -62,7 +62,7 @@ struct Wall {
     }
 
     /// Draws the wall, and returns its cells.
-    func draw(on canvas: inout Canvas, isASCII: Bool) -> [(row: Int, column: Int)] {
+    func draw(on canvas: inout Canvas, isASCII: Bool, isPreview: Bool) -> [(row: Int, column: Int)] {
         guard !sides.isEmpty else { return [] }
         var cells: [(row: Int, column: Int)] = []
         for row in 0..<size.rows {
@@ -71,7 +71,8 @@ struct Wall {
                 let isBottom = isWall(x: column, y: 2 * row + 1)
                 guard isTop || isBottom else { continue }
                 let block = isASCII ? "#" : !isBottom ? "▀" : !isTop ? "▄" : "█"
-                canvas.fill(block, row: row, columns: column..<column + 1, style: Style(.red))
+                let outline = isASCII ? ":" : "░"
+                canvas.fill(isPreview ? outline : block, row: row, columns: column..<column + 1, style: Style(.red))
                 cells.append((row, column))
             }
         }

@@ -47,6 +47,8 @@ extension Picture {
         case cutLinks(Int)
         /// A wall separates these nodes from the side that has a majority.
         case cutOff(NodeSet)
+        /// The picture shows a partition that isn't applied yet.
+        case preview
         /// These voters don't answer, but the others are a majority.
         case absent(NodeSet, working: Int, of: Int)
     }
@@ -105,6 +107,7 @@ extension Picture.Claim {
             return "\(node) \(isReplaced ? "still " : "")leads term \(term), but \(consequence)."
         case .leaderPaused(let node, let term): return "\(node), the leader of term \(term), is paused."
         case .leaderDown(let node): return "The leader \(node) is down."
+        case .preview: return "Preview of a partition: the network is not changed yet."
         case .noLeader: return "There is no leader."
         case .leaderUnknown: return "The leader is unknown."
         case .asksForVotes(let node, let term, let votes, let needed):
@@ -140,7 +143,7 @@ extension Picture.Claim {
 
 extension NodeSet {
     /// `n1, n2 and n4`.
-    fileprivate var inWords: String {
+    package var inWords: String {
         let names = map { $0.description }
         guard let last = names.last, names.count > 1 else { return names.joined() }
         return names.dropLast().joined(separator: ", ") + " and " + last

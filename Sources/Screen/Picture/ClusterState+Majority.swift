@@ -61,6 +61,14 @@ extension ClusterState {
         return groups
     }
 
+    /// Returns the two groups after a partition that cuts `side` off; the present groups if it is `nil`.
+    package func groups(cuttingOff side: NodeSet?) -> [NodeSet] {
+        guard let side else { return groups }
+        let all = NodeSet(nodes.map { $0.id })
+        let halves = [all.intersection(side), all.subtracting(side)].filter { !$0.isEmpty }
+        return nodes.first.map { side.contains($0.id) } == true ? halves : halves.reversed()
+    }
+
     private func isCutBothWays(_ one: NodeID, _ other: NodeID) -> Bool {
         link(from: one, to: other).isCut && link(from: other, to: one).isCut
     }

@@ -41,6 +41,11 @@ extension ClusterView {
 }
 
 extension ClientResult {
+    /// The result in plain words, with the leader that the node has named.
+    package var wordsWithLeader: String {
+        if case .notLeader(let leader?) = self { "not the leader: ask \(leader)" } else { words }
+    }
+
     /// The result in plain words.
     var words: String {
         switch self {

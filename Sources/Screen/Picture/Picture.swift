@@ -10,6 +10,8 @@ package struct Picture: Sendable {
     package let cards: [Card]
     /// The sides of a partition; empty if the network has no separate groups.
     package let sides: [Side]
+    /// True if the sides are only planned, and messages still cross the wall.
+    package let isPreview: Bool
     /// The nodes around the ring, clockwise. The nodes of a side sit next to each other.
     package let seats: [NodeID]
     /// The links that no wall crosses.
@@ -42,13 +44,16 @@ package struct Picture: Sendable {
         package var removalsSince: Int?
         /// The timeline index at which the story ends.
         package var storyEnd = Int.max
+        /// The nodes that a planned partition cuts off.
+        package var plannedSide: NodeSet?
 
         package init(now: Instant) { self.now = now }
     }
 
     package init(_ state: ClusterState, _ recent: RecentEvents, _ context: Context) {
         let view = ClusterView(state: state, recent: recent, context: context)
-        let groups = state.groups
+        let groups = state.groups(cuttingOff: context.plannedSide)
+        isPreview = context.plannedSide != nil
         cards = state.nodes.map { view.card(of: $0) }
         sides = groups.count > 1 ? groups.map { view.side(of: $0) } : []
         seats = Seating.seats(for: groups)
@@ -57,7 +62,7 @@ package struct Picture: Sendable {
         showsMessages = !state.isOnlyAsked
         logs = view.logs
         calls = view.calls
-        claims = context.keepsSecrets ? [] : view.claims
+        claims = isPreview ? [.preview] : context.keepsSecrets ? [] : view.claims
         story = recent.story.lines.filter { $0.index <= context.storyEnd }
     }
 }

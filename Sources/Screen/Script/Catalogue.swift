@@ -32,6 +32,11 @@ package enum Catalogue {
             HelpEntry("&", does: "Continue without waiting for the answer."),
         ])
 
+    /// The other names of commands.
+    package static let synonyms = HelpGroup(
+        "Other names",
+        Vocabulary.synonyms.map { HelpEntry($0.key, does: $0.value.joined(separator: ", ") + ".") })
+
     /// Lines that only the prompt has.
     package static let prompt = HelpGroup("At the prompt", PromptName.allCases.flatMap { $0.help })
     /// Lines for scripts. Only `expect` and `say` can also be typed at the prompt.
@@ -40,7 +45,7 @@ package enum Catalogue {
     package static let conditions = HelpGroup("Conditions", ConditionName.allCases.flatMap { $0.help })
 
     /// The names of the commands that change or query a cluster.
-    static let commandNames = CommandName.allCases.map { $0.rawValue }
+    static let commandNames = CommandName.allCases.map { $0.rawValue } + ["slower", "faster"]
     /// The names of all lines that a script can have.
     static let scriptNames = commandNames + ScriptName.allCases.map { $0.rawValue }
     /// The names that completion offers at the prompt.
@@ -51,22 +56,24 @@ package enum Catalogue {
     /// The first words of conditions.
     static let conditionNames = ConditionName.allCases.map { $0.rawValue }
 
-    /// Returns the syntax of the command with which `line` begins; `nil` if there is no such command.
-    package static func form(of line: String) -> String? {
-        let name = line.split(separator: " ").first.map(String.init)
+    /// Returns the help of the command with which `line` begins; `nil` if there is no such command.
+    package static func entry(for line: String) -> HelpEntry? {
+        let name = Vocabulary.name(of: String(line.split(separator: " ").first ?? ""))
         let entries = (commands + [prompt, scripts]).flatMap { $0.entries }
-        return entries.first { $0.names.first == name }?.form
+        return entries.first { $0.names.first == name }
     }
 }
 
 /// The name of a line that only the prompt has.
 enum PromptName: String, CaseIterable {
+    case status, nodes
     case lesson, next, previous, hands, presenter, summary, why, back, live, screenshot, save, record, help, quit
 
     /// The line that begins with `word`, which may be a short form, such as `q` for `quit`. `nil` if there is none.
     init?(_ word: String) {
         switch word {
         case "?": self = .help
+        case "cluster": self = .nodes
         case "exit", "q": self = .quit
         default: self.init(rawValue: word)
         }
@@ -112,7 +119,7 @@ extension CommandName {
                     "Write to 1,000 keys at this rate, from 16 clients or as many as given, up to 256.",
                 "load off": "Stop the load.",
             ]
-        case .kill: ["kill N…": "Kill a node's process. Its disk stays."]
+        case .kill: ["kill N…": "Kill a node's process. Its disk stays. N is a number, leader or all."]
         case .power: ["power N…": "Cut a node's power. Writes that were not synced are lost."]
         case .wipe:
             [
@@ -136,8 +143,14 @@ extension CommandName {
         case .align: ["align N N…": "Let election timers run out at the same moment."]
         case .disk: ["disk N \(forms(DiskCondition.self))": "Choose how a node's disk behaves."]
         case .cut: ["cut LINK…": "Cut links. 1-3 is a link in both directions, 1>3 in one."]
-        case .heal: ["heal [LINK…]": "Restore cut links. Without a link: all."]
-        case .partition: ["partition 1,2 | 3,4,5": "Cut the links between groups, and restore those within them."]
+        case .heal:
+            ["heal [LINK…]": "Restore cut links. Without a link: all.", "heal N": "Restore the links of a node."]
+        case .partition:
+            [
+                "partition 1,2 | 3,4,5":
+                    "Cut the links between groups, and restore those within them. Nodes that you leave out are one more group.",
+                "partition": "Cut the leader and its neighbours off from the majority.",
+            ]
         case .isolate: ["isolate N": "Cut all links of a node."]
         case .latency: ["latency [LINK] 10ms..30ms": "Set how long messages take, on a link or on all."]
         case .loss: ["loss [LINK] 20%": "Set how many messages are lost, on a link or on all."]
@@ -153,7 +166,11 @@ extension CommandName {
         case .freeze: ["freeze": "Stop the cluster's clock."]
         case .thaw: ["thaw": "Start the clock again."]
         case .step: ["step [COUNT]": "While the clock stands: run until the next message or timer."]
-        case .speed: ["speed 1/10": "Set the clock's rate, from 1/1000 to 4."]
+        case .speed:
+            [
+                "speed 1/10": "Set the clock's rate, from 1/1000 to 4.", "slower": "Go to the next lower speed.",
+                "faster": "Go to the next higher speed.",
+            ]
         case .rule: ["rule RULE on|off": "Keep or break a safety rule. raft-tui rules lists them."]
         case .option:
             [
@@ -183,6 +200,8 @@ extension CommandName {
 extension PromptName {
     fileprivate var help: KeyValuePairs<String, String> {
         switch self {
+        case .status: ["status [N]": "Say who leads and who is down, or show all about a node."]
+        case .nodes: ["nodes COUNT": "Start a new cluster of 1 to 9 nodes. It asks before it deletes data."]
         case .lesson: ["lesson [LESSON]": "Start a lesson, or list them."]
         case .next: ["next": "Go to the lesson's next step."]
         case .previous: ["previous": "Go back by a step of the lesson."]

@@ -6,6 +6,26 @@ import RaftEvents
 // Parses each command from the text that `Command.description` prints.
 
 extension LineParser {
+    /// Parses the rest of the line as one command, where a script keeps it for later.
+    mutating func laterCommand() throws(ScriptError) -> Command {
+        try leniently { (parser) throws(ScriptError) in
+            let word = try parser.require("a command")
+            if let shorthand = try parser.shorthand(word.name) {
+                throw ScriptError(
+                    "'\(shorthand)' needs a line of its own: name the nodes or the speed", column: word.column)
+            }
+            guard let name = CommandName(rawValue: word.name) else {
+                if Catalogue.allNames.contains(word.name) {
+                    throw ScriptError("'\(word.text)' can't be armed or chosen: a command can", column: word.column)
+                }
+                throw Vocabulary.unknown(word, among: Catalogue.commandNames)
+            }
+            let command = try parser.command(name)
+            try parser.finish()
+            return command
+        }
+    }
+
     /// Parses the rest of the line after the command's name.
     mutating func command(_ name: CommandName) throws(ScriptError) -> Command {
         switch name {
@@ -102,6 +122,10 @@ extension LineParser {
                 command.isRetry = true
             } else if takes("&") {
                 command.isBackground = true
+            } else if case .write(.set(let key, let value)) = request, command == ClientCommand(request) {
+                let whole = Word.quoted(wordsBeforeKeyword.reduce(value) { $0 + [0x20] + $1.bytes })
+                throw ScriptError(
+                    "a value with spaces needs quotes: set \(Word.quoted(key)) \(whole)", column: next.column)
             } else {
                 throw ScriptError(
                     "unexpected '\(next.text)': use via N, as NAME, retry or &", column: next.column)
@@ -239,7 +263,7 @@ extension LineParser {
     // MARK: - Nodes and links
 
     mutating func nodeReference() throws(ScriptError) -> NodeReference {
-        let token = try require("a node")
+        let token = try require("a node, like 2 or leader,")
         return try nodeReference(token.text, column: token.column)
     }
 
@@ -271,7 +295,10 @@ extension LineParser {
     private mutating func linkReference() throws(ScriptError) -> LinkReference {
         let token = try require("a link")
         guard let sign = token.text.firstIndex(where: { Typography.isDash($0) || $0 == ">" }) else {
-            throw ScriptError("a link is written 1-3, or 1>3 for one way, not '\(token.text)'", column: token.column)
+            let advice =
+                token.isNode && token.text.count <= 2 && next == nil ? "; isolate cuts all links of a node" : ""
+            throw ScriptError(
+                "a link is written 1-3, or 1>3 for one way, not '\(token.text)'" + advice, column: token.column)
         }
         let from = String(token.text[..<sign])
         let to = String(token.text[token.text.index(after: sign)...])

@@ -20,10 +20,11 @@ package struct Completion: Hashable, Sendable {
     }
 
     private static func choices(after words: [String], in clusterState: ClusterState) -> [String] {
-        guard let first = words.first else { return Catalogue.promptNames }
+        guard let first = words.first.map({ Vocabulary.name(of: $0) }) else { return Catalogue.promptNames }
         if let name = CommandName(rawValue: first) { return arguments(of: name, after: words, in: clusterState) }
         return switch (first, words.count) {
         case ("help", 1): Catalogue.allNames
+        case ("nodes", 1): ["3", "5"]
         case ("expect", 1): Catalogue.conditionNames
         case ("expect", _): clusterState.nodes.map(number) + (words.count == 2 || words.last == "on" ? ["any"] : [])
         default: []

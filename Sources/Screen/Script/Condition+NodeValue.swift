@@ -71,7 +71,8 @@ extension Condition.NodeValue {
         let not = isEqual ? "" : "not "
         return switch self {
         case .log(let terms): "the terms in the log of \(node) are \(not)\(Condition.text(of: terms))"
-        case .vote(let candidate): "the vote of \(node) is \(not)\(candidate?.description ?? "none")"
+        case .vote(let candidate?): "\(node) has \(not)voted for \(candidate)"
+        case .vote(nil): "\(node) has \(isEqual ? "not " : "")voted"
         case .members(let voters):
             "the voters of \(node) are \(not)\(voters.map { $0.description }.joined(separator: ", "))"
         }

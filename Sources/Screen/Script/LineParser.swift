@@ -5,7 +5,7 @@ import RaftEvents
 
 /// Reads the words of one line from left to right.
 struct LineParser {
-    private let tokens: [Token]
+    private var tokens: [Token]
     private var index = 0
     /// The column after the last word, for errors about missing words.
     private let endColumn: Int
@@ -44,6 +44,23 @@ struct LineParser {
         index += 1
         return true
     }
+
+    /// Reads the rest of the line. If `read` rejects it, it gets the line once more, in the main names and forms.
+    mutating func leniently<Result>(
+        _ read: (inout LineParser) throws(ScriptError) -> Result
+    ) throws(ScriptError) -> Result {
+        let start = index
+        do { return try read(&self) } catch {
+            let words = Array(tokens[start...])
+            guard !words.isEmpty else { throw error }
+            tokens.replaceSubrange(start..., with: try Rephrasing.words(for: words))
+            index = start
+            return try read(&self)
+        }
+    }
+
+    /// The words that are left, up to the first keyword of a client's command.
+    var wordsBeforeKeyword: [Token] { Array(tokens[index...].prefix { !Word.keywords.contains($0.name) }) }
 
     /// Throws if the line has more words.
     func finish() throws(ScriptError) {
@@ -97,9 +114,13 @@ struct LineParser {
         return try LineParser.node(token.text, column: token.column, nodes: nodes)
     }
 
+    /// Returns the number in `3`, `n3` or `node3`.
+    static func number(ofNode text: String) -> UInt8? {
+        UInt8(text.dropFirst(text.hasPrefix("node") ? 4 : text.hasPrefix("n") ? 1 : 0))
+    }
+
     static func node(_ text: String, column: Int, nodes: Int?) throws(ScriptError) -> NodeID {
-        let digits = text.hasPrefix("n") ? text.dropFirst() : text[...]
-        guard let number = UInt8(digits), number > 0 else {
+        guard let number = number(ofNode: text), number > 0 else {
             throw ScriptError("a node is a number like 1 or n1, not '\(text)'", column: column)
         }
         if let nodes, number > nodes {

@@ -23,6 +23,8 @@ package struct Performance: Sendable {
     package var choices: [Int: Int] = [:]
     /// The rate of the script's last `speed` command. The next slide resets it.
     var wantedSpeed: Double?
+    /// Whether the presenter wants to see the end of this step at once.
+    package var isHurried = false
     /// End of the current slow motion.
     private(set) var closeUntil = Instant.zero
     /// Whether a leader was elected since the script began.
@@ -52,6 +54,7 @@ package struct Performance: Sendable {
 
     mutating func show(_ slide: Slide) {
         wantedSpeed = nil
+        isHurried = false
         slides.append(slide)
     }
 
@@ -79,9 +82,9 @@ package struct Performance: Sendable {
     ///   elected.
     func rate(at now: Instant, isSilent: Bool) -> Double? {
         guard let pace else { return nil }
-        guard slowsDown else { return min(pace, 1) }
+        guard slowsDown else { return isHurried ? 1 : min(pace, 1) }
         let speeds = Command.speeds
-        if isSilent ? !hasLeader : isRehearsing { return speeds.upperBound }
+        if isHurried || (isSilent ? !hasLeader : isRehearsing) { return speeds.upperBound }
         let ownRate = now < closeUntil ? pace / Performance.closeFactor : pace
         let rate = wantedSpeed.map { $0 * pace / Performance.defaultPace } ?? ownRate
         return min(max(rate, speeds.lowerBound), speeds.upperBound)

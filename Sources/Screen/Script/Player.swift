@@ -46,6 +46,8 @@ package struct Player {
     package var performance: Performance?
     /// Whether the script has frozen the clock.
     var hasFrozenClock = false
+    /// The clock's rate while it isn't frozen.
+    private var speed = 1.0
     /// The latest sentence or question for the audience.
     package var slide: Slide? { performance?.slides.last }
     /// The cluster's state and the audit of its events so far.
@@ -303,6 +305,13 @@ package struct Player {
             expectations += 1
             lines.append("\(statement.kind) → yes")
         case .command(let command): begin(command, on: cluster)
+        case .shorthand(let shorthand):
+            let speed = performance?.pace == nil ? speed : performance?.wantedSpeed ?? Performance.defaultPace
+            do throws(CommandError) {
+                begin(try shorthand.command(in: clusterState, speed: speed), on: cluster)
+            } catch {
+                refuse("\(shorthand)", for: error)
+            }
         }
         return nil
     }
@@ -325,9 +334,13 @@ package struct Player {
                 state = .settling("\(command)")
             }
         } catch {
-            note(error, of: "\(command)")
-            hints.append("line \(line): \(command) was refused: \(error)")
+            refuse("\(command)", for: error)
         }
+    }
+
+    private mutating func refuse(_ text: String, for refusal: CommandError) {
+        note(refusal, of: text)
+        hints.append("line \(line): \(text) was refused: \(refusal)")
     }
 
     private mutating func note(_ refusal: CommandError, of line: String) {
@@ -341,6 +354,7 @@ package struct Player {
         // Before `perform`, which throws if the presenter has thawed the clock already.
         if command == .thaw { hasFrozenClock = false }
         let call = try cluster.perform(command, given: clusterState)
+        if case .speed(let rate) = command { speed = rate }
         if command == .freeze {
             hasFrozenClock = true
             // If the presenter thaws the clock by hand, it must run at the presentation's pace.
@@ -351,6 +365,7 @@ package struct Player {
 
     /// Adds a command's result to its output line, and ends the wait for a client's response.
     private mutating func noteAnswer(_ event: Event) {
+        if case .clock(let rate) = event.kind, rate > 0 { speed = rate }
         if case .settling(let text) = state, case .stepped(let step) = event.kind, step.from == nil {
             state = .settling("\(text) → \(step.sentence)")
         }

@@ -1,9 +1,15 @@
 import ClusterControl
+import RaftCore
 
 /// A line at the prompt.
 package enum PromptLine: Hashable, Sendable {
     /// A command to the cluster.
     case command(Command)
+    case shorthand(Shorthand)
+    /// Says who leads, and which nodes are down; or shows everything about one node.
+    case status(NodeID?)
+    /// Replaces the cluster by a new one of this size.
+    case nodes(Int)
     /// Shows whether a condition is true.
     case expect(Condition)
     /// A sentence for the audience.
@@ -41,13 +47,20 @@ package enum PromptLine: Hashable, Sendable {
     /// - Throws: ``ScriptError`` if the line is invalid, or works only in a script.
     package init?(parsing line: String, nodes: Int) throws(ScriptError) {
         var parser = try LineParser(line, nodes: nodes)
-        guard let word = parser.take() else { return nil }
-        guard let name = PromptName(word.name) else {
-            guard let kind = try Statement.Kind(parsing: line, nodes: nodes) else { return nil }
-            self = try PromptLine(kind, word)
+        guard parser.next != nil else { return nil }
+        self = try parser.leniently { (parser) throws(ScriptError) in try PromptLine(&parser) }
+    }
+
+    private init(_ parser: inout LineParser) throws(ScriptError) {
+        guard let name = parser.next.flatMap({ PromptName($0.name) }) else {
+            self = try PromptLine(ofScript: &parser)
             return
         }
+        _ = parser.take()
         switch name {
+        case .status: self = .status(parser.next == nil ? nil : try parser.node())
+        case .nodes:
+            self = parser.next == nil ? .status(nil) : .nodes(try parser.count("a cluster's size", in: 1...9))
         case .help: self = .help(parser.next == nil ? "" : try parser.text("a command"))
         case .back: self = .back(parser.next == nil ? 1 : try parser.count("a count of events", in: 1...100_000))
         case .live: self = .live
@@ -73,16 +86,22 @@ package enum PromptLine: Hashable, Sendable {
         try parser.finish()
     }
 
-    /// - Parameter word: The line's first word.
-    private init(_ kind: Statement.Kind, _ word: Token) throws(ScriptError) {
-        switch kind {
+    /// Parses a line that scripts have, too.
+    private init(ofScript parser: inout LineParser) throws(ScriptError) {
+        let column = parser.column
+        let word = parser.next?.name ?? ""
+        switch ScriptName(rawValue: word) {
+        case nil, .expect?, .say?: break
+        case .forbid?, .once?, .hint?:
+            throw ScriptError("'\(word)' works only in a task: raft-tui grade plays one", column: column)
+        default: throw ScriptError("'\(word)' works only in a script: raft-tui run plays one", column: column)
+        }
+        switch try parser.line(among: Catalogue.promptNames) {
         case .command(let command): self = .command(command)
+        case .shorthand(let shorthand): self = .shorthand(shorthand)
         case .expect(let condition): self = .expect(condition)
         case .say(let sentence): self = .say(sentence)
-        case .forbid, .once, .hint:
-            throw ScriptError("'\(word.text)' works only in a task: raft-tui grade plays one", column: word.column)
-        case .title, .source, .cluster, .boot, .ask, .tolerate, .sleep, .wait, .when:
-            throw ScriptError("'\(word.text)' works only in a script: raft-tui run plays one", column: word.column)
+        default: preconditionFailure("the other lines of scripts were rejected above")
         }
     }
 }

@@ -86,12 +86,7 @@ extension LineParser {
             // Only a command is parsed, so that choices can't be nested.
             do throws(ScriptError) {
                 var parser = try LineParser(line, nodes: nodes)
-                let word = try parser.require("a command")
-                guard let name = CommandName(rawValue: word.name) else {
-                    throw ScriptError("unknown command '\(word.text)'", column: 1)
-                }
-                commands.append(try parser.command(name))
-                try parser.finish()
+                commands.append(try parser.laterCommand())
             } catch { throw ScriptError(error.message, column: column) }
         }
         try check(choices)

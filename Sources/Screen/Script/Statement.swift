@@ -38,6 +38,8 @@ package struct Statement: Hashable, Sendable {
         case ask(Question)
         /// A command to the cluster.
         case command(Command)
+        /// A command that depends on the cluster's state.
+        case shorthand(Shorthand)
         /// A pause in cluster time.
         case sleep(Interval)
         /// Continues when the condition is true, and fails after this time.
@@ -169,6 +171,7 @@ extension Statement.Kind {
         case .ask(let question): question.commands.map { $0.capability }
         case .when(_, let command): [.armedCommands, command.capability]
         case .command(let command): [command.capability(isFirst: isFirst)]
+        case .shorthand(let shorthand): [shorthand.name.capability]
         case .title, .source, .cluster, .tolerate, .say, .sleep, .wait, .expect, .forbid, .once, .hint: []
         }
     }
@@ -186,7 +189,7 @@ extension Statement.Kind {
         case .title, .source, .cluster, .boot, .tolerate, .say, .when, .forbid, .once, .hint: true
         case .ask(let question): question.commands.isEmpty
         case .command(let command): command.name.traits.contains(.preparesNodes)
-        case .sleep, .wait, .expect: false
+        case .sleep, .wait, .expect, .shorthand: false
         }
     }
 
@@ -202,26 +205,33 @@ extension Statement.Kind {
     /// Parses a line; `nil` if it is empty or a comment.
     package init?(parsing line: String, nodes: Int?) throws(ScriptError) {
         var parser = try LineParser(line, nodes: nodes)
-        guard let word = parser.take() else { return nil }
-        if let name = CommandName(rawValue: word.name) {
-            self = .command(try parser.command(name))
-        } else if let name = ScriptName(rawValue: word.name) {
-            self = try parser.statement(name)
-        } else {
-            throw ScriptError(
-                PromptName(word.name) != nil
-                    ? "'\(word.name)' is for the prompt"
-                    : "unknown command '\(word.text)'"
-                        + Spelling.hint(
-                            for: word.name, among: Catalogue.scriptNames,
-                            otherwise: ": raft-tui help commands lists them"),
-                column: word.column)
-        }
-        try parser.finish()
+        guard parser.next != nil else { return nil }
+        self = try parser.leniently { (parser) throws(ScriptError) in try parser.line(among: Catalogue.scriptNames) }
     }
 }
 
 extension LineParser {
+    /// Parses a whole line of a script.
+    ///
+    /// - Parameter names: The names to suggest for an unknown one.
+    mutating func line(among names: [String]) throws(ScriptError) -> Statement.Kind {
+        let word = try require("a command")
+        let kind: Statement.Kind
+        if let shorthand = try shorthand(word.name) {
+            kind = .shorthand(shorthand)
+        } else if let name = CommandName(rawValue: word.name) {
+            kind = .command(try command(name))
+        } else if let name = word.name == "nodes" ? .cluster : ScriptName(rawValue: word.name) {
+            kind = try statement(name)
+        } else if PromptName(word.name) != nil {
+            throw ScriptError("'\(word.name)' is for the prompt", column: word.column)
+        } else {
+            throw Vocabulary.unknown(word, among: names)
+        }
+        try finish()
+        return kind
+    }
+
     /// Parses the rest of a line that only scripts have.
     fileprivate mutating func statement(_ name: ScriptName) throws(ScriptError) -> Statement.Kind {
         switch name {
@@ -247,14 +257,7 @@ extension LineParser {
     /// `do` and a command.
     private mutating func armedCommand() throws(ScriptError) -> Command {
         guard takes("do") else { throw ScriptError("'do' and a command are missing", column: column) }
-        let word = try require("a command")
-        guard let name = CommandName(rawValue: word.name) else {
-            throw ScriptError(
-                "'\(word.text)' can't be armed: a command can"
-                    + Spelling.hint(for: word.text, among: Catalogue.commandNames),
-                column: word.column)
-        }
-        return try command(name)
+        return try laterCommand()
     }
 }
 
@@ -268,6 +271,7 @@ extension Statement.Kind: CustomStringConvertible {
         case .say(let text): "say \(Statement.quoted(text))"
         case .ask(let question): question.description
         case .command(let command): command.description
+        case .shorthand(let shorthand): shorthand.description
         case .sleep(let length): "sleep \(DurationText.text(of: length))"
         case .wait(let condition, Statement.defaultPatience): "wait \(condition)"
         case .wait(let condition, let patience): "wait \(condition) within \(DurationText.text(of: patience))"

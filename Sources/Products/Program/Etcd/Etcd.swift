@@ -39,11 +39,12 @@ struct Etcd: ParsableCommand {
 extension EtcdCluster {
     /// Opens clusters of new members.
     static func source(_ options: Options) -> ClusterSource {
-        { script, beginning in
+        { request in
+            try request.check(dataDirectory: options.dataDirectory)
             var options = options
-            options.size = script?.nodes ?? options.size
-            if let beginning {
-                (options.size, options.dataDirectory, options.beginning) = (script?.nodes, nil, beginning)
+            options.size = request.nodes ?? options.size
+            if let beginning = request.beginning {
+                (options.size, options.dataDirectory, options.beginning) = (request.nodes, nil, beginning)
             }
             return try EtcdCluster(options)
         }
@@ -53,8 +54,8 @@ extension EtcdCluster {
 extension RunningEtcd {
     /// Connects to members that run already, on any machines.
     static func source(_ options: Options) -> ClusterSource {
-        { _, beginning in
-            guard beginning == nil else {
+        { request in
+            guard request.beginning == nil else {
                 throw Failure("no lessons on a cluster that runs already: run raft-tui lesson NAME --on etcd")
             }
             return try RunningEtcd(options)

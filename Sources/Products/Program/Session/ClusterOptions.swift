@@ -8,7 +8,8 @@ import Script
 
 /// Options shared by the commands that start a cluster.
 struct ClusterOptions: ParsableArguments {
-    @Option(help: "The number of nodes, 1 to 9 (default: 5, or as many as the data directory holds).")
+    @Option(
+        name: .shortAndLong, help: "The number of nodes, 1 to 9 (default: 5, or as many as the data directory holds).")
     var nodes: Int?
 
     @Option(

@@ -63,9 +63,9 @@ struct EngineOption: ParsableArguments {
 extension ProgramCluster {
     /// Opens clusters of the user's program.
     static func source(_ command: ProgramCommand, _ options: ClusterOptions) -> ClusterSource {
-        { script, beginning in
-            var chosen = options.program(command, nodes: script?.nodes ?? options.nodes)
-            chosen.beginning = beginning ?? chosen.beginning
+        { request in
+            var chosen = options.program(command, nodes: request.nodes ?? options.nodes)
+            chosen.beginning = request.beginning ?? chosen.beginning
             return try ProgramCluster(chosen)
         }
     }

@@ -71,19 +71,21 @@ struct DashboardOptions: ParsableArguments {
     }
 
     /// Opens a cluster of this program's own nodes, as a ``ClusterSource``.
-    private func openCluster(for script: Script?, _ beginning: ClusterBeginning?) throws -> any RunningCluster {
-        if simulated, trace.path != nil, beginning != nil {
-            throw Failure("no lesson while --trace records a simulated cluster: restart without --trace")
+    private func openCluster(_ request: ClusterRequest) throws -> any RunningCluster {
+        if simulated, trace.path != nil, request.beginning != nil {
+            let wish = request.isForScript ? "lesson" : "new cluster"
+            throw Failure("no \(wish) while --trace records a simulated cluster: restart without --trace")
         }
-        let nodes = script?.nodes ?? (beginning == nil ? clusterOptions.nodes : LiveCluster.defaultSize)
+        try request.check(dataDirectory: clusterOptions.dataDir)
+        let nodes = request.nodes ?? (request.beginning == nil ? clusterOptions.nodes : LiveCluster.defaultSize)
         if simulated {
             var options = clusterOptions.simulated(nodes: nodes, latency: Conductor.latency)
-            if script != nil { options.patience = Conductor.patience }
+            if request.isForScript { options.patience = Conductor.patience }
             return PacedCluster(options)
         }
         var options = clusterOptions.live(nodes: nodes, latency: Conductor.latency)
-        if script != nil { options.patience = Conductor.patience }
-        if let beginning { (options.dataDirectory, options.beginning) = (nil, beginning) }
+        if request.isForScript { options.patience = Conductor.patience }
+        if let beginning = request.beginning { (options.dataDirectory, options.beginning) = (nil, beginning) }
         return try LiveCluster(options)
     }
 

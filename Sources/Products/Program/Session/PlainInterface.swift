@@ -63,7 +63,8 @@ final class PlainInterface: UserInterface {
             requestedSteps = 0
             Console.print(plain.begin(script, named: name))
         case .progress(let progress): Console.print(plain.apply(progress))
-        case .key, .resized, .branched, .restarted, .phones, .audience, .planned: break
+        case .newCluster: plain.restart()
+        case .key, .typed, .silence, .resized, .branched, .restarted, .phones, .audience, .planned: break
         }
         return []
     }

@@ -40,8 +40,10 @@ struct ReplayTrace: ParsableCommand {
             screen.plain
             ? events.last?.sequence : (audit.firstFinding(besides: [])?.sequence ?? events.lastMoment?.sequence)
         let rate = screen.plain ? 1 : speed?.rate ?? (ReplayTrace.isSlow(events) ? 1 : 0.1)
-        let source: ClusterSource = { [events] _, beginning in
-            guard beginning == nil else { throw Failure("a replay has no lessons: start raft-tui without a trace") }
+        let source: ClusterSource = { [events] request in
+            guard request.beginning == nil else {
+                throw Failure("a replay has no lessons: start raft-tui without a trace")
+            }
             return Replay(events, stoppingAt: stop, speed: rate)
         }
         var options = Session.Options(open: source, screen: screen)

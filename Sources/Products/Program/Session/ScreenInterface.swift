@@ -82,7 +82,8 @@ final class ScreenInterface: UserInterface {
 
     var delay: Int64? {
         let drawing = isStale || model.isMoving ? max(0, nextDrawing - RealTime.now) : nil
-        return [drawing, terminal.delay, audience?.delay].compactMap { $0 }.min()
+        let keys = model.keyDeadline.map { max(0, $0 - RealTime.now) }
+        return [drawing, keys, terminal.delay, audience?.delay].compactMap { $0 }.min()
     }
 
     func takeInput(_ standardInput: Int16, in situation: Situation) throws -> [UserInput] {
@@ -100,7 +101,10 @@ final class ScreenInterface: UserInterface {
             }
             nextDrawing = 0
         }
-        let keys = terminal.takeKeys() + (audience?.takeKeys() ?? [])
+        let now = RealTime.now
+        var keys: [DashboardMessage] = terminal.takeKeys().map { .typed($0, at: now) }
+        if keys.isEmpty, let deadline = model.keyDeadline, now >= deadline { keys.append(.silence) }
+        keys += audience?.takeKeys().map { .key($0) } ?? []
         if terminal.background != model.display.background {
             model.display.background = terminal.background
             isStale = true
@@ -108,7 +112,7 @@ final class ScreenInterface: UserInterface {
         }
         // Show the result at once, with the events that have arrived by then.
         if !keys.isEmpty { nextDrawing = 0 }
-        return inputs + keys.map { .message(.key($0)) }
+        return inputs + keys.map { .message($0) }
     }
 
     private func suspend() -> DashboardMessage {

@@ -3,12 +3,26 @@ import Phones
 import RaftCore
 import Script
 
-/// Opens a cluster for a script, or for the user's own commands if there is none.
-///
-/// For a lesson that replaces the cluster, it gets the number and the time of the new cluster's first event. Then the
-/// new cluster needs empty disks, and must not change existing data. If lessons can't be presented, it throws an error
-/// with the reason.
-typealias ClusterSource = (_ script: Script?, _ beginning: ClusterBeginning?) throws -> any RunningCluster
+/// Opens a cluster. If it can't replace the present one, it throws an error with the reason.
+typealias ClusterSource = (ClusterRequest) throws -> any RunningCluster
+
+/// The cluster that a session needs.
+struct ClusterRequest {
+    /// The number of nodes; `nil` for the default.
+    var nodes: Int?
+    /// Whether a script will be presented on it.
+    var isForScript: Bool
+    /// `nil` for the session's first cluster. A later one needs empty disks, and must not change existing data.
+    var beginning: ClusterBeginning?
+
+    /// Throws if the user would go on without the data directory, and lose what seems to be kept there.
+    func check(dataDirectory: String?) throws {
+        guard let dataDirectory, beginning != nil, !isForScript else { return }
+        throw Failure(
+            "the nodes belong to \(dataDirectory): use add and remove, or start raft-tui with -n and another --data-dir"
+        )
+    }
+}
 
 /// The number and the time of a cluster's first event.
 typealias ClusterBeginning = (sequence: UInt64, at: Instant)

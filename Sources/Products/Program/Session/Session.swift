@@ -63,7 +63,8 @@ final class Session {
             let trace = try options.trace?.writer()
             // Without a screen, signals are handled from here on. The terminal handles them otherwise.
             let signals = options.screen.plain ? SignalPipe() : nil
-            let cluster = try options.open(options.lecture.first?.script, nil)
+            let script = options.lecture.first?.script
+            let cluster = try options.open(ClusterRequest(nodes: script?.nodes, isForScript: script != nil))
             let interface: any UserInterface =
                 if let signals { PlainInterface(for: cluster, signals) } else {
                     try ScreenInterface(for: cluster, options, lettering?.reason)
@@ -184,6 +185,8 @@ final class Session {
             case .save(let path): try save(to: Files.expanded(path))
             case .lesson(let name, let step): try begin(name, from: step)
             case .turnPage: conductor.turnPage()
+            case .hurry: conductor.hurry()
+            case .newCluster(let nodes): try startCluster(of: nodes)
             case .choose(let number): conductor.choose(number)
             case .branch(let sequence, let restores, let command):
                 try branch(after: sequence, restoring: restores, then: command)
@@ -246,11 +249,23 @@ final class Session {
             return try presentPhones(from: step)
         }
         let script = try scripts[name] ?? Lesson.read(name, on: engine)
-        try handleEvents()
-        // If the new cluster can't start, the present one continues.
-        let fresh = try open(script, (present.sequence + 1, cluster.now))
-        replace(by: fresh)
+        try replaceCluster(nodes: script.nodes, isForScript: true)
         present(script, named: name, from: min(step, max(1, script.slideCount)))
+    }
+
+    private func startCluster(of nodes: Int) throws {
+        if !hasPhones, let reason = cluster.limits[.reset] { throw Failure(reason) }
+        try replaceCluster(nodes: nodes, isForScript: false)
+        endLesson()
+        update(.newCluster(limits: cluster.limits))
+        cluster.start()
+    }
+
+    /// Opens a new cluster. If it can't start, the present one continues.
+    private func replaceCluster(nodes: Int?, isForScript: Bool) throws {
+        try handleEvents()
+        let beginning = (present.sequence + 1, cluster.now)
+        replace(by: try open(ClusterRequest(nodes: nodes, isForScript: isForScript, beginning: beginning)))
     }
 
     private func replace(by fresh: any RunningCluster) {

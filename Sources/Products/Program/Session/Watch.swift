@@ -31,8 +31,10 @@ struct Watch: ParsableCommand {
     func run() throws {
         try Failure.requireOpenFiles()
         let (addresses, token) = (try nodes.list, try secretFile.map { try SecretFile($0, isForNodes: false).token })
-        let source: ClusterSource = { _, beginning in
-            guard beginning == nil else { throw Failure("no lessons on node processes: run raft-tui lesson NAME") }
+        let source: ClusterSource = { request in
+            guard request.beginning == nil else {
+                throw Failure("no lessons on node processes: run raft-tui lesson NAME")
+            }
             return try WatchedCluster(addresses, token: token)
         }
         try Session.run(Session.Options(open: source, screen: screen, trace: trace))

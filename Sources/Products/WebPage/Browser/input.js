@@ -9,11 +9,13 @@ let lastKey
 /** True while buttons replace the keys of the last line. */
 const hasHands = () => document.body.classList.contains('hands')
 
-function press(...keys) {
+/** Sends keys: those of a button as 'key', and those of a keyboard as 'typed', because their timing matters. */
+function sendKeys(request, keys) {
   if (hasSelection() && document.activeElement !== $('field')) getSelection().removeAllRanges()
   if (keys.includes('Enter')) engine.send('date', new Date().toISOString())
-  for (const key of keys) engine.send('key', key)
+  for (const key of keys) engine.send(request, key)
 }
+const press = (...keys) => sendKeys('key', keys)
 
 /** Returns the dashboard's name for a key; nothing if the key belongs to the browser, such as Ctrl-C or Alt-Left. */
 function nameOf(event) {
@@ -38,7 +40,7 @@ addEventListener('keydown', event => {
   if (!name) return
   event.preventDefault()
   if (event.target !== $('field')) $('screen').focus()
-  press(name)
+  sendKeys('typed', [name])
 })
 
 addEventListener('paste', event => {

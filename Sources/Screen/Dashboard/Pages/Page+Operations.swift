@@ -118,7 +118,8 @@ extension Model {
                 (Page.padded((isAtFault ? "!" : "") + operation.call.client, to: 6), isAtFault ? Model.fault : .faint),
                 (Page.fitted(what, to: 26), .plain),
                 (
-                    Page.fitted(answer.map { "\($0.result)" } ?? symbols.ellipsis, to: 16),
+                    Page.fitted(
+                        answer.map { $0.result == .unknown ? "no answer" : "\($0.result)" } ?? symbols.ellipsis, to: 16),
                     isAtFault ? Model.fault : style.bold
                 ),
                 (bar, isAtFault ? Model.fault : style),

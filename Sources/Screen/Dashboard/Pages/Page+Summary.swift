@@ -60,7 +60,7 @@ extension Model {
         }
         let moral = Glyph.wrapped(Model.moral, columns: columns).map { Page.Line($0, Style(.green, isBold: true)) }
         let encore = plan.encore.map {
-            Page.Line("Encore, with Page Down: \($0.title)", .faint, action: .lesson($0.name))
+            Page.Line("Encore, with n: \($0.title)", .faint, action: .lesson($0.name))
         }
         return [.heading("To remember")] + moral + [Page.Line(""), .heading("What happened in this room")] + facts + [
             Page.Line(""), Page.Line("At home: raft-tui.html has all lessons, in any browser."),

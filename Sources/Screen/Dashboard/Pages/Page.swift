@@ -144,15 +144,16 @@ extension Model {
     // MARK: - Keys
 
     /// The keys of a page, for the last line of the screen. Enter is among them if it does something on the selected line.
-    func keyHint(of page: Page, _ lines: [Page.Line]) -> String {
-        let letters = page.subject.letters.filter { limit(on: $0.capability) == nil }
+    func bar(of page: Page) -> (left: [Button], right: [Button]) {
+        let lines = laidOut(page).lines
+        var buttons = page.subject.letters.filter { limit(on: $0.capability) == nil }
+            .map { Button(String($0.letter), $0.effect) }
         let hasAction = lines.isEmpty || lines[min(page.chosen, lines.count - 1)].action != nil
-        let enter = hasAction ? page.subject.effectOfEnter.map { "Enter: \($0)" } : nil
-        var end = page.subject == .audience ? "Page Down: close" : "Esc: close"
+        if hasAction, let effect = page.subject.effectOfEnter { buttons.append(Button("Enter", effect)) }
         if page.subject == .summary, plan.isOver, plan.encore != nil {
-            end = "Page Down: more, then the encore, " + end
+            buttons.append(Button("n", "more, then the encore"))
         }
-        return (letters.map { "\($0.letter): \($0.effect)" } + [enter, end].compactMap { $0 }).joined(separator: ", ")
+        return (buttons, [Button(page.subject == .audience ? "n" : "Esc", "close")])
     }
 
     mutating func open(_ subject: Page.Subject) {
@@ -167,7 +168,9 @@ extension Model {
         let last = max(0, lines.count - 1)
         page.chosen = min(page.chosen, last)
         let chosen = lines.indices.contains(page.chosen) ? lines[page.chosen] : nil
-        switch key {
+        // These pages are steps of a lecture.
+        let isNext = key == .character("n") && (page.subject == .summary || page.subject == .audience)
+        switch isNext ? .pageDown : key {
         case .up: page.chosen = max(0, page.chosen - 1)
         case .down: page.chosen = min(last, page.chosen + 1)
         // A presenter's remote has only these two keys.
@@ -224,7 +227,7 @@ extension Model {
             mode = .watching
             showMoment(after: index)
         case .perform(let command): perform(command)
-        case .type(let line): openPrompt(line)
+        case .type(let line): mode = .prompt(Prompt(line, after: history))
         case .lesson(let name): effects.append(.lesson(name, step: 1))
         case .audience(let order):
             if order == .close { mode = .watching }
@@ -238,6 +241,7 @@ extension Model {
             if let reason = limit(on: known.capability) { return reject(reason) }
             return known.action(&self, page, chosen)
         }
+        if beginsCommand(.character(letter)) { return }
         guard case .pages(let areClosed)? = binding(of: .character(letter))?.reach else { return }
         if areClosed { mode = .watching }
         press(.character(letter))

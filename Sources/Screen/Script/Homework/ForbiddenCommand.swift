@@ -1,4 +1,6 @@
+import ClusterControl
 import KeyValue
+import RaftEvents
 
 /// A command that a task forbids: `boot`, or a form such as `get KEY local`.
 package struct ForbiddenCommand: Hashable, Sendable {
@@ -12,6 +14,8 @@ package struct ForbiddenCommand: Hashable, Sendable {
     func matches(_ kind: Statement.Kind) -> Bool {
         if case .when(_, let command) = kind, matches(.command(command)) { return true }
         if case .ask(let question) = kind, question.commands.contains(where: { matches(.command($0)) }) { return true }
+        // Its arguments are known only when it runs.
+        if case .shorthand(let shorthand) = kind, words.first == shorthand.name.rawValue { return true }
         guard let line = try? Token.all(in: "\(kind)"), line.count >= words.count else { return false }
         return zip(words, line).allSatisfy { $0.isPlaceholder || !$1.isQuoted && $0 == $1.text }
     }
@@ -33,7 +37,8 @@ extension LineParser {
         var commands: [ForbiddenCommand] = []
         repeat {
             let column = column
-            let words = try text("a command").split(separator: " ").map(String.init)
+            var words = try text("a command").split(separator: " ").map(String.init)
+            if let first = words.first { words[0] = Vocabulary.name(of: first) }
             guard let name = words.first, Catalogue.scriptNames.contains(name) else {
                 let name = words.first ?? ""
                 throw ScriptError(

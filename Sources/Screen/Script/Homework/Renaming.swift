@@ -24,7 +24,8 @@ struct Renaming {
         case .wait(let condition, let patience): .wait(self(condition), within: patience)
         case .when(let condition, let command): .when(self(condition), self(command))
         case .command(let command): .command(self(command))
-        case .source, .cluster, .boot, .tolerate, .forbid, .ask, .sleep: kind
+        case .shorthand(.heal(let node)): .shorthand(.heal(self(node)))
+        case .source, .cluster, .boot, .tolerate, .forbid, .ask, .sleep, .shorthand: kind
         }
     }
 

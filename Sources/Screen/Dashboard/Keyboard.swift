@@ -1,0 +1,173 @@
+import Canvas
+import ClusterControl
+import Script
+
+/// The timing of the keys. It tells a command that is typed without the colon from keys, and a held key from two
+/// presses. Terminals report no release of a key, so only a silence shows it.
+struct Keyboard: Sendable {
+    /// The real time of the last key, in nanoseconds.
+    fileprivate var lastPress: Int64 = 0
+    /// The letters that may be the beginning of a command.
+    fileprivate var word = ""
+    /// The end of ``word`` that has not acted yet.
+    fileprivate var waiting: [Key] = []
+    /// The screen before the word's first letter; `nil` if the cluster was replaced since.
+    fileprivate var before: Screen?
+    /// The command that reverts the fault of the word's first letter.
+    fileprivate var remedy: Command?
+    fileprivate var repeated: Repetition?
+
+    fileprivate enum Repetition: Sendable {
+        /// The key was pressed a second time. It acts after a silence.
+        case confirming(Key)
+        /// The key was pressed a third time. It does nothing until there is a silence.
+        case held(Key)
+    }
+
+    /// What a letter can open or move.
+    fileprivate struct Screen: Sendable {
+        let mode: Model.Mode
+        let display: DisplaySettings
+        let viewport: Viewport
+        let past: Model.Past?
+        let slide: Int
+    }
+
+    /// The longest pause within a word, and between the repeats of a held key.
+    fileprivate static let pause: Int64 = 300_000_000
+    /// The longest pause before a letter that would do nothing as a key.
+    fileprivate static let longPause: Int64 = 2_000_000_000
+    /// No keyboard repeats a key this fast, so a program has sent it.
+    fileprivate static let instant: Int64 = 5_000_000
+    /// The keys that cause or undo faults, and are among the first two letters of commands.
+    fileprivate static let waitingLetters = "witu"
+
+    mutating func forgetScreen() { (before, remedy) = (nil, nil) }
+}
+
+extension Model {
+    /// The real time at which the model needs ``DashboardMessage/silence``; `nil` if no key waits.
+    package var keyDeadline: Int64? {
+        keyboard.waiting.isEmpty && keyboard.repeated == nil ? nil : keyboard.lastPress + Keyboard.pause
+    }
+
+    /// Handles a key from a keyboard, pressed at this real time.
+    mutating func receive(_ key: Key, at time: Int64) {
+        let gap = time - keyboard.lastPress
+        keyboard.lastPress = time
+        if takesRepeat(key, after: gap) || continuesWord(with: key, after: gap) { return }
+        endKeys()
+        guard key != unconfirmed else {
+            keyboard.repeated = .confirming(key)
+            return
+        }
+        guard case .character(let letter) = key, letter.isLetter, !isTyping, !isOfPage(letter) else { return act(key) }
+        let screen = Keyboard.Screen(
+            mode: mode, display: display, viewport: viewport, past: past, slide: lecture?.shown ?? 0)
+        keyboard.before = screen
+        add(letter)
+    }
+
+    /// Carries out the keys that wait, because no further key has come.
+    mutating func endKeys() {
+        let ended = keyboard
+        keyboard = Keyboard()
+        keyboard.lastPress = ended.lastPress
+        if case .confirming(let key)? = ended.repeated { act(key) }
+        for key in ended.waiting { act(key) }
+    }
+
+    /// Carries out a key now.
+    mutating func act(_ key: Key) {
+        let earlier = effects
+        effects = []
+        handle(key)
+        adaptEffectsToLesson()
+        effects = earlier + effects
+    }
+
+    // MARK: - Held keys
+
+    private mutating func takesRepeat(_ key: Key, after gap: Int64) -> Bool {
+        switch keyboard.repeated {
+        // Scripts leave a lesson and quit with three of them.
+        case .confirming(.character("q"))? where gap < Keyboard.instant: return false
+        case .confirming(key)?:
+            keyboard.repeated = .held(key)
+            unconfirmed = nil
+            notice = Notice("nothing was done: the key was held, or pressed three times")
+            return true
+        case .held(key)?: return true
+        default: return false
+        }
+    }
+
+    // MARK: - Commands without the colon
+
+    /// Adds a key to the word, or opens the prompt with it. Returns false if the key doesn't belong to the word.
+    private mutating func continuesWord(with key: Key, after gap: Int64) -> Bool {
+        guard !keyboard.word.isEmpty, !isTyping else { return false }
+        var letter: Character = " "
+        if case .character(let typed) = key { letter = typed } else if key != .enter { return false }
+        let isIdle = letter.isLetter && isIdle(letter)
+        let isWaiting = !keyboard.waiting.isEmpty
+        guard isWaiting || gap <= (isIdle ? Keyboard.longPause : Keyboard.pause) else { return false }
+        let longer = keyboard.word + String(letter)
+        let isCommand = Vocabulary.beginsCommand(longer.lowercased())
+        // Two keys that work, such as `t` and `i`, stay keys, although a command begins with them.
+        let isText = isCommand ? isIdle || longer.count > 2 : isIdle && isWaiting
+        if isText || letter == "=" && longer.count == 2 {
+            openPrompt(withWord: longer)
+            if key == .enter { act(key) }
+            return true
+        }
+        guard isCommand, letter.isLetter else { return false }
+        add(letter)
+        return true
+    }
+
+    private mutating func add(_ letter: Character) {
+        keyboard.word.append(letter)
+        guard keyboard.waiting.isEmpty, !Keyboard.waitingLetters.contains(letter) || isIdle(letter) else {
+            return keyboard.waiting.append(.character(letter))
+        }
+        let count = effects.count
+        act(.character(letter))
+        for case .perform(.nodes(let action, let nodes)) in effects.dropFirst(count) {
+            if action == .kill { keyboard.remedy = .nodes(.revive, nodes) }
+            if action == .pause { keyboard.remedy = .nodes(.resume, nodes) }
+        }
+    }
+
+    /// Closes what the word's first letters have opened, and opens the prompt with the word.
+    private mutating func openPrompt(withWord word: String) {
+        if let before = keyboard.before {
+            mode = before.mode
+            display = before.display
+            viewport = before.viewport
+            past = before.past
+            if let shown = lecture?.shown { _ = lecture?.turn(by: before.slide - shown) }
+        }
+        // In `x=1`, the `x` has acted at once.
+        if let remedy = keyboard.remedy { effects.append(.perform(remedy)) }
+        keyboard = Keyboard()
+        unconfirmed = nil
+        notice = Notice("")
+        openPrompt(word)
+    }
+
+    private func isOfPage(_ letter: Character) -> Bool {
+        if case .page(let page) = mode { page.subject.letters.contains { $0.letter == letter } } else { false }
+    }
+
+    /// Whether a letter has no meaning as a key now.
+    private func isIdle(_ letter: Character) -> Bool {
+        guard !isOfPage(letter) else { return false }
+        guard let reach = binding(of: .character(letter))?.reach else { return true }
+        switch mode {
+        case .page: return reach == .panes && letter != "q"
+        case .lessons: return reach != .everywhere && letter != "s" && letter != "q"
+        default: return false
+        }
+    }
+}

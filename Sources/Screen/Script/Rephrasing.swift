@@ -1,0 +1,178 @@
+import ClusterControl
+import KeyValue
+import RaftEvents
+
+/// Rewrites a line as people type it to the main names and forms: `PUT x=1 on n2` becomes `set x 1 via n2`.
+///
+/// Only lines that the parser has rejected are rewritten, so a valid line never changes its meaning. Words keep their
+/// columns, for errors.
+struct Rephrasing {
+    private var name: Token
+    private var arguments: [Token]
+
+    /// Programs whose commands people know, and type with the program's name.
+    private static let programs = ["sudo", "docker", "etcdctl", "redis-cli", "systemctl", "raft-tui", ":"]
+    private static let fillers = ["the", "node", "nodes", "server", "link", "between", "and", "to", "-9"]
+
+    static func words(for words: [Token]) throws(ScriptError) -> [Token] {
+        if let end = words.dropLast().first(where: { $0.name.hasSuffix(";") }) {
+            throw ScriptError("a line has one command: type the rest on the next line", column: end.column)
+        }
+        let words = words.drop { programs.contains($0.name) }
+        guard let first = words.first else { return [Token("help", at: 1)] }
+        var line = Rephrasing(name: first, arguments: Array(words.dropFirst()))
+        line.rename()
+        if CommandName(rawValue: line.name.name)?.capability == .calls {
+            line.rephraseCall()
+        } else if CommandName(rawValue: line.name.name) != nil || line.name.name == "status" {
+            line.rephraseOthers(isMainName: first.name == line.name.name)
+        }
+        return [line.name] + line.arguments
+    }
+
+    private mutating func call(it text: String) { name = Token(text, at: name.column) }
+
+    // MARK: - The name
+
+    private mutating func rename() {
+        // `n2 get x` and `n2 down`.
+        if name.isNode, name.name != "leader", !arguments.isEmpty {
+            let node = name
+            name = arguments.removeFirst()
+            rename()
+            let isCall = CommandName(rawValue: name.name)?.capability == .calls
+            arguments += isCall ? [Token("via", at: node.column), node] : [node]
+            return
+        }
+        let word = name.name.lowercased().trimming(":/-?;")
+        let isKnown = Catalogue.allNames.contains(word) || Vocabulary.mainName(for: word) != nil
+        if name.name.contains(where: { $0.isAssignment }) || !isKnown && arguments.first?.beginsAssignment == true {
+            arguments.insert(name, at: 0)
+            return call(it: "set")
+        }
+        if let second = arguments.first, let main = Vocabulary.mainName(for: "\(word) \(second.name.lowercased())") {
+            arguments.removeFirst()
+            return call(it: main)
+        }
+        if isKnown { call(it: Vocabulary.mainName(for: word) ?? word) }
+        if word == "elect", arguments.count == 1, arguments[0].isNode { call(it: "timeout") }
+    }
+
+    // MARK: - Calls of clients
+
+    private mutating func rephraseCall() {
+        for index in arguments.indices.dropLast()
+        where arguments[index + 1].isNode && (index > 0 || name.name == "keys") {
+            guard ["on", "at", "from", "via", "through"].contains(arguments[index].name.lowercased()) else { continue }
+            arguments[index] = Token("via", at: arguments[index].column)
+            arguments[index + 1] = arguments[index + 1].lowercased
+        }
+        if name.name == "keys", ["*", "keys", "all"].contains(arguments.first?.name) { arguments.removeFirst() }
+        guard name.name == "set", let first = arguments.first else { return }
+        if let sign = first.name.firstIndex(where: { $0.isAssignment }), sign != first.name.startIndex {
+            let key = String(first.text.prefix { !$0.isAssignment })
+            let rest = Token(String(first.text.dropFirst(key.count)), at: first.column + key.unicodeScalars.count)
+            arguments.replaceSubrange(0...0, with: [Token(key, at: first.column), rest])
+        }
+        guard arguments.count >= 2 else { return }
+        let second = arguments[1]
+        if second.name == "to", arguments.count > 2 {
+            arguments.remove(at: 1)
+        } else if second.beginsAssignment {
+            let value = String(second.text.dropFirst())
+            arguments.replaceSubrange(1...1, with: value.isEmpty ? [] : [Token(value, at: second.column + 1)])
+        }
+    }
+
+    // MARK: - Other commands
+
+    private mutating func rephraseOthers(isMainName: Bool) {
+        // The names of rules have capital letters.
+        guard name.name != "rule" else { return }
+        arguments = arguments.map { $0.lowercased }
+        if name.name == "partition" { return rephraseGroups() }
+        arguments = arguments.flatMap { $0.parts }.filter { !Rephrasing.fillers.contains($0.name) }
+        let nodes = arguments.count { $0.isNode }
+        switch name.name {
+        case "status": arguments = arguments.filter { $0.isNode && $0.name != "leader" }
+        case "pause" where arguments.isEmpty: call(it: "freeze")
+        case "resume" where arguments.isEmpty: call(it: "thaw")
+        case "freeze" where nodes > 0: call(it: "pause")
+        case "thaw" where nodes > 0: call(it: "resume")
+        // `cut 13` lacks a dash.
+        case "cut" where nodes == 1 && arguments.count == 1 && !isMainName: call(it: "isolate")
+        case "drop" where arguments.last?.name.hasSuffix("%") == true: call(it: "loss")
+        case "heal" where ["all", "network", "partition", "links"].contains(arguments.first?.name):
+            arguments.removeFirst()
+        case "speed":
+            arguments = arguments.map { Token($0.name.trimming("x"), at: $0.column) }
+        case "cut", "heal", "hold", "release", "latency", "loss":
+            arguments.removeAll { $0.name == "from" }
+            guard nodes == 2, arguments[0].isNode, arguments[1].isNode else { return }
+            let link = Token("\(arguments[0].name)-\(arguments[1].name)", at: arguments[0].column)
+            arguments.replaceSubrange(0...1, with: [link])
+        default: break
+        }
+    }
+
+    /// Groups end at a bar, a slash, a closing bracket or `from`. Without those, they end at a space if commas stand
+    /// within them, and otherwise all nodes are one group.
+    private mutating func rephraseGroups() {
+        let words = arguments.filter { !Rephrasing.fillers.contains($0.name) && $0.name != "network" }
+        let hasBars = words.contains { ["from", "vs"].contains($0.name) || $0.name.contains { "|/)]}".contains($0) } }
+        let endsAtSpaces = !hasBars && words.contains { $0.name.dropLast().contains(",") }
+        var groups: [[Token]] = [[]]
+        for word in words {
+            for (index, piece) in word.pieces(between: "|/)]}").enumerated() {
+                if index > 0 || ["from", "vs"].contains(piece.name) { groups.append([]) }
+                groups[groups.count - 1] += piece.parts.filter { !["from", "vs"].contains($0.name) }
+            }
+            if endsAtSpaces, !word.name.hasSuffix(",") { groups.append([]) }
+        }
+        guard words.isEmpty || groups.contains(where: { !$0.isEmpty }) else { return }
+        arguments = groups.filter { !$0.isEmpty }.flatMap { group in
+            group.map { Token($0.name + ",", at: $0.column) } + [Token("|", at: group[0].column)]
+        }
+    }
+}
+
+extension Token {
+    fileprivate init(_ text: String, at column: Int) {
+        self.init(bytes: Bytes(text.utf8), column: column, isQuoted: false)
+    }
+
+    /// Whether the word can name a node: `2`, `n2`, `node2` or `leader`.
+    var isNode: Bool {
+        let word = name.lowercased()
+        return word == "leader" || LineParser.number(ofNode: word) != nil
+    }
+
+    fileprivate var beginsAssignment: Bool { name.first?.isAssignment == true }
+
+    fileprivate var lowercased: Token { isQuoted ? self : Token(name.lowercased(), at: column) }
+
+    /// The items of a list such as `2,3` or `{n1,n2}`.
+    fileprivate var parts: [Token] { isQuoted ? [self] : pieces(between: ",;?()[]{}").filter { !$0.bytes.isEmpty } }
+
+    fileprivate func pieces(between marks: String) -> [Token] {
+        var start = column
+        return name.split(omittingEmptySubsequences: false) { marks.contains($0) }.map { piece in
+            defer { start += piece.unicodeScalars.count + 1 }
+            return Token(String(piece), at: start)
+        }
+    }
+}
+
+extension Character {
+    /// The screen writes a write as `x←1`.
+    fileprivate var isAssignment: Bool { self == "=" || self == "←" }
+}
+
+extension String {
+    /// The text without these marks at its ends.
+    fileprivate func trimming(_ marks: String) -> String {
+        var rest = drop { marks.contains($0) }
+        while let last = rest.last, marks.contains(last) { rest.removeLast() }
+        return String(rest)
+    }
+}

@@ -1,0 +1,86 @@
+import RaftEvents
+
+/// The words that people use in the place of the commands' main names.
+package enum Vocabulary {
+    /// Each main name with its other names. A name of two words comes before its first word.
+    static let synonyms: KeyValuePairs<String, [String]> = [
+        "set": ["put", "write", "store"],
+        "get": ["read", "print"],
+        "del": ["delete", "rm", "unset", "erase"],
+        "incr": ["inc", "increment"],
+        "keys": ["ls", "list", "dump", "scan"],
+        "kill": ["stop", "crash", "down", "fail", "shutdown", "shut down"],
+        "revive": ["restart", "start", "recover", "up", "reboot", "bring back", "bring up"],
+        "pause": ["suspend"],
+        "resume": ["unpause", "continue", "play", "unfreeze", "wake"],
+        "timeout": ["campaign"],
+        "add": ["member add", "add node", "join"],
+        "remove": ["member remove"],
+        "cut": ["disconnect", "break", "unlink", "block", "cut off"],
+        "heal": ["connect", "reconnect", "mend", "fix", "repair", "restore", "unblock", "unpartition", "rejoin"],
+        "partition": ["split", "netsplit"],
+        "latency": ["delay"],
+        "slower": ["slow", "slow down"],
+        "faster": ["fast", "speed up"],
+        "status": [
+            "state", "info", "show", "inspect", "ps", "ping", "leader", "who", "members", "member list", "list nodes",
+            "endpoint status", "log", "logs", "term",
+        ],
+        "back": ["rewind", "go back"],
+        "lesson": ["lessons", "demo", "tutorial"],
+        "help": ["h", "man", "commands"],
+    ]
+
+    /// Words for things that the language doesn't have, with what to do instead.
+    private static let advice: KeyValuePairs<String, [String]> = [
+        "Ctrl-L redraws the screen": ["clear", "cls"],
+        "the key a lists the clients' calls, and Up recalls earlier lines": ["history", "clients"],
+        "to check what has happened, type expect safe and linearizable": ["check", "verify"],
+        "transfer 2 hands the leadership to n2": ["stepdown", "resign", "promote"],
+        "the store has keys and values: set x 1, get x, del x, keys": ["select", "insert", "update"],
+        "set x 1 sends a write to the leader": ["request", "propose", "append", "submit", "send", "client", "commit"],
+        "get x reads a key, and the screen shows each node's store": ["watch"],
+        "raft-tui soak runs nodes under random faults": ["nemesis", "chaos"],
+    ]
+
+    /// Returns the main name for a name of one or two words; `nil` if it is no synonym.
+    static func mainName(for words: String) -> String? { synonyms.first { $0.value.contains(words) }?.key }
+
+    /// Returns a word in lower case, or its main name if it is a synonym.
+    package static func name(of word: String) -> String { mainName(for: word.lowercased()) ?? word.lowercased() }
+
+    private static let synonymNames = synonyms.flatMap { $0.value }
+    private static let allNames = Catalogue.allNames + ["exit"] + synonymNames + advice.flatMap { $0.value }
+
+    /// Whether a command can begin with this text.
+    package static func beginsCommand(_ text: String) -> Bool { allNames.contains { ($0 + " ").hasPrefix(text) } }
+
+    /// Returns the error for a word that names no command.
+    ///
+    /// - Parameter names: The main names that are possible in this place.
+    static func unknown(_ word: Token, among names: [String]) -> ScriptError {
+        let lowered = word.name.lowercased()
+        let start = "unknown command '\(word.text)'"
+        if let sentence = advice.first(where: { $0.value.contains(lowered) })?.key {
+            return ScriptError("\(start): \(sentence)", column: word.column)
+        }
+        let candidates = (names + synonymNames).filter { name in
+            let main = mainName(for: name) ?? name
+            return names.contains(main) && maySuggest(name, meaning: main, for: lowered)
+        }
+        let help = names.contains("help") ? "help" : "raft-tui help commands"
+        let hint = Spelling.hint(for: lowered, among: candidates, otherwise: ": \(help) lists them")
+        return ScriptError(start + hint, column: word.column)
+    }
+
+    /// A harmless word must not lead to harm: `cat` is no misspelling of `cut`. A command that stops something is
+    /// suggested only if the word has lost, doubled or swapped a letter, and one that deletes data never is.
+    private static func maySuggest(_ name: String, meaning main: String, for word: String) -> Bool {
+        // Short synonyms are similar to too many words.
+        guard name == main || name.count > 4 else { return false }
+        guard let command = CommandName(rawValue: main) else { return true }
+        if command == .reset || command == .wipe { return false }
+        guard command.traits.contains(.fault) || [.remove, .drop, .timeout].contains(command) else { return true }
+        return word.first == name.first && word.count >= 3 && Set(word).isSubset(of: Set(name))
+    }
+}

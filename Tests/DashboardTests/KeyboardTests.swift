@@ -1,0 +1,156 @@
+import Bench
+import Canvas
+import ClusterControl
+import RaftCore
+import RaftEvents
+import Script
+import Testing
+
+@testable import Dashboard
+
+/// Keys with their timing: commands without the colon, and held keys.
+struct KeyboardTests {
+    /// A dashboard with a leader, and a keyboard whose clock the test moves.
+    private struct Typist {
+        var stage = Stage(5, showsDetails: false)
+        var effects: [Effect] = []
+        private var now: Int64 = 10_000_000_000
+
+        init() { stage.act { $0.elect(NodeID(1)) } }
+
+        /// Types each letter this many milliseconds after the one before.
+        mutating func type(_ text: String, every milliseconds: Int64 = 140) {
+            for letter in text {
+                wait(milliseconds)
+                stage.update(.typed(letter == "\n" ? .enter : .character(letter), at: now))
+                effects += stage.effects
+            }
+        }
+
+        mutating func wait(_ milliseconds: Int64 = 1_000) {
+            now += milliseconds * 1_000_000
+            guard let deadline = stage.model.keyDeadline, deadline <= now else { return }
+            stage.update(.silence)
+            effects += stage.effects
+        }
+
+        var commands: [String] {
+            effects.compactMap { if case .perform(let command) = $0 { "\(command)" } else { nil } }
+        }
+    }
+
+    @Test(
+        "a command without the colon runs, and nothing else does",
+        arguments: [
+            ("set x 1", "set x 1"), ("put x 1", "set x 1"), ("write x 1", "set x 1"), ("read x", "get x"),
+            ("get x", "get x"), ("del x", "del x"), ("incr x", "incr x"), ("cut 1 2", "cut 1-2"), ("undo", "undo"),
+            ("timeout 2", "timeout 2"), ("isolate 2", "isolate 2"), ("up 2", "revive 2"), ("SET x 1", "set x 1"),
+            ("GET x", "get x"), ("restart 2", "revive 2"), ("pause 2", "pause 2"), ("y=2", "set y 2"),
+            ("break 1 2", "cut 1-2"), ("mend", "heal"), ("option noop off", "option noop off"), ("add 6", "add 6"),
+        ])
+    func withoutColon(line: String, command: String) {
+        var typist = Typist()
+        let display = typist.stage.model.display
+        typist.type(line + "\n")
+        typist.wait()
+        #expect(typist.commands == [command])
+        #expect(!typist.stage.model.isAnythingOpen && typist.stage.model.display == display)
+        #expect(!typist.effects.contains { if case .lesson = $0 { true } else { false } })
+    }
+
+    @Test("no name of a command acts as keys, apart from quit")
+    func allNames() {
+        let names = Help.topics.first { $0.name == "commands" }?.groups.filter { $0.title != Catalogue.suffixes.title }
+            .flatMap(\.entries).flatMap { $0.names }.filter { $0.count > 1 && $0 != "quit" }
+        #expect(names?.count ?? 0 > 50)
+        for name in names ?? [] {
+            var typist = Typist()
+            typist.type(name + " ")
+            typist.wait()
+            #expect(typist.commands.isEmpty && typist.stage.model.typedLine?.text == name + " ", "\(name)")
+        }
+    }
+
+    @Test("x kills at once, and is taken back if it was the beginning of x=1")
+    func assignment() {
+        var typist = Typist()
+        typist.type("x")
+        #expect(typist.commands == ["kill 1"])
+        typist.type("=1\n")
+        #expect(typist.commands == ["kill 1", "revive 1", "set x 1"])
+    }
+
+    @Test(
+        "w, i, t and u wait for 300 ms",
+        arguments: [("w", "wipe 1"), ("i", "isolate 1"), ("t", "timeout 1"), ("u", "undo")])
+    func waiting(key: String, command: String) {
+        var typist = Typist()
+        typist.type(key)
+        typist.wait(299)
+        #expect(typist.commands.isEmpty)
+        typist.wait(1)
+        #expect(typist.commands == [command])
+    }
+
+    @Test(
+        "quick sequences of keys do what they do without timing",
+        arguments: [
+            "ti", "wi", "wu", "xu", "2x", "iH", "tt", "c2u", "cu", "pu", "un", "is", "2t3i", "zz", "rr", "rrx",
+        ],
+        [0, 100] as [Int64])
+    func sequences(keys: String, gap: Int64) {
+        var timed = Typist()
+        timed.type(keys, every: gap)
+        timed.wait()
+        var plain = Typist()
+        #expect(timed.effects == plain.stage.type(keys))
+        #expect(timed.stage.screen == plain.stage.screen)
+    }
+
+    @Test("slow letters are keys, unless they would do nothing")
+    func slowly() {
+        var typist = Typist()
+        typist.type("put", every: 600)
+        typist.wait()
+        #expect(typist.commands == ["undo", "timeout 1"])
+        typist = Typist()
+        typist.type("set x 1\n", every: 900)
+        #expect(typist.commands == ["set x 1"])
+    }
+
+    @Test("a command that is typed over a page returns to the page")
+    func overPage() {
+        var typist = Typist()
+        typist.type("a")
+        typist.wait(3_000)
+        typist.type("set x 1\n")
+        #expect(typist.commands == ["set x 1"] && typist.stage.page == .operations)
+    }
+
+    @Test("a held key never confirms itself, however long it is held", arguments: 2...7, [0, 30, 90, 250] as [Int64])
+    func held(repeats: Int, gap: Int64) {
+        var typist = Typist()
+        typist.type("r")
+        typist.wait(500)
+        typist.type(String(repeating: "r", count: repeats), every: gap)
+        typist.wait()
+        #expect(typist.effects.isEmpty)
+        #expect(typist.stage.screen.contains("nothing was done"))
+        typist.type("rr")
+        #expect(typist.effects.isEmpty)
+        typist.wait(300)
+        #expect(typist.commands == ["reset"])
+    }
+
+    @Test("a held Enter doesn't answer the question before a new cluster")
+    func heldEnter() {
+        var typist = Typist()
+        typist.stage.write(1...1)
+        typist.type(":nodes 3\n\n\n\n", every: 30)
+        typist.wait()
+        #expect(typist.stage.screen.contains("Start 3 new nodes? That deletes all data."))
+        #expect(!typist.effects.contains(.newCluster(3)))
+        typist.type("y")
+        #expect(typist.effects.contains(.newCluster(3)))
+    }
+}
