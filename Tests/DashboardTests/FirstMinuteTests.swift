@@ -63,7 +63,7 @@ struct FirstMinuteTests {
         for _ in 0..<20 where stage.model.present.leader != nil {
             stage.act { $0.passDeadline(of: NodeID(1)) { _ in false } }
         }
-        #expect(stage.screen.contains("CheckQuorum made n1 step down. To keep two leaders, press M"))
+        #expect(stage.screen.contains("CheckQuorum made n1 step down. For two leaders: press M"))
         #expect(commands(stage.type("M")) == ["option prevote off", "option checkquorum off"])
     }
 
@@ -72,6 +72,7 @@ struct FirstMinuteTests {
         var stage = stage()
         #expect(commands(stage.type("==2@")) == ["set x 1 via 3 &", "set x 2 via 3 &", "set x 3 via 2 &"])
         stage.write(1...7)
+        #expect(stage.screen.contains("= write x←8"))
         #expect(commands(stage.type("=")) == ["set x 8 via 3 &"])
     }
 
@@ -94,7 +95,7 @@ struct FirstMinuteTests {
         arguments: [
             ("partition 2|3", "3 groups: n2 | n3 | n1,n4,n5"), ("stop leader", "kill leader → n3 is down"),
             ("cut 1>2", "n2 can't hear n1"), ("status", "n3 leads term 1; running: n1,n2,n3,n4,n5"),
-            ("revive all", "no node is down"), ("slower", "speed 1/30"),
+            ("revive all", "no node is down"), ("show log n2", "Entries"), ("slower", "speed 1/30"),
         ])
     func answers(line: String, answer: String) {
         var stage = stage()

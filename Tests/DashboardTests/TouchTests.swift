@@ -65,7 +65,9 @@ struct TouchTests {
         let buttons = model.buttons + model.allButtons.flatMap(\.buttons)
         let keys = buttons.flatMap(\.keys).map { Key(named: $0) }
         #expect(!keys.contains(nil))
-        for binding in KeyBinding.groups.flatMap(\.bindings) { #expect(keys.contains(binding.keys[0])) }
+        for binding in KeyBinding.groups.flatMap(\.bindings) {
+            #expect(binding.keys.contains { keys.contains($0) }, "\(binding.help.form)")
+        }
     }
 
     @Test("a button completes the word at the prompt")

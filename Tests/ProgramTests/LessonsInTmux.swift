@@ -107,8 +107,10 @@ struct LessonsInTmux {
             let before = step(in: screen)
             let keys = ["X", "xw", "Hz", "t.", "c2.i", "bu", "M[", "rx"][(before - 1) % 8]
             try tmux.type(keys)
+            // Keys are handled in order, so they all have acted when the help opens.
+            try tmux.press("Escape", "?", until: "Help: ")
             try tmux.press("Escape")
-            screen = try settled(tmux) { $0.contains("q ends the lesson") }
+            screen = try settled(tmux) { !$0.contains("Help: ") }
             // If the cluster was changed, the step is repeated first. Then follow the answer to a question and the next
             // step. On a busy machine, a press can come while a step still plays, and so pass the next one.
             while step(in: screen) <= before, !screen.contains("The end.") {

@@ -38,9 +38,9 @@ struct RandomKeysInTmux {
     /// earlier ones have taken effect.
     private func settle(_ tmux: Tmux) throws {
         try tmux.press("?")
-        try tmux.wait("the help") { $0.contains("type: filter") }
+        try tmux.wait("the help") { $0.contains("Help: ") }
         try tmux.press("Escape")
-        try tmux.wait("no help any more") { !$0.contains("type: filter") }
+        try tmux.wait("no help any more") { !$0.contains("Help: ") }
     }
 
     /// Closes what is open, freezes the clock, and checks that the screen equals a fresh drawing of it.

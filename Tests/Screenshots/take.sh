@@ -40,8 +40,8 @@ type_line 'transfer 1'
 wait_for 'leader n1'
 sleep 5
 type_line "record $recording"
-type_line 'set x 1'
-wait_for 'set x 1 → ok'
+press '='
+wait_for 'set x 1 .*→ ok'
 sleep 1.5
 press '|'
 sleep 1.5

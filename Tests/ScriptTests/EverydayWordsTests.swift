@@ -25,7 +25,7 @@ struct EverydayWordsTests {
             ("split 1 2 | 3 4 5", "partition 1,2 | 3,4,5"), ("partition {n1, n2} {n3}", "partition 1,2 | 3"),
             ("partition 1,2 3,4", "partition 1,2 | 3,4"), ("partition 1 2", "partition 1,2"), ("pause", "freeze"),
             ("continue", "thaw"), ("slow down", "slower"), ("speed 2x", "speed 2"), ("nodes 3", "cluster 3"),
-            ("when leader do stop 2", "when leader do kill 2"),
+            ("delay 50", "latency 50ms"), ("when leader do stop 2", "when leader do kill 2"),
         ])
     func mainNames(line: String, main: String) throws {
         #expect(try Statement.Kind(parsing: line, nodes: 5)?.description == main)
@@ -36,6 +36,14 @@ struct EverydayWordsTests {
         arguments: ["set a=b c", "set x =", "set on at", "get all", "keys *", "set x to", "set x 1;", "del n2"])
     func unchanged(line: String) throws {
         #expect(try Statement.Kind(parsing: line, nodes: 5)?.description.filter { $0 != "\"" } == line)
+    }
+
+    @Test(
+        "what the language lacks gets advice that works",
+        arguments: [("step down", "transfer 2"), ("rewind 5s", "back 10"), ("propose x", "set x 1")])
+    func advice(line: String, advice: String) throws {
+        #expect(error(line).contains(advice))
+        #expect(try PromptLine(parsing: advice, nodes: 5) != nil)
     }
 
     @Test("a value with spaces gets a line that works")

@@ -11,8 +11,9 @@ extension Model {
 
     /// The order of the keys in the last row.
     private static let barKeys = [
-        "Page Down", "Page Up", ":", "=", "x", "H", "M", "|", "#", "s", "Space", "b", "[", "]", "Left", "Right", "Home",
-        "End", "r", "/", "u",
+        "Page Down", "Page Up", ":", "=", "x", "H", "M", "|", "#", "s", "Space", "Left", "Right", "Home", "End", "b",
+        "[",
+        "]", "r", "/", "u",
     ]
     /// The keys that act on the selected node.
     private static let nodeKeys = ["x", "z", "i", "t", "@", "c", "Enter"]
@@ -49,7 +50,7 @@ extension Model {
         case .partition:
             let keep = canKeepTwoLeaders ? [Button("M", "keep two leaders")] : []
             let move = Button("1-\(clusterState.nodes.count)", "move a node", keys: [])
-            return ([Button("Enter", "apply"), move] + keep, [Button("Esc", "cancel")])
+            return ([Button("|", "apply"), move] + keep, [Button("Esc", "cancel")])
         case .size: return (Array(buttons.dropFirst()), Array(buttons.prefix(1)))
         case .lessons: return ([Button("Down", "choose"), Button("Enter", "start the lesson")], [close])
         case .page(let page): return bar(of: page)

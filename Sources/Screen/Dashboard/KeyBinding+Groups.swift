@@ -45,7 +45,7 @@ extension KeyBinding {
     private static let writes = [
         KeyBinding(
             "=", needs: .calls, does: "Write the next value at the leader: x←1, x←2, and so on.",
-            hint: { $0.isLive ? "write" : nil }
+            hint: { $0.isLive ? "write x←\($0.nextValue)" : nil }
         ) { $0.writeNext(at: $0.clusterState.leader?.id) },
         KeyBinding("@", needs: .calls, does: "Write the next value at the selected node.") {
             $0.writeNext(at: $0.viewport.selected)
@@ -144,7 +144,7 @@ extension KeyBinding {
             hint: { $0.isLive && $0.limits[.clock] == nil ? "lessons" : nil }
         ) { $0.isReplay || $0.limits[.clock] != nil ? $0.reject("there are no lessons here") : $0.listLessons() },
         KeyBinding(
-            "n", "Page Down",
+            "Page Down", "n",
             does: "Go to the next step, show the answer, or begin the next lesson. Hurry a step that is playing.",
             hint: {
                 $0.lecture != nil
@@ -154,7 +154,7 @@ extension KeyBinding {
             question: { $0.continuationQuestion }
         ) { $0.pageForward() },
         KeyBinding(
-            "p", "Page Up", does: "Go back to the step before, and to the cluster as it was then.",
+            "Page Up", "p", does: "Go back to the step before, and to the cluster as it was then.",
             hint: { $0.lecture == nil ? nil : "back" }
         ) { $0.lecture == nil ? $0.scrollEvents(by: 10) : $0.turnBack() },
         KeyBinding(
@@ -226,8 +226,8 @@ extension KeyBinding {
         KeyBinding(
             ":", in: .pages(areClosed: false),
             does: """
-                Type a command. Typed quickly, it needs no colon. Tab completes it; Up and Down recall earlier ones. Pasted lines wait there, and Enter \
-                runs one after the other.
+                Type a command. Typed quickly, it needs no colon. Tab completes it; Up and Down recall earlier ones. \
+                Pasted lines wait there, and Enter runs one after the other.
                 """,
             hint: { $0.isLive ? "command" : nil }
         ) { $0.openPrompt() },

@@ -42,8 +42,11 @@ struct KeyBinding: Sendable {
         (self.reach, self.holds, self.hint, self.question, self.action) = (reach, holds, hint, question, action)
     }
 
-    /// The keys to press, without those that choose something afterwards.
-    var shortForm: String { help.forms[0].replacing(" 1-9", with: "").replacing("| |", with: "|") }
+    /// The keys to press, without those that choose something afterwards. Many laptops have no Page Down.
+    var shortForm: String {
+        let form = help.forms.first { !$0.hasPrefix("Page ") } ?? help.forms[0]
+        return form.replacing(" 1-9", with: "").replacing("| |", with: "|")
+    }
 
     /// Returns the keys that a form such as `x`, `r r` or `Page Down` begins with.
     private static func keys(of form: String) -> [Key] {

@@ -1,4 +1,5 @@
 import Canvas
+import ClusterControl
 import Painter
 import Picture
 import RaftAudit
@@ -35,7 +36,7 @@ extension Model {
             return (isShort ? " PAST " : " PAST \(now.clockText) \(symbols.separator) End: now ", .plain.bold.reversed)
         }
         guard clusterState.rate == 0 else {
-            let rate = "\(isReplay ? "REPLAY" : "LIVE") \(RateText.text(of: clusterState.rate)) "
+            let rate = "\(isReplay ? "REPLAY" : "LIVE") \(RateText.text(of: clusterState.rate))× "
             return (display.isWriting ? "END OF YOUR SCRIPT " : rate, .plain)
         }
         // In a lesson, the clock is frozen while the presenter speaks. That needs no warning.
@@ -56,6 +57,9 @@ extension Model {
         if canBranch { items.append(("SIMULATED", 1, .faint)) }
         if audit.isMidway { items.append(("WATCHED", 3, .faint)) }
         items += modeText.map { ($0.text, $0.rank, .faint) }
+        if let loss = clusterState.links.values.map({ $0.loss }).max(), loss > 0, !display.showsDetails {
+            items.append(("loss \(PercentText.text(of: loss))", 1, .fault))
+        }
         items += switches.map { ($0, size.columns < 60 ? 1 : 0, .fault) }
         // There is no verdict before the cluster has started.
         guard count > 0 else { return items }
@@ -96,7 +100,9 @@ extension Model {
     private var modeText: [(text: String, rank: Int)] {
         guard !clusterState.isDerived, let mode = clusterState.settings?.mode else { return [] }
         if mode == .paper {
-            return [(lecture == nil ? "CheckQuorum off" : "as in the paper", size.columns >= 100 ? 2 : 3)]
+            return [
+                (lecture == nil ? "CheckQuorum off" : "as in the paper", size.columns >= 100 || lecture == nil ? 1 : 3)
+            ]
         }
         return size.columns >= 100 ? [("CheckQuorum on", 4)] : []
     }

@@ -53,7 +53,8 @@ extension Model {
     /// Switches PreVote and CheckQuorum on or off together. Production systems add them to the paper's Raft.
     mutating func switchMode() {
         let isOn = present.settings?.mode == .paper
-        let advice = present.groups.count > 1 ? ": press | | for two leaders" : ": a cut-off leader stays leader"
+        let advice =
+            present.groups.count > 1 ? ": a new partition leaves two leaders" : ": a cut-off leader stays leader"
         notice = Notice("PreVote and CheckQuorum are " + (isOn ? "on" : "off" + advice))
         perform(.option(.preVote(isOn)))
         perform(.option(.checkQuorum(isOn)))
@@ -61,17 +62,24 @@ extension Model {
 
     // MARK: - Writes
 
-    /// Writes the next number to the key `x`, at this node or else at any.
-    mutating func writeNext(at node: NodeID?) {
-        let key = Bytes("x".utf8)
-        let sent = shownService.operations.compactMap { operation -> Bytes? in
+    private static let writtenKey = Bytes("x".utf8)
+
+    /// The number after the highest one that was written to the key `x`.
+    var nextValue: Int {
+        let key = Model.writtenKey
+        let sent = shownService.operations.suffix(20).compactMap { operation -> Bytes? in
             if case .write(.set(key, let value)) = operation.call.request { value } else { nil }
         }
-        let values = (sent + clusterState.nodes.compactMap { $0.store[key] })
+        let values = sent + clusterState.nodes.compactMap { $0.store[key] }
         let numbers = values.compactMap { Int32(String(decoding: $0, as: UTF8.self)) }.map { Int($0) }
         // The events of the last press may not have arrived yet.
-        lastWritten = max(lastWritten, numbers.max() ?? 0) + 1
-        let request = Request.write(.set(key: key, value: Bytes("\(lastWritten)".utf8)))
+        return max(lastWritten, numbers.max() ?? 0) + 1
+    }
+
+    /// Writes the next number to the key `x`, at this node or else at any.
+    mutating func writeNext(at node: NodeID?) {
+        lastWritten = nextValue
+        let request = Request.write(.set(key: Model.writtenKey, value: Bytes("\(lastWritten)".utf8)))
         order(.client(ClientCommand(request, via: node.map { .node($0) }, isBackground: true)))
     }
 

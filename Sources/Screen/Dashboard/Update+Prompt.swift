@@ -102,6 +102,7 @@ extension Model {
         case .status(let node?):
             viewport.selected = node
             open(.node(node))
+        case .log: open(.entries)
         case .nodes(let count): resize(to: count)
         case .expect(let condition):
             let holds = condition.holds(for: auditedState)

@@ -111,7 +111,7 @@ extension Model {
             notice = Notice(event.explanation.line, isTrouble: true)
         case .node(let node, _, .raft(.roleChanged(let change)))
         where change.reason == .majorityLost && canKeepTwoLeaders && present.groups.count > 1 && !isTyping:
-            notice = Notice("CheckQuorum made \(node) step down. To keep two leaders, press M, then | | again.")
+            notice = Notice("CheckQuorum made \(node) step down. For two leaders: press M, and partition again.")
             // The failure of a write at that node would replace the advice at once.
             openCall = nil
         case .command(let command):

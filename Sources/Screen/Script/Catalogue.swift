@@ -66,7 +66,7 @@ package enum Catalogue {
 
 /// The name of a line that only the prompt has.
 enum PromptName: String, CaseIterable {
-    case status, nodes
+    case status, log, nodes
     case lesson, next, previous, hands, presenter, summary, why, back, live, screenshot, save, record, help, quit
 
     /// The line that begins with `word`, which may be a short form, such as `q` for `quit`. `nil` if there is none.
@@ -201,6 +201,7 @@ extension PromptName {
     fileprivate var help: KeyValuePairs<String, String> {
         switch self {
         case .status: ["status [N]": "Say who leads and who is down, or show all about a node."]
+        case .log: ["log": "List the entries of all logs, with the nodes that have each."]
         case .nodes: ["nodes COUNT": "Start a new cluster of 1 to 9 nodes. It asks before it deletes data."]
         case .lesson: ["lesson [LESSON]": "Start a lesson, or list them."]
         case .next: ["next": "Go to the lesson's next step."]

@@ -8,6 +8,8 @@ package enum PromptLine: Hashable, Sendable {
     case shorthand(Shorthand)
     /// Says who leads, and which nodes are down; or shows everything about one node.
     case status(NodeID?)
+    /// Lists the entries of all logs.
+    case log
     /// Replaces the cluster by a new one of this size.
     case nodes(Int)
     /// Shows whether a condition is true.
@@ -59,10 +61,15 @@ package enum PromptLine: Hashable, Sendable {
         _ = parser.take()
         switch name {
         case .status: self = .status(parser.next == nil ? nil : try parser.node())
+        case .log: self = .log
         case .nodes:
             self = parser.next == nil ? .status(nil) : .nodes(try parser.count("a cluster's size", in: 1...9))
         case .help: self = .help(parser.next == nil ? "" : try parser.text("a command"))
-        case .back: self = .back(parser.next == nil ? 1 : try parser.count("a count of events", in: 1...100_000))
+        case .back:
+            if parser.next?.name.hasSuffix("s") == true {
+                throw ScriptError("back counts events, not time: type back 10", column: parser.column)
+            }
+            self = .back(parser.next == nil ? 1 : try parser.count("a count of events", in: 1...100_000))
         case .live: self = .live
         case .why: self = .why
         case .lesson:

@@ -24,7 +24,7 @@ struct Rephrasing {
         line.rename()
         if CommandName(rawValue: line.name.name)?.capability == .calls {
             line.rephraseCall()
-        } else if CommandName(rawValue: line.name.name) != nil || line.name.name == "status" {
+        } else if CommandName(rawValue: line.name.name) != nil || ["status", "log"].contains(line.name.name) {
             line.rephraseOthers(isMainName: first.name == line.name.name)
         }
         return [line.name] + line.arguments
@@ -50,6 +50,7 @@ struct Rephrasing {
             arguments.insert(name, at: 0)
             return call(it: "set")
         }
+        if word == "step", arguments.first?.name == "down" { return call(it: "stepdown") }
         if let second = arguments.first, let main = Vocabulary.mainName(for: "\(word) \(second.name.lowercased())") {
             arguments.removeFirst()
             return call(it: main)
@@ -95,6 +96,7 @@ struct Rephrasing {
         let nodes = arguments.count { $0.isNode }
         switch name.name {
         case "status": arguments = arguments.filter { $0.isNode && $0.name != "leader" }
+        case "log": arguments.removeAll { $0.isNode || $0.name == "of" }
         case "pause" where arguments.isEmpty: call(it: "freeze")
         case "resume" where arguments.isEmpty: call(it: "thaw")
         case "freeze" where nodes > 0: call(it: "pause")
@@ -108,6 +110,9 @@ struct Rephrasing {
             arguments = arguments.map { Token($0.name.trimming("x"), at: $0.column) }
         case "cut", "heal", "hold", "release", "latency", "loss":
             arguments.removeAll { $0.name == "from" }
+            if name.name == "latency", arguments.count == 1, Int(arguments[0].name) != nil {
+                arguments = [Token(arguments[0].name + "ms", at: arguments[0].column)]
+            }
             guard nodes == 2, arguments[0].isNode, arguments[1].isNode else { return }
             let link = Token("\(arguments[0].name)-\(arguments[1].name)", at: arguments[0].column)
             arguments.replaceSubrange(0...1, with: [link])

@@ -24,8 +24,9 @@ package enum Vocabulary {
         "faster": ["fast", "speed up"],
         "status": [
             "state", "info", "show", "inspect", "ps", "ping", "leader", "who", "members", "member list", "list nodes",
-            "endpoint status", "log", "logs", "term",
+            "endpoint status", "term",
         ],
+        "log": ["logs", "show log", "show logs"],
         "back": ["rewind", "go back"],
         "lesson": ["lessons", "demo", "tutorial"],
         "help": ["h", "man", "commands"],
