@@ -20,11 +20,13 @@ struct KeyboardTests {
 
         /// Types each letter this many milliseconds after the one before.
         mutating func type(_ text: String, every milliseconds: Int64 = 140) {
-            for letter in text {
-                wait(milliseconds)
-                stage.update(.typed(letter == "\n" ? .enter : .character(letter), at: now))
-                effects += stage.effects
-            }
+            for letter in text { press(letter == "\n" ? .enter : .character(letter), after: milliseconds) }
+        }
+
+        mutating func press(_ key: Key, after milliseconds: Int64) {
+            wait(milliseconds)
+            stage.update(.typed(key, at: now))
+            effects += stage.effects
         }
 
         mutating func wait(_ milliseconds: Int64 = 1_000) {
@@ -78,6 +80,36 @@ struct KeyboardTests {
         #expect(typist.commands == ["kill 1"])
         typist.type("=1\n")
         #expect(typist.commands == ["kill 1", "revive 1", "set x 1"])
+        typist = Typist()
+        typist.type("x = 5\n")
+        #expect(typist.commands == ["kill 1", "freeze", "thaw", "revive 1", "set x 5"])
+    }
+
+    @Test("x after a key that has waited acts on that key's effect")
+    func afterWaiting() {
+        var typist = Typist()
+        typist.type("wx")
+        typist.stage.emit(.node(NodeID(1), Term(1), .stopped(NodeStopped(how: .wipe))))
+        typist.wait(100)
+        #expect(typist.commands == ["wipe 1", "revive 1"])
+    }
+
+    @Test(
+        "a double click doesn't press the button that takes the place of the first", arguments: [150, 500] as [Int64])
+    func doubleClick(gap: Int64) {
+        var typist = Typist()
+        typist.type("?")
+        for _ in 1...2 { typist.press(.mouse(Mouse(.press, row: 23, column: 77)), after: gap) }
+        #expect(!typist.stage.model.isAnythingOpen)
+        #expect(typist.effects.contains(.quit) == (gap == 500))
+    }
+
+    @Test("the words of the key bar cause no fault", arguments: ["two leaders", "turn off", "view"])
+    func barWords(line: String) {
+        var typist = Typist()
+        typist.type(line)
+        typist.wait()
+        #expect(typist.commands.isEmpty && typist.stage.model.typedLine?.text == line)
     }
 
     @Test(

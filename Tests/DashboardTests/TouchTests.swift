@@ -66,7 +66,7 @@ struct TouchTests {
         let keys = buttons.flatMap(\.keys).map { Key(named: $0) }
         #expect(!keys.contains(nil))
         for binding in KeyBinding.groups.flatMap(\.bindings) {
-            #expect(binding.keys.contains { keys.contains($0) }, "\(binding.help.form)")
+            #expect(binding.keys.contains { keys.contains($0) }, "\(binding.keys)")
         }
     }
 

@@ -62,7 +62,7 @@ await test('a lesson shows a rejected command, and takes no text for one', async
 // `Int` has 32 bits in the page, so the numbers lie around its limits.
 const numbers = ['0', '-1', '2147483647', '2147483648', '4294967296', '9223372036854775807']
 const commands = scripts.flatMap(file => readFileSync(file, 'utf8').split('\n')).filter(line => /^(?!load|step|wait|sleep)[a-z]/.test(line))
-const keys = [...'12345xXPwztciH []ea!oMsnpArq+/bTyY:u?dDhL', 'Enter', 'Esc', 'Tab', 'Up', 'Down', 'Left', 'Right', 'Home', 'End']
+const keys = [...'12345xXPwztciH []ea!oMsnpArq+/bTyY:u?dDhL=@|#', 'Enter', 'Esc', 'Tab', 'Up', 'Down', 'Left', 'Right', 'Home', 'End']
 for (let seed = 1; seed <= Number(process.env.SEEDS ?? 4); seed++) {
   await test(`random keys, taps, sizes and commands of seed ${seed} end nothing`, async () => {
     let number = seed

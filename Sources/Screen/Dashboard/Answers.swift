@@ -30,6 +30,10 @@ extension Command {
             return links[0].isBothWays ? "\(from) and \(to) can't hear each other" : "\(to) can't hear \(from)"
         case .freeze: return "the clock stands still"
         case .thaw: return "the clock runs"
+        case .members([], let removed):
+            let nodes = NodeSet(removed.compactMap { state.node($0) }).inWords
+            return "the leader counts without \(nodes); a removed node keeps running"
+        case .speed(1): return "the clock runs in real time"
         case .speed(let rate): return "the clock runs at \(RateText.text(of: rate)) times real time"
         case .reset: return "the nodes start again with empty disks"
         default: return nil

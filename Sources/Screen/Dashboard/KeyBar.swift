@@ -14,14 +14,14 @@ extension Model {
         "Page Down", "Page Up", ":", "=", "x", "H", "M", "|", "#", "s", "Space", "Left", "Right", "Home", "End", "b",
         "[",
         "]", "r", "/", "u",
-    ]
+    ].compactMap { Key(named: $0) }
     /// The keys that act on the selected node.
     private static let nodeKeys = ["x", "z", "i", "t", "@", "c", "Enter"]
 
     /// Returns the keys among these that work now and are worth knowing.
-    private func hints(for names: [String]) -> [Button] {
-        names.compactMap { name in
-            guard let binding = Key(named: name).flatMap({ binding(of: $0) }),
+    private func hints(for keys: [Key]) -> [Button] {
+        keys.compactMap { key in
+            guard let binding = binding(of: key),
                 limit(on: binding.help.capability) == nil, let effect = binding.hint(self)
             else { return nil }
             return Button(binding.shortForm, effect)
@@ -33,7 +33,10 @@ extension Model {
         let close = Button("Esc", "close")
         switch mode {
         case .watching:
-            return (notice.lines(in: size).count > 1 ? [] : hints(for: Model.barKeys), hints(for: ["?", "q"]))
+            return (
+                notice.lines(in: size).count > 1 ? [] : hints(for: Model.barKeys),
+                hints(for: [.character("?"), .character("q")])
+            )
         case .prompt: return ([], [])
         case .filter: return ([Button("Enter", "keep the filter")], [Button("Esc", "show all events")])
         case .actions(let chosen):

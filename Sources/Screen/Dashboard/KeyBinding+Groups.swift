@@ -134,7 +134,7 @@ extension KeyBinding {
         KeyBinding(
             "M", needs: .options,
             does: "Switch PreVote and CheckQuorum off, as in the paper, or on. Without them, a cut-off leader stays.",
-            hint: { $0.isLive && $0.canKeepTwoLeaders && $0.present.groups.count > 1 ? "two leaders" : nil }
+            hint: { $0.isLive ? $0.modeHint : nil }
         ) { $0.switchMode() },
     ]
 
@@ -258,6 +258,12 @@ extension Model {
     /// Whether the lesson's question on the screen is open.
     var isAsking: Bool {
         if case .question(_, isAnswered: false)? = lecture?.slide { true } else { false }
+    }
+
+    /// What `M` does now, if that is worth knowing.
+    fileprivate var modeHint: String? {
+        if canKeepTwoLeaders { return present.groups.count > 1 ? "two leaders" : nil }
+        return present.settings?.mode == .paper ? "turn CheckQuorum on" : nil
     }
 
     /// The digit that is being carried out.

@@ -17,6 +17,8 @@ struct KeyBinding: Sendable {
 
     let help: HelpEntry
     let keys: [Key]
+    /// The keys to press, without those that choose something afterwards.
+    let shortForm: String
     let reach: Reach
     /// True if the key acts on a pane, so that it opens the details.
     let isForPanes: Bool
@@ -38,14 +40,17 @@ struct KeyBinding: Sendable {
     ) {
         help = HelpEntry(forms.joined(separator: " or "), needs: capability, does: sentence)
         self.isForPanes = isForPanes
+        // Many laptops have no Page Down.
+        let form = forms.first { !$0.hasPrefix("Page ") } ?? forms[0]
+        shortForm = form.replacing(" 1-9", with: "").replacing("| |", with: "|")
         keys = forms.flatMap(KeyBinding.keys)
         (self.reach, self.holds, self.hint, self.question, self.action) = (reach, holds, hint, question, action)
     }
 
-    /// The keys to press, without those that choose something afterwards. Many laptops have no Page Down.
-    var shortForm: String {
-        let form = help.forms.first { !$0.hasPrefix("Page ") } ?? help.forms[0]
-        return form.replacing(" 1-9", with: "").replacing("| |", with: "|")
+    /// The bindings of each key, in the order of the help. Every frame asks for those of the key bar.
+    fileprivate static let byKey: [Key: [KeyBinding]] = groups.flatMap { $0.bindings }.reduce(into: [:]) {
+        all, binding in
+        for key in binding.keys { all[key, default: []].append(binding) }
     }
 
     /// Returns the keys that a form such as `x`, `r r` or `Page Down` begins with.
@@ -59,7 +64,7 @@ struct KeyBinding: Sendable {
 extension Model {
     /// The binding of a key at this moment.
     func binding(of key: Key) -> KeyBinding? {
-        KeyBinding.groups.lazy.flatMap { $0.bindings }.first { $0.keys.contains(key) && $0.holds(self) }
+        KeyBinding.byKey[key]?.first { $0.holds(self) }
     }
 
     /// Why the cluster lacks what a key needs; `nil` if it has it.

@@ -13,8 +13,10 @@ struct Keyboard: Sendable {
     fileprivate var waiting: [Key] = []
     /// The screen before the word's first letter; `nil` if the cluster was replaced since.
     fileprivate var before: Screen?
-    /// The command that reverts the fault of the word's first letter.
-    fileprivate var remedy: Command?
+    /// The commands that revert what the word's first letters have done to the cluster.
+    fileprivate var remedies: [Command] = []
+    /// How long ``waiting`` waits.
+    fileprivate var delay = Keyboard.pause
     fileprivate var repeated: Repetition?
 
     fileprivate enum Repetition: Sendable {
@@ -39,16 +41,29 @@ struct Keyboard: Sendable {
     fileprivate static let longPause: Int64 = 2_000_000_000
     /// No keyboard repeats a key this fast, so a program has sent it.
     fileprivate static let instant: Int64 = 5_000_000
+    /// The time that the cluster gets to report the effect of a key, before another key depends on that.
+    fileprivate static let report: Int64 = 60_000_000
+    /// The keys whose effect depends on the state of the node.
+    fileprivate static let toggles: [Key] = [.character("x"), .character("z")]
     /// The keys that cause or undo faults, and are among the first two letters of commands.
     fileprivate static let waitingLetters = "witu"
 
-    mutating func forgetScreen() { (before, remedy) = (nil, nil) }
+    mutating func forgetScreen() { (before, remedies) = (nil, []) }
+}
+
+/// A click on the screen, at a real time.
+struct Click: Sendable {
+    fileprivate let target: MouseTarget?
+    fileprivate let mouse: Mouse
+    fileprivate let time: Int64
+
+    fileprivate static let doubleGap: Int64 = 400_000_000
 }
 
 extension Model {
     /// The real time at which the model needs ``DashboardMessage/silence``; `nil` if no key waits.
     package var keyDeadline: Int64? {
-        keyboard.waiting.isEmpty && keyboard.repeated == nil ? nil : keyboard.lastPress + Keyboard.pause
+        keyboard.waiting.isEmpty && keyboard.repeated == nil ? nil : keyboard.lastPress + keyboard.delay
     }
 
     /// Handles a key from a keyboard, pressed at this real time.
@@ -56,7 +71,14 @@ extension Model {
         let gap = time - keyboard.lastPress
         keyboard.lastPress = time
         if takesRepeat(key, after: gap) || continuesWord(with: key, after: gap) { return }
+        let isAfterWaiting = !keyboard.waiting.isEmpty
         endKeys()
+        if isAfterWaiting, Keyboard.toggles.contains(key) {
+            keyboard.waiting = [key]
+            keyboard.delay = Keyboard.report
+            return
+        }
+        if case .mouse(let mouse) = key, isSlip(mouse, at: time) { return }
         guard key != unconfirmed else {
             keyboard.repeated = .confirming(key)
             return
@@ -102,6 +124,22 @@ extension Model {
         }
     }
 
+    // MARK: - Double clicks
+
+    /// Whether a click is the second of a double click, and another button has come under the pointer since the first.
+    private mutating func isSlip(_ mouse: Mouse, at time: Int64) -> Bool {
+        guard mouse.action == .press else { return false }
+        let click = Click(target: target(row: mouse.row, column: mouse.column), mouse: mouse, time: time)
+        guard let last = lastClick, time - last.time < Click.doubleGap, last.mouse == mouse,
+            last.target != click.target,
+            case .button? = last.target
+        else {
+            lastClick = click
+            return false
+        }
+        return true
+    }
+
     // MARK: - Commands without the colon
 
     /// Adds a key to the word, or opens the prompt with it. Returns false if the key doesn't belong to the word.
@@ -116,12 +154,14 @@ extension Model {
         let isCommand = Vocabulary.beginsCommand(longer.lowercased())
         // Two keys that work, such as `t` and `i`, stay keys, although a command begins with them.
         let isText = isCommand ? isIdle || longer.count > 2 : isIdle && isWaiting
-        if isText || letter == "=" && longer.count == 2 {
+        // An assignment begins with `x=` or `x =`.
+        let name = keyboard.word.filter { $0 != " " }
+        if isText || letter == "=" && name.count == 1 {
             openPrompt(withWord: longer)
             if key == .enter { act(key) }
             return true
         }
-        guard isCommand, letter.isLetter else { return false }
+        guard isCommand && letter.isLetter || key == .character(" ") && longer.count == 2 else { return false }
         add(letter)
         return true
     }
@@ -133,9 +173,14 @@ extension Model {
         }
         let count = effects.count
         act(.character(letter))
-        for case .perform(.nodes(let action, let nodes)) in effects.dropFirst(count) {
-            if action == .kill { keyboard.remedy = .nodes(.revive, nodes) }
-            if action == .pause { keyboard.remedy = .nodes(.resume, nodes) }
+        for case .perform(let command) in effects.dropFirst(count) {
+            switch command {
+            case .nodes(.kill, let nodes): keyboard.remedies.append(.nodes(.revive, nodes))
+            case .nodes(.pause, let nodes): keyboard.remedies.append(.nodes(.resume, nodes))
+            case .freeze: keyboard.remedies.append(.thaw)
+            case .thaw: keyboard.remedies.append(.freeze)
+            default: break
+            }
         }
     }
 
@@ -149,7 +194,7 @@ extension Model {
             if let shown = lecture?.shown { _ = lecture?.turn(by: before.slide - shown) }
         }
         // In `x=1`, the `x` has acted at once.
-        if let remedy = keyboard.remedy { effects.append(.perform(remedy)) }
+        for remedy in keyboard.remedies.reversed() { effects.append(.perform(remedy)) }
         keyboard = Keyboard()
         unconfirmed = nil
         notice = Notice("")

@@ -67,7 +67,10 @@ package struct Model: Sendable {
     /// The letter that has chosen an action in the help. With a second letter, it becomes a search.
     var typedInActions = ""
     /// The number that a key has written last.
-    var lastWritten = 0
+    var lastWritten: Int64 = 0
+    var lastClick: Click?
+    /// Why the cluster must keep its nodes, although it could be replaced; `nil` if it needn't.
+    package var sizeLimit: String?
     /// The client command that was typed last, and the number of its call; `nil` once it has its result.
     var openCall: (call: UInt64, line: String)?
     /// The clock rate that the user chose, in seconds of cluster time per second of real time. It stays the same while

@@ -101,7 +101,7 @@ extension Model {
         guard !clusterState.isDerived, let mode = clusterState.settings?.mode else { return [] }
         if mode == .paper {
             return [
-                (lecture == nil ? "CheckQuorum off" : "as in the paper", size.columns >= 100 || lecture == nil ? 1 : 3)
+                (lecture == nil ? "CheckQuorum off" : "as in the paper", size.columns >= 100 ? 2 : 3)
             ]
         }
         return size.columns >= 100 ? [("CheckQuorum on", 4)] : []

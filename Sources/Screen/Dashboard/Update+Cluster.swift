@@ -65,13 +65,13 @@ extension Model {
     private static let writtenKey = Bytes("x".utf8)
 
     /// The number after the highest one that was written to the key `x`.
-    var nextValue: Int {
+    var nextValue: Int64 {
         let key = Model.writtenKey
         let sent = shownService.operations.suffix(20).compactMap { operation -> Bytes? in
             if case .write(.set(key, let value)) = operation.call.request { value } else { nil }
         }
         let values = sent + clusterState.nodes.compactMap { $0.store[key] }
-        let numbers = values.compactMap { Int32(String(decoding: $0, as: UTF8.self)) }.map { Int($0) }
+        let numbers = values.compactMap { Int32(String(decoding: $0, as: UTF8.self)) }.map { Int64($0) }
         // The events of the last press may not have arrived yet.
         return max(lastWritten, numbers.max() ?? 0) + 1
     }
@@ -89,7 +89,7 @@ extension Model {
     var resizeRefusal: String? {
         if isReplay { return "a replay can't be changed: start raft-tui without a trace" }
         if display.isWriting { return "the line cluster of your script sets the number of nodes" }
-        return hasPhones ? nil : limits[.reset]
+        return sizeLimit ?? (hasPhones ? nil : limits[.reset])
     }
 
     /// Whether a client has written to this cluster, or its disks had data at the start.
@@ -108,7 +108,9 @@ extension Model {
     /// The question while a new cluster is offered.
     func sizeQuestion(for count: Int?) -> String {
         let loss = lecture != nil ? "ends the lesson" : hasData ? "deletes all data" : nil
-        guard let count else { return "How many nodes?" + (loss.map { " A new cluster \($0)." } ?? "") }
+        guard let count else {
+            return "How many nodes?" + (loss.map { " A new cluster \($0)." } ?? " A new cluster starts.")
+        }
         return "Start \(count.of("new node", "new nodes"))?" + (loss.map { " That \($0)." } ?? "")
     }
 

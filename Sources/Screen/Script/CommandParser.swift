@@ -97,7 +97,7 @@ extension LineParser {
 
     /// Reads the number of a node that needn't exist yet.
     private mutating func newNode() throws(ScriptError) -> NodeID {
-        let token = try require("the new node's number, like 6,")
+        let token = try require("the new node's number" + (nodes.map { ", like \($0 + 1)," } ?? ""))
         let digits = token.text.hasPrefix("n") ? token.text.dropFirst() : token.text[...]
         guard let number = Int(digits), (1...CommandPlanner.nodesMax).contains(number) else {
             throw ScriptError(

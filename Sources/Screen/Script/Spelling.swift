@@ -2,8 +2,9 @@
 package enum Spelling {
     /// `; did you mean 'kill'?`, or `otherwise` if no name is similar.
     package static func hint(for word: String, among names: [String], otherwise: String = "") -> String {
-        guard let nearest = names.min(by: { distance(word, $0) < distance(word, $1) }) else { return otherwise }
-        return distance(word, nearest) <= max(1, nearest.count / 3) ? "; did you mean '\(nearest)'?" : otherwise
+        let distances = names.map { (name: $0, distance: distance(word, $0)) }
+        guard let nearest = distances.min(by: { $0.distance < $1.distance }) else { return otherwise }
+        return nearest.distance <= max(1, nearest.name.count / 3) ? "; did you mean '\(nearest.name)'?" : otherwise
     }
 
     /// The end of a sentence about `word`: the same hint, or a full stop.

@@ -23,7 +23,8 @@ package enum Vocabulary {
         "slower": ["slow", "slow down"],
         "faster": ["fast", "speed up"],
         "status": [
-            "state", "info", "show", "inspect", "ps", "ping", "leader", "who", "members", "member list", "list nodes",
+            "state", "info", "show", "inspect", "view", "ps", "ping", "leader", "who", "members", "member list",
+            "list nodes",
             "endpoint status", "term",
         ],
         "log": ["logs", "show log", "show logs"],
@@ -42,6 +43,8 @@ package enum Vocabulary {
         "set x 1 sends a write to the leader": ["request", "propose", "append", "submit", "send", "client", "commit"],
         "get x reads a key, and the screen shows each node's store": ["watch"],
         "raft-tui soak runs nodes under random faults": ["nemesis", "chaos"],
+        "for two leaders, press M, and then | twice": ["two"],
+        "kill 2 turns a node off, and revive 2 on": ["turn"],
     ]
 
     /// Returns the main name for a name of one or two words; `nil` if it is no synonym.

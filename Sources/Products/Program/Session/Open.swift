@@ -59,6 +59,7 @@ struct DashboardOptions: ParsableArguments {
             case .program(let command): ProgramCluster.source(command, clusterOptions)
             }
         var options = Session.Options(open: source, screen: screen, trace: trace, lecture: lecture, firstStep: step)
+        options.dataDirectory = clusterOptions.dataDir
         if on == .raft {
             // Without `--speed`, the clock starts at full speed, and slows down once a leader is elected.
             options.speed = clusterOptions.speed?.rate ?? 1

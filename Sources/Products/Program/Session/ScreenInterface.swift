@@ -49,6 +49,7 @@ final class ScreenInterface: UserInterface {
             size: terminal.size, isASCII: isASCII, history: history.lines, speed: options.speed,
             slowsTo: options.slowsTo, isReplay: cluster is Replay, limits: cluster.limits, display: display,
             frameBytes: { $0.frame(number: $1) })
+        model.sizeLimit = options.dataDirectory.map(ClusterRequest.sizeLimit)
     }
 
     var auditedState: AuditedState { model.auditedState }

@@ -18,9 +18,12 @@ struct ClusterRequest {
     /// Throws if the user would go on without the data directory, and lose what seems to be kept there.
     func check(dataDirectory: String?) throws {
         guard let dataDirectory, beginning != nil, !isForScript else { return }
-        throw Failure(
-            "the nodes belong to \(dataDirectory): use add and remove, or start raft-tui with -n and another --data-dir"
-        )
+        throw Failure(ClusterRequest.sizeLimit(of: dataDirectory))
+    }
+
+    /// Why nodes with a data directory aren't replaced by another number of nodes.
+    static func sizeLimit(of dataDirectory: String) -> String {
+        "the nodes belong to \(dataDirectory): use add and remove, or start raft-tui with -n and another --data-dir"
     }
 }
 
@@ -47,6 +50,8 @@ extension Session {
         /// The rate of the cluster's clock at the start, and after the first election.
         var speed = 1.0
         var slowsTo: Double?
+        /// The directory in which the nodes' disks outlast the session.
+        var dataDirectory: String?
         /// A sentence to show at the start.
         var warning: String?
         /// The nodes' HTTP servers.
