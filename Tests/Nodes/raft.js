@@ -12,6 +12,14 @@ const store = new Map();
 const requests = new Map();
 const waiting = new Map();
 let next = {}, match = {}, votes = new Set(), lastId = 0, timer;
+// In simulated time: the time of the last tick, and the state of the random numbers.
+let now, seed;
+
+function random() {
+  if (seed === undefined) return Math.random();
+  seed = (Math.imul(seed, 1664525) + 1013904223) >>> 0;
+  return seed / 2 ** 32;
+}
 
 const answer = (message, body) => send(message.src, {...body, in_reply_to: message.body.msg_id});
 const lastTerm = () => (node.log.length ? node.log[node.log.length - 1].Term : 0);
@@ -37,9 +45,10 @@ function ask(peer, type, args) {
 }
 
 function restartTimer() {
-  clearTimeout(timer);
-  const time = node.role === "leader" ? HEARTBEAT : 400 + 400 * Math.random();
-  timer = setTimeout(node.role === "leader" ? beat : campaign, time);
+  const time = node.role === "leader" ? HEARTBEAT : 400 + 400 * random();
+  const action = node.role === "leader" ? beat : campaign;
+  if (now === undefined) clearTimeout(timer);
+  timer = now === undefined ? setTimeout(action, time) : {action, due: now + time};
 }
 
 function adopt(term) {
@@ -104,10 +113,17 @@ function perform({type, key, value, from, to}) {
 const handlers = {
   init(message, body) {
     node.name = body.node_id;
+    seed = body.seed;
     node.peers = body.node_ids.filter((name) => name !== node.name);
     if (fs.existsSync(file)) [node.term, node.votedFor, node.log] = JSON.parse(fs.readFileSync(file));
     restartTimer();
     answer(message, {type: "init_ok"});
+  },
+  tick(message, body) {
+    now = body.now;
+    body.messages.forEach(handle);
+    if (timer.due <= now) timer.action();
+    answer(message, {type: "tick_ok", wait: Math.ceil(timer.due - now)});
   },
   RequestVote(message, {args}) {
     adopt(args.Term);
@@ -173,10 +189,12 @@ function client(message, body) {
   commit();
 }
 
-readline.createInterface({input: process.stdin}).on("line", (line) => {
-  const message = JSON.parse(line);
+function handle(message) {
   const {body} = message;
   const asked = requests.get(body.in_reply_to);
   requests.delete(body.in_reply_to);
   (handlers[body.type] ?? client)(message, body, asked);
-}).on("close", () => process.exit(0));
+}
+
+const lines = readline.createInterface({input: process.stdin});
+lines.on("line", (line) => handle(JSON.parse(line))).on("close", () => process.exit(0));

@@ -79,7 +79,12 @@ class Node:
         self.requests, self.last_id = {}, 0
         self.relayed, self.numbered, self.last_relay = {}, {}, 1_000_000
         self.beat = 0
+        # The time of the last tick; None in real time.
+        self.simulated = None
         self.restart_timer()
+
+    def now(self):
+        return time.monotonic() if self.simulated is None else self.simulated
 
     # Messages
 
@@ -116,7 +121,7 @@ class Node:
     # Elections
 
     def restart_timer(self):
-        self.deadline = time.monotonic() + random.uniform(*TIMEOUT)
+        self.deadline = self.now() + random.uniform(*TIMEOUT)
 
     def last_term(self):
         return self.log[-1]["term"] if self.log else 0
@@ -130,7 +135,7 @@ class Node:
 
     def campaign(self):
         if wrong("no-retry") and self.role == "candidate":
-            return
+            return self.restart_timer()
         self.role, self.leader = "candidate", None
         self.term, self.vote, self.votes = self.term + 1, self.name, {self.name}
         self.save()
@@ -295,6 +300,7 @@ class Node:
     def init(self, message, body):
         self.name = body["node_id"]
         self.peers = [node for node in body["node_ids"] if node != self.name]
+        random.seed(body.get("seed"))
         self.load()
         self.restart_timer()
         self.answer(message, {"type": "init_ok"})
@@ -302,7 +308,7 @@ class Node:
     def handle(self, message):
         body = read(message["body"])
         kind = body["type"]
-        if wrong("restless"):
+        if wrong("restless") and kind != "tick":
             self.restart_timer()
         if kind in ("read", "write", "cas"):
             self.request(message, body)
@@ -319,8 +325,8 @@ class Node:
         else:
             getattr(self, kind)(message, body)
 
-    def tick(self):
-        now = time.monotonic()
+    def check_timer(self):
+        now = self.now()
         if self.role == "leader" and now >= self.beat:
             self.beat = now + HEARTBEAT
             for peer in self.peers:
@@ -328,18 +334,28 @@ class Node:
         elif self.role != "leader" and self.name and now >= self.deadline:
             self.campaign()
 
+    def time_left(self):
+        return max(0, (self.beat if self.role == "leader" else self.deadline) - self.now())
+
+    def tick(self, message, body):
+        self.simulated = body["now"] / 1000
+        for inner in body["messages"]:
+            self.handle(inner)
+        self.check_timer()
+        self.answer(message, {"type": "tick_ok", "wait": int(1000 * self.time_left()) + 1})
+
     def run(self):
         rest = b""
         while True:
-            end = self.beat if self.role == "leader" else self.deadline
-            if select.select([0], [], [], max(0, min(end - time.monotonic(), 1)))[0]:
+            if select.select([0], [], [], min(self.time_left(), 1) if self.simulated is None else None)[0]:
                 data = os.read(0, 1 << 16)
                 if not data:
                     return
                 *lines, rest = (rest + data).split(b"\n")
                 for line in lines:
                     self.handle(json.loads(line))
-            self.tick()
+            if self.simulated is None:
+                self.check_timer()
 
 
 if __name__ == "__main__":

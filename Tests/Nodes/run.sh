@@ -2,20 +2,19 @@
 # Examines the nodes beside this.
 #
 # usage: run.sh BINARY          the clock, the lessons, and each wrong node in its own scenario, in one of four forms
-#        run.sh BINARY exams    three whole exams of correct nodes
+#        run.sh BINARY exams    whole exams of correct nodes
 #
-# These are real processes in real time, so a busy machine can spoil any single run. A check fails only if all its
-# attempts fail. many.sh counts the verdicts of single runs.
+# The nodes run in simulated time, so a verdict depends on the seed alone. SEED names another one. The checks in real
+# time hold on a machine of any speed. many.sh counts the verdicts in real time.
 set -uo pipefail
 binary=$(realpath "$1")
 cd "${0%/*}"
 export TMPDIR=$(mktemp -d)
 trap 'rm -rf "$TMPDIR"' EXIT
-# A version manager's python3 is a script, which takes longer to start than an election.
+# A version manager's python3 is a script, which is slow to start.
 python="'$(python3 -c 'import sys; print(sys.executable)')' -S raft.py"
+simulated=(--simulated --seed "${SEED:-1}")
 failures=0
-# The seconds before each attempt. They grow, so that a busy moment can pass.
-pauses="0 0 1 2 5 10 20 40"
 
 # report NAME COMMAND...: runs a command, and prints its output if it fails.
 report() {
@@ -23,61 +22,48 @@ report() {
     shift
     if output=$("$@" 2>&1); then
         echo "ok: $name"
-        grep '^attempt failed' <<<"$output"
     else
         printf 'FAILED: %s\n%s\n' "$name" "$output"
-        # The result is known, so the other checks needn't take long.
-        failures=1 pauses=0
+        failures=1
     fi
-}
-
-# retry COMMAND...: runs a command until it succeeds.
-retry() {
-    local pause
-    for pause in $pauses; do
-        sleep "$pause"
-        "$@" && return
-        echo "attempt failed: $*"
-    done
-    return 1
 }
 
 # says VERDICT SCENARIO COMMAND: the exam says this about a node.
 says() {
     local output
-    output=$("$binary" exam "$3" --only "$2" 2>&1)
+    output=$("$binary" exam "$3" --only "$2" "${simulated[@]}" 2>&1)
     echo "$output"
     grep -q "^$2 *$1" <<<"$output"
 }
 
-# holds COMMAND: a whole exam breaks no rule, and each scenario holds in it or in a later attempt. Delays never excuse
-# BROKEN.
+# holds COMMAND: every scenario of a whole exam holds.
 holds() {
-    local scenario
-    "$binary" exam "$1" --random 1 | tee "$TMPDIR/exam" || return
-    for scenario in $(awk '/^[a-z]/ && $2 != "held" { print $1 }' "$TMPDIR/exam"); do
-        retry says held "$scenario" "$1" || return
-    done
+    "$binary" exam "$1" --random 1 "${simulated[@]}" | tee "$TMPDIR/exam" &&
+        [ "$(grep -c ' held$' "$TMPDIR/exam")" = $(($(ls ../../Sources/Screen/Script/Mistakes | wc -l) + 1)) ]
 }
 
-# flood.raft passes twice, and no attempt accuses the node.
-flood() {
-    for _ in 1 2; do retry "$binary" run --on "$python" flood.raft || exit; done | tee "$TMPDIR/flood" &&
-        ! grep -q leader-completeness "$TMPDIR/flood"
+# The same seed gives the same trace, and another seed another one.
+repeats() {
+    local run
+    for run in 7a 7b 8a; do
+        "$binary" run --on "$python" --simulated --seed ${run%?} --trace "$TMPDIR/$run" failover.raft || return
+    done
+    cmp "$TMPDIR/7a" "$TMPDIR/7b" && ! cmp "$TMPDIR/7a" "$TMPDIR/8a"
 }
 
 # The clock library in a program that waits as neither Python nor JavaScript does.
 waits() {
     local sources=../../Sources/System/CNodeClock
-    rm -f "$TMPDIR"/page*
     $(command -v clang cc | head -n 1) -O1 -pthread -I $sources/include waits.c $sources/NodeClock.c -o "$TMPDIR/waits" &&
         "$TMPDIR/waits" "$TMPDIR/page" &&
-        LD_PRELOAD=$PWD/../../.build/libraft-tui-clock.so RAFT_TUI_CLOCK=$TMPDIR/page timeout 120 "$TMPDIR/waits"
+        LD_PRELOAD=$PWD/../../.build/libraft-tui-clock.so RAFT_TUI_CLOCK=$TMPDIR/page timeout 240 "$TMPDIR/waits"
 }
 
 if [ "${2:-}" = exams ]; then
     report "raft.js has no mistake" holds 'node raft.js'
     for form in struct typed; do FORM=$form report "raft.py has no mistake in the form $form" holds "$python"; done
+    # Delays can keep a scenario from being reached, but they never excuse BROKEN.
+    report "raft.js isn't accused in real time" "$binary" exam 'node raft.js' --random 1
     exit $failures
 fi
 
@@ -88,18 +74,18 @@ finds() {
     local mistake form
     for mistake in "${@:2}"; do
         form=${forms[count++ % ${#forms[@]}]}
-        FORM=$form MISTAKE=$mistake report "$mistake in the form $form" retry says "$1" "$mistake" "$python"
+        FORM=$form MISTAKE=$mistake report "$mistake in the form $form" says "$1" "$mistake" "$python"
     done
 }
 
 finds BROKEN stale-replies lost-vote longest-log blind-heartbeat cut-always match-by-length old-term-commit old-copies \
-    commit-unbounded early-answer old-clients followers forgetful second-vote
-# On a busy machine, another election ends the old leader's term before the proof is complete.
-finds '\(BROKEN\|suspected\)' no-step-down
+    commit-unbounded early-answer old-clients followers forgetful second-vote no-step-down
 finds suspected no-retry restless old-leader late-term two-crashes
 for lesson in ../../Sources/Screen/Script/Lessons/*.nodes.raft; do
-    report "${lesson##*/}" retry "$binary" run --on "$python" "$lesson"
+    report "${lesson##*/}" "$binary" run --on "$python" "${simulated[@]}" "$lesson"
 done
-FORM=unpaired report flood.raft flood
-report "waits follow the clock" retry waits
+FORM=unpaired report flood.raft "$binary" run --on "$python" "${simulated[@]}" flood.raft
+report "a seed repeats a run" repeats
+report "a failover in real time" "$binary" run --on "$python" failover.raft
+[ "$(uname)" != Linux ] || report "waits follow the clock" waits
 exit $failures

@@ -35,10 +35,11 @@ static double seconds(void) {
     return (double)time.tv_sec + (double)time.tv_nsec / 1e9;
 }
 
-// Ends the program if a wait that began at `start` was too short or too long. A busy machine may be a second late.
+// Ends the program if a wait that began at `start` was too short. One that follows the real time instead takes five
+// minutes, so that `timeout` ends the program.
 static void check(const char *name, double start, double expected) {
     double passed = seconds() - start;
-    if (passed >= expected && passed < expected + RATE) return;
+    if (passed >= expected) return;
     printf("%s took %.1f seconds instead of %.0f\n", name, passed, expected);
     exit(1);
 }
@@ -99,10 +100,11 @@ static void check_descriptor_timers(void) {
     time = after(600, 60);
     timerfd_settime(timer, 0, &time, NULL);
     sleep(630);
-    require(expirations(timer) >= 1, "a timer didn't expire");
-    sleep(600);
     uint64_t number = expirations(timer);
-    require(number >= 9 && number < 40, "a periodic timer has lost expirations");
+    sleep(600);
+    number += expirations(timer);
+    require(number >= 10, "a periodic timer has lost expirations");
+    require(600 + 60 * (double)(number - 1) <= seconds() - start, "a periodic timer has expired too often");
     timerfd_gettime(timer, &old);
     require(old.it_interval.tv_sec == 60 && old.it_value.tv_sec < 60, "the time to a timer's expiration is wrong");
     sleep(90);
@@ -118,12 +120,12 @@ static void check_descriptor_timers(void) {
     check("a timer of a frozen clock", start, 360);
 
     start = seconds();
-    time = after(36000, 0);
+    time = after(300 * RATE, 0);
     timerfd_settime(timer, 0, &time, NULL);
-    set_rates("180000");
+    set_rates("1800000");
     expirations(timer);
     set_rates("1800");
-    require(seconds() - start < 36000 + 180000, "a timer doesn't follow a faster clock");
+    check("a timer of a faster clock", start, 300 * RATE);
     close(timer);
 }
 
@@ -145,6 +147,10 @@ static void check_signal_timers(void) {
     for (int i = 0; i < 2; i++) sigwait(&signals, &signal);
     check("setitimer", start, 300);
     require(alarm(0) > 0, "a periodic timer has stopped");
+    // On a busy machine, it has expired once more.
+    sigset_t pending;
+    sigpending(&pending);
+    if (sigismember(&pending, SIGALRM)) sigwait(&signals, &signal);
 
     start = seconds();
     timer_t timer;
@@ -172,13 +178,15 @@ static void check_descriptors(void) {
 
     int timer = timerfd_create(CLOCK_REALTIME, 0);
     struct itimerspec end = after(300, 0);
+    start = seconds();
     timerfd_settime(timer, 0, &end, NULL);
     fd_set files;
     FD_ZERO(&files);
     FD_SET(timer, &files);
-    struct timeval left = {.tv_sec = 3600};
+    struct timeval left = {.tv_sec = 300 * RATE};
     require(select(timer + 1, &files, NULL, NULL, &left) == 1, "select doesn't see a timer");
-    require(left.tv_sec > 3300 - RATE && left.tv_sec <= 3300, "select returns a wrong time left");
+    double waited = (double)(300 * RATE - left.tv_sec);
+    require(waited >= 0 && waited <= seconds() - start + 1, "select returns a wrong time left");
     left.tv_sec = 300;
     select(0, NULL, NULL, NULL, &left);
     require(left.tv_sec == 0 && left.tv_usec == 0, "select returns a time left after its time-out");
@@ -192,7 +200,7 @@ static void check_lookup(void) {
     struct timespec time;
     double start = seconds();
     read_clock(CLOCK_MONOTONIC, &time);
-    require((double)time.tv_sec >= start - 1 && (double)time.tv_sec < start + RATE, "librt has another clock");
+    require((double)time.tv_sec >= start - 1 && (double)time.tv_sec <= seconds(), "librt has another clock");
     require(dlsym(dlopen("librt.so.1", RTLD_LAZY), "clock_getres") != NULL, "librt lacks a function");
 }
 
@@ -215,7 +223,7 @@ static void *play(void *own) {
     for (int round = 0; round < 20000; round++) {
         pthread_mutex_lock(&mutex);
         while (turn != *(int *)own) {
-            if (wait_seconds(3600)) lost++;
+            if (wait_seconds(60 * RATE)) lost++;
         }
         turn = !turn;
         pthread_mutex_unlock(&mutex);

@@ -34,7 +34,7 @@ struct ProgramMessagesTests {
         let file = URL(filePath: #filePath).appending(path: "../../../Sources/Others/ProgramCluster/README.md")
             .standardized
         let texts = try String(contentsOf: file, encoding: .utf8).split(separator: "\n").filter {
-            $0.hasPrefix("{\"src\"")
+            $0.hasPrefix("{\"src\"") && !$0.contains("\"tick")
         }
         let lines = try texts.map { text in
             let line = try #require(JSONValue(Array(text.utf8)))

@@ -1,6 +1,6 @@
 import CNodeClock
 import ClusterTime
-import FoundationEssentials
+import Essentials
 import Platform
 import RaftCore
 
@@ -35,9 +35,8 @@ final class NodeClock {
 
     /// The library beside this program, where `make install` has put it, or where `make build` has.
     static let path: String? = {
-        guard let program = realpath("/proc/self/exe", nil) else { return nil }
-        defer { free(program) }
-        let directory = String(cString: program).split(separator: "/").dropLast().map { "/\($0)" }.joined()
+        guard let program = System.programPath else { return nil }
+        let directory = program.split(separator: "/").dropLast().map { "/\($0)" }.joined()
         return ["", "../lib/raft-tui/", "../../"].map { "\(directory)/\($0)\(library)" }.first { access($0, R_OK) == 0 }
     }()
 

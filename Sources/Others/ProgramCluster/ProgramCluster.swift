@@ -20,6 +20,8 @@ package final class ProgramCluster: RunningCluster {
         package var latency: ClosedRange<Interval> = .milliseconds(10) ... .milliseconds(30)
         /// The rate of the cluster's clock.
         package var speed = 1.0
+        /// The seed of a run in simulated time, in which the nodes take the time as an input; `nil` for real time.
+        package var seed: UInt64?
         /// What is known of the program's messages from an earlier cluster.
         package var reader = MessageReader()
         /// The number of the last event and its time, if this cluster replaces another: the events continue from there.
@@ -38,6 +40,7 @@ package final class ProgramCluster: RunningCluster {
     package let command: ProgramCommand
     /// True if the nodes are phones.
     package let hasPhones: Bool
+    private let isSimulated: Bool
     private let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     private let inbox = Inbox<ProgramReport>()
     private let scratch: ScratchDirectory
@@ -54,9 +57,10 @@ package final class ProgramCluster: RunningCluster {
 
     package init(_ options: Options) throws(ProgramFailure) {
         (command, hasPhones) = (options.command, options.seats != nil)
+        isSimulated = options.seed != nil
         do throws(ProgramFailure) {
             if !hasPhones { try command.check() }
-            if options.speed != 1, !NodeClock.reaches(command.path ?? "") {
+            if options.speed != 1, !isSimulated, !NodeClock.reaches(command.path ?? "") {
                 throw ProgramFailure("no --speed for this program: \(ProgramCluster.ownClock)")
             }
         } catch {
@@ -72,14 +76,16 @@ package final class ProgramCluster: RunningCluster {
             throw ProgramFailure("\(error)")
         }
         let directory = scratch.path
-        clock = ClusterClock(rate: options.speed, from: options.beginning.at)
+        let (rate, start) = (options.speed, options.beginning.at)
+        clock = isSimulated ? .simulated(rate: rate, at: start) : ClusterClock(rate: rate, from: start)
         planner = CommandPlanner(nodes: nodes, settings: Settings(), speed: options.speed, latency: options.latency)
         let (loop, inbox, clock) = (group.next(), inbox, clock)
         let opened = loop.submit {
             NIOLoopBound(
                 ProgramNetwork(
                     options.command, nodes: nodes, latency: options.latency, directory: directory,
-                    beginning: options.beginning, clock: clock, reader: options.reader, loop: loop, inbox: inbox
+                    beginning: options.beginning, clock: clock, seed: options.seed, reader: options.reader, loop: loop,
+                    inbox: inbox
                 ),
                 eventLoop: loop)
         }
@@ -96,13 +102,16 @@ package final class ProgramCluster: RunningCluster {
             network.value.act { body(network.value) }
             inbox.put(.done)
         }
+        if isSimulated { try? network.eventLoop.flatSubmit { [network] in network.value.awaitNodes() }.wait() }
     }
 
     private static let ownClock = CommandError(
         "the nodes have their own clock: their program is in Go, linked statically, or makes system calls itself")
 
     /// Whether a node's process doesn't follow the cluster's clock.
-    package var hasOwnClock: Bool { ignoresClock || processes.values.contains { !NodeClock.reaches($0) } }
+    package var hasOwnClock: Bool {
+        ignoresClock || !isSimulated && processes.values.contains { !NodeClock.reaches($0) }
+    }
 
     // MARK: - The cluster
 
@@ -126,7 +135,7 @@ package final class ProgramCluster: RunningCluster {
     package func refusal(of capability: Capability) -> CommandError? {
         switch capability {
         case .load where hasPhones: CommandError("the logs of phones are too short for a load")
-        case .clock where hasPhones, .calls, .faults, .messages, .load, .reset: nil
+        case .clock where hasPhones || isSimulated, .calls, .faults, .messages, .load, .reset: nil
         case .members: CommandError("the protocol of such nodes has no changes of members")
         case .powerCuts, .diskFaults, .preparedDisks: CommandError("the disks of such nodes can't be seen")
         case .snapshots: CommandError("the program decides when it takes snapshots")
@@ -200,6 +209,21 @@ package final class ProgramCluster: RunningCluster {
             }
         }
         return events
+    }
+
+    package func waitForEvents(until moment: Instant?, orReadable descriptor: Int32) {
+        if isSimulated, !isSettled || takeTurns(until: moment) { return }
+        RealTime.wait(forReadable: [inbox.descriptor, descriptor], nanoseconds: moment.flatMap(clock.realDelay))
+    }
+
+    /// Lets simulated time go on. Returns false if nothing is due.
+    private func takeTurns(until moment: Instant?) -> Bool {
+        let later = network.eventLoop.flatSubmit { [network] in
+            network.value.takeTurns(until: moment).map { $0 ? network.value.clock : nil }
+        }
+        guard let later = try? later.wait() else { return false }
+        clock = later
+        return true
     }
 
     /// What is known of the program's messages by now.

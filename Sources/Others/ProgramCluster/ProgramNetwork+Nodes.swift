@@ -24,6 +24,7 @@ extension ProgramNetwork {
                 self?.act { self?.noteEnd(of: node, process) }
             }
             let network = NIOLoopBound(self, eventLoop: loop)
+            turns?.expect(node)
             process.whenComplete { result in
                 network.value.act { network.value.begin(node, result, keepsData: keepsData) }
             }
@@ -39,6 +40,7 @@ extension ProgramNetwork {
         if clock.isFrozen { process.pause() }
         inbox.put(.started(node, process.process))
         greet(node, keepsData: keepsData)
+        endTurn(of: node)
     }
 
     /// Reports a node's start, and sends it its name.
@@ -46,13 +48,15 @@ extension ProgramNetwork {
         messages.pairing.restart(node)
         observer.start(node, forgets: !keepsData)
         let names = nodes.map { "\"\($0)\"" }.joined(separator: ",")
-        let greeting = #""type":"init","msg_id":1,"node_id":"\#(node)","node_ids":[\#(names)]"#
+        var greeting = #""type":"init","msg_id":1,"node_id":"\#(node)","node_ids":[\#(names)]"#
+        if let seed = turns?.random.below(1 << 31) { greeting += #","seed":\#(seed)"# }
         _ = write(Array(#"{"id":0,"src":"c0","dest":"\#(node)","body":{\#(greeting)}}"#.utf8), to: node)
     }
 
     func fail(_ node: NodeID, _ reason: String) {
         observer.fail(node, reason)
         inbox.put(.failed(node))
+        cancelTurns(of: node)
     }
 
     /// Handles a process that has closed its standard output, and so has ended by itself. Its last words may still
@@ -90,6 +94,7 @@ extension ProgramNetwork {
         paused.remove(node)
         starved[node] = nil
         processes.removeValue(forKey: node)?.end()
+        cancelTurns(of: node)
         phones?.seats.stop(node, wipes: wipes)
         phones?.awake.remove(node)
         if wipes {

@@ -33,6 +33,8 @@ final class ProgramNetwork {
     var processes: [NodeID: ProgramProcess] = [:]
     /// The phones that run the nodes in the place of processes.
     var phones: PhoneLines?
+    /// The nodes' turns; `nil` in real time.
+    var turns: Turns?
     var messages: ProgramMessages
     var timer: Scheduled<Void>?
     /// The nodes that are to win an election, with the last term of each attempt. No request of another node reaches
@@ -45,14 +47,15 @@ final class ProgramNetwork {
 
     init(
         _ command: ProgramCommand, nodes: [NodeID], latency: ClosedRange<Interval>, directory: String,
-        beginning: (sequence: UInt64, at: Instant), clock: ClusterClock, reader: MessageReader, loop: any EventLoop,
-        inbox: Inbox<ProgramReport>
+        beginning: (sequence: UInt64, at: Instant), clock: ClusterClock, seed: UInt64?, reader: MessageReader,
+        loop: any EventLoop, inbox: Inbox<ProgramReport>
     ) {
         (self.command, self.nodes, self.directory, self.loop, self.inbox) = (command, nodes, directory, loop, inbox)
         self.latency = latency
-        links = Switchboard(latency: latency, seed: .random(in: .min ... .max))
+        links = Switchboard(latency: latency, seed: seed ?? .random(in: .min ... .max))
+        turns = seed.map(Turns.init)
         self.clock = clock
-        nodeClock = NodeClock(following: clock, in: directory)
+        nodeClock = seed == nil ? NodeClock(following: clock, in: directory) : nil
         pace.change(toRate: clock.rate)
         observer = ShapeObserver(nodes: nodes.count, engine: command.name, beginning: beginning)
         messages = ProgramMessages(reader: reader)
@@ -86,9 +89,11 @@ final class ProgramNetwork {
             print("a line of more than \(LineReader.bytesMax >> 20) MB, which is left out: \(words)", by: node)
         case .tooMany where !isMessage:
             print("more than \(10 * LineReader.wordsMax) lines a second, so some are left out", by: node)
+        // The speed of the machine must leave no trace in simulated time.
+        case .tooMany where turns != nil: break
         case .tooMany:
             print("more than \(10 * LineReader.linesMax) lines a second, so it is slowed down", by: node)
-        case .whole(let bytes) where isMessage: handle(bytes, from: node)
+        case .whole(let bytes) where isMessage: turns == nil ? handle(bytes, from: node) : collect(bytes, from: node)
         case .whole(let bytes):
             let text = String(decoding: bytes.prefix(500), as: UTF8.self)
             lastWords[node, default: LastWords()].add(text)
@@ -104,7 +109,11 @@ final class ProgramNetwork {
             return print("no message, so print it to standard error: \(words)", by: node)
         }
         if let peer = nodes.first(where: { "\($0)" == receiver }) {
-            if peer != node { send(line, body, from: node, to: peer) } else { _ = processes[node]?.write(line) }
+            if peer != node {
+                send(line, body, from: node, to: peer)
+            } else if phones == nil {
+                _ = write(line, to: node)
+            }
         } else if receiver.hasPrefix("c") {
             let leader = observer.clusterState.leader?.id
             if let answer = clients.answer(body, from: node, leader: leader, at: clock.now) { end(answer) }
@@ -123,7 +132,11 @@ final class ProgramNetwork {
 
     /// Writes a line to a node. Returns false if it doesn't run, or too much waits for it.
     func write(_ line: [UInt8], to node: NodeID) -> Bool {
-        phones == nil ? processes[node]?.write(line) == true : writeToPhone(line, of: node)
+        guard phones == nil else { return writeToPhone(line, of: node) }
+        guard let process = processes[node] else { return false }
+        guard turns != nil else { return process.write(line) }
+        turns?.add(input: line, for: node)
+        return true
     }
 
     // MARK: - Messages
@@ -202,11 +215,13 @@ final class ProgramNetwork {
         inbox.put(.ownClock(clock))
     }
 
-    /// Calls ``act(_:)`` when the next message or client is due.
+    /// When the next message or client is due.
+    var deadline: Instant? { [links.deadline, clients.deadline, load?.deadline].compactMap { $0 }.min() }
+
+    /// Calls ``act(_:)`` at the ``deadline``.
     func schedule() {
         timer?.cancel()
-        let deadlines = [links.deadline, clients.deadline, load?.deadline].compactMap { $0 }
-        guard let delay = deadlines.min().flatMap(clock.realDelay) else { return }
+        guard turns == nil, let delay = deadline.flatMap(clock.realDelay) else { return }
         timer = loop.assumeIsolated().scheduleTask(in: .nanoseconds(delay)) { [weak self] in
             self?.act { self?.continueWork() }
         }

@@ -8,29 +8,48 @@ package struct ClusterClock: Sendable {
     package private(set) var rate: Double
     private var anchor: Instant
     private var anchoredAt: Int64
-    /// Whether the time goes on while the machine is suspended. It must where nodes are on several machines: the others
-    /// go on, so a leader's lease has to run out.
-    private let countsSuspensions: Bool
+    private let source: Source
+
+    /// What moves the time.
+    private enum Source: Sendable {
+        case realTime
+        /// Real time that goes on while the machine is suspended. It must where nodes are on several machines: the
+        /// others go on, so a leader's lease has to run out.
+        case realTimeWithSuspensions
+        /// Nothing: the clock's owner replaces it by a later one.
+        case simulation
+    }
 
     /// Creates a clock that starts now, at `anchor`.
     package init(rate: Double, from anchor: Instant = .zero) {
-        self.init(rate: rate, from: anchor, countsSuspensions: false)
+        self.init(rate: rate, from: anchor, source: .realTime)
     }
 
-    private init(rate: Double, from anchor: Instant, countsSuspensions: Bool) {
+    private init(rate: Double, from anchor: Instant, source: Source) {
         self.rate = rate
         self.anchor = anchor
-        self.countsSuspensions = countsSuspensions
+        self.source = source
         anchoredAt = 0
         anchoredAt = realNow
     }
 
-    private var realNow: Int64 { countsSuspensions ? RealTime.nowWithSuspensions : RealTime.now }
+    private var realNow: Int64 {
+        switch source {
+        case .realTime: RealTime.now
+        case .realTimeWithSuspensions: RealTime.nowWithSuspensions
+        case .simulation: 0
+        }
+    }
+
+    /// Returns a clock that stays at `moment`, whatever its rate.
+    package static func simulated(rate: Double, at moment: Instant) -> ClusterClock {
+        ClusterClock(rate: rate, from: moment, source: .simulation)
+    }
 
     /// A clock that starts at the time of day and then follows the monotonic clock, also while the machine is suspended.
     /// All processes of a machine agree on it.
     package static var timeOfDay: ClusterClock {
-        var (best, least) = (ClusterClock(rate: 1, from: .zero, countsSuspensions: true), Int64.max)
+        var (best, least) = (ClusterClock(rate: 1, from: .zero, source: .realTimeWithSuspensions), Int64.max)
         // The time of day and the monotonic clock can't be read at the same instant. Retry until the error is below a
         // microsecond.
         for _ in 0..<100 where least > 1_000 {
@@ -53,7 +72,7 @@ package struct ClusterClock: Sendable {
 
     /// Returns a clock that continues from now at another rate.
     package func changed(toRate rate: Double) -> ClusterClock {
-        ClusterClock(rate: rate, from: now, countsSuspensions: countsSuspensions)
+        ClusterClock(rate: rate, from: now, source: source)
     }
 
     /// Returns the nanoseconds of real time until `moment`, at most a year: zero if it is past, `nil` if the clock is

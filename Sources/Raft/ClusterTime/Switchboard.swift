@@ -80,7 +80,8 @@ package struct Switchboard<Message: SwitchedMessage>: Sendable {
 
     /// Removes the messages on some links.
     package mutating func clear(where isMeant: (Route) -> Bool) -> [(message: Message, route: Route)] {
-        links.keys.filter(isMeant).flatMap { route in (links[route]?.clear() ?? []).map { ($0, route) } }
+        let routes = links.keys.filter(isMeant).sorted { ($0.from, $0.to) < ($1.from, $1.to) }
+        return routes.flatMap { route in (links[route]?.clear() ?? []).map { ($0, route) } }
     }
 
     /// Replaces all links by new ones, without faults. Returns the messages that are lost by it.

@@ -35,22 +35,31 @@ struct Exam: ParsableCommand {
         help: "Examine each program in a container: the command that runs another one there. It needs --to.")
     var container: String?
 
+    @Flag(help: "Use simulated time, for nodes that answer the message tick. The same --seed gives the same results.")
+    var simulated = false
+
+    @Option(help: "The seed of simulated time (default: 1).")
+    var seed: UInt64?
+
     @Flag(help: "Print a JSON object for each result.")
     var json = false
 
     private static let names = Mistake.names + ["random"]
 
     /// The seed of a random run that was asked for by its name, like `random-17`.
-    private var seed: UInt64? { only?.hasPrefix("random-") == true ? only.flatMap { UInt64($0.dropFirst(7)) } : nil }
+    private var faultSeed: UInt64? {
+        only?.hasPrefix("random-") == true ? only.flatMap { UInt64($0.dropFirst(7)) } : nil
+    }
 
     func validate() throws {
-        if let only, only != "random", seed == nil, Mistake(named: only) == nil {
+        if let only, only != "random", faultSeed == nil, Mistake(named: only) == nil {
             throw ValidationError("--only takes one of \(Exam.names.joined(separator: ", ")), not \(only).")
         }
         if !(0...1_000).contains(random) {
             throw ValidationError("--random is a number from 0 to 1000, not \(random).")
         }
         if only == "random", random == 0 { throw ValidationError("--random 0 leaves nothing to examine.") }
+        if seed != nil, !simulated { throw ValidationError("--seed needs --simulated: real time can't be repeated.") }
         if container != nil, to == nil {
             throw ValidationError("--in needs --to: name a folder that the container shares, for the results.")
         }
@@ -99,7 +108,8 @@ struct Exam: ParsableCommand {
             return try signals.check()
         }
         if container == nil { try command.check() }
-        var examination = Examination(command: command, signals: signals, folder: folder)
+        var examination = Examination(
+            command: command, signals: signals, folder: folder, seed: simulated ? seed ?? 1 : nil)
         for question in questions {
             if let result = folder.result(of: question, for: command) {
                 try handle(result)
@@ -114,11 +124,12 @@ struct Exam: ParsableCommand {
     /// The same options for an exam in a container.
     private var options: [String] {
         ["--json", "--random", "\(random)"] + (only.map { ["--only", $0] } ?? []) + (to.map { ["--to", $0] } ?? [])
+            + (simulated ? ["--simulated", "--seed", "\(seed ?? 1)"] : [])
     }
 
     private var questions: [ExamQuestion] {
         let mistakes = Mistake.all.map { ExamQuestion(name: $0.name, text: $0.text, mistake: $0) }
-        let seeds = seed.map { [$0] } ?? (0..<random).map { UInt64($0 + 1) }
+        let seeds = faultSeed.map { [$0] } ?? (0..<random).map { UInt64($0 + 1) }
         let runs = seeds.map { ExamQuestion(name: "random-\($0)", text: RandomFaults(seed: $0).text) }
         return (mistakes + runs).filter {
             only == nil || $0.name == only || only == "random" && $0.name.hasPrefix("random")

@@ -11,11 +11,18 @@ import Terminal
 /// How the nodes take part in an exam.
 struct ExamPace {
     /// How fast the cluster's time runs. It becomes 1 if the nodes don't follow it.
-    private(set) var speed = 4.0
+    private(set) var speed: Double
+    /// The seed of simulated time; `nil` for real time.
+    let seed: UInt64?
     /// How much longer than usual the nodes wait until they stand for election.
     var slowness = 1.0
     /// The reader has learned the program's messages in earlier runs.
     var reader = MessageReader()
+
+    init(seed: UInt64?) {
+        self.seed = seed
+        speed = seed == nil ? 4 : 1
+    }
 
     /// Lets time pass as usual, because the nodes don't follow another clock.
     mutating func keep() {
@@ -32,19 +39,28 @@ struct ExamRun {
     let trace: [Event]
     /// Whether the nodes didn't follow the cluster's clock.
     let hasOwnClock: Bool
+    /// The seed that repeats the run; `nil` in real time.
+    var seed: UInt64?
 }
 
 extension ExamRun {
     /// Plays a script.
     ///
-    /// - Parameter slowdown: The divisor of the pace's speed. The clock is never slower than real time.
-    init(_ text: String, _ command: ProgramCommand, _ signals: SignalPipe, pace: inout ExamPace, slowdown: Double = 1)
+    /// - Parameters:
+    ///   - attempt: Each attempt in simulated time has its own seed.
+    ///   - slowdown: The divisor of the pace's speed. The clock is never slower than real time.
+    init(
+        _ text: String, _ command: ProgramCommand, _ signals: SignalPipe, pace: inout ExamPace, attempt: Int = 1,
+        slowdown: Double = 1
+    )
         throws
     {
         self.text = text
         let script = try Script(parsing: text, nodes: nil)
         var options = ProgramCluster.Options(command, size: script.nodes ?? 5)
         options.reader = pace.reader
+        seed = pace.seed.map { $0 &+ UInt64(attempt - 1) }
+        options.seed = seed
         let cluster = try ProgramCluster(options)
         defer { cluster.close() }
         if pace.speed > 1, cluster.refusal(of: .clock) != nil { pace.keep() }

@@ -12,7 +12,7 @@ struct Examination {
     let command: ProgramCommand
     let signals: SignalPipe
     let folder: ExamFolder
-    private var pace = ExamPace()
+    private var pace: ExamPace
     /// Whether any node has asked for votes.
     private var hasWorked = false
     /// The rules that a calm cluster of the program seems to break, too. It is played once something seems to be wrong.
@@ -21,8 +21,10 @@ struct Examination {
     /// A correct node may miss the situation that a scenario is about, above all on a busy machine.
     private static let attemptsMax = 3
 
-    init(command: ProgramCommand, signals: SignalPipe, folder: ExamFolder) {
+    /// - Parameter seed: The seed of simulated time; `nil` for real time.
+    init(command: ProgramCommand, signals: SignalPipe, folder: ExamFolder, seed: UInt64?) {
         (self.command, self.signals, self.folder) = (command, signals, folder)
+        pace = ExamPace(seed: seed)
     }
 
     /// Plays a scenario, again if it says nothing yet. On a busy machine, each attempt has a slower clock.
@@ -31,7 +33,7 @@ struct Examination {
         while true {
             let before = pace
             let text = Patience.text(question.text, times: pace.slowness)
-            let run = try ExamRun(text, command, signals, pace: &pace, slowdown: slowdown)
+            let run = try ExamRun(text, command, signals, pace: &pace, attempt: attempt, slowdown: slowdown)
             var verdict = ExamVerdict(on: run, of: question.mistake)
             hasWorked = hasWorked || !run.asksForNoVotes
             if case .unstartable(let reason) = run.outcome, !hasWorked { throw Exam.Unstartable(reason: reason) }
@@ -80,9 +82,10 @@ struct Examination {
             try writer.write(run.trace, run.player.auditedState.audit)
             try writer.close()
             try Files.write(run.text, to: "\(files).raft")
+            let time = run.seed.map { "--simulated --seed \($0) " } ?? ""
             result.commands = [
                 "\(Console.programName) replay \(files).jsonl",
-                "\(Console.programName) run --on \(command.quoted) \(files).raft",
+                "\(Console.programName) run --on \(command.quoted) \(time)\(files).raft",
             ]
         }
         return result

@@ -47,7 +47,9 @@ struct ClusterOptions: ParsableArguments {
     }
 
     /// Rejects options that the chosen nodes don't support.
-    func check(simulated: Bool, on engine: Engine) throws {
+    ///
+    /// - Parameter simulatesPrograms: Whether the subcommand can run a user's program in simulated time.
+    func check(simulated: Bool, on engine: Engine, simulatesPrograms: Bool = false) throws {
         if simulated, dataDir != nil || port != nil {
             throw ValidationError("--simulated has no disks and no ports: leave out --data-dir and --port")
         }
@@ -62,6 +64,7 @@ struct ClusterOptions: ParsableArguments {
         case .program:
             refused["--latency"] = nil
             refused["--data-dir"] = dataDir != nil
+            if simulated, simulatesPrograms { for name in ["--simulated", "--seed"] { refused[name] = nil } }
         }
         guard let name = refused.filter(\.value).keys.min() else { return }
         throw ValidationError("\(name) doesn't work with --on \(engine == .etcd ? "etcd" : "a program"): leave it out.")

@@ -26,7 +26,7 @@ struct Run: ParsableCommand {
     @Option(help: "Play this lesson instead of a file. raft-tui lessons lists them.", completion: .list(Lesson.names))
     var lesson: String?
 
-    @Flag(help: "Use simulated nodes. The same --seed gives the same events.")
+    @Flag(help: "Use simulated nodes, or with --on simulated time. The same --seed gives the same events.")
     var simulated = false
 
     @OptionGroup var engine: EngineOption
@@ -37,7 +37,7 @@ struct Run: ParsableCommand {
 
     func validate() throws {
         if (file == nil) == (lesson == nil) { throw ValidationError("Name a script, or a --lesson.") }
-        try clusterOptions.check(simulated: simulated, on: engine.on)
+        try clusterOptions.check(simulated: simulated, on: engine.on, simulatesPrograms: true)
     }
 
     func run() throws {
@@ -53,10 +53,13 @@ struct Run: ParsableCommand {
 
     private func openCluster(for script: Script) throws -> any Cluster {
         let nodes = script.nodes ?? clusterOptions.nodes
-        if simulated { return SimulatedCluster(clusterOptions.simulated(nodes: nodes)) }
         switch engine.on {
+        case .raft where simulated: return SimulatedCluster(clusterOptions.simulated(nodes: nodes))
         case .raft: return try LiveCluster(clusterOptions.live(nodes: nodes))
-        case .program(let command): return try ProgramCluster(clusterOptions.program(command, nodes: nodes))
+        case .program(let command):
+            var options = clusterOptions.program(command, nodes: nodes)
+            options.seed = simulated ? clusterOptions.seed : nil
+            return try ProgramCluster(options)
         case .etcd:
             var options = try clusterOptions.etcd()
             options.size = nodes
