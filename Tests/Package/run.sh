@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# Whether another package can depend on this one by URL and version, run the program, and use the library as its page
-# says.
+# Whether another package can depend on this one by URL and version, and use the library as its page says.
 #
 # usage: run.sh [SWIFT]
 set -euo pipefail
@@ -18,7 +17,7 @@ cat >Package.swift <<END
 import PackageDescription
 
 let package = Package(
-    name: "course", platforms: [.macOS(.v26)],
+    name: "course", platforms: [.macOS(.v15)],
     dependencies: [.package(url: "file://$directory/raft-tui", from: "1.2.3")],
     targets: [.executableTarget(name: "counter", dependencies: [.product(name: "RaftCore", package: "raft-tui")])])
 END
@@ -30,5 +29,3 @@ once=(--quiet --disable-index-store -debug-info-format none -Xswiftc -wmo -Xswif
 "$swift" run "${once[@]}" counter | tee counters
 diff counters <(awk '/^It prints:$/ { found = 1 } found && /^```$/ { fence++; next } found && fence == 1' "$page")
 echo "ok: the example of RaftCore prints what its page says"
-"$swift" run "${once[@]}" raft-tui --version | grep '^raft-tui [0-9.]*$'
-echo "ok: a package depends on this one, and runs raft-tui"

@@ -1,4 +1,5 @@
 import Bench
+import Dispatch
 import Platform
 import Synchronization
 import Testing
@@ -20,7 +21,7 @@ struct InterruptedWriteTests {
         defer { close(reader) }
         let bytes = (0..<300_000).map { UInt8(truncatingIfNeeded: $0 / 7) }
         let writer = Writer(path: path, bytes: bytes)
-        try writer.start()
+        writer.start()
         for round in 1...5 {
             writer.waitUntilItWaits()
             writer.interrupt()
@@ -33,7 +34,6 @@ struct InterruptedWriteTests {
             let count = Platform.read(reader, &buffer, buffer.count)
             if count > 0 { read += buffer.prefix(count) } else if isOver { break }
         }
-        writer.join()
         #expect(writer.hasWritten)
         #expect(read.count == bytes.count)
         let isWhole = read == bytes
@@ -45,7 +45,9 @@ struct InterruptedWriteTests {
 private final class Writer: Sendable {
     private let path: String
     private let bytes: [UInt8]
-    private let state = Mutex((thread: pthread_t(), directory: "", hasWritten: false, isOver: false))
+    private let state = Mutex((directory: "", hasWritten: false, isOver: false))
+    // Written before `start` returns, and only read after that.
+    private nonisolated(unsafe) var thread: pthread_t?
 
     init(path: String, bytes: [UInt8]) {
         self.path = path
@@ -57,21 +59,16 @@ private final class Writer: Sendable {
     var isOver: Bool { state.withLock { $0.isOver } }
 
     /// Starts the thread, and handles the signal that interrupts its writes.
-    func start() throws {
+    func start() {
         var action = sigaction()
-        action.__sigaction_handler.sa_handler = { _ in signals.add(1, ordering: .sequentiallyConsistent) }
+        let handler: @convention(c) (Int32) -> Void = { _ in signals.add(1, ordering: .sequentiallyConsistent) }
+        #if os(Linux)
+            action.__sigaction_handler.sa_handler = handler
+        #else
+            action.__sigaction_u.__sa_handler = handler
+        #endif
         sigaction(SIGUSR2, &action, nil)
-        var thread = pthread_t()
-        let box = Unmanaged.passRetained(self)
-        let result = pthread_create(
-            &thread, nil,
-            { argument in
-                guard let argument else { return nil }
-                Unmanaged<Writer>.fromOpaque(argument).takeRetainedValue().run()
-                return nil
-            }, box.toOpaque())
-        try #require(result == 0)
-        state.withLock { $0.thread = thread }
+        DispatchQueue(label: "writer").async { self.run() }
         while state.withLock({ $0.directory }).isEmpty {}
     }
 
@@ -80,6 +77,7 @@ private final class Writer: Sendable {
         sigemptyset(&unblocked)
         sigaddset(&unblocked, SIGUSR2)
         pthread_sigmask(SIG_UNBLOCK, &unblocked, nil)
+        thread = pthread_self()
         var name = [CChar](repeating: 0, count: 256)
         let length = readlink("/proc/thread-self", &name, name.count)
         let directory = name.prefix(max(0, length)).map { UInt8(bitPattern: $0) }
@@ -107,7 +105,5 @@ private final class Writer: Sendable {
         }
     }
 
-    func interrupt() { pthread_kill(state.withLock { $0.thread }, SIGUSR2) }
-
-    func join() { pthread_join(state.withLock { $0.thread }, nil) }
+    func interrupt() { if let thread, !isOver { pthread_kill(thread, SIGUSR2) } }
 }

@@ -2,7 +2,10 @@ private let unreserved = Set("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwx
 
 extension [UInt8] {
     /// Whether the bytes are valid UTF-8.
-    package var isText: Bool { (try? UTF8Span(validating: span)) != nil }
+    package var isText: Bool {
+        guard #available(macOS 26, *) else { return String(validating: self, as: UTF8.self) != nil }
+        return (try? UTF8Span(validating: span)) != nil
+    }
 
     /// The bytes, encoded for a URL.
     package var percentEncoded: String {

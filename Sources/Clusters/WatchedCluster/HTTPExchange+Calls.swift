@@ -23,7 +23,7 @@ extension HTTPRequest {
         }
     }
 
-    private init?(_ operation: Operation) {
+    private init?(_ operation: KeyValue.Operation) {
         let path = "/kv/\(operation.key.percentEncoded)"
         switch operation {
         case .set(_, let value): self.init(method: .PUT, target: path, body: value)

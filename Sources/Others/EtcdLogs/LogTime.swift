@@ -50,9 +50,7 @@ package struct LogTime: Hashable, Sendable {
     }
 
     private func format(_ form: String) -> String {
-        var (time, parts) = (time_t(seconds), tm())
-        gmtime_r(&time, &parts)
-        return LocalTime.text(of: parts, form + (hasZone ? " UTC" : ""))
+        LocalTime.utc(Int(seconds), form + (hasZone ? " UTC" : ""))
     }
 
     /// The time as `journalctl --since` reads it, with the latest year that is over or has begun if the log names none;

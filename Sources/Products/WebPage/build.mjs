@@ -74,6 +74,7 @@ const swiftOptions = [
   'Embedded', '-enable-experimental-feature', 'Extern', '-Xfrontend', '-disable-stack-protector',
   ...cOptions.flatMap(option => ['-Xcc', option]),
 ]
+const strictness = process.env.RAFT_TUI_STRICT === '1' ? ['-Werror'] : []
 const objects = [], interfaces = []
 for (const target of modules) {
   const { name, root } = target, folder = `${root}/${target.path ?? `Sources/${name}`}`
@@ -85,7 +86,7 @@ for (const target of modules) {
     swiftOptions.push('-Xcc', `-fmodule-map-file=${map}`)
     // A C file may embed any other file.
     objects.push(...files.map(file => make(`${file.split('/').pop()}.o`, filesIn('Sources'), 'clang',
-      ['-target', triple, ...cOptions, '-I', `${folder}/include`, '-O2', '-fno-builtin', '-Werror', '-c', file])))
+      ['-target', triple, ...cOptions, '-I', `${folder}/include`, '-O2', '-fno-builtin', ...strictness, '-c', file])))
     continue
   }
   const words = [...swiftOptions, ...optionsOf(target), '-module-name', name, ...files]

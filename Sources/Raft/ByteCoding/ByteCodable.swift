@@ -71,6 +71,7 @@ extension String: ByteCodable {
     public init<Input>(from reader: inout ByteReader<Input>) throws(ByteReadingError) {
         // This takes a quarter of the time of `String(validating:as:)`.
         let text = try reader.readCounted().withContiguousStorageIfAvailable { bytes -> String? in
+            guard #available(macOS 26, *) else { return String(validating: bytes, as: UTF8.self) }
             guard let text = try? UTF8Span(validating: bytes.span) else { return nil }
             return String(copying: text)
         }

@@ -80,7 +80,7 @@ package final class DirectoryDisk: Disk {
 
     package func write(_ bytes: [UInt8], to name: String, at offset: Int) throws(StorageError) {
         let file = try writable(name)
-        let isWritten = writeAll(bytes) { pwrite(file.number, $0, $1, offset + $2) }
+        let isWritten = writeAll(bytes) { pwrite(file.number, $0, $1, off_t(offset + $2)) }
         if !isWritten { throw .last("write", full(name)) }
     }
 
@@ -126,7 +126,7 @@ package final class DirectoryDisk: Disk {
     /// Waits until the names of the files in `path` are on the device.
     package static func syncNames(in path: String) throws(StorageError) {
         let directory = try FileDescriptor(path: path, flags: O_RDONLY | O_DIRECTORY)
-        if retrying({ Int(fsync(directory.number)) }) != 0 { throw .last("sync the directory", path) }
+        if retrying({ Int(System.syncNames(in: directory.number)) }) != 0 { throw .last("sync the directory", path) }
     }
 
     package func rename(_ name: String, to newName: String) throws(StorageError) {
@@ -147,7 +147,7 @@ package final class DirectoryDisk: Disk {
 
     package func truncate(_ name: String, to length: Int) throws(StorageError) {
         let file = try writable(name)
-        if ftruncate(file.number, length) != 0 { throw .last("cut", full(name)) }
+        if ftruncate(file.number, off_t(length)) != 0 { throw .last("cut", full(name)) }
     }
 
     private func writable(_ name: String) throws(StorageError) -> FileDescriptor {
@@ -193,7 +193,7 @@ private final class OpenFile: ReadableFile {
                 let got = retrying {
                     pread(
                         file.number, buffer.baseAddress.map { $0 + count }, range.count - count,
-                        range.lowerBound + count)
+                        off_t(range.lowerBound + count))
                 }
                 if got < 0 { failure = .last("read", path) }
                 if got <= 0 { break }

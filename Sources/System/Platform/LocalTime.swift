@@ -8,8 +8,15 @@ package enum LocalTime {
         return text(of: parts, format)
     }
 
-    /// Returns a time as `strftime` writes it in this format.
-    package static func text(of parts: tm, _ format: String) -> String {
+    /// Returns seconds since 1970 in UTC, as `strftime` writes them in this format.
+    package static func utc(_ seconds: Int, _ format: String) -> String {
+        var time = time_t(seconds)
+        var parts = tm()
+        gmtime_r(&time, &parts)
+        return text(of: parts, format)
+    }
+
+    private static func text(of parts: tm, _ format: String) -> String {
         var parts = parts
         var text = [CChar](repeating: 0, count: 64)
         strftime(&text, text.count, format, &parts)

@@ -1,9 +1,30 @@
 #if canImport(Darwin)
-    /// System calls that Linux and macOS have in different forms. Written for macOS, not tried yet.
+    import MachO
+
+    /// System calls that Linux and macOS have in different forms. These were never run on a Mac.
     package enum System {
         /// Waits until a file's contents are on the device. Returns -1 after an error. `fsync` would leave them in the
         /// device's cache.
-        package static func sync(_ file: Int32) -> Int32 { fcntl(file, F_FULLFSYNC) == -1 ? -1 : 0 }
+        package static func sync(_ file: Int32) -> Int32 {
+            if fcntl(file, F_FULLFSYNC) != -1 { return 0 }
+            // Some file systems lack the full sync. Any other error is final, because data may have been dropped.
+            return [ENOTSUP, EINVAL, ENOTTY].contains(errno) ? fsync(file) : -1
+        }
+
+        /// Waits until the names in a directory are on the device. Returns 0, or -1 after an error.
+        package static func syncNames(in directory: Int32) -> Int32 { sync(directory) }
+
+        /// The path of this program's file, without symbolic links.
+        package static var programPath: String? {
+            var size = UInt32(PATH_MAX)
+            var name = [CChar](repeating: 0, count: Int(size))
+            guard _NSGetExecutablePath(&name, &size) == 0, let path = realpath(name, nil) else { return nil }
+            defer { free(path) }
+            return String(cString: path)
+        }
+
+        package static let streamSocket: Int32 = SOCK_STREAM
+        package static let datagramSocket: Int32 = SOCK_DGRAM
 
         /// Starts to write a part of a file to the device. macOS has no call for it.
         package static func beginSync(_ range: Range<Int>, of file: Int32) {}

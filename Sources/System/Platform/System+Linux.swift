@@ -4,6 +4,19 @@
         /// Waits until a file's contents are on the device. Returns 0, or -1 after an error.
         package static func sync(_ file: Int32) -> Int32 { fdatasync(file) }
 
+        /// Waits until the names in a directory are on the device. Returns 0, or -1 after an error.
+        package static func syncNames(in directory: Int32) -> Int32 { fsync(directory) }
+
+        /// The path of this program's file, without symbolic links.
+        package static var programPath: String? {
+            guard let path = realpath("/proc/self/exe", nil) else { return nil }
+            defer { free(path) }
+            return String(cString: path)
+        }
+
+        package static let streamSocket: Int32 = Int32(SOCK_STREAM.rawValue)
+        package static let datagramSocket: Int32 = Int32(SOCK_DGRAM.rawValue)
+
         /// Starts to write a part of a file to the device.
         package static func beginSync(_ range: Range<Int>, of file: Int32) {
             // The advice that the pages aren't needed makes the kernel write them. Pages that are being written stay in

@@ -62,7 +62,7 @@ import Testing
     }
 
     @Test("a member inherits only its output from this process") func inheritance() async throws {
-        let socket = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
+        let socket = socket(AF_INET, System.streamSocket, 0)
         defer { close(socket) }
         // Descriptor 3 is the pipe that shows when the process has ended.
         let end = try await start(first, "ls /proc/$$/fd | tr '\\n' ' '; exit 1").get()

@@ -138,7 +138,7 @@ final class MemberProcesses: Sendable {
         guard file >= 0 else { return "" }
         defer { close(file) }
         var bytes = [UInt8](repeating: 0, count: 1 << 16)
-        let start = max(0, lseek(file, 0, SEEK_END) - bytes.count)
+        let start = max(0, lseek(file, 0, SEEK_END) - off_t(bytes.count))
         let count = pread(file, &bytes, bytes.count, start)
         let text = bytes.prefix(max(0, count))
         // If the file is longer, its first line here is incomplete.

@@ -231,11 +231,12 @@ extension AudienceCall {
 enum QRCode {
     /// The rows of the code for `text`, with a `#` for each dark square; empty if `qrencode` isn't installed.
     static func rows(of text: String) -> [String] {
-        // `text` is an address that this program has made, so it contains nothing that the shell would interpret.
-        guard let pipe = popen("qrencode -t ASCII -m 2 '\(text)' 2>/dev/null", "r") else { return [] }
-        defer { pclose(pipe) }
         var output: [UInt8] = []
-        while case let byte = fgetc(pipe), byte != EOF { output.append(UInt8(truncatingIfNeeded: byte)) }
+        let environment = ProcessInfo.processInfo.environment
+        _ = try? ChildProcess.run("qrencode", ["-t", "ASCII", "-m", "2", text], environment: environment) { bytes in
+            output += bytes
+            return true
+        }
         // Each square is two characters wide.
         return output.split(separator: UInt8(ascii: "\n")).map { line in
             String(decoding: line.enumerated().filter { $0.offset % 2 == 0 }.map(\.element), as: UTF8.self)

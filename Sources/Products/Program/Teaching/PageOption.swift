@@ -1,5 +1,6 @@
 import ArgumentParser
 import Essentials
+import Platform
 import Script
 
 /// The option that says where links lead.
@@ -18,7 +19,7 @@ struct PageOption: ParsableArguments {
 
     /// The page in the current directory, or the installed one.
     static var localPage: URL? {
-        let program = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()
+        let program = URL(filePath: System.programPath ?? "/").deletingLastPathComponent()
         let places = [
             URL(filePath: name), program.deletingLastPathComponent().appending(path: "share/raft-tui/\(name)"),
         ]
