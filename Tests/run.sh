@@ -23,13 +23,6 @@ done
 echo "running: ${names[*]}"
 
 count() { grep -aEc "$1" "$log"; }
-# Prints how a part has ended that names no failure. A crash's report can begin within the line of another test.
-explain_end() {
-    echo "it ended early with status $1; these tests were still running:"
-    sed -nE 's/^[◇✔✘]+ Test ("[^"]*"|[A-Za-z]+\([^ ]*) (started\.|.*(passed|failed) after).*/\1/p' "$log" |
-        sort | uniq -u | head -n 40
-    grep -aE -m 1 -A 12 'Fatal error|Program crashed|\*\*\* Signal|signal code' "$log" || tail -n 3 "$log"
-}
 time_text() { printf '%d min %02d s' $((SECONDS / 60)) $((SECONDS % 60)); }
 
 passed=0 failed=0 status=0
@@ -54,7 +47,7 @@ for index in "${!names[@]}"; do
     status=1
     # Leave out the lines about what started or passed, which are several where an argument has several.
     awk '/^(◇|✔) / { skips = 1 } !skips && NF; / (started|passed after .*)\.$/ { skips = 0 }' "$log" | tail -n 200
-    [ "$(count "$failed_line")" -gt 0 ] || explain_end "$result"
+    [ "$(count "$failed_line")" -gt 0 ] || echo "it ended with status $result"
     echo "the whole output is in $log"
 done
 echo "total: $passed passed, $failed failed"

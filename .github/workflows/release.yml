@@ -35,7 +35,7 @@ jobs:
         with:
           name: page
       - run: apt-get update && apt-get install -y make
-      - run: .ci/run
+      - run: make test-release
       - run: make dist
       - run: cp raft-tui.html .build/dist
         if: matrix.runner == 'ubuntu-24.04'

@@ -20,15 +20,26 @@ package final class TestSocket {
 
     /// Listens on `port`; by default on any free port.
     package static func listener(port: Int = 0) throws -> TestSocket {
-        let socket = try TestSocket(Platform.socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0))
+        let socket = try TestSocket(Platform.socket(AF_INET, System.streamSocket, 0))
         let isBound = socket.withAddress(port: port) { bind(socket.descriptor, $0, $1) == 0 }
         guard isBound, listen(socket.descriptor, 16) == 0 else { throw SystemError() }
         return socket
     }
 
+    /// Keeps all other tests, also those of other processes, from reserving a port. Returns false if one has. The UDP port
+    /// of the same number serves as the lock.
+    static func reserve(port: Int) -> Bool {
+        guard let socket = try? TestSocket(Platform.socket(AF_INET, System.datagramSocket, 0)),
+            socket.withAddress(port: port, { bind(socket.descriptor, $0, $1) == 0 })
+        else { return false }
+        // It stays open until the process ends.
+        socket.isClosed = true
+        return true
+    }
+
     /// Connects to a port of this machine.
     package convenience init(to port: Int) throws {
-        try self.init(Platform.socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0))
+        try self.init(Platform.socket(AF_INET, System.streamSocket, 0))
         withAddress(port: port) { #expect(connect(descriptor, $0, $1) == 0) }
     }
 

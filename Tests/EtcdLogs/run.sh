@@ -43,7 +43,7 @@ answer() {
 forms() {
     local seed form plain found
     plain=$(answer "$1")
-    for seed in ${SEEDS:-1 2 3 4}; do
+    for seed in ${SEEDS:-1 ${THOROUGH:+2 3 4}}; do
         form=$(python3 forms.py "$1$seed" "$1" "$folder/$1$seed")
         found=$(answer "$folder/$1$seed")
         if [ "$found" = "$plain" ]; then
@@ -110,7 +110,7 @@ expect 'unknown' disk/n1.log.gz
 expect '-' ended/n2.log.gz
 
 # An extract proves less than the whole, but nothing else.
-python3 extracts.py "$binary" "${EXTRACTS:-25}" $(dirname ./*/n1.log.gz) || failures=1
+python3 extracts.py "$binary" "${EXTRACTS:-$([ -n "${THOROUGH:-}" ] && echo 25 || echo 8)}" $(dirname ./*/n1.log.gz) || failures=1
 
 # The story
 has 'at least 19.5 s without a leader$' two-ended

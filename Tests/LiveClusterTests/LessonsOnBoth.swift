@@ -1,3 +1,4 @@
+import Bench
 import ClusterControl
 import LiveCluster
 import RaftCore
@@ -23,7 +24,7 @@ struct LessonsOnBoth {
     @Test("a lesson passes in simulated worlds, with and without latency", arguments: Lesson.all)
     func simulated(lesson: Lesson) throws {
         let script = try lesson.script()
-        for seed in 1...20 as ClosedRange<UInt64> {
+        for seed in Effort.rounds(4, thorough: 20) {
             let latency = seed.isMultiple(of: 2) ? LessonsOnBoth.usualLatency : .zero ... .zero
             let nodes = script.nodes ?? LiveCluster.defaultSize
             let cluster = SimulatedCluster(.init(nodes: nodes, seed: seed, latency: latency))
@@ -34,7 +35,7 @@ struct LessonsOnBoth {
     @Test("a lesson passes with a pause after every sentence", arguments: Lesson.all)
     func slow(lesson: Lesson) throws {
         let script = try lesson.script().withPauses(of: .seconds(1))
-        for seed in 1...5 as ClosedRange<UInt64> {
+        for seed in Effort.rounds(1, thorough: 5) {
             let nodes = script.nodes ?? LiveCluster.defaultSize
             let cluster = SimulatedCluster(.init(nodes: nodes, seed: seed, latency: LessonsOnBoth.usualLatency))
             check(lesson, Performance(of: script, on: cluster), " with pauses, seed \(seed)")

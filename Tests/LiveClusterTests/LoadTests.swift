@@ -22,12 +22,13 @@ struct LoadTests {
         try bench.follow { $0.leader?.commit ?? .zero > .zero }
         let begin = bench.cluster.now
         try bench.begin("load 400/s 3")
-        let events = try bench.follow { $0.now > begin + .seconds(1) }
-        // Events are read some time after they happen, so that they may cover more than a second.
-        let second = calls(in: events.filter { $0.at <= begin + .seconds(1) }).count
-        #expect((1...405).contains(second), "\(second) in a second")
-        // A live cluster may be late on a busy machine; a simulated one never is.
-        if kind == .simulated { #expect(second >= 395) }
+        let events = try bench.follow { $0.acknowledgedWrites >= 400 }
+        let times = events.filter { !calls(in: [$0]).isEmpty }.map(\.at)
+        try #require(times.count >= 400)
+        #expect(times[399] - begin >= .milliseconds(985))
+        // A live cluster may be late on a busy machine, but not after every call. A simulated one never is.
+        #expect(zip(times, times.dropFirst()).contains { $1 - $0 <= .milliseconds(3) })
+        if kind == .simulated { #expect(times[399] - begin <= .milliseconds(1_015)) }
         var open: Set<String> = []
         for event in events {
             if case .called(let call) = event.kind { #expect(open.insert(call.client).inserted) }

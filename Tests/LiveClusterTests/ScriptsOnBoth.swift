@@ -21,7 +21,7 @@ struct ScriptsOnBoth {
     @Test("a script passes in simulated worlds", arguments: TestScripts.names)
     func simulated(name: String) throws {
         let script = try script(named: name)
-        for seed in 1...20 as ClosedRange<UInt64> {
+        for seed in Effort.rounds(4, thorough: 20) {
             let cluster = SimulatedCluster(.init(nodes: script.nodes ?? LiveCluster.defaultSize, seed: seed))
             Performance(of: script, on: cluster).check("\(name), seed \(seed)")
         }

@@ -1,3 +1,4 @@
+import Bench
 import Explanations
 import KeyValue
 import Picture
@@ -15,7 +16,7 @@ struct TruthTests {
     @Test("under random faults, every statement of the picture is true of the simulated nodes")
     func statements() {
         var kinds: Set<Substring> = []
-        for seed in 1...30 as ClosedRange<UInt64> {
+        for seed in Effort.rounds(15, thorough: 30) {
             var session = Session(nodes: [3, 5, 5, 4, 7][Int(seed % 5)], seed: seed)
             for _ in 1...200 {
                 session.wander()

@@ -315,9 +315,7 @@ struct DashboardInTmux {
         let process = try tmux.process()
         #expect(isAlive(process))
         try tmux.end()
-        let end = Date.now.addingTimeInterval(60)
-        while isAlive(process), Date.now < end {}
-        #expect(!isAlive(process))
+        try Tmux().wait("its end") { _ in !isAlive(process) }
         let left = try FileManager.default.contentsOfDirectory(atPath: tmux.homePath)
         #expect(left.filter { $0.hasPrefix("raft-tui-") }.isEmpty)
     }

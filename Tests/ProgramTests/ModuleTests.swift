@@ -20,7 +20,9 @@ struct ModuleTests {
         let names = FileManager.default.enumerator(atPath: folder)?.compactMap { $0 as? String } ?? []
         return try names.filter { $0.hasSuffix(".swift") }.map { name in
             let text = try String(contentsOfFile: folder + name, encoding: .utf8)
-            let imports = text.matches(of: /(?m)^ *(?:@\w+ |internal |public )*import (\w+)$/).map { String($0.1) }
+            let imports = text.utf8.split(separator: 10).prefix(40).map { String(Substring($0)) }
+                .filter { $0.contains("import ") }
+                .compactMap { $0.wholeMatch(of: /\s*(?:@\w+ |internal |public )*import (\w+)/).map { String($0.1) } }
             let folders = name.split(separator: "/").map(String.init)
             return Source(floor: folders[0], module: folders[1], name: name, imports: imports)
         }
@@ -33,7 +35,9 @@ struct ModuleTests {
         for target in package.matches(of: /(?:module|program)\(\s*"([\w-]+)"((?:[\s,+]*"[^"]*")*)/) {
             declared[String(target.1)] = Set(target.2.split { !$0.isLetter && !$0.isNumber })
         }
-        let system: Set = ["Darwin", "Dispatch", "Foundation", "FoundationEssentials", "Glibc", "Synchronization"]
+        let system: Set = [
+            "Darwin", "Dispatch", "Foundation", "FoundationEssentials", "Glibc", "MachO", "Synchronization",
+        ]
         let used = Dictionary(grouping: try sources(), by: \.module)
             .mapValues { Set($0.flatMap(\.imports)).subtracting(system) }
         #expect(used.count > 15)

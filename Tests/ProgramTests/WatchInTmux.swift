@@ -1,4 +1,6 @@
+import Bench
 import Foundation
+import Platform
 import Testing
 
 /// The dashboard over nodes in separate processes.
@@ -20,7 +22,7 @@ struct WatchInTmux {
         let screen = try tmux.screen
         #expect(screen.contains("safe ?") && screen.contains("linearizable ?"))
         let leader = try #require(screen.firstMatch(of: #/leader n(\d)/#)?.1.first?.wholeNumberValue)
-        try nodes.kill(leader)
+        nodes.kill(leader)
         let next = try tmux.wait("another leader") { screen in
             screen.firstMatch(of: #/leader n(\d)/#).map { $0.1.first?.wholeNumberValue != leader } ?? false
         }
@@ -65,16 +67,16 @@ struct WatchInTmux {
     }
 }
 
-/// Three nodes in processes that a shell has started.
+/// Three nodes in processes of their own.
 private final class Nodes {
     let tmux: Tmux
-    private let ports: [Int]
+    private let ports = (0..<6).map { _ in FreePort.any() }
+    /// The nodes are children of this process, so the number of one that has ended can't belong to another process, or
+    /// to a thread of this one.
     private var processes: [Int: Int32] = [:]
 
     init() throws {
         tmux = try Tmux()
-        let first = Int.random(in: 20_000..<29_000)
-        ports = (0..<6).map { first + $0 }
         try "a secret that is long enough for tests\n".write(toFile: secretFile, atomically: false, encoding: .utf8)
     }
 
@@ -83,33 +85,28 @@ private final class Nodes {
 
     func start(_ number: Int) throws {
         let peers = (1...3).filter { $0 != number }.map { "\($0)=127.0.0.1:\(ports[$0 - 1])" }.joined(separator: ",")
-        let file = tmux.homePath + "/pid\(number)"
-        let line =
-            "\(Program.path) node --id \(number) --raft 127.0.0.1:\(ports[number - 1]) --http 127.0.0.1:\(ports[number + 2]) --peers \(peers) --data-dir \(tmux.homePath)/disks --secret-file \(secretFile) 2>/dev/null >/dev/null </dev/null & echo $! > \(file)"
-        let ending = try Program.command(["sh", "-c", line])
-        #expect(ending.status == 0)
-        let text = try String(contentsOfFile: file, encoding: .utf8).trimmingCharacters(in: .whitespacesAndNewlines)
-        let process: Int32 = try #require(Int32(text))
-        processes[number] = process
+        let arguments = [
+            "node", "--id", "\(number)", "--raft", "127.0.0.1:\(ports[number - 1])",
+            "--http", "127.0.0.1:\(ports[number + 2])", "--peers", peers, "--data-dir", "\(tmux.homePath)/disks",
+            "--secret-file", secretFile,
+        ]
+        processes[number] = try ChildProcess.start(
+            Program.path, arguments, environment: [:], descriptors: [nil, nil, nil], group: getpgrp())
     }
 
-    func kill(_ number: Int) throws {
-        let known = processes.removeValue(forKey: number)
-        let process = try #require(known)
-        Foundation.kill(process, SIGKILL)
+    func kill(_ number: Int) {
+        guard let process = processes.removeValue(forKey: number) else { return }
+        Platform.kill(process, SIGKILL)
+        ChildProcess.wait(for: process)
     }
 
     /// Queries the nodes' status until `isThere` returns true.
     func wait(until isThere: (String) -> Bool) throws {
-        let end = Date.now.addingTimeInterval(30)
-        while true {
+        try tmux.wait("the nodes") { _ in
             let status = try Program.run(["status", addresses], status: nil)
-            if status.status == 0, isThere(status.output) { return }
-            guard Date.now < end else {
-                throw TmuxError(description: "the nodes are in vain waited for:\n\(status.output)")
-            }
+            return status.status == 0 && isThere(status.output)
         }
     }
 
-    func end() { for process in processes.values { Foundation.kill(process, SIGKILL) } }
+    func end() { for number in 1...3 { kill(number) } }
 }

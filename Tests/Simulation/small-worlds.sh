@@ -4,6 +4,7 @@
 # many steps.
 #
 # usage: small-worlds.sh [PROGRAM]
+#        small-worlds.sh PROGRAM largest    only the world with snapshots, which takes longest
 set -euo pipefail
 program=${1:-.build/release/raft-tui}
 status=0
@@ -28,6 +29,11 @@ safe() { # OPTION...
     "$program" explore "$@" || status=1
 }
 
+if [ "${2:-}" = largest ]; then
+    safe --commands 1 --crashes 0 --snapshots 1
+    exit $status
+fi
+
 echo "| without | broken | states | steps |"
 echo "| --- | --- | --- | --- |"
 for rule in stepDownOnLaterTerm refuseEarlierTerm majorityElects voteOncePerTerm electionRestriction logMatching \
@@ -41,6 +47,5 @@ safe --commands 1 --crashes 1
 safe --commands 1 --crashes 0 --noop
 safe --commands 0 --crashes 1 --disk-steps
 safe --nodes 2 --terms 3
-safe --commands 1 --crashes 0 --snapshots 1
 safe --commands 0 --crashes 1 --changes 1
 exit $status

@@ -1,0 +1,92 @@
+#!/usr/bin/env python3
+"""Runs the Swift tests in several processes, each with one test at a time. A crash names its test, and the tests after it
+run in a new process. No test runs twice."""
+
+import argparse
+import json
+import re
+import subprocess
+import sys
+import tempfile
+from concurrent.futures import ThreadPoolExecutor
+
+# Suites whose tests take so long that each gets a process. They start first.
+SLOW = r"InTmux$|OnBoth$"
+
+
+def batches(tests, by_module):
+    """Returns the tests of each process, by the beginning that their names share."""
+    found = {}
+    for test in sorted(tests, key=lambda test: (not is_slow(test), "Lesson" not in test)):
+        start = test.split(".")[0] + "." if by_module else (test if is_slow(test) else test.split("/")[0]) + "/"
+        found.setdefault(start, []).append(test)
+    return found
+
+
+def is_slow(test):
+    return re.search(SLOW, test.split("/")[0]) is not None
+
+
+def run(command, start, tests, skipped):
+    """Runs the tests whose names begin with `start`. Returns whether they passed, and their output."""
+    waiting, has_passed, output = set(tests), True, ""
+    while waiting:
+        status, text, begun, ended = run_once(command, start, skipped, is_alone=len(tests) == 1)
+        begun, ended = begun & waiting, ended & waiting
+        output += text
+        has_passed = has_passed and status == 0 and ended == waiting
+        end = f"signal {-status}" if status < 0 else f"status {status}"
+        # Without progress, another process would end in the same way.
+        lost = begun - ended if begun else waiting
+        for test in sorted(lost):
+            output += f'\n✘ Test "{test}" failed after its process had ended with {end}.\n'
+        waiting -= begun | lost
+        skipped = skipped + ["^" + re.escape(test) for test in begun]
+    return has_passed, output
+
+
+def run_once(command, start, skipped, is_alone):
+    """Returns the exit status and the output of one process, and the tests that have begun and ended in it."""
+    with tempfile.NamedTemporaryFile("r") as events, tempfile.TemporaryFile("w+", errors="replace") as output:
+        words = command + ["--filter", "^" + re.escape(start)]
+        words += ["--event-stream-output-path", events.name, "--event-stream-version", "0"]
+        words += [word for pattern in skipped for word in ("--skip", pattern)] + ([] if is_alone else ["--no-parallel"])
+        status = subprocess.run(words, stdin=subprocess.DEVNULL, stdout=output, stderr=output).returncode
+        seen = {"testStarted": set(), "testEnded": set()}
+        for line in events:
+            event = json.loads(line)["payload"] if line.endswith("\n") else {}
+            if event.get("kind") in seen:
+                # The name ends with the place in the source. The list has that only where two names are equal.
+                seen[event["kind"]].update([event["testID"], event["testID"].rpartition("/")[0]])
+        output.seek(0)
+        return status, output.read(), seen["testStarted"], seen["testEnded"]
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--jobs", type=int, default=1, help="processes at the same time")
+    parser.add_argument("--by-module", action="store_true", help="a process for each module, instead of each suite")
+    parser.add_argument("--filter", default="", help="only the suites that match")
+    parser.add_argument("--skip", help="without the suites that match")
+    parser.add_argument("command", nargs="+", help="the program with the tests")
+    options = parser.parse_args()
+    names = subprocess.check_output(options.command + ["--list-tests"], text=True).split()
+    suites = {name: name.split("/")[0] for name in names}
+    tests = [
+        name for name, suite in suites.items()
+        if re.search(options.filter, suite) and not (options.skip and re.search(options.skip, suite))]
+
+    def run_and_print(batch):
+        others = {suites[name] for name in names if name.startswith(batch[0]) and name not in batch[1]}
+        has_passed, output = run(options.command, *batch, ["^" + re.escape(suite) + "/" for suite in others])
+        print(re.sub(r"(?m)^(. Test run |↳ Testing Library|↳ Target Platform).*\n", "", output), end="", flush=True)
+        return has_passed
+
+    with ThreadPoolExecutor(options.jobs) as pool:
+        results = list(pool.map(run_and_print, batches(tests, options.by_module).items()))
+    print(f"Test run with {len(tests)} tests in {len(results)} processes ended.")
+    sys.exit(0 if tests and all(results) else 1)
+
+
+if __name__ == "__main__":
+    main()
