@@ -1,4 +1,3 @@
-import Bench
 import Explanations
 import KeyValue
 import Picture
@@ -16,7 +15,7 @@ struct TruthTests {
     @Test("under random faults, every statement of the picture is true of the simulated nodes")
     func statements() {
         var kinds: Set<Substring> = []
-        for seed in Effort.rounds(15, thorough: 30) {
+        for seed in 1...30 as ClosedRange<UInt64> {
             var session = Session(nodes: [3, 5, 5, 4, 7][Int(seed % 5)], seed: seed)
             for _ in 1...200 {
                 session.wander()

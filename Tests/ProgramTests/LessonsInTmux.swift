@@ -23,7 +23,7 @@ struct LessonsInTmux {
         var presses = 0
         var shown = ""
         while true {
-            let screen = try tmux.wait("the step after\n\(shown)") { now in
+            let screen = try settled(tmux) { now in
                 now.contains("The lesson stopped") || waits(now) && lesson(in: now) != shown
             }
             shown = lesson(in: screen)
@@ -34,13 +34,14 @@ struct LessonsInTmux {
         }
     }
 
-    /// Returns a screen that fulfils the condition, once the lesson's text is the same twice in a row. A terminal can be
+    /// Returns a screen that fulfils the condition, twice in a row and with the same text of the lesson. A terminal can be
     /// read while it is drawn, and a key that is pressed too early would act on the next step.
     private func settled(_ tmux: Tmux, _ condition: (String) -> Bool) throws -> String {
-        var last = ""
+        var last: String?
         return try tmux.wait("a screen that stays") { now in
-            defer { last = lesson(in: now) }
-            return condition(now) && lesson(in: now) == last
+            let text = condition(now) ? lesson(in: now) : nil
+            defer { last = text }
+            return text != nil && text == last
         }
     }
 
