@@ -173,10 +173,9 @@ TEST_PROGRAM = $(if $(NODE_CLOCK),.build/release/raft-tuiPackageTests.xctest --t
 VALUE_TESTS = Tests/processes.py --jobs 2 --by-module --filter '$(VALUES)' -- $(TEST_PROGRAM)
 
 test: build-tests ## run the tests
-	@# What only computes takes what the tests with real nodes leave of the processor.
 	@Tests/run.sh "processes=Tests/processes.py --jobs 4 --skip '$(VALUES)|$(MORE)' -- $(TEST_PROGRAM)" \
-		"values=nice -n 10 $(VALUE_TESTS)" "simulations=nice -n 10 Tests/Simulation/all.sh $(BINARY)" \
-		"nodes=Tests/Nodes/run.sh $(BINARY)" "logs=nice -n 10 Tests/EtcdLogs/run.sh $(BINARY)"
+		"values=$(VALUE_TESTS)" "simulations=Tests/Simulation/all.sh $(BINARY)" \
+		"nodes=Tests/Nodes/run.sh $(BINARY)" "logs=Tests/EtcdLogs/run.sh $(BINARY)"
 
 check: build-tests ## run the quick tests: everything without sockets and terminals
 	@Tests/run.sh "values=$(VALUE_TESTS)"

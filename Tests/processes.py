@@ -18,7 +18,7 @@ def batches(tests, by_module):
     """Returns the tests of each process, by the beginning that their names share."""
     found = {}
     for test in sorted(tests, key=lambda test: (not is_slow(test), "Lesson" not in test)):
-        start = test.split(".")[0] + "." if by_module else (test if is_slow(test) else test.split("/")[0]) + "/"
+        start = test.split(".")[0] + "." if by_module else test if is_slow(test) else test.split("/")[0] + "/"
         found.setdefault(start, []).append(test)
     return found
 
@@ -31,10 +31,10 @@ def run(command, start, tests, skipped):
     """Runs the tests whose names begin with `start`. Returns whether they passed, and their output."""
     waiting, has_passed, output = set(tests), True, ""
     while waiting:
-        status, text, begun, ended = run_once(command, start, skipped, is_alone=len(tests) == 1)
+        status, text, begun, ended, is_clean = run_once(command, start, skipped, is_alone=len(tests) == 1)
         begun, ended = begun & waiting, ended & waiting
         output += text
-        has_passed = has_passed and status == 0 and ended == waiting
+        has_passed = has_passed and status == 0 and is_clean and ended == waiting
         end = f"signal {-status}" if status < 0 else f"status {status}"
         # Without progress, another process would end in the same way.
         lost = begun - ended if begun else waiting
@@ -46,20 +46,24 @@ def run(command, start, tests, skipped):
 
 
 def run_once(command, start, skipped, is_alone):
-    """Returns the exit status and the output of one process, and the tests that have begun and ended in it."""
+    """Returns the exit status and the output of one process, the tests that have begun and ended in it, and whether it
+    has reached its end without an issue."""
     with tempfile.NamedTemporaryFile("r") as events, tempfile.TemporaryFile("w+", errors="replace") as output:
         words = command + ["--filter", "^" + re.escape(start)]
         words += ["--event-stream-output-path", events.name, "--event-stream-version", "0"]
         words += [word for pattern in skipped for word in ("--skip", pattern)] + ([] if is_alone else ["--no-parallel"])
         status = subprocess.run(words, stdin=subprocess.DEVNULL, stdout=output, stderr=output).returncode
         seen = {"testStarted": set(), "testEnded": set()}
+        kinds = set()
         for line in events:
             event = json.loads(line)["payload"] if line.endswith("\n") else {}
+            kinds.add(event.get("kind"))
             if event.get("kind") in seen:
                 # The name ends with the place in the source. The list has that only where two names are equal.
                 seen[event["kind"]].update([event["testID"], event["testID"].rpartition("/")[0]])
+        is_clean = "runEnded" in kinds and "issueRecorded" not in kinds
         output.seek(0)
-        return status, output.read(), seen["testStarted"], seen["testEnded"]
+        return status, output.read(), seen["testStarted"], seen["testEnded"], is_clean
 
 
 def main():

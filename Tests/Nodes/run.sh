@@ -28,12 +28,12 @@ report() {
     fi
 }
 
-# says VERDICT SCENARIO COMMAND: the exam says this about a node.
+# says VERDICT SCENARIO COMMAND: the exam says this about a node. Only BROKEN has the status 1.
 says() {
-    local output
-    output=$("$binary" exam "$3" --only "$2" "${simulated[@]}" 2>&1)
+    local output status=0
+    output=$("$binary" exam "$3" --only "$2" "${simulated[@]}" 2>&1) || status=$?
     echo "$output"
-    grep -q "^$2 *$1" <<<"$output"
+    grep -q "^$2 *$1" <<<"$output" && [ $status = "$([ "$1" = BROKEN ] && echo 1 || echo 0)" ]
 }
 
 # holds COMMAND: every scenario of a whole exam holds.
@@ -49,6 +49,15 @@ repeats() {
         "$binary" run --on "$python" --simulated --seed ${run%?} --trace "$TMPDIR/$run" failover.raft || return
     done
     cmp "$TMPDIR/7a" "$TMPDIR/7b" && ! cmp "$TMPDIR/7a" "$TMPDIR/8a"
+}
+
+# A node that refuses what it doesn't know ends a run in simulated time at once.
+lacks_ticks() {
+    local answer='{"src":"n1","dest":"c0","body":{"type":"error","code":10,"in_reply_to":0}}'
+    echo "while read -r line; do echo '$answer'; done" >"$TMPDIR/node"
+    "$binary" run --on "sh $TMPDIR/node" --simulated failover.raft >"$TMPDIR/refusal" 2>&1
+    cat "$TMPDIR/refusal"
+    grep -q 'has refused a tick' "$TMPDIR/refusal"
 }
 
 # The clock library in a program that waits as neither Python nor JavaScript does.
@@ -81,6 +90,10 @@ finds() {
 finds BROKEN stale-replies lost-vote longest-log blind-heartbeat cut-always match-by-length old-term-commit old-copies \
     commit-unbounded early-answer old-clients followers forgetful second-vote no-step-down
 finds suspected no-retry restless old-leader late-term two-crashes
+for scenario in lost-vote old-term-commit early-answer restless; do
+    report "a correct node in $scenario" says held $scenario "$python"
+done
+report "a node without ticks is told so" lacks_ticks
 for lesson in ../../Sources/Screen/Script/Lessons/*.nodes.raft; do
     report "${lesson##*/}" "$binary" run --on "$python" "${simulated[@]}" "$lesson"
 done

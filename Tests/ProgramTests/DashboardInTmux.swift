@@ -271,6 +271,7 @@ struct DashboardInTmux {
         try tmux.wait(for: "recording to")
         try tmux.type(":set x 1\n", until: "set x 1 → ok")
         try tmux.resize(columns: 90, rows: 30)
+        try tmux.wait("the new size") { $0.split(separator: "\n").contains { $0.count == 90 } }
         try tmux.type(":record off\n", until: "recording saved to")
         try tmux.type(":record /dev/full\n", until: "write /dev/full")
         try tmux.type(":save \(script)\n", until: "saved to")

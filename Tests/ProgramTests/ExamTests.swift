@@ -31,6 +31,7 @@ struct ExamTests {
         let second = try ExamFolder(path, programs: 2)
         #expect(second.result(of: question, for: command)?.verdict == .broken)
         #expect(second.result(of: question, for: other)?.verdict == .held)
+        #expect(second.result(of: question, for: command, seed: 2) == nil)
         try Files.write("changed", to: program)
         #expect(second.result(of: question, for: command) == nil)
     }

@@ -43,6 +43,8 @@ package final class ProgramCluster: RunningCluster {
     private let isSimulated: Bool
     private let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     private let inbox = Inbox<ProgramReport>()
+    /// The ends of turns in simulated time; false if nothing was due.
+    private let turnEnds = Inbox<Bool>()
     private let scratch: ScratchDirectory
     private var network: NIOLoopBound<ProgramNetwork>
     private var planner: CommandPlanner
@@ -205,6 +207,7 @@ package final class ProgramCluster: RunningCluster {
                 processes[node] = nil
                 planner.noteFailure(of: node)
             case .ownClock(let usual): (ignoresClock, clock) = (true, usual)
+            case .simulatedClock(let later): clock = later
             case .done: openOrders -= 1
             }
         }
@@ -212,18 +215,23 @@ package final class ProgramCluster: RunningCluster {
     }
 
     package func waitForEvents(until moment: Instant?, orReadable descriptor: Int32) {
-        if isSimulated, !isSettled || takeTurns(until: moment) { return }
+        if isSimulated, isSettled { return takeTurns(until: moment, orReadable: descriptor) }
         RealTime.wait(forReadable: [inbox.descriptor, descriptor], nanoseconds: moment.flatMap(clock.realDelay))
     }
 
-    /// Lets simulated time go on. Returns false if nothing is due.
-    private func takeTurns(until moment: Instant?) -> Bool {
-        let later = network.eventLoop.flatSubmit { [network] in
-            network.value.takeTurns(until: moment).map { $0 ? network.value.clock : nil }
+    /// Lets simulated time go on, and waits for the end of the nodes' turns, so that their events come together.
+    private func takeTurns(until moment: Instant?, orReadable descriptor: Int32) {
+        _ = turnEnds.take()
+        openOrders += 1
+        network.eventLoop.execute { [network, inbox, turnEnds] in
+            network.value.takeTurns(until: moment).whenSuccess { wasAnyDue in
+                inbox.put(contentsOf: [.simulatedClock(network.value.clock), .done])
+                turnEnds.put(wasAnyDue)
+            }
         }
-        guard let later = try? later.wait() else { return false }
-        clock = later
-        return true
+        RealTime.wait(forReadable: [turnEnds.descriptor, descriptor])
+        // Only a command can change anything now.
+        if turnEnds.take() == [false] { RealTime.wait(forReadable: [descriptor], nanoseconds: 100_000_000) }
     }
 
     /// What is known of the program's messages by now.

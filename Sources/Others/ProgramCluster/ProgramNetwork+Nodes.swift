@@ -152,6 +152,7 @@ extension ProgramNetwork {
         let ended = Array(processes.values)
         for process in ended { process.end() }
         processes = [:]
+        for node in nodes { cancelTurns(of: node) }
         // The next cluster begins on a quiet machine. A container without an init process never clears them away.
         for _ in 0..<200 where ended.contains(where: \.hasChildren) { usleep(5_000) }
     }

@@ -19,10 +19,14 @@ struct Turns {
     /// The nodes that are starting, or haven't finished their turn.
     fileprivate var awaited = NodeSet()
     fileprivate var end: EventLoopPromise<Void>?
+    /// The turns since all nodes were last without work.
+    fileprivate var busyCount = 0
 
     /// The real time after which a node that doesn't answer is ended.
     fileprivate static let patienceSeconds: Int64 = 30
-    fileprivate static let answer = "tick_ok"
+    /// After this many turns without a rest, each takes a millisecond, or a node could stop the time with messages to
+    /// itself.
+    fileprivate static let freeCount = 20
 
     init(seed: UInt64) { random = Generator(seed: seed, stream: 1) }
 
@@ -42,7 +46,13 @@ extension ProgramNetwork {
                 return loop.makeSucceededFuture(false)
             }
             clock = .simulated(rate: clock.rate, at: max(next, clock.now))
+            turns?.busyCount = 0
             act(continueWork)
+        } else if turns?.busyCount == Turns.freeCount {
+            clock = .simulated(rate: clock.rate, at: clock.now + .milliseconds(1))
+            act(continueWork)
+        } else {
+            turns?.busyCount += 1
         }
         for node in readyNodes { tick(node) }
         return awaitNodes().assumeIsolated().map {
@@ -64,14 +74,16 @@ extension ProgramNetwork {
 
     /// Keeps a node's line until all nodes have finished their turns, so that the lines have a fixed order.
     func collect(_ line: [UInt8], from node: NodeID) {
-        let body = line.firstRange(of: Turns.answer.utf8).flatMap { _ in JSONValue(line)?["body"] }
-        guard let body, body["type"]?.string == Turns.answer else {
-            turns?.outputs[node, default: []].append(line)
-            return
+        let message = line.firstRange(of: #""c0""#.utf8).flatMap { _ in JSONValue(line) }
+        let body = message?["dest"]?.string == "c0" ? message?["body"] : nil
+        switch body?["type"]?.string {
+        case "tick_ok":
+            let wait = body?["wait"].flatMap { Double($0.json) } ?? 10
+            turns?.alarms[node] = clock.now + .milliseconds(Int64(min(max(1, wait.rounded(.up)), 86_400_000)))
+            endTurn(of: node)
+        case "error" where body?["in_reply_to"]?.int == 0: end(node, because: "has refused a tick")
+        default: turns?.outputs[node, default: []].append(line)
         }
-        let wait = min(max(1, body["wait"]?.int ?? 10), 86_400_000)
-        turns?.alarms[node] = clock.now + .milliseconds(Int64(wait))
-        endTurn(of: node)
     }
 
     func endTurn(of node: NodeID) {
@@ -114,12 +126,14 @@ extension ProgramNetwork {
 
     private func endSilentNodes() {
         for node in nodes where turns?.awaited.contains(node) == true {
-            processes.removeValue(forKey: node)?.end()
-            fail(
-                node,
-                "\(command.name) hasn't answered a tick in \(Turns.patienceSeconds) s: "
-                    + "answer it with tick_ok, or leave out --simulated")
-            loseMessages(to: node)
+            end(node, because: "hasn't answered a tick in \(Turns.patienceSeconds) s")
         }
+    }
+
+    private func end(_ node: NodeID, because reason: String) {
+        guard let process = processes.removeValue(forKey: node) else { return endTurn(of: node) }
+        process.end()
+        fail(node, "\(command.name) \(reason): answer it with tick_ok, or leave out --simulated")
+        loseMessages(to: node)
     }
 }

@@ -270,6 +270,8 @@ enum ProgramReport: Sendable {
     case failed(NodeID)
     /// The nodes don't follow the cluster's clock, which runs as usual again.
     case ownClock(ClusterClock)
+    /// Simulated time has gone on.
+    case simulatedClock(ClusterClock)
     /// A command has taken effect.
     case done
 }

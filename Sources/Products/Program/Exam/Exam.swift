@@ -46,6 +46,9 @@ struct Exam: ParsableCommand {
 
     private static let names = Mistake.names + ["random"]
 
+    /// The seed of simulated time; `nil` for real time.
+    private var timeSeed: UInt64? { simulated ? seed ?? 1 : nil }
+
     /// The seed of a random run that was asked for by its name, like `random-17`.
     private var faultSeed: UInt64? {
         only?.hasPrefix("random-") == true ? only.flatMap { UInt64($0.dropFirst(7)) } : nil
@@ -103,15 +106,15 @@ struct Exam: ParsableCommand {
     private func examine(
         _ command: ProgramCommand, _ folder: ExamFolder, _ signals: SignalPipe, _ handle: (ExamResult) throws -> Void
     ) throws {
-        if let container, !questions.allSatisfy({ folder.result(of: $0, for: command) != nil }) {
+        if let container, !questions.allSatisfy({ folder.result(of: $0, for: command, seed: timeSeed) != nil }) {
             try ExamContainer(container).examine(command, options, count: questions.count, handle)
             return try signals.check()
         }
         if container == nil { try command.check() }
         var examination = Examination(
-            command: command, signals: signals, folder: folder, seed: simulated ? seed ?? 1 : nil)
+            command: command, signals: signals, folder: folder, seed: timeSeed)
         for question in questions {
-            if let result = folder.result(of: question, for: command) {
+            if let result = folder.result(of: question, for: command, seed: timeSeed) {
                 try handle(result)
             } else {
                 let result = try examination.ask(question)
@@ -124,7 +127,7 @@ struct Exam: ParsableCommand {
     /// The same options for an exam in a container.
     private var options: [String] {
         ["--json", "--random", "\(random)"] + (only.map { ["--only", $0] } ?? []) + (to.map { ["--to", $0] } ?? [])
-            + (simulated ? ["--simulated", "--seed", "\(seed ?? 1)"] : [])
+            + (timeSeed.map { ["--simulated", "--seed", "\($0)"] } ?? [])
     }
 
     private var questions: [ExamQuestion] {

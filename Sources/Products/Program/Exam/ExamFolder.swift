@@ -37,9 +37,11 @@ final class ExamFolder {
         }
     }
 
-    /// The result of a scenario in an earlier call, unless the program was changed since.
-    func result(of question: ExamQuestion, for command: ProgramCommand) -> ExamResult? {
-        earlier.last { $0.program == command.text && $0.name == question.name && $0.version == command.version }
+    /// The result of a scenario in an earlier call, unless the program was changed since, or the seed is another.
+    func result(of question: ExamQuestion, for command: ProgramCommand, seed: UInt64? = nil) -> ExamResult? {
+        earlier.last {
+            $0.program == command.text && $0.name == question.name && $0.version == command.version && $0.seed == seed
+        }
     }
 
     /// Adds a result to the user's folder.

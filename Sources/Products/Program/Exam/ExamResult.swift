@@ -16,6 +16,8 @@ struct ExamResult: Codable {
     var rules: [String] = []
     /// The program's files, so that a changed program is examined again.
     var version: String?
+    /// The seed of an exam in simulated time.
+    var seed: UInt64?
     /// The commands that show and repeat the run.
     var commands: [String] = []
 

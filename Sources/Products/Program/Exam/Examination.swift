@@ -74,7 +74,7 @@ struct Examination {
     private func result(of question: ExamQuestion, _ verdict: ExamVerdict, _ run: ExamRun) throws -> ExamResult {
         var result = ExamResult(
             program: command.text, name: question.name, title: run.player.script.title ?? question.name,
-            verdict: verdict.name, reason: verdict.reason, version: command.version)
+            verdict: verdict.name, reason: verdict.reason, version: command.version, seed: pace.seed)
         result.rules = verdict.finding.map(ExamResult.rules) ?? []
         if [.broken, .suspected].contains(verdict.name) {
             let files = try folder.files(for: question, of: command)

@@ -64,7 +64,14 @@ struct ClusterOptions: ParsableArguments {
         case .program:
             refused["--latency"] = nil
             refused["--data-dir"] = dataDir != nil
-            if simulated, simulatesPrograms { for name in ["--simulated", "--seed"] { refused[name] = nil } }
+            if simulated {
+                guard simulatesPrograms else {
+                    throw ValidationError("--simulated works with your own program only in run and exam: leave it out.")
+                }
+                for name in ["--simulated", "--seed"] { refused[name] = nil }
+            } else if simulatesPrograms, refused["--seed"] == true {
+                throw ValidationError("--seed needs --simulated with your own program: real time can't be repeated.")
+            }
         }
         guard let name = refused.filter(\.value).keys.min() else { return }
         throw ValidationError("\(name) doesn't work with --on \(engine == .etcd ? "etcd" : "a program"): leave it out.")
