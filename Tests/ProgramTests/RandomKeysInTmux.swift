@@ -49,10 +49,13 @@ struct RandomKeysInTmux {
         try tmux.pressAtOnce(["C-u"] + Array(repeating: "Escape", count: 24))
         try settle(tmux)
         // The screen may be read while it is drawn, or while a lesson starts.
-        try tmux.wait("the picture or the panes") { $0.contains(" log ") || $0.contains("Nodes") }
+        let closed = try tmux.wait("the picture or the panes") {
+            ($0.contains(" log ") || $0.contains("Nodes")) && $0.contains("? help")
+        }
+        // A lesson that the keys have started would move the clock by itself.
+        if closed.contains("end the lesson") { try tmux.type("qq", until: "q quit") }
         try tmux.type(":freeze\n")
-        // If a lesson was started, the screen shows how to continue it instead.
-        let screen = try tmux.wait("a clock that stands still") { $0.contains("FROZEN") || $0.contains("Page Down") }
+        let screen = try tmux.wait(for: "FROZEN")
         #expect(screen.contains("raft-tui") || screen.contains("leader"))
         try tmux.pressAtOnce(["Escape", "End"])
         try settle(tmux)
