@@ -141,7 +141,10 @@ def check(files, options, rewrite, place, is_whole=False):
     if "-primary-file" not in words:
         return None
     words += [] if any(file.name == "main.swift" for file in files) else ["-parse-as-library"]
-    return [line.replace(f"{folder}/", "") for line in errors(tool("swiftc", "-frontend", "-typecheck", *options, *words))]
+    found = errors(tool("swiftc", "-frontend", "-typecheck", *options, *words))
+    # SwiftNIO was built with glibc's types. On a Mac it takes Apple's.
+    same_type = r"type 'DarwinTypes\.(\w+)' to expected argument type 'SwiftGlibc\.\1'"
+    return [line.replace(f"{folder}/", "") for line in found if not re.search(same_type, line)]
 
 
 def unavailable(files):
