@@ -139,6 +139,14 @@ struct FirstMinuteTests {
         #expect(try commands(click(on: "Freeze the clock", &stage)) == ["freeze"])
     }
 
+    @Test("a click on the last row leaves a typed line as it is")
+    func clickAtPrompt() {
+        var stage = stage()
+        stage.type(":set x")
+        #expect(stage.press(.mouse(Mouse(.press, row: 23, column: 10))).isEmpty)
+        #expect(stage.model.typedLine?.text == "set x")
+    }
+
     @Test("a lesson names n for its next step, which hurries a step that is playing")
     func next() throws {
         var stage = stage()

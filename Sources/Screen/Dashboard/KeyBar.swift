@@ -64,7 +64,8 @@ extension Model {
     var placedBar: [PlacedButton] {
         let bar = bar
         let edge = size.columns - bar.right.reduce(0) { $0 + $1.width + 2 } + 2
-        return Model.place(bar.left, in: 0..<max(0, edge - 2)) + Model.place(bar.right, in: max(0, edge)..<size.columns)
+        let right = min(max(0, edge), size.columns)..<size.columns
+        return Model.place(bar.left, in: 0..<max(0, edge - 2)) + Model.place(bar.right, in: right)
     }
 
     /// The keys above the last row, while no notice needs that row: the actions of a node that was just selected, or
