@@ -11,7 +11,7 @@ extension Model {
 
     /// The order of the keys in the last row.
     private static let barKeys = [
-        "Page Down", "Page Up", ":", "=", "x", "H", "M", "|", "#", "s", "Space", "Left", "Right", "Home", "End", "b",
+        "Page Down", "Page Up", ":", "=", "x", "H", "|", "M", "#", "s", "Space", "Left", "Right", "Home", "End", "b",
         "[",
         "]", "r", "/", "u",
     ].compactMap { Key(named: $0) }

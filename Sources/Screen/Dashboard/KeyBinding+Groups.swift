@@ -59,7 +59,7 @@ extension KeyBinding {
                 Partition the cluster, with the leader in the minority. The first press shows a preview, in which \
                 digits move nodes across the wall.
                 """,
-            hint: { $0.isLive ? "partition" : nil }
+            hint: { $0.isLive && $0.present.groups.count < 2 ? "partition" : nil }
         ) { $0.planPartition() },
         KeyBinding(
             "c 1-9", needs: .faults,
