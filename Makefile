@@ -50,7 +50,7 @@ build: $(BINARY) $(NODE_CLOCK) ## build the program, .build/release/raft-tui
 
 # The program is as old as the beginning of its build: what is edited meanwhile is newer.
 $(BINARY): Package.swift $(shell find Sources -type f -not -path 'Sources/Products/WebPage/*') | setup
-	@[ -e $@ ] || echo "The first build takes about 5 minutes on two cores, and needs the network."
+	@[ -e $@ ] || echo "The first build takes about 7 minutes on two cores, and needs the network."
 	@mkdir -p .build; touch .build/begun
 	@$(SWIFT) build $(RELEASE) --product raft-tui
 	@touch -r .build/begun $@
