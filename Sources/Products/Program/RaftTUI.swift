@@ -17,7 +17,7 @@ package struct RaftTUI: ParsableCommand {
         version: "raft-tui 0.1.0",
         groupedSubcommands: [
             CommandGroup(
-                name: "Everybody's",
+                name: "General",
                 subcommands: [Open.self, Lessons.self, PresentLesson.self, Run.self, Rules.self, ShowHelp.self]),
             CommandGroup(
                 name: "Teachers'",

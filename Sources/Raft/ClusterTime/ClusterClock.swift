@@ -10,7 +10,7 @@ package struct ClusterClock: Sendable {
     private var anchoredAt: Int64
     private let source: Source
 
-    /// What moves the time.
+    /// The clock's time source.
     private enum Source: Sendable {
         case realTime
         /// Real time that goes on while the machine is suspended. It must where nodes are on several machines: the

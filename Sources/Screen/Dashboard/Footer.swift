@@ -32,7 +32,7 @@ extension Model {
         }
     }
 
-    /// What the next key decides; `nil` if nothing is asked.
+    /// The question that the next key answers; `nil` if there is none.
     var question: String? {
         switch mode {
         case .link:

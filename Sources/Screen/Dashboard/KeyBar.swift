@@ -12,8 +12,7 @@ extension Model {
     /// The order of the keys in the last row.
     private static let barKeys = [
         "Page Down", "Page Up", ":", "=", "x", "H", "|", "M", "#", "s", "Space", "Left", "Right", "Home", "End", "b",
-        "[",
-        "]", "r", "/", "u",
+        "[", "]", "r", "/", "u",
     ].compactMap { Key(named: $0) }
     /// The keys that act on the selected node.
     private static let nodeKeys = ["x", "z", "i", "t", "@", "c", "Enter"]

@@ -260,7 +260,7 @@ extension Model {
         if case .question(_, isAnswered: false)? = lecture?.slide { true } else { false }
     }
 
-    /// What `M` does now, if that is worth knowing.
+    /// The key bar's label for `M`; `nil` hides the key.
     fileprivate var modeHint: String? {
         if canKeepTwoLeaders { return present.groups.count > 1 ? "two leaders" : nil }
         return present.settings?.mode == .paper ? "turn CheckQuorum on" : nil

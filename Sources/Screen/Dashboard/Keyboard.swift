@@ -2,8 +2,8 @@ import Canvas
 import ClusterControl
 import Script
 
-/// The timing of the keys. It tells a command that is typed without the colon from keys, and a held key from two
-/// presses. Terminals report no release of a key, so only a silence shows it.
+/// Tracks the timing of key presses, to detect held keys and commands that are typed without the colon. Terminals send no
+/// key-up event, so a silence counts as the release.
 struct Keyboard: Sendable {
     /// The real time of the last key, in nanoseconds.
     fileprivate var lastPress: Int64 = 0
@@ -26,7 +26,7 @@ struct Keyboard: Sendable {
         case held(Key)
     }
 
-    /// What a letter can open or move.
+    /// The view state that is restored when keys turn out to be a command.
     fileprivate struct Screen: Sendable {
         let mode: Model.Mode
         let display: DisplaySettings

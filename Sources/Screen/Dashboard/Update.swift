@@ -24,7 +24,7 @@ extension Model {
         case .events(let events, let now): apply(events, at: now)
         case .resized(let size): self.size = size
         case .called(let call, let line):
-            // At the prompt, no command waits for the one before, so the `&` tells nothing.
+            // The prompt runs every command in the background, so the notice omits the `&`.
             let line = line.hasSuffix(" &") ? String(line.dropLast(2)) : line
             openCall = (call, line)
             notice = Notice("\(line) …")

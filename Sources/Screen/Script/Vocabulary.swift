@@ -1,6 +1,6 @@
 import RaftEvents
 
-/// The words that people use in the place of the commands' main names.
+/// Synonyms for the commands' main names.
 package enum Vocabulary {
     /// Each main name with its other names. A name of two words comes before its first word.
     static let synonyms: KeyValuePairs<String, [String]> = [

@@ -44,7 +44,9 @@ extension EtcdCluster {
             var options = options
             options.size = request.nodes ?? options.size
             if let beginning = request.beginning {
-                (options.size, options.dataDirectory, options.beginning) = (request.nodes, nil, beginning)
+                options.size = request.nodes
+                options.dataDirectory = nil
+                options.beginning = beginning
             }
             return try EtcdCluster(options)
         }
