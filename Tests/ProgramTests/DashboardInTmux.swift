@@ -157,7 +157,7 @@ struct DashboardInTmux {
         try tmux.wait("the shell") { $0.contains("Stopped") && !$0.contains("? help") }
         #expect(try !tmux.reportsMouse)
         try tmux.shell("fg", until: "? help")
-        #expect(try tmux.reportsMouse)
+        try tmux.wait("the mouse") { _ in try tmux.reportsMouse }
         try tmux.type(":set x 1\n", until: "→ ok")
     }
 
