@@ -231,6 +231,60 @@ struct ClientAuditTests {
         #expect(!history.isLinearizable)
     }
 
+    @Test("the answer to a late retry must fit what others have seen meanwhile")
+    func lateAnswer() {
+        func history(answer: String) -> History {
+            let increment = Request.write(.increment(key: bytes("x"), by: 1))
+            var history = History()
+            history.perform(1, increment, .unknown)
+            history.perform(2, get(), value("1"), by: "bob")
+            history.perform(3, set("7"), .ok, by: "bob")
+            history.perform(4, increment, value(answer), isRetry: true)
+            return history
+        }
+        #expect(history(answer: "1").isLinearizable)
+        #expect(!history(answer: "8").isLinearizable)
+    }
+
+    @Test("a search that gives up is undecided, and resumes with the next write")
+    func givesUp() {
+        var history = History()
+        history.perform(100, set("0"), .ok)
+        for number in 0..<20 as Range<UInt64> {
+            history.perform(number, .write(.increment(key: bytes("x"), by: 1 << number)), .unknown, by: "s\(number)")
+        }
+        history.perform(101, get(), value("-1"))
+        #expect(history.audit.undecided == 1 && history.audit.isLastReadUndecided)
+        #expect(history.isLinearizable, "nothing is proved")
+        history.perform(102, set("new"), .ok)
+        history.perform(103, get(), value("0"))
+        #expect(history.audit.findings.map(\.call) == [103])
+    }
+
+    @Test("many writes with unknown results and few values don't stop the search")
+    func manyUnknown() {
+        var history = History()
+        for number in 0..<60 as Range<UInt64> {
+            let swap = Operation.compareAndSet(
+                key: bytes("x"), old: bytes("\(number % 5)"), new: bytes("\(number % 4)"))
+            history.perform(number, number % 3 == 0 ? set("\(number % 5)") : .write(swap), .unknown, by: "s\(number)")
+        }
+        history.perform(100, get(), value("never written"))
+        #expect(history.audit.findings.map(\.call) == [100] && history.audit.undecided == 0)
+    }
+
+    @Test("more open writes than slots are undecided, and never a false finding")
+    func tooManyOpen() {
+        var history = History()
+        for number in 0..<200 as Range<UInt64> { history.call(number, set("\(number)"), by: "s\(number)") }
+        history.perform(200, get(), value("199"))
+        for number in 0..<200 as Range<UInt64> { history.answer(number, .ok, to: "s\(number)") }
+        history.perform(201, get(), value("150"))
+        #expect(history.isLinearizable && history.audit.undecided > 0)
+        history.perform(202, get(), value("7"))
+        #expect(!history.isLinearizable)
+    }
+
     @Test("a repeated write has taken effect once it is answered, even if the first answer is still missing")
     func retryEndsFirst() {
         var history = History()

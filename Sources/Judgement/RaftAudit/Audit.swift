@@ -12,7 +12,15 @@ package struct Audit: Sendable {
     /// The findings from before the last reset, which started a new cluster.
     package private(set) var earlierFindings: [Finding] = []
 
+    private var wasUndecided = false
+
     package init() {}
+
+    /// Whether the check of linearizability has given up on a call, in any cluster so far, as if no events followed.
+    package var isUndecided: Bool { wasUndecided || clients.finished.undecided > 0 }
+
+    /// The reason for ``isUndecided``.
+    package static let undecidedReason = "too many calls on one key were open at once to try all their orders"
 
     /// Whether the cluster was already running when observation began, so violations may be missed.
     package var isMidway: Bool { safety.isMidway }
@@ -29,6 +37,7 @@ package struct Audit: Sendable {
     package mutating func check(_ kind: Event.Kind, sequence: UInt64) {
         if case .began(let began) = kind {
             clients.finish()
+            wasUndecided = isUndecided
             earlierFindings += findings.prefix(max(0, Audit.earlierMax - earlierFindings.count))
             wire = began.engine == nil ? nil : WireAudit(began)
         }

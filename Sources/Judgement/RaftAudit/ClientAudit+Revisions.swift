@@ -117,7 +117,7 @@ extension RevisionedAnswers {
 
 extension RevisionedAnswers.Answer {
     /// Whether the read mode allows old values.
-    fileprivate var isWeak: Bool { request.readMode?.isLinearizable == false }
+    fileprivate var isWeak: Bool { request.isWeakRead }
 }
 
 extension Request {

@@ -10,8 +10,10 @@ import RaftEvents
 package struct ClientAudit: Sendable {
     /// The violations in the order in which they were found.
     package internal(set) var findings: [Finding] = []
-    /// The number of calls that couldn't be judged: reads of several keys, and calls on keys with too many open calls.
+    /// The number of calls that couldn't be judged, such as reads of several keys.
     package internal(set) var unchecked = 0
+    /// The number of ``unchecked`` calls on which the search has given up.
+    package private(set) var undecided = 0
     /// Whether the cluster was already running when observation began. The content of its store and the calls of other
     /// clients are unknown then.
     package private(set) var isMidway = false
@@ -20,15 +22,15 @@ package struct ClientAudit: Sendable {
 
     private var waiting = Deque<Step>()
     private var calls: [UInt64: Call] = [:]
-    private var keys: [Bytes: KeyHistory] = [:]
+    private var keys: [Bytes: KeyAudit] = [:]
     private var broken: Set<Bytes> = []
     /// The nodes that have started since the cluster began, and whether all their logs were empty then.
     private var started = NodeSet()
     private var isStoreKnown = true
     private var lastWrites: [String: UInt64] = [:]
-    /// The read with the latest result, and the read that was judged last, with its verdict.
+    /// The read with the latest result, and the read that was judged last, with its verdict; `nil` if undecided.
     var lastRead: UInt64?
-    var judgedRead: (call: UInt64, isStale: Bool)?
+    var judgedRead: (call: UInt64, isStale: Bool?)?
     /// The results of another program's store, which counts its revisions; `nil` for this program's own.
     var revisions: RevisionedAnswers?
 
@@ -45,7 +47,8 @@ package struct ClientAudit: Sendable {
         var call: ClientCall
         var result: ClientResult?
         var hasEnded = false
-        var slot: Int?
+        /// True while it is an open call of its key's history.
+        var isOpen = false
         /// The call that this one retries.
         var original: UInt64?
 
@@ -55,7 +58,7 @@ package struct ClientAudit: Sendable {
         /// Whether it is a write that may have taken effect or not.
         var isUncertain: Bool { !call.request.isRead && (result == nil || result == .unknown) }
 
-        var isForgettable: Bool { hasEnded && slot == nil }
+        var isForgettable: Bool { hasEnded && !isOpen }
     }
 
     package init() {}
@@ -102,10 +105,16 @@ package struct ClientAudit: Sendable {
     /// may have taken effect or not.
     package var isLastReadStale: Bool { staleRead != nil }
 
+    /// Whether the search has given up on the read with the latest result.
+    package var isLastReadUndecided: Bool {
+        guard let judged = finished.judgedRead else { return false }
+        return judged.call == lastRead && judged.isStale == nil
+    }
+
     /// The call number of the read with the latest result; `nil` if ``isLastReadStale`` is false.
     package var staleRead: UInt64? {
         guard let lastRead, let judged = finished.judgedRead, judged.call == lastRead else { return nil }
-        return judged.isStale ? lastRead : nil
+        return judged.isStale == true ? lastRead : nil
     }
 
     /// The audit as it would be if no events followed.
@@ -134,7 +143,7 @@ package struct ClientAudit: Sendable {
         let number = call.call.call
         if !request.isRead {
             if call.call.isRetry, let original = lastWrites[call.call.client], let first = calls[original],
-                first.original != nil || first.slot != nil || first.result?.isAnswer == true
+                first.original != nil || first.isOpen || first.result?.isAnswer == true
             {
                 calls[number]?.original = original
                 return
@@ -145,15 +154,16 @@ package struct ClientAudit: Sendable {
         }
         // Without an effect that a client observed, the call is no part of the key's history.
         guard call.answer != nil || call.isUncertain else { return }
-        calls[number]?.slot = keys[key, default: KeyHistory(isKnown: isStoreKnown)].begin(request, result: call.answer)
+        keys[key, default: KeyAudit(isKnown: isStoreKnown)].begin(number, request, result: call.answer)
+        calls[number]?.isOpen = true
     }
 
     /// Records that a write won't be retried, because its client has sent a later one.
     private mutating func letGo(_ number: UInt64) {
         guard let call = calls[number] else { return }
         if call.isForgettable { calls[number] = nil }
-        guard call.isUncertain, let slot = call.slot, let key = call.call.request.singleKey else { return }
-        keys[key]?.settle(slot)
+        guard call.isUncertain, call.isOpen, let key = call.call.request.singleKey else { return }
+        keys[key]?.settle(number)
     }
 
     private mutating func end(_ call: Call, sequence: UInt64) {
@@ -163,9 +173,10 @@ package struct ClientAudit: Sendable {
             return
         }
         if let original = call.original { return endRetry(call, of: original, result, sequence) }
-        if let slot = calls[number]?.slot, result.isAnswer {
-            checkEnd(of: slot, key, call, result, sequence)
-            calls[number]?.slot = nil
+        if call.isOpen, result.isAnswer {
+            let isWeak = call.call.request.isWeakRead
+            judge(call, on: key, result, sequence) { $0.end(number, isWeak: isWeak) }
+            calls[number]?.isOpen = false
         }
         // A client's last write stays, because the client may retry it.
         if lastWrites[call.call.client] != number || call.call.request.isRead { calls[number] = nil }
@@ -178,36 +189,35 @@ package struct ClientAudit: Sendable {
         if let known = first.result, known.isAnswer {
             if known.agrees(with: result) {
                 // Once either attempt has returned, the write has taken effect.
-                guard let slot = first.slot else { return }
-                calls[original]?.slot = nil
-                return checkEnd(of: slot, key, call, result, sequence)
+                guard first.isOpen else { return }
+                calls[original]?.isOpen = false
+                return judge(call, on: key, result, sequence) { $0.end(original, isWeak: false) }
             }
             let who = call.call.client
             find(
                 "\(who) got two results for one write: \(known), and \(result) for the retry", sequence, call.call.call
             )
-        } else if let slot = first.slot {
-            keys[key]?.learn(result, of: slot)
-            checkEnd(of: slot, key, call, result, sequence)
-            calls[original]?.slot = nil
+        } else if first.isOpen {
+            judge(call, on: key, result, sequence) { $0.endRetried(original, result: result) }
+            calls[original]?.isOpen = false
             calls[original]?.result = result
         }
     }
 
-    private mutating func checkEnd(
-        of slot: Int, _ key: Bytes, _ call: Call, _ result: ClientResult, _ sequence: UInt64
+    /// Ends `call` in the history of its key with `end`, and records the judgement.
+    private mutating func judge(
+        _ call: Call, on key: Bytes, _ result: ClientResult, _ sequence: UInt64,
+        end: (inout KeyAudit) -> KeyHistory.Judgement
     ) {
         guard !broken.contains(key) else { return unchecked += 1 }
         let isRead = call.call.request.isRead
-        let isWeak = call.call.request.readMode.map { !$0.isLinearizable } ?? false
-        let isPossible = (isWeak ? keys[key]?.endWeakRead(slot) : keys[key]?.end(slot)) ?? true
-        if isRead { judgedRead = (call.call.call, !isPossible) }
-        guard !isPossible else {
-            if keys[key]?.isGivenUp == true { unchecked += 1 } else { checked += 1 }
-            return
+        let judgement = end(&keys[key, default: KeyAudit(isKnown: isStoreKnown)])
+        if isRead { judgedRead = (call.call.call, judgement == .undecided ? nil : judgement == .impossible) }
+        if judgement == .possible || call.call.request.isWeakRead { return checked += 1 }
+        if judgement == .undecided {
+            undecided += 1
+            return unchecked += 1
         }
-        // This read mode allows old values.
-        if isWeak { return checked += 1 }
         // An impossible read is removed from the history, because it changed nothing. After an impossible write, the
         // state of the key is unknown.
         if !isRead { broken.insert(key) }
@@ -231,6 +241,9 @@ extension Request {
         case .keys: nil
         }
     }
+
+    /// Whether it is a read whose mode allows old values.
+    var isWeakRead: Bool { readMode?.isLinearizable == false }
 
     var line: String {
         switch self {

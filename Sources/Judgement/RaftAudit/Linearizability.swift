@@ -12,9 +12,17 @@ import RaftEvents
 /// A write that is followed at once by another one is never seen. So the check doesn't try these orders: after a write,
 /// the configuration says that the other open writes may have taken effect *unseen*. A configuration that allows
 /// nothing more than another one isn't stored.
+///
+/// The problem is NP-complete, so the search has limits. Beyond them a call is ``Judgement/undecided``, and the check
+/// resumes as if the key could have any value.
 struct KeyHistory: Sendable {
-    /// Whether the check was abandoned, because too many calls were open or too many configurations were possible.
-    private(set) var isGivenUp = false
+    /// The verdict on a call's result.
+    enum Judgement {
+        case possible
+        case impossible
+        /// Too many calls were open, or too many configurations were possible.
+        case undecided
+    }
 
     private var slots: [Slot?] = []
     /// The slots of open calls, of reads, and of calls without a known end, as bit masks.
@@ -24,15 +32,20 @@ struct KeyHistory: Sendable {
     /// The slots of open writes whose result doesn't depend on the old value.
     private var blind: UInt128 = 0
     private var configurations: [Configuration]
+    /// The open writes for which no slot was free. They may change the value at any time.
+    private var untracked: Set<UInt64> = []
+    /// True after a write without a known end found no slot. No later call can be judged.
+    private var isLost = false
 
     /// An open call and its future result.
     private struct Slot: Sendable {
+        var call: UInt64
         var request: Request
         /// `nil` if the result never became known.
         var result: ClientResult?
     }
 
-    fileprivate struct Configuration: Hashable, Sendable {
+    struct Configuration: Hashable, Sendable {
         /// The slots of the open calls that have taken effect.
         var done: UInt128 = 0
         /// The slots of the open writes that may have taken effect unseen.
@@ -63,45 +76,56 @@ struct KeyHistory: Sendable {
     /// The history of a key that doesn't exist at first or, unless `isKnown`, whose first value is unknown.
     init(isKnown: Bool = true) { configurations = [Configuration(isAny: !isKnown)] }
 
-    /// Starts a call, which will return `result`; `nil` if that is unknown. Returns the call's slot.
-    mutating func begin(_ request: Request, result: ClientResult?) -> Int {
+    /// Starts a call, which will return `result`; `nil` if that is unknown.
+    mutating func begin(_ call: UInt64, _ request: Request, result: ClientResult?) {
         let free = slots.firstIndex { $0 == nil } ?? slots.count
         guard free < KeyHistory.slotsMax else {
-            isGivenUp = true
-            return 0
+            if result == nil { isLost = true } else if !request.isRead { untracked.insert(call) }
+            return
         }
         if free == slots.count { slots.append(nil) }
-        slots[free] = Slot(request: request, result: result)
+        slots[free] = Slot(call: call, request: request, result: result)
         let bit: UInt128 = 1 << UInt128(free)
         open |= bit
         if request.isRead { reads |= bit }
+        if result == nil { optional |= bit }
         if request.isBlind, result == nil || result == .ok { blind |= bit }
-        // A call without a known result may still be retried and return one; see ``settle(_:)``.
-        return free
     }
 
-    /// Records that an open call without a known end won't be retried, so that its result stays unknown.
-    mutating func settle(_ slot: Int) {
-        if slots[slot] != nil { optional |= 1 << UInt128(slot) }
+    /// Ends a call. If its result is impossible, the call is removed from the history.
+    mutating func end(_ call: UInt64) -> Judgement {
+        let slot = slots.firstIndex { $0?.call == call }
+        guard let slot, !isLost, untracked.isEmpty, let reached = configurations(ending: slot) else {
+            if let slot { free(slot) }
+            untracked.remove(call)
+            // Each open call may have taken effect already.
+            configurations = [Configuration(unseen: open & ~optional, isAny: true)]
+            return .undecided
+        }
+        guard !reached.isEmpty else {
+            forget(slot)
+            return .impossible
+        }
+        free(slot)
+        configurations = undominated(reached)
+        // A call that has taken effect in every configuration needs no slot any more.
+        for slot in Bits(configurations.reduce(optional) { $0 & $1.done }) { forget(slot) }
+        return .possible
     }
 
-    /// Sets the result of an open call without a known end, because its retry returned one.
-    mutating func learn(_ result: ClientResult, of slot: Int) {
-        let bit: UInt128 = 1 << UInt128(slot)
-        slots[slot]?.result = result
-        optional &= ~bit
-        guard blind & bit != 0, result != .ok else { return }
-        blind &= ~bit
-        for index in configurations.indices { configurations[index].unseen &= ~bit }
+    /// Ends a read whose mode allows old values, and judges whether it missed nothing. The read is removed from the
+    /// history, because its result proves nothing about the present value.
+    mutating func endWeakRead(_ call: UInt64) -> Judgement {
+        var judge = self
+        if let slot = slots.firstIndex(where: { $0?.call == call }) { forget(slot) }
+        return judge.end(call)
     }
 
-    /// Ends the call in `slot`. Returns whether its result is possible. If it isn't, the call is removed from the
-    /// history.
-    mutating func end(_ slot: Int) -> Bool {
-        guard !isGivenUp else { return true }
+    /// Returns the configurations in which the call in `slot` has taken effect; `nil` if there are too many.
+    private func configurations(ending slot: Int) -> [Configuration]? {
         let bit: UInt128 = 1 << UInt128(slot)
         var reached = Distinct()
-        var seen = Distinct(configurations)
+        var seen = Distinct(configurations, optional: optional)
         var index = 0
         while index < seen.all.count {
             let configuration = seen.all[index]
@@ -114,32 +138,20 @@ struct KeyHistory: Sendable {
                 reached.insert(ended)
             }
             if !isDone { addSuccessors(of: configuration, to: &seen) }
-            if seen.all.count > KeyHistory.configurationsMax {
-                isGivenUp = true
-                return true
-            }
+            if seen.all.count > KeyHistory.configurationsMax { return nil }
         }
-        free(slot)
-        guard !reached.all.isEmpty else { return false }
-        configurations = undominated(reached.all)
-        return true
+        return reached.all
     }
 
-    /// Ends a read whose mode allows old values. Returns whether it missed nothing. The read is removed from the
-    /// history, because its result proves nothing about the present value.
-    mutating func endWeakRead(_ slot: Int) -> Bool {
-        var judge = self
-        let isPossible = judge.end(slot)
-        let bit: UInt128 = 1 << UInt128(slot)
+    /// Frees a slot, and removes it from all configurations.
+    private mutating func forget(_ slot: Int) {
         var without = Distinct()
         for var configuration in configurations {
-            configuration.end(bit)
+            configuration.end(1 << UInt128(slot))
             without.insert(configuration)
         }
         configurations = without.all
         free(slot)
-        isGivenUp = judge.isGivenUp
-        return isPossible
     }
 
     private mutating func free(_ slot: Int) {
@@ -148,6 +160,7 @@ struct KeyHistory: Sendable {
         open &= others
         reads &= others
         blind &= others
+        optional &= others
     }
 
     /// Adds the configurations that result when one more open call takes effect.
@@ -174,7 +187,7 @@ struct KeyHistory: Sendable {
         next.done = configuration.done | bit
         next.unseen = configuration.unseen & ~bit
         next.isFresh = isOptional || blind & bit != 0
-        if blind & bit != 0 { next.unseen |= open & blind & ~next.done }
+        if blind & bit != 0 { next.unseen |= open & blind & ~optional & ~next.done }
         return next
     }
 
@@ -250,26 +263,6 @@ extension Operation {
         case .compareAndSet(_, let old, _): values.append(old)
         }
         return values
-    }
-}
-
-/// Distinct configurations in the order of their insertion. A few are compared one by one. Only many are hashed.
-private struct Distinct {
-    private(set) var all: [KeyHistory.Configuration]
-    private var hashed: Set<KeyHistory.Configuration> = []
-
-    private static let comparedMax = 16
-
-    init(_ all: [KeyHistory.Configuration] = []) { self.all = all }
-
-    mutating func insert(_ configuration: KeyHistory.Configuration) {
-        if all.count < Distinct.comparedMax {
-            guard !all.contains(configuration) else { return }
-        } else {
-            if hashed.isEmpty { hashed = Set(all) }
-            guard hashed.insert(configuration).inserted else { return }
-        }
-        all.append(configuration)
     }
 }
 

@@ -69,8 +69,11 @@ package indirect enum Condition: Hashable, Sendable {
 }
 
 extension Condition {
-    /// Whether the condition is true now.
-    package func holds(for auditedState: AuditedState) -> Bool {
+    /// Whether the condition is known to be true now.
+    package func holds(for auditedState: AuditedState) -> Bool { truth(for: auditedState) == true }
+
+    /// Whether the condition is true now; `nil` if the audit can't tell. Neither it nor its negation holds then.
+    package func truth(for auditedState: AuditedState) -> Bool? {
         let clusterState = auditedState.clusterState
         switch self {
         case .leader: return clusterState.leader != nil
@@ -94,14 +97,25 @@ extension Condition {
         case .acknowledged(let comparison, let count):
             return comparison.holds(UInt64(clusterState.acknowledgedWrites), count)
         case .converged: return clusterState.isConverged
-        case .stale: return auditedState.audit.clients.isLastReadStale
-        // An audit that missed the cluster's beginning can't call it safe.
-        case .safe: return auditedState.audit.safety.findings.isEmpty && !auditedState.audit.isMidway
-        case .linearizable: return auditedState.audit.clients.finished.findings.isEmpty && !auditedState.audit.isMidway
-        case .violation(.linearizability): return !auditedState.audit.clients.finished.findings.isEmpty
+        case .stale:
+            let clients = auditedState.audit.clients.finished
+            return clients.isLastReadUndecided ? nil : clients.isLastReadStale
+        case .safe:
+            guard auditedState.audit.safety.findings.isEmpty else { return false }
+            // An audit that missed the cluster's beginning can't call it safe.
+            return auditedState.audit.isMidway ? nil : true
+        case .linearizable:
+            let clients = auditedState.audit.clients.finished
+            guard clients.findings.isEmpty else { return false }
+            return auditedState.audit.isMidway || clients.undecided > 0 ? nil : true
+        case .violation(.linearizability): return Condition.not(.linearizable).truth(for: auditedState)
         case .violation(let property): return auditedState.audit.safety.findings.contains { $0.property == property }
-        case .not(let condition): return !condition.holds(for: auditedState)
-        case .and(let one, let other): return one.holds(for: auditedState) && other.holds(for: auditedState)
+        case .not(let condition): return condition.truth(for: auditedState).map { !$0 }
+        case .and(let one, let other):
+            let first = one.truth(for: auditedState)
+            guard first != false else { return false }
+            let second = other.truth(for: auditedState)
+            return first == true || second == false ? second : nil
         }
     }
 
@@ -132,12 +146,14 @@ extension Condition {
         case .result: return "the last result is \(clusterState.lastReturn.map { "\($0.result)" } ?? "missing")"
         case .acknowledged: return "\(clusterState.acknowledgedWrites) writes are acknowledged"
         case .converged: return "the logs of the running nodes differ"
+        case .stale where truth(for: auditedState) == nil: return "undecided: \(Audit.undecidedReason)"
         case .stale: return "the last read \(auditedState.audit.clients.isLastReadStale ? "is" : "isn't") stale"
         case .safe, .linearizable, .violation:
             let findings = auditedState.audit.findingsSoFar
             if findings.isEmpty, auditedState.audit.isMidway {
                 return "unknown: the cluster ran before the watch began"
             }
+            if truth(for: auditedState) == nil { return "undecided: \(Audit.undecidedReason)" }
             return findings.isEmpty
                 ? "no property was violated" : findings.map { $0.description }.joined(separator: "; ")
         case .not(let condition): return condition.actual(for: auditedState)

@@ -44,6 +44,8 @@ struct ExamVerdict {
             self = .suspected(end)
         } else if state.audit.safety.unchecked > 0 {
             self = .notReached(trace.gap ?? "some messages aren't understood")
+        } else if state.audit.isUndecided {
+            self = .notReached("linearizability is undecided: \(Audit.undecidedReason)")
         } else {
             self = ExamVerdict.onCourse(of: run, mistake)
             dependsOnTime = name != .held || mistake?.isAboutTimer == true

@@ -8,7 +8,7 @@ struct Check: ParsableCommand {
         abstract: "Check Raft's properties and linearizability in a trace.",
         discussion: """
             Prints a verdict for each property, what broke it, and what could not be checked. Exit status: 0 if all \
-            hold, 1 if one is broken, 2 if the trace can't be read.
+            hold, 1 if one is broken, 2 if the trace can't be read, 3 if linearizability is undecided.
             """)
 
     @Argument(help: "The trace; - for standard input.", completion: .file())
@@ -40,6 +40,7 @@ struct Check: ParsableCommand {
         }
         if let cut = trace.cut { Console.print("not checked: \(cut)") }
         if !all.isEmpty { throw ExitCode(1) }
+        if audit.isUndecided { throw ExitCode(3) }
     }
 }
 
@@ -47,6 +48,7 @@ extension Audit {
     /// The verdict on a property that wasn't found broken.
     fileprivate func sentence(on property: Property) -> String {
         if isMidway { return "unknown: the cluster ran before the trace began" }
+        if property == .linearizability, isUndecided { return "undecided: \(Audit.undecidedReason)" }
         guard isFromOutside else { return "holds" }
         guard let evidence = property.evidence else { return "unknown: it can't be seen from outside" }
         return isJudged(property) ? "holds, judged by \(evidence)" : "unknown: the trace has no \(evidence)"
