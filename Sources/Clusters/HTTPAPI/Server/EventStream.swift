@@ -1,4 +1,3 @@
-import Essentials
 import HTTP
 import KeyValue
 import NIOCore
@@ -40,15 +39,18 @@ struct EventStream: Sendable {
 
     private func copy(from mailbox: EventMailbox, to writer: ResponseWriter) async throws {
         try await writer.write(ByteBuffer(string: "retry: 1000\n\n"))
-        for await batch in mailbox.batches {
-            guard let batch else {
-                try await writer.write(ByteBuffer(string: ":\n\n"))
-                continue
+        for await _ in mailbox.signals {
+            if mailbox.takeKeepAlive() { try await writer.write(ByteBuffer(string: ":\n\n")) }
+            // Each round waits twice for another thread, so it takes all that has arrived meanwhile.
+            while let batches = mailbox.take() {
+                // Encoding on the connection's event loop would delay the loop's other connections.
+                let text = try await withTaskExecutorPreference(workers) {
+                    var text = ByteBuffer()
+                    for batch in batches { text.writeBytes(try batch.text(EventText.text)) }
+                    return text
+                }
+                try await writer.write(text)
             }
-            mailbox.noteRemoval(of: batch)
-            // Encoding on the connection's event loop would delay the loop's other connections.
-            let bytes = try await withTaskExecutorPreference(workers) { try batch.text(EventText.text) }
-            try await writer.write(ByteBuffer(bytes: bytes))
         }
     }
 }
@@ -59,61 +61,17 @@ enum EventText {
     ///
     /// - Throws: `CancellationError` if the task is cancelled.
     static func text(of events: [Event]) throws -> Bytes {
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        var text = Bytes()
+        let writer = JSONWriter()
         for event in events {
             try Task.checkCancellation()
-            text += "id: \(event.sequence)\ndata: ".utf8
-            text += try encoder.encode(event)
-            text += "\n\n".utf8
+            writer.bytes += "id: ".utf8
+            writer.encode(event.sequence)
+            writer.bytes += "\ndata: ".utf8
+            try writer.write(event)
+            writer.bytes += "\n\n".utf8
         }
-        return text
+        return writer.bytes
     }
-}
-
-/// A queue of events for one reader.
-final class EventMailbox: Sendable {
-    /// The queued events; `nil` when it is time to send a keep-alive.
-    let batches: AsyncStream<EventBatch?>
-    private let queue: AsyncStream<EventBatch?>.Continuation
-    /// Number of queued events, and their approximate size in bytes.
-    private let size = Mutex<(events: Int, bytes: Int)>((0, 0))
-    private let limits: ServiceLimits
-
-    init(limits: ServiceLimits) {
-        self.limits = limits
-        (batches, queue) = AsyncStream.makeStream()
-    }
-
-    /// Adds any number of events, because they are in memory already and all readers share them.
-    ///
-    /// - Returns: False if too many earlier events are still queued. The mailbox is closed then.
-    func put(_ batches: [EventBatch]) -> Bool {
-        let isBehind = size.withLock { size in
-            let isBehind = size.events > limits.eventsBehind || size.bytes > limits.bytesBehind
-            for batch in batches {
-                size.events += batch.events.count
-                size.bytes += batch.weight
-            }
-            return isBehind
-        }
-        if isBehind { close() }
-        for batch in batches { queue.yield(batch) }
-        return !isBehind
-    }
-
-    func putKeepAlive() { queue.yield(nil) }
-
-    func noteRemoval(of batch: EventBatch) {
-        size.withLock { size in
-            size.events -= batch.events.count
-            size.bytes -= batch.weight
-        }
-    }
-
-    /// Ends the stream. The reader still receives what is queued.
-    func close() { queue.finish() }
 }
 
 /// The open event streams.
