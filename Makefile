@@ -231,7 +231,7 @@ DIST := .build/dist
 STATIC := .build/static
 dist: setup-dist ## make a .tar.gz and a .deb in .build/dist, for machines without Swift
 	@rm -rf $(DIST) $(STATIC) $(BINARY); mkdir -p $(STATIC)
-	@for names in 'ncursesw tinfo' sodium; do \
+	@for names in 'ncursesw tinfo' sodium z; do \
 		files=$$(for name in $$names; do find /usr/lib /usr/lib64 -name lib$$name.a | head -n 1; done); \
 		[ -n "$$files" ] || { echo "can't find lib$${names%% *}.a: install the static library"; exit 1; }; \
 		echo "GROUP($$(echo $$files))" > $(STATIC)/lib$${names%% *}.so; \
@@ -271,7 +271,7 @@ bench: build ## measure the start, a failover, writes, what the dashboard costs,
 	@.build/release/compaction-benchmark reopen catch-up snapshot
 	@python3 Tests/Benchmarks/transfer.py
 
-bench-peers: $(if $(RAFT_TUI),,build) setup-peers ## compare writes with hashicorp/raft and etcd
+bench-peers: $(if $(RAFT_TUI),,build) setup-peers ## compare writes with libraft, hashicorp/raft and etcd
 	@python3 Tests/Benchmarks/peers.py
 
 simulate: build ## run 10,000 simulated clusters with faults
@@ -295,6 +295,7 @@ setup:
 	@[ -e /usr/include/curses.h ] || [ $$(uname) = Darwin ] || $(call install,libncurses-dev,ncurses-devel,ncurses)
 	@[ -e /usr/include/sodium.h ] || [ -e /opt/homebrew/include/sodium.h ] || [ -e /usr/local/include/sodium.h ] || \
 		$(call install,libsodium-dev,libsodium-devel,libsodium)
+	@[ -e /usr/include/zlib.h ] || [ $$(uname) = Darwin ] || $(call install,zlib1g-dev,zlib-devel,zlib)
 
 setup-test: setup
 	@command -v tmux >/dev/null || $(call install,tmux,tmux,tmux)
@@ -313,11 +314,12 @@ setup-demo: setup
 setup-peers:
 	@command -v cc >/dev/null || $(call install,gcc,gcc,gcc)
 	@command -v go >/dev/null || $(call install,golang-go,golang,go)
-	@command -v apt-get >/dev/null || echo "skipping hashicorp/raft and etcd: they need Debian packages"
+	@command -v apt-get >/dev/null || echo "skipping libraft, hashicorp/raft and etcd: they need Debian packages"
 	@! command -v apt-get >/dev/null || [ -d $(GO_SOURCES)/github.com/hashicorp/raft-boltdb ] || \
 		$(call install,golang-github-hashicorp-raft-dev golang-github-hashicorp-raft-boltdb-dev)
 	@! command -v apt-get >/dev/null || [ -d $(GO_SOURCES)/go.etcd.io/etcd/clientv3 ] || \
 		$(call install,golang-etcd-server-dev)
+	@! command -v apt-get >/dev/null || [ -e /usr/include/raft/uv.h ] || $(call install,libraft-dev libuv1-dev)
 	@! command -v apt-get >/dev/null || $(MAKE) --no-print-directory setup-etcd
 
 setup-etcd:

@@ -158,17 +158,32 @@ struct GradingTests {
         try write(texts: ["in/a.raft": String(repeating: Self.right, count: 9), "in/b/c.raft": ""])
         let whole = try Files.bytes("\(directory.path)/\(zipped())")
         var (generator, refusals) = (Generator(seed: 1), 0)
-        for _ in 1...150 {
-            var bytes = whole
-            for _ in 1...3 {
-                bytes[.random(in: bytes.indices, using: &generator)] = .random(in: 0...255, using: &generator)
-            }
+        let rounds = Effort.rounds(1_000, thorough: 1_000_000)
+        for _ in rounds {
+            let bytes = whole.mutated(&generator)
             do {
                 let archive = try ZipArchive(Data(bytes))
                 for member in archive.members { #expect(try archive.contents(of: member).count <= member.size) }
             } catch { refusals += 1 }
         }
-        #expect((1..<150).contains(refusals))
+        #expect((1..<rounds.count).contains(refusals))
+    }
+
+    @Test("students' own archives are read one at a time, and a script that nests deeply fails alone")
+    func innerArchives() throws {
+        let packing = """
+            import io, sys, zipfile
+            with zipfile.ZipFile(sys.argv[1], "w", zipfile.ZIP_DEFLATED) as outer:
+                for name, script in zip(["ada", "max", "zoe"], sys.argv[2:]):
+                    inner = io.BytesIO()
+                    with zipfile.ZipFile(inner, "w", zipfile.ZIP_DEFLATED) as archive: archive.writestr("a.raft", script)
+                    outer.writestr(name + ".zip", inner.getvalue())
+            """
+        let deep = "expect " + String(repeating: "not ", count: 400) + "safe"
+        _ = try Program.command(["python3", "-c", packing, "\(directory.path)/in.zip", Self.right, deep, Self.wrong])
+        let rows = try grade("in.zip").rows
+        #expect(
+            rows["ada"] == "7 passed" && rows["zoe"] == "4 failed" && rows["max"]?.hasPrefix("0 ") == true, "\(rows)")
     }
 
     @Test("a table comes back from its text")

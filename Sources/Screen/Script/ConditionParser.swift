@@ -9,18 +9,37 @@ import RaftEvents
 extension LineParser {
     /// Each `not` and `and` nests a condition, and takes room on the stack.
     private static let conditionWordsMax = 1_000
+    private static let negationsMax = 100
+    private static let groupSize = 24
 
     /// Reads conditions that are joined by `and`.
     mutating func condition() throws(ScriptError) -> Condition {
         guard wordsLeft <= LineParser.conditionWordsMax else {
             throw ScriptError("a condition has at most \(LineParser.conditionWordsMax) words", column: column)
         }
-        var condition = try singleCondition()
-        while takes("and") { condition = .and(condition, try singleCondition()) }
-        return condition
+        var parts = [try singleCondition()]
+        while takes("and") { parts.append(try singleCondition()) }
+        // Conditions are evaluated recursively, so a long chain is nested in groups.
+        let size = LineParser.groupSize
+        return joined(stride(from: 0, to: parts.count, by: size).map { joined(Array(parts[$0...].prefix(size))) })
     }
 
+    private func joined(_ parts: [Condition]) -> Condition { parts.dropFirst().reduce(parts[0]) { .and($0, $1) } }
+
+    /// Reads a condition with the `not` before it. This is a loop, because the parser's frames are large.
     private mutating func singleCondition() throws(ScriptError) -> Condition {
+        var negations = 0
+        while takes("not") {
+            negations += 1
+            guard negations <= LineParser.negationsMax else {
+                throw ScriptError(
+                    "a condition has 'not' at most \(LineParser.negationsMax) times in a row", column: column)
+            }
+        }
+        return (0..<negations).reduce(try plainCondition()) { condition, _ in .not(condition) }
+    }
+
+    private mutating func plainCondition() throws(ScriptError) -> Condition {
         let token = try require("a condition")
         guard let name = ConditionName(rawValue: token.name) else {
             throw ScriptError(

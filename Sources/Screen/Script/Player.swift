@@ -300,7 +300,8 @@ package struct Player {
             let actual = condition.holds(for: auditedState) ? nil : condition.actual(for: auditedState)
             checks.append(Check(line: line, condition: condition, actual: actual))
             if let actual {
-                return continuesAfterFailures ? nil : .failed(line: line, "expected \(condition), but \(actual)")
+                return continuesAfterFailures
+                    ? nil : .failed(line: line, "expected \(condition), but \(actual)".abridged(to: 2_000))
             }
             expectations += 1
             lines.append("\(statement.kind) → yes")

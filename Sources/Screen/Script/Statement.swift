@@ -84,7 +84,12 @@ package struct Script: Hashable, Sendable {
         let scalars = text.unicodeScalars.drop { $0 == "\u{feff}" }
         // Very old editors end lines with a carriage return alone.
         let end: Unicode.Scalar = scalars.contains("\n") ? "\n" : "\r"
-        let lines = scalars.split(separator: end, omittingEmptySubsequences: false)
+        let lines = scalars.split(separator: end, maxSplits: Script.linesMax, omittingEmptySubsequences: false)
+        if lines.count > Script.linesMax, lines.last?.isEmpty == false {
+            var error = ScriptError("a script has at most \(Script.linesMax) lines: shorten it", column: 1)
+            error.line = lines.count
+            throw error
+        }
         for (index, line) in lines.enumerated() {
             let number = index + 1
             if line.starts(with: "#:".unicodeScalars) {
@@ -105,6 +110,8 @@ package struct Script: Hashable, Sendable {
             }
         }
     }
+
+    private static let linesMax = 100_000
 
     private static func trimmed(_ text: Substring.UnicodeScalarView) -> String {
         String(text).split(whereSeparator: { $0.isWhitespace }).joined(separator: " ")

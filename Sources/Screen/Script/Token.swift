@@ -16,8 +16,8 @@ struct Token: Hashable {
     /// The word as a link, a number or a keyword, in which any dash is a hyphen. Keys and values keep their dashes.
     var plain: String { Typography.hyphenated(text) }
 
-    /// The word if it can be a name or a keyword; empty for a word in quotes.
-    var name: String { isQuoted ? "" : plain }
+    /// The word if it can be a name or a keyword; empty for a word in quotes, or one that is far too long.
+    var name: String { isQuoted || bytes.count > 10_000 ? "" : plain }
 }
 
 /// A syntax error, with its position.
@@ -29,8 +29,10 @@ package struct ScriptError: Error, Hashable, Sendable, CustomStringConvertible {
     /// What is wrong, and what to write instead.
     package var message: String
 
+    private static let bytesMax = 400
+
     init(_ message: String, column: Int) {
-        self.message = message
+        self.message = message.abridged(to: ScriptError.bytesMax)
         self.column = column
     }
 
@@ -44,11 +46,23 @@ extension Token {
     /// Splits a line into words. A `#` at the beginning of a word starts a comment, but after a command for messages it
     /// starts a message's number. `|` is a word by itself.
     static func all(in line: String) throws(ScriptError) -> [Token] {
+        guard line.utf8.count <= lineBytesMax else {
+            throw ScriptError("a line has at most \(lineBytesMax >> 20) MiB: shorten it", column: 1)
+        }
         var reader = LineReader(line)
         var tokens: [Token] = []
-        while let token = try reader.next(namesMessage: tokens.last?.isMessageAction ?? false) { tokens.append(token) }
+        while let token = try reader.next(namesMessage: tokens.last?.isMessageAction ?? false) {
+            guard tokens.count < wordsMax else {
+                throw ScriptError("a line has at most \(wordsMax) words: shorten it", column: token.column)
+            }
+            tokens.append(token)
+        }
         return tokens
     }
+
+    /// The largest write fits, even if each of its bytes is written as `\xHH`.
+    private static let lineBytesMax = 5 << 20
+    private static let wordsMax = 10_000
 
     private var isMessageAction: Bool { MessageAction(rawValue: name) != nil }
 }

@@ -91,7 +91,7 @@ struct GradeScript: ParsableCommand {
     }
 
     private func roster(in path: String) throws -> Roster {
-        let bytes = try Files.bytes(path)
+        let bytes = try Files.bytes(path, max: Files.textBytesMax)
         let roster = Roster(HandedText.decoded(bytes))
         guard !ZipArchive.isArchive(bytes), !roster.isEmpty else {
             throw Failure("\(path) is not a list of students: save it as CSV, or as text with a name in each line")

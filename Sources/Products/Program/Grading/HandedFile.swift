@@ -15,9 +15,12 @@ struct HandedFile {
 
     var name: String { path.last ?? "" }
 
-    private static let countMax = 100_000
+    private static let countMax = ZipArchive.membersMax
     /// The size of the largest archive within the folder or the archive.
     private static let innerArchiveMax = 64 << 20
+    /// The limits for the sizes of all those archives together, and of all files that can be scripts.
+    private static let innerArchivesMax: Int64 = 8 << 30
+    private static let scriptsMax = 512 << 20
 
     /// Returns all files in a folder or a zip archive, and those in the students' own archives.
     ///
@@ -29,10 +32,29 @@ struct HandedFile {
             try add(URL(filePath: source).resolvingSymlinksInPath().path, as: [], excluding: resolved, to: &files)
         } else {
             do {
-                files = try members(of: Data(contentsOf: URL(filePath: source), options: .alwaysMapped), below: [])
+                let archive = try ZipArchive(Data(contentsOf: URL(filePath: source), options: .alwaysMapped))
+                files = members(of: archive, below: [], contents: archive.contents)
             } catch { throw Failure("can't read \(source): \(error)") }
         }
-        return files.flatMap(\.unpacked).sorted { $0.path.lexicographicallyPrecedes($1.path) }
+        return try unpacked(files, in: source).sorted { $0.path.lexicographicallyPrecedes($1.path) }
+    }
+
+    /// Replaces each student's archive with its files, as if it were a folder.
+    private static func unpacked(_ files: [HandedFile], in source: String) throws -> [HandedFile] {
+        func refusal(_ limit: String) -> Failure { Failure("\(source) has more than \(limit): grade it in parts") }
+        guard files.filter(\.isInnerArchive).reduce(0, { $0 + Int64($1.size) }) <= innerArchivesMax else {
+            throw refusal("\(innerArchivesMax >> 30) GiB of students' archives")
+        }
+        let cache = ArchiveCache()
+        var all: [HandedFile] = []
+        for file in files {
+            all += file.unpacked(with: cache)
+            guard all.count <= countMax else { throw refusal("\(countMax) files") }
+        }
+        guard all.map(\.size).filter({ $0 <= HandedText.bytesMax }).reduce(0, +) <= scriptsMax else {
+            throw refusal("\(scriptsMax >> 20) MiB of small files")
+        }
+        return all
     }
 
     /// Whether the path names many students' files.
@@ -75,22 +97,25 @@ struct HandedFile {
         }
     }
 
-    private static func members(of data: Data, below folder: [String]) throws(Failure) -> [HandedFile] {
-        let archive = try ZipArchive(data)
-        return archive.members.prefix(countMax).compactMap { member in
+    private static func members(
+        of archive: ZipArchive, below folder: [String], contents: @escaping (ZipArchive.Member) throws -> [UInt8]
+    ) -> [HandedFile] {
+        archive.members.compactMap { member in
             let path = member.name.split(separator: "/").map(String.init).filter { $0 != "." && $0 != ".." }
             guard !path.isEmpty, !path.contains(where: isLitter) else { return nil }
             return HandedFile(path: folder + path, isFolder: member.name.hasSuffix("/"), size: member.size) {
-                try archive.contents(of: member)
+                try contents(member)
             }
         }
     }
 
-    /// The files in a student's archive, as if it were a folder; otherwise the file itself.
-    private var unpacked: [HandedFile] {
-        guard name.lowercased().hasSuffix(".zip"), size <= HandedFile.innerArchiveMax,
-            let files = try? HandedFile.members(of: Data(contents()), below: path), !files.isEmpty
-        else { return [self] }
+    private var isInnerArchive: Bool { name.lowercased().hasSuffix(".zip") && size <= HandedFile.innerArchiveMax }
+
+    /// Returns the files in a student's archive; for any other file, the file itself.
+    private func unpacked(with cache: ArchiveCache) -> [HandedFile] {
+        guard isInnerArchive, let archive = try? cache.archive(of: self) else { return [self] }
+        let files = HandedFile.members(of: archive, below: path) { try cache.archive(of: self).contents(of: $0) }
+        guard !files.isEmpty else { return [self] }
         return files.map {
             HandedFile(path: $0.path, isFolder: $0.isFolder, size: $0.size, changed: changed, contents: $0.contents)
         }
@@ -101,5 +126,18 @@ struct HandedFile {
         name.hasPrefix(".") && name != ".raft" || name.lowercased().hasPrefix("readme") || name.hasPrefix("~$")
             || name.hasSuffix("~")
             || ["__MACOSX", "Thumbs.db", "desktop.ini"].contains(name)
+    }
+}
+
+/// The student's archive that was opened last. Only one is in memory, so that memory doesn't grow with the class.
+private final class ArchiveCache {
+    private var last: (path: [String], archive: ZipArchive)?
+
+    func archive(of file: HandedFile) throws -> ZipArchive {
+        if let last, last.path == file.path { return last.archive }
+        last = nil
+        let archive = try ZipArchive(Data(file.contents()))
+        last = (file.path, archive)
+        return archive
     }
 }

@@ -1,6 +1,5 @@
+import CZlib
 import Essentials
-import Platform
-import Scratch
 
 /// The files in a zip archive (PKWARE's APPNOTE, 4.3). Nothing is unpacked to the disk, so no name can reach a file.
 struct ZipArchive {
@@ -19,6 +18,9 @@ struct ZipArchive {
     private(set) var members: [Member] = []
 
     private static let damaged = Failure("the archive is cut off or damaged: download it again")
+    static let membersMax = 100_000
+    /// The size of the largest member that is unpacked.
+    private static let memberBytesMax = 256 << 20
     /// The value of a field whose real value is in a record of Zip64.
     private static let elsewhere = 0xffff_ffff
 
@@ -35,6 +37,9 @@ struct ZipArchive {
         if (try? number(4, at: end - 20)) == 0x0706_4b50 {
             let record = try number(8, at: end - 12)
             (count, place) = (try number(8, at: record + 32), try number(8, at: record + 48))
+        }
+        guard count <= Self.membersMax else {
+            throw Failure("the archive has more than \(Self.membersMax) files: grade it in parts")
         }
         for _ in 0..<count { members.append(try member(at: &place)) }
     }
@@ -65,56 +70,52 @@ struct ZipArchive {
     /// Returns a member's bytes: at most as many as its ``Member/size``.
     func contents(of member: Member) throws(Failure) -> [UInt8] {
         guard !member.isEncrypted else { throw Failure("it has a password: pack it without one") }
+        guard max(member.size, member.packedSize) <= Self.memberBytesMax else {
+            throw Failure("it has more than \(Self.memberBytesMax >> 20) MiB: unpack the archive, and grade the folder")
+        }
         let start = try member.offset + 30 + number(2, at: member.offset + 26) + number(2, at: member.offset + 28)
         let packed = try bytes(member.packedSize, at: start)
-        switch member.method {
-        case 0:
-            // An archive within the archive has checksums of its own.
-            guard packed.count == member.size,
-                packed.count > HandedText.bytesMax || Self.checksum(of: packed) == member.checksum
-            else { throw Self.damaged }
-            return packed
-        case 8: return try inflated(packed, of: member)
-        default: throw Failure("it is packed in an unusual way: unpack the archive, and grade the folder")
-        }
-    }
-
-    /// CRC-32 (RFC 1952, section 8).
-    private static func checksum(of bytes: [UInt8]) -> Int {
-        var sum = UInt32.max
-        for byte in bytes {
-            sum ^= UInt32(byte)
-            for _ in 0..<8 { sum = sum & 1 == 1 ? (sum >> 1) ^ 0xedb8_8320 : sum >> 1 }
-        }
-        return Int(~sum)
-    }
-
-    /// gzip has the same compression and the same checksum, and every system has the program (RFC 1952).
-    private func inflated(_ packed: [UInt8], of member: Member) throws(Failure) -> [UInt8] {
-        let trailer = [member.checksum, member.size].flatMap { number in
-            (0..<4).map { UInt8(truncatingIfNeeded: number >> (8 * $0)) }
-        }
-        var result: [UInt8] = []
-        let status: Int32
-        do {
-            let scratch = try ScratchDirectory(for: "grade")
-            defer { scratch.remove() }
-            let file = scratch.path + "/member.gz"
-            try Data([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff] + packed + trailer).write(to: URL(filePath: file))
-            status = try ChildProcess.run(
-                "gzip", ["-dc", file], environment: ProcessInfo.processInfo.environment, errors: nil
-            ) {
-                result += $0
-                return result.count <= member.size
+        let contents =
+            switch member.method {
+            case 0: packed
+            case 8: try Self.inflated(packed, size: member.size)
+            default: throw Failure("it is packed in an unusual way: unpack the archive, and grade the folder")
             }
-        } catch { throw Failure("gzip can't unpack it (\(error)): unpack the archive, and grade the folder") }
-        guard status == 0, result.count == member.size else { throw Self.damaged }
-        return result
+        guard contents.count == member.size, crc32(0, contents, uInt(contents.count)) == member.checksum else {
+            throw Self.damaged
+        }
+        return contents
+    }
+
+    /// Unpacks at most `size` bytes (RFC 1951).
+    private static func inflated(_ packed: [UInt8], size: Int) throws(Failure) -> [UInt8] {
+        var packed = packed
+        var status = Z_OK
+        // zlib needs a buffer even for an empty file.
+        let contents = [UInt8](unsafeUninitializedCapacity: size + 1) { output, count in
+            var stream = z_stream()
+            packed.withUnsafeMutableBufferPointer { input in
+                withUnsafeMutablePointer(to: &stream) { stream in
+                    // A negative window size stands for data without a header.
+                    status = inflateInit2_(stream, -MAX_WBITS, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
+                    guard status == Z_OK else { return }
+                    stream.pointee.next_in = input.baseAddress
+                    stream.pointee.avail_in = uInt(input.count)
+                    stream.pointee.next_out = output.baseAddress
+                    stream.pointee.avail_out = uInt(size + 1)
+                    status = inflate(stream, Z_FINISH)
+                    inflateEnd(stream)
+                }
+            }
+            count = Int(stream.total_out)
+        }
+        guard status == Z_STREAM_END else { throw damaged }
+        return contents
     }
 
     private func bytes(_ count: Int, at place: Int) throws(Failure) -> [UInt8] {
         guard place >= 0, count <= data.count - place else { throw Self.damaged }
-        return Array(data[place..<place + count])
+        return data.withUnsafeBytes { Array($0[place..<place + count]) }
     }
 
     /// Reads a number with its lowest byte first. No real size needs more than 48 bits, and sums of such can't overflow.

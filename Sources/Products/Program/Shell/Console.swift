@@ -1,11 +1,14 @@
 import Canvas
 import Platform
+import Script
 import Synchronization
 
 /// The program's output without a screen: lines on standard output, and messages on standard error.
+///
+/// Everything that is printed goes through here. Control characters become visible symbols, so that no script, log or
+/// program of a user can control the terminal.
 enum Console {
-    /// Prints lines. Control characters become visible symbols, so that no script and no value can control the
-    /// terminal.
+    /// Prints lines.
     static func print(_ lines: [String]) {
         for line in lines where puts(Glyph.line(line)) < 0 { errorNumber.store(errno, ordering: .relaxed) }
     }
@@ -28,10 +31,10 @@ enum Console {
         if number != 0 { throw WriteError(path: "the output", cause: SystemError(number: number)) }
     }
 
-    /// Prints a whole page as it is. Throws like ``flush()``.
+    /// Prints a whole page. Throws like ``flush()``.
     static func print(page: String) throws {
         try flush()
-        do { try Files.write(Array(page.utf8), to: STDOUT_FILENO) } catch {
+        do { try Files.write(Array(cleaned(page).utf8), to: STDOUT_FILENO) } catch {
             errorNumber.store(error.number, ordering: .relaxed)
         }
         try flush()
@@ -41,13 +44,21 @@ enum Console {
     static var programName: String { CommandLine.arguments.first ?? "raft-tui" }
 
     /// Prints a message on standard error.
-    static func report(_ sentence: String) { writeError("raft-tui: \(sentence)\n") }
+    static func report(_ sentence: String) { writeError("raft-tui: \(sentence.abridged(to: sentenceMax))\n") }
 
     /// Writes text to standard error, at once as a whole.
-    static func writeError(_ text: String) {
+    static func writeError(_ text: String) { writeError(raw: cleaned(text)) }
+
+    /// The length of the longest message in bytes. A longer one quotes far too much of the input.
+    static let sentenceMax = 2_000
+
+    fileprivate static func writeError(raw text: String) {
         let bytes = Array(text.utf8)
         _ = write(STDERR_FILENO, bytes, bytes.count)
     }
+
+    /// Returns `text` with symbols instead of all control characters but line breaks and tabs.
+    private static func cleaned(_ text: String) -> String { Glyph.line(text, keeping: ["\n", "\t"]) }
 }
 
 /// A line on standard error that shows the progress of long work. It appears only if standard error is a terminal.
@@ -69,7 +80,7 @@ struct ProgressLine {
     /// Removes the line.
     func clear() { if isTerminal { write("") } }
 
-    private func write(_ text: String) { Console.writeError("\r\(text)\u{1b}[K") }
+    private func write(_ text: String) { Console.writeError(raw: "\r\(Glyph.line(text))\u{1b}[K") }
 }
 
 /// Formats numbers like C's `printf`.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Platform
+import Script
 
 /// An error that ends the program with one sentence on standard error and exit status 2.
 struct Failure: Error, CustomStringConvertible {
@@ -42,11 +43,16 @@ extension RaftTUI {
             fflush(nil)
             interruption.endProcess()
         } catch {
-            // ArgumentParser has this status only for errors that aren't its own.
-            guard exitCode(for: error) == .failure, !(error is ExitCode) else { exit(withError: error) }
             fflush(nil)
-            Console.report(message(for: error))
-            Platform.exit(2)
+            let status = exitCode(for: error)
+            if error is ExitCode { Platform.exit(status.rawValue) }
+            // ArgumentParser has this status only for errors that aren't its own.
+            if status == .failure {
+                Console.report(message(for: error))
+                Platform.exit(2)
+            }
+            Console.writeError(fullMessage(for: error).abridged(to: Console.sentenceMax) + "\n")
+            Platform.exit(status.rawValue)
         }
     }
 

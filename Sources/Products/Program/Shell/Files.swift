@@ -14,9 +14,19 @@ enum Files {
         return String(cString: home) + rest
     }
 
+    /// The size of the largest text file, such as a script or a list of students.
+    static let textBytesMax = 16 << 20
+
+    /// Returns the absolute path of a file, without links.
+    static func realPath(_ path: String) throws -> String {
+        guard let resolved = realpath(path, nil) else { throw Failure("can't read \(path): \(SystemError())") }
+        defer { free(resolved) }
+        return String(cString: resolved)
+    }
+
     /// The text of a file; of standard input for `-`.
     static func read(_ path: String) throws -> String {
-        guard let text = String(validating: inUTF8(try bytes(path)), as: UTF8.self) else {
+        guard let text = String(validating: inUTF8(try bytes(path, max: textBytesMax)), as: UTF8.self) else {
             throw Failure("\(path) is not UTF-8 text: save it as UTF-8")
         }
         return text
@@ -24,12 +34,7 @@ enum Files {
 
     /// Returns a text in UTF-8, if it is in UTF-16: some editors and PowerShell save it so.
     static func inUTF8(_ bytes: [UInt8]) -> [UInt8] {
-        // Without a mark at its beginning, every other byte of a text with mostly ASCII is zero.
-        let (first, second) = (bytes.first, bytes.dropFirst().first)
-        let isLittle = first == 0xff && second == 0xfe || first != 0 && second == 0
-        guard isLittle || first == 0xfe && second == 0xff || first == 0 && second != 0 && second != nil else {
-            return bytes
-        }
+        guard let isLittle = isLittleEndianUTF16(bytes) else { return bytes }
         let units = stride(from: 0, to: bytes.count - 1, by: 2).map { index -> UInt16 in
             let (one, two) = (UInt16(bytes[index]), UInt16(bytes[index + 1]))
             return isLittle ? two << 8 | one : one << 8 | two
@@ -37,15 +42,22 @@ enum Files {
         return Array(String(decoding: units.drop { $0 == 0xfeff }, as: UTF16.self).utf8)
     }
 
-    /// The bytes of a file; of standard input for `-`.
-    static func bytes(_ path: String) throws -> [UInt8] {
-        let file = path == "-" ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC)
-        defer { if file > STDIN_FILENO { close(file) } }
-        guard file >= 0, let bytes = contents(of: file) else {
-            throw Failure("can't read \(path): \(SystemError())")
+    /// Whether a text in UTF-16 has the lower byte first; `nil` if the text is not in UTF-16.
+    static func isLittleEndianUTF16(_ bytes: [UInt8]) -> Bool? {
+        guard bytes.count >= 2 else { return nil }
+        switch (bytes[0], bytes[1]) {
+        case (0, 0): return nil
+        // Without a mark at its beginning, every other byte of a text with mostly ASCII is zero.
+        case (0xff, 0xfe), (_, 0): return true
+        case (0xfe, 0xff), (0, _): return false
+        default: return nil
         }
-        return bytes
     }
+
+    /// The bytes of a file; of standard input for `-`.
+    ///
+    /// - Throws: ``Failure`` if it can't be read, or has more than `max` bytes.
+    static func bytes(_ path: String, max: Int = 1 << 30) throws -> [UInt8] { try InputFile(path).rest(max: max) }
 
     /// Checks that writing to `path` destroys nothing of value: the file doesn't exist, is empty, or begins with
     /// `mark`. A pipe is rejected, because writing to it blocks until it is read.
@@ -60,7 +72,7 @@ enum Files {
         case S_IFREG, S_IFCHR: return
         default: throw Failure("\(path) is not a regular file: choose another name")
         }
-        guard let mark, try bytes(path).starts(with: mark.utf8) else {
+        guard let mark, try InputFile(path).next().starts(with: mark.utf8) else {
             throw Failure("\(path) exists and is not \(what): choose another name, or delete it")
         }
     }
@@ -126,18 +138,6 @@ enum Files {
             let written = bytes.prefix(max(0, Int(lseek(file, 0, SEEK_END) - start)))
             _ = ftruncate(file, start + off_t(written.lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0))
             throw error
-        }
-    }
-
-    private static func contents(of file: Int32) -> [UInt8]? {
-        var bytes: [UInt8] = []
-        var buffer = [UInt8](repeating: 0, count: 65_536)
-        while true {
-            let count = Platform.read(file, &buffer, buffer.count)
-            if count < 0, errno == EINTR { continue }
-            guard count >= 0 else { return nil }
-            if count == 0 { return bytes }
-            bytes.append(contentsOf: buffer[..<count])
         }
     }
 }

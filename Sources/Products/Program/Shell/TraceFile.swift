@@ -21,23 +21,22 @@ struct TraceReader {
 
     /// Passes every event to `body`, in order, up to the last whole line.
     static func read(_ path: String, _ body: (Event) throws -> Void) throws -> TraceReader {
-        let text = Files.inUTF8(try Files.bytes(path))
-        // Some editors begin a file with a byte order mark.
-        let bytes = text.starts(with: [0xef, 0xbb, 0xbf]) ? Array(text.dropFirst(3)) : text
-        let lines = bytes.split(separator: UInt8(ascii: "\n"))
+        var input = try TraceLines(path)
         var reader = TraceReader(path: path)
         var progress = ProgressLine()
         var line = 0
         defer { progress.clear() }
-        while line < lines.count {
-            progress.show("reading \(path): \(line * 100 / lines.count) %")
-            for event in decode(lines[line..<min(line + blockSize, lines.count)]) {
+        while let lines = try input.next(line: line + 1) {
+            if let size = input.file.size {
+                progress.show("reading \(path): \(input.file.offset * 100 / max(1, size)) %")
+            }
+            for (text, event) in zip(lines, decode(lines[...])) {
                 line += 1
                 switch event {
                 case .success(let event): for event in try reader.check(event, line: line) { try body(event) }
                 case .failure(let error):
                     // After a power cut, the blocks that weren't written have zeros.
-                    let isCut = line == lines.count && bytes.last != UInt8(ascii: "\n") || lines[line - 1].contains(0)
+                    let isCut = input.isUnfinished || text.contains(0)
                     if isCut, line > 1 {
                         reader.cut = "the trace is cut off in line \(line): its end is missing"
                         return reader
@@ -51,8 +50,7 @@ struct TraceReader {
     }
 
     /// Number of lines that are decoded together. All cores share the decoding, because it takes nearly all the time.
-    private static let blockSize = 16_384
-    private static let partSize = 1_024
+    private static let partSize = 256
 
     private static func decode(_ lines: ArraySlice<ArraySlice<UInt8>>) -> [Result<Event, any Error>] {
         let count = (lines.count + partSize - 1) / partSize
