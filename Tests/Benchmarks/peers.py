@@ -5,8 +5,8 @@ usage: peers.py [--seconds 5] [--rounds 1] [--json FILE] [--raft-tui FILE] [--go
 
 What an option doesn't say is taken from SECONDS, ROUNDS, JSON, RAFT_TUI and GO_CLUSTER in the environment.
 
-Durable: three servers on 127.0.0.1 with `raft-tui bench`, hashicorp/raft with BoltDB, and three processes of etcd over
-gRPC; in memory: `raft-tui bench --memory` and hashicorp/raft with its own store. Clients wait for one write before the
+Durable: three servers on 127.0.0.1 with `raft-tui bench`, libraft, hashicorp/raft with BoltDB, and three processes of
+etcd over gRPC; in memory: `raft-tui bench --memory` and hashicorp/raft with its own store. Clients wait for one write before the
 next; a write is a short key and a value of 64 bytes. Over HTTP: three processes of `raft-tui node`, and of the teaching
 cluster amaanx86/raft-implementation, which keeps nothing on disk. GO_CLUSTER is a checkout of that; without one its row
 is left out. `make setup-peers` installs the others.
@@ -23,6 +23,7 @@ ROOT = os.path.normpath(os.path.join(HERE, "../.."))
 BUILT = os.path.join(ROOT, ".build/peers")
 VALUE_SIZE = 64
 OURS, HASHICORP, ETCD, GO, FLOOR = "raft-tui", "hashicorp/raft", "etcd", "Go teaching cluster", "bare wire and disks"
+LIBRAFT = "libraft"
 # A run that takes so much longer than it measures is stuck.
 PATIENCE = 60
 
@@ -47,7 +48,7 @@ def arguments():
 def round_of_runs():
     """What is run in a round, in order: section, who, servers, clients."""
     for clients in (1, 16, 64, 256):
-        for who in (OURS, HASHICORP, ETCD, FLOOR):
+        for who in (OURS, LIBRAFT, HASHICORP, ETCD, FLOOR):
             yield "durable", who, 3, clients
     yield "durable", OURS, 3, 1024
     yield "durable", OURS, 5, 256
@@ -77,6 +78,10 @@ def targets():
     yield (
         "durable, 256 clients: writes to hashicorp/raft's",
         ours("durable", 256), theirs("durable", HASHICORP, 256), rate, "least", 10)
+    for clients in (1, 256):
+        yield (
+            f"durable, {clients} client{'s' if clients > 1 else ''}: writes to libraft's",
+            ours("durable", clients), theirs("durable", LIBRAFT, clients), rate, "least", 1)
     yield (
         "in memory, 256 clients: writes to hashicorp/raft's",
         ours("memory", 256), theirs("memory", HASHICORP, 256), rate, "least", 5)
@@ -138,6 +143,8 @@ def measure(section, who, nodes, clients, data):
         # One second tells it, and the disk is asked twice besides.
         floor = run([built("floor"), data, "1", str(clients)])
         return dict(floor["majority"][0], fdatasync_us=floor["fdatasync_us"]["p50"])
+    if who == LIBRAFT:
+        return run([built("libraft"), data, *map(str, (said.seconds, clients, VALUE_SIZE, *free_ports(nodes)))])[0]
     program = [ours(), "bench", "--json"] if who == OURS else [built({HASHICORP: "hashicorp", ETCD: "etcd"}[who])]
     return closed_loop(program, nodes, clients, data, *(["--memory"] if section == "memory" else []))
 
@@ -157,15 +164,19 @@ def go_servers(number, raft, http, peers, _):
     return [built("go-cluster"), f"-id={number}", f"-rpc={raft}", f"-http={http}", f"-peers={peers}"]
 
 
+def free_ports(count):
+    with contextlib.ExitStack() as sockets:
+        # All are held until all are known, or a port could come twice.
+        held = [sockets.enter_context(socket.socket()) for _ in range(count)]
+        for each in held:
+            each.bind(("127.0.0.1", 0))
+        return [each.getsockname()[1] for each in held]
+
+
 @contextlib.contextmanager
 def servers(command, nodes, data):
     """Starts servers, each a process of its own. Answers the HTTP port of the one that leads."""
-    with contextlib.ExitStack() as sockets:
-        # All are held until all are known, or a port could come twice.
-        held = [sockets.enter_context(socket.socket()) for _ in range(2 * nodes)]
-        for each in held:
-            each.bind(("127.0.0.1", 0))
-        ports = [each.getsockname()[1] for each in held]
+    ports = free_ports(2 * nodes)
     raft = {number: f"127.0.0.1:{ports[2 * number - 2]}" for number in range(1, nodes + 1)}
     http = {number: ports[2 * number - 1] for number in raft}
     processes, errors, disks = [], os.path.join(data, "errors"), os.path.join(data, "disks")
@@ -223,6 +234,8 @@ def build(name):
     source, program = os.path.join(HERE, "Peers"), os.path.join(BUILT, name)
     if name in ("http-load", "floor"):
         return make(program, ["cc", "-O2", "-o", program, os.path.join(source, f"{name}.c")])
+    if name == "libraft":
+        return make(program, ["cc", "-O2", "-o", program, os.path.join(source, "libraft.c"), "-lraft", "-luv"])
     if name == "go-cluster":
         if not said.go_cluster:
             raise Missing(
@@ -267,6 +280,7 @@ def machine():
     return {
         "cores": len(os.sched_getaffinity(0)), "load_before": os.getloadavg()[0], "system": " ".join(os.uname()[0:3:2]),
         HASHICORP: ask("dpkg-query", "-W", "-f", "${Version}", "golang-github-hashicorp-raft-dev"),
+        LIBRAFT: ask("dpkg-query", "-W", "-f", "${Version}", "libraft-dev"),
         ETCD: ask("etcd", "--version").removeprefix("etcd Version: "), "go": ask("go", "version"),
     }
 
@@ -349,7 +363,8 @@ def main():
         print(f"fdatasync beside them: p50 {middle}, in the quietest run {least}, in the busiest {most}")
     table(
         "Durable, three nodes: writes a second, p50", "durable",
-        [(OURS, OURS, 3), (f"{OURS}, five nodes", OURS, 5), (f"{HASHICORP} {about[HASHICORP]}, BoltDB", HASHICORP, 3),
+        [(OURS, OURS, 3), (f"{OURS}, five nodes", OURS, 5), (f"{LIBRAFT} {about[LIBRAFT]}", LIBRAFT, 3),
+         (f"{HASHICORP} {about[HASHICORP]}, BoltDB", HASHICORP, 3),
          (f"{ETCD} {about[ETCD]}, gRPC", ETCD, 3), (FLOOR, FLOOR, 3)], (1, 16, 64, 256, 1024), best)
     table(
         "In memory, three nodes: writes a second, p50", "memory",
