@@ -40,7 +40,7 @@ package final class TestSocket {
     /// Connects to a port of this machine.
     package convenience init(to port: Int) throws {
         try self.init(Platform.socket(AF_INET, System.streamSocket, 0))
-        withAddress(port: port) { #expect(connect(descriptor, $0, $1) == 0) }
+        guard withAddress(port: port, { connect(descriptor, $0, $1) == 0 }) else { throw SystemError() }
     }
 
     package func accept() throws -> TestSocket { try TestSocket(Platform.accept(descriptor, nil, nil)) }

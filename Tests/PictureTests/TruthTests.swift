@@ -183,6 +183,7 @@ private struct Truth {
         case .follows(let leader): return raft.leader == leader
         case .mayNotVote: return raft.configuration.incarnation(of: raft.id) != raft.incarnation
         case .disk(let condition): return replicas[raft.id]?.disk == condition
+        case .excluded(let reason): return replicas[raft.id]?.exclusion == reason
         case .pausedAs(let role): return raft.role.name == role
         case .timerHeld: return replicas[raft.id]?.isTimerHeld == true
         case .silent, .timerUnknown, .wiped, .failed: return false

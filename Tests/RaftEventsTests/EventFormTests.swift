@@ -116,6 +116,7 @@ struct EventFormTests {
             message(
                 .appendResponse(AppendResponse(outcome: .rejected(previous: LogIndex(9), hint: .zero), round: .zero))),
             message(.timeoutNow), node(.unwiped), node(.timerHeld),
+            node(.salvaged), node(.excluded(.removed)), node(.excluded(nil)), node(.ignores(n2)),
             node(.timerFreed), node(.disk(.stall)),
             .settings(SettingsChanged(Settings())),
             .violation(property: "promise", sentence: "n1 votes twice"),
@@ -160,6 +161,22 @@ struct EventFormTests {
         let event = Event(at: Instant(nanoseconds: 12_345), sequence: 678, kind: Self.kinds[index])
         let line = try JSONEncoder().encode(event)
         #expect(try JSONDecoder().decode(Event.self, from: line) == event)
+    }
+
+    @Test("the writer of traces gives the same bytes as Foundation's encoder")
+    func sameBytes() throws {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+        let text = String(String.UnicodeScalarView((0..<0x200).compactMap(Unicode.Scalar.init))) + "\u{2028}🙂"
+        let rates = [0, 1, 1e-7, 0.001, 1e21, 1.0 / 3].map { Event.Kind.clock(rate: $0) }
+        let writer = JSONWriter()
+        for kind in Self.kinds + rates + [.command(CommandDone(text: text)), .dropped(count: .min)] {
+            let event = Event(at: Instant(nanoseconds: 0), sequence: .max, kind: kind)
+            writer.bytes = []
+            try writer.write(event)
+            #expect(
+                writer.bytes == Array(try encoder.encode(event)), "\(String(decoding: writer.bytes, as: UTF8.self))")
+        }
     }
 
     @Test("a message with few fields is described as far as they go")

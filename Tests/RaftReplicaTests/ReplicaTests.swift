@@ -128,7 +128,7 @@ struct ReplicaTests {
                 switch diskOperation {
                 case .open: "open"
                 case .close(let how): "close: \(how)"
-                case .restore: "restore"
+                case .restore, .salvage: "restore"
                 }
             }
         }

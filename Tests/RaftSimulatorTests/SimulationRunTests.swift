@@ -1,3 +1,4 @@
+import Bench
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -89,10 +90,19 @@ struct SimulationRunTests {
         }
     }
 
-    @Test("the audit detects a disk that lies about its syncs or forgets votes", arguments: World.Sabotage.allCases)
+    @Test("a cluster that is founded under faults doesn't split, and survives its accident", arguments: [3, 4, 5])
+    func accidents(nodes: Int) {
+        for seed in Effort.rounds(60, thorough: 1_000) {
+            var simulationRun = SimulationRun(seed: seed, nodes: nodes, duration: .milliseconds(1), withAccident: true)
+            #expect(simulationRun.run() == .passed, "seed \(seed)")
+        }
+    }
+
+    @Test("the simulator finds each defect that no safety rule covers", arguments: World.Sabotage.allCases)
     func sabotage(kind: World.Sabotage) {
         let isFound = (1...100 as ClosedRange<UInt64>).contains { seed in
-            var simulationRun = SimulationRun(seed: seed, nodes: 5, duration: .seconds(15), sabotage: [kind])
+            var simulationRun = SimulationRun(
+                seed: seed, nodes: 5, duration: .seconds(15), sabotage: [kind], withAccident: true)
             return simulationRun.run() != .passed
         }
         #expect(isFound)

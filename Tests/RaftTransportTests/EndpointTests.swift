@@ -21,6 +21,8 @@ final class Recorder: EndpointDelegate {
         wake()
     }
 
+    func endpoint(_ endpoint: Endpoint, received notice: RemovalNotice) {}
+
     func endpointFinishedReading(_ endpoint: Endpoint) {}
 
     /// Answers a request with its reversed text. The request `say nothing` is never answered.

@@ -72,6 +72,7 @@ extension Generator {
             .load(chance(0.3) ? nil : Load(rate: Int(below(100_000)) + 1, clients: Int(below(256)) + 1))
         case .kill: .nodes(.kill, some { $0.reference() })
         case .power: .nodes(.power, some { $0.reference() })
+        case .salvage: .nodes(.salvage, [reference()])
         case .wipe: .nodes(.wipe, some { $0.reference() })
         case .revive: .nodes(.revive, some { $0.reference() })
         case .pause: .nodes(.pause, some { $0.reference() })

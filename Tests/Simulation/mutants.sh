@@ -35,6 +35,8 @@ echo "| without | broken | first seed |"
 echo "| --- | --- | --- |"
 for rule in $("$program" rules | cut -d ' ' -f 1); do row "$rule" --without "$rule"; done
 for fault in lying-sync forgotten-vote; do row "$fault" --sabotage "$fault"; done
+# These need only the accident at the end of a seed.
+for fault in no-founding unmarked-sectors restored-copy lost-notices; do row "$fault" --sabotage "$fault" --duration 1s; done
 cat <&3
 wait "$kept" || status=1
 exit $status

@@ -13,7 +13,7 @@ package enum Capability: Hashable, Sendable, CaseIterable {
     case powerCuts
     /// Commands can make a node's disk stall, run full, or fail.
     case diskFaults
-    /// `boot` can write the initial contents of disks before the nodes start.
+    /// `boot` can write the initial contents of disks before the nodes start, and `salvage` can change a disk.
     case preparedDisks
     /// Commands can make a node take a snapshot.
     case snapshots
@@ -81,6 +81,7 @@ extension CommandName {
         case .power: .powerCuts
         case .disk: .diskFaults
         case .add, .remove, .transfer: .members
+        case .salvage: .preparedDisks
         case .snapshot: .snapshots
         case .holdTimer, .freeTimer: .timers
         case .align: .timeouts

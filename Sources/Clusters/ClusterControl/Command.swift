@@ -85,6 +85,8 @@ package enum NodeAction: String, Hashable, Sendable, CaseIterable {
     case wipe
     /// Starts the node from its disk; after `wipe`, from an empty one.
     case revive
+    /// Starts the stopped node as the only member of a new cluster.
+    case salvage
     /// Suspends the node. Its memory and connections stay.
     case pause
     /// Ends a pause.

@@ -25,6 +25,11 @@ extension CommandPlanner {
             wiped.insert(node)
             return stop(node, .wipe, undo: .unwipe(node, revives: standing[node, default: .down] != .down))
         case .revive: return start(node)
+        case .salvage:
+            guard let last = names.clusterState[node]?.log.last, last > .zero else {
+                throw CommandError("\(node) has no entries: salvage another node")
+            }
+            return [.node(node, .salvage)] + start(node)
         case .pause:
             standing[node] = .paused
             remember(.resume(node))
@@ -53,6 +58,7 @@ extension CommandPlanner {
         switch (action, standing[node] ?? .down) {
         case (.kill, .down), (.power, .down): throw CommandError("\(node) is already down")
         case (.revive, .up), (.revive, .paused): throw CommandError("\(node) is already running")
+        case (.salvage, .up), (.salvage, .paused): throw CommandError("\(node) is running: kill \(node.rawValue) first")
         case (.pause, .paused): throw CommandError("\(node) is already paused")
         case (.resume, .up): throw CommandError("\(node) isn't paused")
         case (.resume, .down): throw CommandError("\(node) isn't paused, but down: revive \(node.rawValue) starts it")

@@ -37,7 +37,7 @@ extension CommandPlanner {
         case .timerHeld: heldTimers.insert(node)
         case .timerFreed: heldTimers.remove(node)
         case .disk(let condition): disks[node] = condition
-        case .raft, .unwiped, .hungUp, .applied, .snapshot, .reported: break
+        case .raft, .unwiped, .hungUp, .applied, .snapshot, .reported, .salvaged, .excluded, .ignores: break
         }
     }
 }

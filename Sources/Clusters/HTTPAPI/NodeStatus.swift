@@ -11,6 +11,10 @@ package struct NodeStatus: Codable, Hashable, Sendable {
     package var isVoter: Bool
     /// Why the node has halted for good; `nil` while it works.
     package var halted: String?
+    /// Why the node takes no part in the cluster; `nil` if it does, as far as it knows.
+    package var excluded: String?
+    /// The ID of its cluster's founding in hexadecimal digits; `nil` until the first commit, and if there is no ID.
+    package var founding: String?
     package var term: Term
     /// The leader, if the node knows one.
     package var leader: NodeID?
@@ -33,13 +37,15 @@ package struct NodeStatus: Codable, Hashable, Sendable {
     package var undo: [String]
 
     private enum CodingKeys: String, CodingKey {
-        case node, role, halted, term, leader, commit, applied, last, snapshot, members, keys, faults, undo
+        case node, role, halted, excluded, founding, term, leader, commit, applied, last, snapshot, members, keys,
+            faults, undo
         case isVoter = "voter"
         case leaderAddress = "leader_address"
     }
 
     /// Returns the leader of the highest term; `nil` if no node leads in that term.
     package static func leader(of all: [NodeStatus]) -> NodeStatus? {
+        let all = all.filter { $0.excluded == nil }
         let latest = all.map(\.term).max()
         return all.first { $0.role == .leader && $0.term == latest }
     }

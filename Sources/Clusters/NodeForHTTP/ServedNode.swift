@@ -49,16 +49,18 @@ package struct ServedStatus: Hashable, Sendable {
     package var state: NodeKeyframe
     /// The leader's HTTP address as `host:port`; `nil` if there is no leader or its address is unknown.
     package var leaderAddress: String?
-    /// Whether the node's vote counts. That of a halted node doesn't. After its disk was replaced, it doesn't until the node is removed from the
-    /// cluster and added again.
+    /// Whether the node's vote counts. That of a halted or excluded node doesn't. After its disk was replaced, it
+    /// doesn't until the node is removed from the cluster and added again.
     package var isVoter: Bool
+    package var founding: Founding
     package var counters: NodeCounters
 
     package init(
         term: Term, state: NodeKeyframe, leaderAddress: String? = nil, isVoter: Bool = true,
-        counters: NodeCounters = .init()
+        founding: Founding = Founding(), counters: NodeCounters = .init()
     ) {
-        self.isVoter = isVoter && state.halted == nil
+        self.isVoter = isVoter && state.halted == nil && state.excluded == nil
+        self.founding = founding
         self.term = term
         self.state = state
         self.leaderAddress = leaderAddress

@@ -8,6 +8,8 @@ import RaftReplica
 enum Occurrence: Sendable {
     /// A message arrives.
     case delivery(Message, number: UInt64)
+    /// A removal notice arrives.
+    case notice(RemovalNotice, server: Int)
     /// A node has read the messages that arrived together.
     case read(server: Int, run: UInt64)
     /// A node's deadline may have passed.
@@ -49,8 +51,7 @@ enum Occurrence: Sendable {
     var isTimeless: Bool {
         switch self {
         case .delivery, .read, .handled, .synced, .snapshotWritten, .snapshotTask, .request, .requests, .forwarded,
-            .leaderReply,
-            .reply:
+            .leaderReply, .reply, .notice:
             true
         case .wake, .client, .load, .elected, .fault, .repair, .restart: false
         }

@@ -88,6 +88,9 @@ struct SimulatedDisk: Disk, Sendable {
         file.zeros = 0
     }
 
+    /// Flips a bit of a byte that was written.
+    mutating func flip(bit: Int, at offset: Int, of name: String) { files[name]?.bytes[offset] ^= 1 << UInt8(bit) }
+
     // MARK: - Disk
 
     func names() throws(StorageError) -> [String] { files.keys.sorted() }

@@ -6,7 +6,7 @@ import RaftReplica
 
 /// The test of one seed. Clients work while faults happen; then the faults end, and the cluster must recover. After
 /// that, the disks of the leader and of a minority hang, and another node must become the leader. Finally every key is
-/// read.
+/// read. An ``Accident`` may follow.
 package struct SimulationRun: Sendable {
     package private(set) var world: World
     /// How long faults happen.
@@ -15,6 +15,9 @@ package struct SimulationRun: Sendable {
     private var calmUntil = Instant.zero
     private var nextWrite = Instant.zero
     private var areDisksTried = false
+    private let endsWithAccident: Bool
+    /// Whether the check of linearizability has given up on some calls.
+    package private(set) var isUndecided = false
 
     private enum Phase {
         case chaos
@@ -25,7 +28,7 @@ package struct SimulationRun: Sendable {
     }
 
     /// The result of a run.
-    package enum Verdict: Hashable, Sendable {
+    package enum Verdict: Error, Hashable, Sendable {
         /// All properties held.
         case passed
         /// A property was broken.
@@ -41,8 +44,9 @@ package struct SimulationRun: Sendable {
 
     package init(
         seed: UInt64, nodes: Int, duration: Interval, without rules: [Rule] = [], sabotage: Set<World.Sabotage> = [],
-        keepsEvents: Bool = false
+        keepsEvents: Bool = false, withAccident: Bool = false
     ) {
+        endsWithAccident = withAccident && rules.isEmpty && nodes >= 3
         self.duration = duration
         var profile = FaultProfile(seed: seed)
         for rule in rules { profile.settings.rules[rule] = false }
@@ -67,7 +71,7 @@ package struct SimulationRun: Sendable {
             phase = .recovery
             writeOnce()
         case .recovery:
-            if world.hasRecovered {
+            if world.hasRecovered() {
                 hangDisksOnce()
             } else if world.now >= calmUntil {
                 return .stuck(world.whyStuck)
@@ -90,12 +94,20 @@ package struct SimulationRun: Sendable {
             if world.areClientsIdle {
                 phase = .over
                 world.finishAudit()
-                return world.audit.firstFinding.map { .broken($0) } ?? .passed
+                isUndecided = world.audit.isUndecided
+                return world.audit.firstFinding.map { .broken($0) } ?? finish()
             }
             if world.now >= calmUntil + SimulationRun.recoveryMax { return .stuck(world.whyStuck) }
         case .over: return .passed
         }
         return nil
+    }
+
+    private mutating func finish() -> Verdict {
+        guard endsWithAccident else { return .passed }
+        var accident = Accident(after: world)
+        defer { world = accident.world }
+        return accident.run()
     }
 
     /// Makes disks hang, if that was not tried yet. Otherwise makes the first client read every key, as the last phase.
@@ -144,13 +156,14 @@ extension World {
 
     var areClientsIdle: Bool { clients.allSatisfy { !$0.isBusy && $0.plan.isEmpty } }
 
-    /// Whether all nodes run, the clients are idle, and all members have the leader's log and have committed it.
-    var hasRecovered: Bool {
-        guard areClientsIdle, servers.allSatisfy({ $0.replica.isRunning }),
+    /// Whether all nodes run, the clients are idle, and all members have the leader's log and have committed it. The
+    /// nodes in `absent` don't count.
+    func hasRecovered(besides absent: NodeSet = []) -> Bool {
+        guard areClientsIdle, servers.allSatisfy({ $0.replica.isRunning || absent.contains($0.id) }),
             let leader = leader.map({ servers[$0].replica.node?.raft }),
             let leader, leader.configuration.isSettled
         else { return false }
-        for server in servers where leader.configuration.contains(server.id) {
+        for server in servers where leader.configuration.contains(server.id) && !absent.contains(server.id) {
             guard let raft = server.replica.node?.raft, raft.log.last == leader.log.last,
                 raft.commitIndex == raft.log.lastIndex
             else { return false }

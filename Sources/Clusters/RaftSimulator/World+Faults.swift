@@ -65,7 +65,7 @@ extension World {
 
     /// The leader of the highest term.
     var leader: Int? {
-        servers.indices.filter { servers[$0].replica.node?.raft.role.name == .leader }
+        servers.indices.filter { servers[$0].replica.node?.raft.role.name == .leader && servers[$0].id != stranger }
             .max { servers[$0].replica.term < servers[$1].replica.term }
     }
 
@@ -116,9 +116,11 @@ extension World {
         restartLater(index)
     }
 
+    static let restartDelays = Interval.milliseconds(1)...Interval.seconds(2)
+
     /// Restarts a stopped node after a while.
     mutating func restartLater(_ index: Int) {
-        schedule(.restart(server: index), after: random.interval(in: .milliseconds(1) ... .seconds(2)))
+        schedule(.restart(server: index), after: random.interval(in: World.restartDelays))
     }
 
     /// Wipes a node's disk, unless a majority would have lost its votes and acknowledgements.

@@ -14,6 +14,7 @@ extension World {
         case .open: break
         case .close(let how): close(index, how)
         case .restore: servers[index].disk = servers[index].wipedDisks.popLast() ?? servers[index].disk
+        case .salvage: break
         }
         disksInHand += 1
         schedule(.handled(server: index, diskOperation), after: fileRandom.interval(in: profile.sync))
@@ -23,11 +24,15 @@ extension World {
     mutating func finish(_ diskOperation: Replica.DiskOperation, of index: Int) {
         disksInHand -= 1
         var failure: String?
-        if case .open(let identity) = diskOperation {
-            do throws(StorageError) { try open(index, as: identity) } catch {
-                failure = "\(servers[index].id) can't start: \(error)"
-                startFailure = failure
+        do throws(StorageError) {
+            switch diskOperation {
+            case .open(let identity): try open(index, as: identity)
+            case .salvage(let random): try salvage(index, random: random)
+            case .close, .restore: break
             }
+        } catch {
+            failure = "\(servers[index].id) can't start: \(error)"
+            startFailure = failure
         }
         handle(.diskOperationEnded(failure: failure), on: index)
     }
@@ -36,11 +41,18 @@ extension World {
         // Faults affect only writes after the disk is open.
         servers[index].disk.condition = .ok
         var machine = StateMachine()
+        let format: SegmentFormat = sabotage.contains(.unmarkedSectors) ? .plain : .marked
         let (found, log, recovered) = try identity.open(
-            servers[index].disk, segmentBytesMax: profile.segmentBytes, loading: &machine)
+            servers[index].disk, segmentBytesMax: profile.segmentBytes, format: format, loading: &machine)
         servers[index].files = .init(log: log)
         setDiskCondition(of: index)
         handle(.opened(OpenedDisk(identity: found, recovered: recovered, machine: machine), port: nil), on: index)
+    }
+
+    private mutating func salvage(_ index: Int, random: UInt64) throws(StorageError) {
+        servers[index].disk.condition = .ok
+        guard let salvage = try Salvage(reading: servers[index].disk) else { return }
+        servers[index].disk = try salvage.carryOut(on: servers[index].disk, random: random)
     }
 
     private mutating func close(_ index: Int, _ how: CrashKind) {

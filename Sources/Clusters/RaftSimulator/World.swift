@@ -23,7 +23,7 @@ package struct World: Sendable {
     package let profile: FaultProfile
     /// The nodes' present settings.
     var settings: Settings
-    /// Deliberate defects of the disks.
+    /// Deliberate defects.
     package let sabotage: Set<Sabotage>
     /// Why a node couldn't read its disk; `nil` if all could. Without ``sabotage`` this is a defect, because the disk
     /// only had faults that real disks have.
@@ -32,6 +32,10 @@ package struct World: Sendable {
     package internal(set) var steps = 0
 
     var servers: [SimulatedServer]
+    /// Whether the nodes draw founding IDs, as standalone nodes do.
+    private let drawsFoundings: Bool
+    /// A node with the disk of another cluster. Its events are not part of this cluster's history.
+    var stranger: NodeID?
     /// The number of nodes at the start.
     let firstCount: Int
     var clients: [SimulatedClient] = []
@@ -72,19 +76,37 @@ package struct World: Sendable {
     var lastDue: LinkTable<Instant>
     private var actions = Replica.Actions()
 
-    /// A defect of the disks that no safety rule covers. Tests use it to check that the audit finds it.
+    /// A defect that no safety rule covers. Tests use it to check that the audit finds it.
     package enum Sabotage: String, Hashable, Sendable, CaseIterable {
         /// Syncs succeed without any effect.
         case lyingSync = "lying-sync"
         /// Votes are never written.
         case forgottenVote = "forgotten-vote"
+        /// Leaders draw no founding ID.
+        case noFounding = "no-founding"
+        /// Logs are written in the format that can have sectors of zeros.
+        case unmarkedSectors = "unmarked-sectors"
+        /// A damaged disk is replaced with an earlier copy.
+        case restoredCopy = "restored-copy"
+        /// Removal notices are lost.
+        case lostNotices = "lost-notices"
     }
 
     /// Creates the world of `seed`. Its nodes and clients start by themselves, unless `isControlled` is true.
+    ///
+    /// - Parameter previous: A world whose time and event numbers this one continues, with standalone nodes and the same
+    ///   cluster name.
     package init(
         seed: UInt64, nodes: Int, profile: FaultProfile, sabotage: Set<Sabotage> = [], keepsEvents: Bool = false,
-        isControlled: Bool = false
+        isControlled: Bool = false, after previous: World? = nil
     ) {
+        drawsFoundings = previous != nil && !sabotage.contains(.noFounding)
+        if let previous {
+            now = previous.now
+            steps = previous.steps
+            events = previous.events
+            nextSequence = previous.nextSequence
+        }
         self.seed = seed
         self.profile = profile
         self.sabotage = sabotage
@@ -99,8 +121,9 @@ package struct World: Sendable {
         fileRandom = Generator(seed: seed, stream: 6)
         clientRandom = Generator(seed: seed, stream: 7)
         let members = profile.startsSmaller ? max(1, nodes - 1) : nodes
+        let cluster = previous?.servers[0].replica.identity.cluster ?? seed
         servers = []
-        servers = World.identities(count: members, outsiders: nodes - members + profile.outsiders, cluster: seed)
+        servers = World.identities(count: members, outsiders: nodes - members + profile.outsiders, cluster: cluster)
             .map { SimulatedServer(replica: replica($0), disk: newDisk(of: $0.node)) }
         emit(.began(ClusterBegan(nodes: nodes, seed: seed, settings: profile.settings)))
         if !isControlled { startByItself() }
@@ -119,6 +142,7 @@ package struct World: Sendable {
     func replica(_ identity: Identity) -> Replica {
         var replica = Replica(identity: identity, settings: settings, seed: seed)
         replica.appliesLater = profile.appliesLater
+        replica.drawsFounding = drawsFoundings
         return replica
     }
 
@@ -158,6 +182,7 @@ package struct World: Sendable {
     mutating func simulate(_ occurrence: Occurrence) {
         switch occurrence {
         case .delivery(let message, let number): deliver(message, number: number)
+        case .notice(let notice, let server): handle(.notice(notice), on: server)
         case .read(let server, let run): finishReading(server, run: run)
         case .wake(let server, let run): wake(server, run: run)
         case .synced(let server, let run): synced(server, run: run)
@@ -233,13 +258,14 @@ package struct World: Sendable {
     }
 
     private mutating func carryOut(_ actions: Replica.Actions, of index: Int) {
-        for event in actions.events {
+        for event in actions.events where servers[index].id != stranger {
             emit(event)
             guard profile.changesOnElection, case .node(_, _, .raft(.roleChanged(let change))) = event else { continue }
             if change.role == .leader { schedule(.elected(server: index), after: .zero) }
         }
         for (message, number) in actions.messages { send(message, number: number) }
-        if !actions.writes.isEmpty { write(actions.writes, of: index) }
+        for (notice, peer) in actions.notices { send(notice, from: servers[index].id, to: peer) }
+        if actions.hasWrites { write(actions.writes, founding: actions.founding, of: index) }
         if let draft = actions.draft { write(draft, of: index) }
         if let task = actions.task { begin(task, of: index) }
         if let diskOperation = actions.diskOperation { handle(diskOperation, of: index) }
@@ -294,6 +320,12 @@ package struct World: Sendable {
         }
     }
 
+    /// Sends a notice. This draws no random number, so that known seeds stay the same.
+    private mutating func send(_ notice: RemovalNotice, from: NodeID, to: NodeID) {
+        guard !cuts[ClusterState.LinkID(from: from, to: to)], !sabotage.contains(.lostNotices) else { return }
+        schedule(.notice(notice, server: index(of: to)), after: profile.latency.upperBound)
+    }
+
     private mutating func deliver(_ message: Message, number: UInt64) {
         let index = index(of: message.to)
         if cuts[ClusterState.LinkID(from: message.from, to: message.to)] { return emitLost(number, message, .cut) }
@@ -318,10 +350,10 @@ package struct World: Sendable {
 
     // MARK: - Disks
 
-    private mutating func write(_ writes: [Write], of index: Int) {
+    private mutating func write(_ writes: [Write], founding: Founding?, of index: Int) {
         do throws(StorageError) {
             let writes = writes.map(sabotaged)
-            try servers[index].files?.log.append(writes)
+            try servers[index].files?.log.append(writes, founding: founding)
             let time = random.interval(in: profile.sync) + servers[index].extraSyncTime
             schedule(.synced(server: index, run: servers[index].replica.runCount), after: time)
         } catch {

@@ -37,6 +37,8 @@ final class NodeCommands: Sendable {
         switch command {
         case .rule(let rule, isOn: false) where !isBreakable:
             throw CommandError("\(id) can't switch off \(rule.name): restart it with --breakable")
+        case .nodes(.salvage, _):
+            throw CommandError("salvage doesn't work over HTTP: stop the process, and run raft-tui salvage")
         case .transfer(.node(let target)):
             try await lead { host in
                 host.handle(.intervention(.transfer(to: target)))

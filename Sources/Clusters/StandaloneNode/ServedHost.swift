@@ -70,10 +70,10 @@ package struct ServedHost: ServedNode {
 extension NodeHost {
     /// The node's status; `nil` while it is down.
     var servedStatus: ServedStatus? {
-        guard let node = replica.node else { return nil }
+        guard let node = replica.node, let state = replica.state else { return nil }
         let address = node.raft.leader.flatMap { httpAddress(of: $0) }
         return ServedStatus(
-            term: replica.term, state: node.state, leaderAddress: address, isVoter: node.raft.isVoter,
-            counters: counters)
+            term: replica.term, state: state, leaderAddress: address, isVoter: node.raft.isVoter,
+            founding: replica.founding, counters: counters)
     }
 }

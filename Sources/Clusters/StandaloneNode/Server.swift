@@ -97,6 +97,7 @@ package final class Server: Sendable {
             host.listener = Reporter(report).listen
             host.observe(false)
             host.addresses = peers
+            host.replica.drawsFounding = true
         }
         // Emit events only while there are subscribers.
         let hub = EventHub { [clients] isObserved in

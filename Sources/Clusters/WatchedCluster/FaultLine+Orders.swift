@@ -50,7 +50,7 @@ extension FaultLine {
             .members(adding: Array(added), removing: removed.map { .node($0) })
         case .link(let peer, let change):
             .links(change, [LinkReference(from: .node(node), to: .node(peer), isBothWays: false)])
-        case .unwipe, .setTimer, .messages: throw impossible
+        case .unwipe, .salvage, .setTimer, .messages: throw impossible
         }
     }
 
@@ -69,7 +69,8 @@ extension WatchedCluster {
         case .messages: CommandError("hold doesn't work on node processes: use cut, latency or loss")
         case .timeouts: CommandError("align doesn't work on node processes: use hold-timer or timeout")
         case .load: CommandError("load doesn't work on node processes: write over HTTP")
-        case .preparedDisks, .armedCommands: CommandError("scripts don't work on node processes: run raft-tui run")
+        case .preparedDisks: CommandError("only the process has its disk: stop it, and run raft-tui salvage")
+        case .armedCommands: CommandError("scripts don't work on node processes: run raft-tui run")
         case .maintenance: .onlyEtcd
         case .goingBack: CommandError("node processes can't go back: start raft-tui with --simulated")
         case .faults, .members, .powerCuts, .diskFaults, .snapshots, .timers, .firstTimers, .rules, .options:

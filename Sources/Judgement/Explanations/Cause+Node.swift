@@ -16,6 +16,12 @@ extension CauseSearch {
         case .timerFreed: return order(.freeTimer, of: node)
         case .disk(let condition): return order(.disk, of: node, orAnyOf: condition == .ok ? [.undo] : [])
         case .failed: return failureCause(of: node)
+        case .salvaged: return order(.salvage, of: node)
+        case .ignores(let peer): return delivery(to: node, from: peer) { _ in true }
+        // A removal notice is not among the events.
+        case .excluded(.removed), .excluded(nil): return nearestCommand { $0.has(.changesMembers) }
+        case .excluded:
+            return nearest { if case .node(node, _, .ignores) = events[$0].kind { true } else { false } }
         case .hungUp, .reported: return nil
         case .applied(let applied): return commit(of: applied.index, on: node)
         case .snapshot(let step): return cause(of: step, on: node)

@@ -113,6 +113,12 @@ extension NodeEvent {
         case .started(let started): Explanation(started.sentence(term), "§5.2", .important)
         case .stopped(let stopped): Explanation(stopped.sentence, nil, .important)
         case .unwiped: Explanation("has its old disk back", nil, .important)
+        case .salvaged: Explanation("is the only member of a new cluster, which starts with its log", nil, .important)
+        case .excluded(.removed): Explanation("learns that it was removed from the cluster", nil, .important)
+        case .excluded(let reason?): Explanation("is kept out: \(reason.sentence(of: node))", nil, .alarming)
+        case .excluded(nil): Explanation("is part of the cluster again", nil, .important)
+        case .ignores(let peer):
+            Explanation("ignores \(peer), whose disk is from a cluster that was founded separately", nil, .important)
         case .paused: Explanation("is paused: it doesn't answer", nil, .important)
         case .resumed: Explanation("resumes after its pause", nil, .important)
         case .timerHeld: Explanation("can't start an election: its timer is held", nil, .important)

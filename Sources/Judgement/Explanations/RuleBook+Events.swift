@@ -24,7 +24,8 @@ extension NodeEvent {
         case .started(let started): started.incarnation == .first ? .persist : .identity
         case .applied(let applied): applied.isDuplicate ? .exactlyOnce : .apply
         case .snapshot(let step): step.stage == .restored ? .snapshotSessions : .takeSnapshot
-        case .stopped, .unwiped, .paused, .resumed, .timerHeld, .timerFreed, .disk, .failed, .hungUp, .reported, .state:
+        case .stopped, .unwiped, .paused, .resumed, .timerHeld, .timerFreed, .disk, .failed, .hungUp, .reported, .state,
+            .salvaged, .excluded, .ignores:
             nil
         }
     }

@@ -117,7 +117,9 @@ struct SafetyAudit: Sendable {
         case .applied(let applied): check(applied, of: node)
         case .snapshot(let step): check(step, of: node)
         case .state(let state): adopt(state, of: node, in: term)
-        case .unwiped, .paused, .resumed, .timerHeld, .timerFreed, .disk, .hungUp, .reported: break
+        case .unwiped, .paused, .resumed, .timerHeld, .timerFreed, .disk, .hungUp, .reported, .salvaged, .excluded,
+            .ignores:
+            break
         }
     }
 

@@ -27,7 +27,7 @@ package struct RaftTUI: ParsableCommand {
                 subcommands: [Exam.self, GoTests.self, MakeTests.self, Check.self, ReplayTrace.self]),
             CommandGroup(
                 name: "Cluster operators'",
-                subcommands: [NodeProcess.self, Status.self, Watch.self, Heal.self, ShowLog.self]),
+                subcommands: [NodeProcess.self, Status.self, Watch.self, Heal.self, ShowLog.self, SalvageNode.self]),
             CommandGroup(name: "etcd users'", subcommands: [Etcd.self, Why.self]),
             CommandGroup(name: "Testers'", subcommands: [Simulate.self, Explore.self, Soak.self, Bench.self]),
         ],

@@ -200,3 +200,22 @@ extension MemoryStorage: ByteCodable {
             log: Log(try reader.read(), after: base))
     }
 }
+
+extension Founding: ByteCodable {
+    package func write<Output>(to writer: inout ByteWriter<Output>) { writer.write(rawValue) }
+
+    package init<Input>(from reader: inout ByteReader<Input>) throws(ByteReadingError) {
+        self.init(rawValue: try reader.read())
+    }
+}
+
+extension RemovalNotice: ByteCodable {
+    package func write<Output>(to writer: inout ByteWriter<Output>) {
+        writer.write(index)
+        writer.write(founding)
+    }
+
+    package init<Input>(from reader: inout ByteReader<Input>) throws(ByteReadingError) {
+        self.init(index: try reader.read(), founding: try reader.read())
+    }
+}

@@ -127,7 +127,7 @@ package struct Client: Sendable {
             calls[index] = open
             return renewSession(for: index, at: now) + wake(at: now, nodes: nodes, nextID: nextID)
         }
-        if ends(reply, open) { return [finish(index, with: reply.result, from: open.target)] }
+        if ends(reply, open) { return [finish(index, with: result(of: reply, open), from: open.target)] }
         let leader: NodeID? = if case .notLeader(let node) = reply.result { node } else { nil }
         if let leader, leader != open.target, nodes.contains(leader) {
             // The node knows the leader: ask the leader at once. Before every fourth retry, pause, in case two nodes
@@ -149,7 +149,14 @@ package struct Client: Sendable {
         guard let index = calls.firstIndex(where: { $0.earlier.contains(reply.id) }), !reply.isSessionGone else {
             return []
         }
-        return reply.isFinal || reply.result.isAnswer ? [finish(index, with: reply.result)] : []
+        return reply.isFinal || reply.result.isAnswer ? [finish(index, with: result(of: reply, calls[index]))] : []
+    }
+
+    /// Returns the result of a call that `reply` ends. An error says that nothing was appended, which is certain only if
+    /// no other attempt may have reached a leader.
+    private func result(of reply: Reply, _ open: Call) -> ClientResult {
+        guard case .error = reply.result, reply.isFinal, open.sequence != nil else { return reply.result }
+        return open.mayHaveBeenTaken ? .unknown : reply.result
     }
 
     /// Retries calls that are due, and ends those that have timed out.

@@ -164,7 +164,7 @@ package struct ConfigurationHistory: Hashable, Sendable {
     var latest: Configuration { changes.last?.configuration ?? base }
 
     /// The index of the latest configuration's entry; zero for ``base``.
-    var latestIndex: LogIndex { changes.last?.index ?? .zero }
+    package var latestIndex: LogIndex { changes.last?.index ?? .zero }
 
     /// The configuration as of `index`.
     func configuration(at index: LogIndex) -> Configuration {

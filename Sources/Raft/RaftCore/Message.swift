@@ -10,6 +10,8 @@ public struct Message: Hashable, Sendable {
     /// that grants it.
     public var term: Term
     public var body: Body
+    /// The founding of the sender's log.
+    package var founding = Founding()
 
     public init(from: NodeID, incarnation: Incarnation, to: NodeID, term: Term, body: Body) {
         self.from = from

@@ -14,7 +14,7 @@ public enum Violation: Hashable, Sendable, Error, CustomStringConvertible {
 
     /// Instructions for making a node that lost its disk a voter again (thesis §3.8).
     package static let diskAdvice =
-        "start the node with an empty directory and --replaces, then remove and add it"
+        "move the node's directory away and start it with --replaces, then remove and add it in raft-tui watch"
 
     public var description: String {
         switch self {

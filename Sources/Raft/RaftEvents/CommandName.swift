@@ -3,7 +3,7 @@
 /// The help lists the commands in this order.
 package enum CommandName: String, Hashable, Sendable, CaseIterable {
     case set, get, del, incr, cas, keys, load
-    case kill, power, wipe, revive, pause, resume, timeout, transfer, add, remove, snapshot
+    case kill, power, wipe, revive, pause, resume, timeout, transfer, add, remove, salvage, snapshot
     case holdTimer = "hold-timer"
     case freeTimer = "free-timer"
     case align, disk
@@ -50,6 +50,7 @@ package enum CommandName: String, Hashable, Sendable, CaseIterable {
         case .revive: [.startsNodes]
         case .add: [.startsNodes, .changesMembers, .changesLinks]
         case .remove: [.changesMembers]
+        case .salvage: [.fault, .startsNodes, .changesMembers, .decidesLeader]
         case .timeout, .transfer, .align: [.decidesLeader]
         case .holdTimer: [.decidesLeader, .preparesNodes]
         case .freeTimer: [.repair, .decidesLeader]

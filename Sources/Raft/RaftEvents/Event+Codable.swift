@@ -9,7 +9,7 @@ import RaftCore
 /// The fields of all events, and those of events without a payload type.
 enum EventField: CodingKey {
     case at, seq, event, node, term
-    case condition, count, entries, first, key, property, rate, reason, revision, sentence
+    case condition, count, entries, first, key, peer, property, rate, reason, revision, sentence
 }
 
 extension Event: Codable {

@@ -75,7 +75,7 @@ extension NodeEvent {
             .raft(.lease), .raft(.appendRejected), .raft(.snapshotReceived), .applied, .hungUp, .reported:
             true
         case .raft, .started, .stopped, .unwiped, .paused, .resumed, .timerHeld, .timerFreed, .disk, .failed, .snapshot,
-            .state:
+            .state, .salvaged, .excluded, .ignores:
             false
         }
     }

@@ -8,6 +8,8 @@ package enum Intervention: Hashable, Sendable {
     case stop(CrashKind)
     /// Restores the disk that was wiped last.
     case unwipe
+    /// Makes the stopped node the only member of a new cluster.
+    case salvage
     /// Suspends the node. Its memory and connections stay.
     case pause
     /// Ends a pause.

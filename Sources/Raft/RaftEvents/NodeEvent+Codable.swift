@@ -6,6 +6,7 @@ extension NodeEvent {
     /// The names in traces of the events on a node that aren't part of Raft.
     enum Name: String, CaseIterable {
         case started, stopped, unwiped, paused, resumed, disk, failed, applied, snapshot, state
+        case salvaged, excluded, ignores
         case timerHeld = "timer-held"
         case timerFreed = "timer-freed"
         case hungUp = "hung-up"
@@ -18,6 +19,9 @@ extension NodeEvent {
         case .started(let started): EventForm(Name.started, started)
         case .stopped(let stopped): EventForm(Name.stopped, stopped)
         case .unwiped: EventForm(Name.unwiped)
+        case .salvaged: EventForm(Name.salvaged)
+        case .excluded(let reason): EventForm(Name.excluded, reason.map { ["reason": $0] } ?? [:])
+        case .ignores(let peer): EventForm(Name.ignores, ["peer": peer])
         case .paused: EventForm(Name.paused)
         case .resumed: EventForm(Name.resumed)
         case .timerHeld: EventForm(Name.timerHeld)
@@ -37,6 +41,11 @@ extension NodeEvent {
         case .started: self = .started(try decoder.payload())
         case .stopped: self = .stopped(try decoder.payload())
         case .unwiped: self = .unwiped
+        case .salvaged: self = .salvaged
+        case .excluded:
+            self = .excluded(
+                try decoder.container(keyedBy: EventField.self).decodeIfPresent(Exclusion.self, forKey: .reason))
+        case .ignores: self = .ignores(try decoder.field(.peer))
         case .paused: self = .paused
         case .resumed: self = .resumed
         case .timerHeld: self = .timerHeld

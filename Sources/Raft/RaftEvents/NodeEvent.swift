@@ -10,6 +10,12 @@ package enum NodeEvent: Hashable, Sendable {
     case stopped(NodeStopped)
     /// Its wiped disk was restored.
     case unwiped
+    /// Its disk was changed, so that it is the only member of a new cluster.
+    case salvaged
+    /// It found out that it takes no part in the cluster; with `nil`, that it does again.
+    case excluded(Exclusion?)
+    /// It ignores the messages of this node, whose log has another founding.
+    case ignores(NodeID)
     /// Its process was suspended. Memory and connections stay.
     case paused
     /// Its process continues after a pause.
@@ -36,7 +42,7 @@ package enum NodeEvent: Hashable, Sendable {
     /// Whether an operator must act, because the node can't recover by itself.
     package var isForOperator: Bool {
         switch self {
-        case .raft(.halted), .raft(.diskHung), .raft(.diskLost): true
+        case .raft(.halted), .raft(.diskHung), .raft(.diskLost), .excluded(.some), .ignores: true
         default: false
         }
     }
@@ -221,6 +227,8 @@ package struct NodeKeyframe: Hashable, Sendable, Codable {
     package var storeCount: Int
     /// The broken invariant that has halted it, in a sentence; `nil` while it works. c260ec8 doesn't write it.
     package var halted: String?
+    /// The reason why it takes no part in the cluster; `nil` if it does, as far as it knows.
+    package var excluded: Exclusion?
 
     package struct Pair: Hashable, Sendable {
         package var key: Bytes

@@ -20,6 +20,8 @@ package struct NodeState: Hashable, Sendable {
     private var beforeWipe: [NodeState] = []
     /// The violated invariant that halted it, in a sentence.
     package private(set) var halted: String?
+    /// The reason why it takes no part in the cluster; `nil` if it does, as far as it knows.
+    package private(set) var exclusion: Exclusion?
     /// The reason that it can't start or that its disk failed, in a sentence.
     package private(set) var failure: String?
     /// The incarnation of its disk.
@@ -114,7 +116,8 @@ package struct NodeState: Hashable, Sendable {
             // Entries that weren't on disk are lost with its memory.
             if isRunning { log.truncate(from: durable.next) }
             (isRunning, isStarting) = (false, false)
-        case .hungUp: break
+        case .excluded(let reason): exclusion = reason
+        case .hungUp, .ignores, .salvaged: break
         case .reported(let report): self.report = report
         case .applied(let applied): apply(applied)
         case .snapshot(let step): apply(step)
@@ -241,6 +244,7 @@ package struct NodeState: Hashable, Sendable {
 
     private mutating func adopt(_ state: NodeKeyframe) {
         halted = state.halted
+        exclusion = state.excluded
         (isRunning, isStarting) = (true, false)
         (incarnation, role, vote, leader) = (state.incarnation, state.role, state.vote, state.leader)
         (commit, applied, durable, timer) = (state.commit, state.applied, state.durable, state.timer)

@@ -55,13 +55,16 @@ package struct Node: Sendable {
         let term: Term
         let deadline: Instant?
         let isLeader, hasUnapplied, hasFailed: Bool
+        /// The index of the latest configuration if it is committed, and zero otherwise.
+        let committedChange: LogIndex
     }
 
     /// This is `mutating`, so that an optional node is read in place.
     mutating func glance() -> Glance {
-        Glance(
+        let change = raft.configurations.latestIndex
+        return Glance(
             term: raft.currentTerm, deadline: deadline, isLeader: raft.isLeader, hasUnapplied: hasUnapplied,
-            hasFailed: diskFailure != nil)
+            hasFailed: diskFailure != nil, committedChange: change <= raft.commitIndex ? change : .zero)
     }
 
     /// Handles one input at the time `now`, and adds the resulting work to `effects`.

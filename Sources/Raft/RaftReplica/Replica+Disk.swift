@@ -5,9 +5,11 @@ import RaftEvents
 // while the disk is busy share a sync. While the disk is stalled by a command, it gets no new work.
 
 extension Replica {
-    private var canWrite: Bool { !writes.isEmpty && writing == nil }
-    private var canDraft: Bool { draft != nil && !isDrafting }
-    private var canDoTask: Bool { !tasks.isEmpty && !isAtTask }
+    private var canWrite: Bool { (!writes.isEmpty || descent.unsaved != nil) && writing == nil }
+    private var canDraft: Bool { draft != nil && !isDrafting && isFoundingSaved }
+    private var canDoTask: Bool { !tasks.isEmpty && !isAtTask && isFoundingSaved }
+    /// Snapshots wait for this, because after a crash they would be left with the founding of an earlier log.
+    private var isFoundingSaved: Bool { descent.unsaved == nil && writing?.hasFounding != true }
 
     /// Whether the disk can start some work now.
     var hasWorkForDisk: Bool { disk != .stall && !hasFailed && (canWrite || canDraft || canDoTask) }
@@ -17,7 +19,8 @@ extension Replica {
         guard hasWorkForDisk else { return }
         if canWrite {
             swap(&actions.writes, &writes)
-            writing = actions.writes.last?.number
+            swap(&actions.founding, &descent.unsaved)
+            writing = Writing(last: actions.writes.last?.number, hasFounding: actions.founding != nil)
             actions.waitsForDisk = glance?.isLeader != true
         }
         if canDraft {
@@ -31,9 +34,9 @@ extension Replica {
     }
 
     mutating func finishWriting(at now: Instant) {
-        guard let number = writing else { return }
+        let last = writing?.last
         writing = nil
-        handle(.raft(.durable(number)), at: now)
+        if let last { handle(.raft(.durable(last)), at: now) }
     }
 
     /// Passes the disk failure to the node at once, even if the node was paused.

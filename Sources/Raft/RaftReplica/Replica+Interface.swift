@@ -11,6 +11,8 @@ extension Replica {
     package enum Input: Sendable {
         /// A message arrived. `number` identifies it in events.
         case message(Message, number: UInt64)
+        /// Another node reports that this one was removed.
+        case notice(RemovalNotice)
         /// Client requests. Those of one turn are handled together. `forwardingUntil` is set if the client knows only
         /// this node: the node then forwards requests that need the leader, until the client's call ends at that time.
         case requests([ClientRequest], from: Requester, forwardingUntil: Instant? = nil)
@@ -54,8 +56,12 @@ extension Replica {
         /// Messages to send now. They go before the writes, because the network round trip takes longer than the local
         /// sync.
         package var messages: [(message: Message, number: UInt64)] = []
+        /// Notices for nodes that were removed.
+        package var notices: [(notice: RemovalNotice, to: NodeID)] = []
         /// Writes that share one sync. ``Input/written`` follows.
         package var writes: [Write] = []
+        /// A new founding, to be written in one frame with ``writes``, even if there are none.
+        package var founding: Founding?
         /// Whether the driver may block the node until the writes are synced: it isn't the leader, so its replies
         /// wait for them anyway.
         package var waitsForDisk = false
@@ -74,17 +80,22 @@ extension Replica {
 
         package init() {}
 
+        /// Whether the driver must write to the log.
+        package var hasWrites: Bool { !writes.isEmpty || founding != nil }
+
         /// Whether there is nothing to do yet. Work for the disk is added only when the turn ends.
         var isEmpty: Bool {
             events.isEmpty && messages.isEmpty && replies.isEmpty && forwarded.isEmpty && replaced == nil
-                && diskOperation == nil
+                && diskOperation == nil && notices.isEmpty
         }
 
         /// Removes all actions, but keeps the allocated memory.
         mutating func clear() {
             events.removeAll(keepingCapacity: true)
             messages.removeAll(keepingCapacity: true)
+            if !notices.isEmpty { notices = [] }
             writes.removeAll(keepingCapacity: true)
+            founding = nil
             replies.removeAll(keepingCapacity: true)
             forwarded.removeAll(keepingCapacity: true)
             (draft, task, replaced, diskOperation) = (nil, nil, nil, nil)
@@ -107,5 +118,7 @@ extension Replica {
         case close(CrashKind)
         /// Restore the disk that was wiped last.
         case restore
+        /// Carry out a ``Salvage``, with this random number.
+        case salvage(random: UInt64)
     }
 }

@@ -32,6 +32,8 @@ extension Replica {
         } else if case .restore = diskOperation {
             diskTerm = wipedTerm
             emit(.unwiped)
+        } else if case .salvage = diskOperation {
+            emit(.salvaged)
         }
         diskOperation = nil
         while diskOperation == nil, !orders.isEmpty { carryOut(orders.removeFirst(), at: now) }
@@ -49,9 +51,9 @@ extension Replica {
         var node = Node(raft: raft, machine: opened.machine)
         node.appliesLater = appliesLater
         (glance, self.node) = (node.glance(), node)
-        let repairs = recovered.repairs.map {
-            "removed an incomplete write of \($0.bytes) bytes from \($0.file): \($0.reason)"
-        }
+        descent = Descent(recovered.founding, raft)
+        wasFoundedAlone = found.configuration.members.count == 1
+        let repairs = recovered.repairs.map { $0.sentence }
         emit(
             .started(
                 NodeStarted(
@@ -63,8 +65,15 @@ extension Replica {
         if isObserved, let timer = raft.electionTimer { emit(.raft(.timerSet(timer))) }
     }
 
+    /// The node's complete state; `nil` while it is down.
+    package var state: NodeKeyframe? {
+        var state = node?.state
+        state?.excluded = exclusion
+        return state
+    }
+
     /// Emits the node's complete state, from which a new reader of events can start.
-    package mutating func emitState() { if isObserved, let state = node?.state { emit(.state(state)) } }
+    package mutating func emitState() { if isObserved, let state { emit(.state(state)) } }
 
     /// Ends this run with a crash of this kind. Only the disk survives, unless it is wiped. Waiting requests get an
     /// unknown outcome.
@@ -80,6 +89,10 @@ extension Replica {
         (node, glance, isPaused) = (nil, nil, false)
         (deferred, requests, perhapsForLeader, waiting) = ([], [], [], WaitingRequests())
         (writes, writing, draft, isDrafting, tasks, isAtTask) = ([], nil, nil, false, [], false)
+        descent = Descent()
+        strangers = NodeSet()
+        exclusion = nil
+        removalIndex = .zero
         begin(.close(how))
     }
 
@@ -99,6 +112,7 @@ extension Replica {
         case .start: if !isRunning { begin(.open(identity)) }
         case .stop(let how): if isRunning || how == .wipe { end(how) }
         case .unwipe: begin(.restore)
+        case .salvage: if !isRunning { begin(.salvage(random: random.next())) }
         case .pause:
             guard isRunning, !isPaused else { return }
             isPaused = true

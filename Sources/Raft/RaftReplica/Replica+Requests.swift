@@ -12,6 +12,14 @@ extension Replica {
             for reply in replies { turn.replies.append((reply, requester)) }
             return
         }
+        // A client that knows other nodes needs no reason from a removed one, and tries the next.
+        if let exclusion, exclusion != .removed || end != nil {
+            let result = ClientResult.error(.other(exclusion.sentence(of: id)))
+            for request in requests {
+                turn.replies.append((Reply(id: request.id, result: result, isFinal: end != nil), requester))
+            }
+            return
+        }
         for var request in requests {
             request.id = waiting.add(request.id, from: requester)
             if let end, request.needsLeader {

@@ -33,6 +33,21 @@ extension Replica {
             && (!deferred.isEmpty || !requests.isEmpty || !perhapsForLeader.isEmpty || glance?.hasUnapplied == true)
     }
 
+    /// The facts that a driver needs after each turn.
+    package struct Outlook: Sendable {
+        package let needsAnotherTurn: Bool
+        package let deadline: Instant?
+        package let isSettled: Bool
+        package let isLeader: Bool
+    }
+
+    /// This is `mutating`, because otherwise the compiler copies the whole replica for each fact.
+    package mutating func outlook() -> Outlook {
+        Outlook(
+            needsAnotherTurn: needsAnotherTurn, deadline: deadline, isSettled: isSettled,
+            isLeader: glance?.isLeader == true)
+    }
+
     /// Whether the node does nothing more until a message, a request or an intervention arrives, or a timer expires.
     package var isAtRest: Bool {
         // A turn that waits for the viewer goes on without a command. A stalled disk, or a turn in which the node was

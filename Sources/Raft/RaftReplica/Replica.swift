@@ -42,6 +42,19 @@ package struct Replica: Sendable {
     var diskTerm = Term.zero
     var wipedTerm = Term.zero
 
+    /// Whether the node draws a founding ID if it appends entry 1. Clusters in one process need none, because each has
+    /// a random number of its own.
+    package var drawsFounding = false
+    var descent = Descent()
+    /// Whether the node was the only initial member of its cluster.
+    var wasFoundedAlone = false
+    /// The nodes of other clusters that were reported in this run.
+    var strangers = NodeSet()
+    /// The reason why the node takes no part in the cluster; `nil` if it does, as far as it knows.
+    package internal(set) var exclusion: Exclusion?
+    /// The latest index at which the node is known not to be a member.
+    var removalIndex = LogIndex.zero
+
     var links = Links()
     private var messageCount: UInt64 = 0
     var random: Generator
@@ -68,14 +81,21 @@ package struct Replica: Sendable {
 
     /// Writes that wait for the disk.
     var writes: [Write] = []
-    /// The last of the writes that the disk is working on.
-    var writing: WriteNumber?
+    /// What the disk is writing; `nil` if nothing.
+    var writing: Writing?
     /// The next snapshot to be written, and whether one is being written.
     @Rare var draft: SnapshotDraft?
     var isDrafting = false
     /// The next tasks with snapshot files, and whether one is in progress. They run one after the other.
     var tasks: [SnapshotTask] = []
     var isAtTask = false
+
+    /// The contents of one sync.
+    struct Writing: Sendable {
+        /// The last of Raft's writes; `nil` if only the founding has changed.
+        let last: WriteNumber?
+        let hasFounding: Bool
+    }
 
     /// Creates a node that has not started yet.
     package init(identity: Identity, settings: Settings, seed: UInt64) {
@@ -109,6 +129,7 @@ package struct Replica: Sendable {
                 turn.events.append(.delivered(delivered))
             }
             handle(.raft(.message(message)), at: now)
+        case .notice(let notice): handle(notice)
         case .requests(let requests, let requester, let end): accept(requests, from: requester, forwardingUntil: end)
         case .leaderReply(let reply): send(reply)
         case .time: act(at: now)
@@ -146,8 +167,17 @@ package struct Replica: Sendable {
             if isRunning { deferred.append(input) }
             return
         }
+        if case .raft(.message(let message)) = input, !admit(message) { return }
+        let before = glance
+        let first = effects.messages.count
         node?.handle(input, at: now, into: &effects)
+        stampMessages(from: first, after: input)
         takeEffects()
+        guard let before, let glance else { return }
+        if glance.isLeader, !before.isLeader { noteElection() }
+        if before.isLeader, glance.committedChange > before.committedChange {
+            notifyRemoved(by: glance.committedChange)
+        }
     }
 
     /// Moves everything but the messages out of ``effects``. The messages stay there until the turn ends, because a

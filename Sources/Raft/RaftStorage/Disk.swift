@@ -74,16 +74,19 @@ package enum StorageError: Error, Hashable, Sendable, CustomStringConvertible {
     case unknownVersion(file: String, version: UInt8)
 
     /// What is wrong, and where. Also what to do, except after a failed system call.
+    ///
+    /// The advice must never lead to an empty or older disk for a node that still votes: that loses writes.
     package var description: String {
         switch self {
         case .system(let operation, let path, let reason):
             "can't \(operation) \(path): \(reason)"
         case .inUse(let path):
-            "\(path) is in use by another raft-tui: stop that process, or choose another directory"
+            "\(path) is in use by another raft-tui: stop that process first"
         case .damaged(let file, let offset, let reason):
-            "\(file) is damaged at byte \(offset): \(reason). Restore the file from a copy, or \(Violation.diskAdvice)"
+            "\(file) is damaged at byte \(offset): \(reason). Don't restore a copy, which lacks later votes and writes: "
+                + Violation.diskAdvice
         case .foreign(let path, let reason):
-            "\(path) \(reason): choose another directory"
+            "\(path) \(reason): correct --id, --cluster or --data-dir"
         case .unknownVersion(let file, let version):
             "\(file) has format \(version), unknown to this version of raft-tui: use the version that wrote it"
         }

@@ -67,7 +67,9 @@ extension Identity {
             try fresh.write(to: &disk)
             return fresh
         }
-        if found.cluster != cluster { throw .foreign(path: disk.path, reason: "belongs to another cluster") }
+        if found.cluster != cluster {
+            throw .foreign(path: disk.path, reason: "belongs to another cluster")
+        }
         if found.node != node {
             throw .foreign(path: disk.path, reason: "belongs to \(found.node), not to \(node)")
         }
@@ -87,13 +89,14 @@ extension Identity {
 
     /// Opens the log like ``open(_:segmentBytesMax:)``, and adds the snapshot's contents to `contents`.
     package func open<D: Disk>(
-        _ disk: D, segmentBytesMax: Int = WriteAheadLog<D>.segmentBytesMax, loading contents: inout some BlockReadable
+        _ disk: D, segmentBytesMax: Int = WriteAheadLog<D>.segmentBytesMax, format: SegmentFormat = .marked,
+        loading contents: inout some BlockReadable
     ) throws(StorageError) -> (identity: Identity, log: WriteAheadLog<D>, recovered: Recovered) {
         var disk = disk
         var found = try claim(&disk)
         try found.checkLogIsThere(on: disk)
         var (log, recovered) = try WriteAheadLog.open(
-            on: disk, segmentBytesMax: segmentBytesMax, loading: &contents)
+            on: disk, segmentBytesMax: segmentBytesMax, format: format, loading: &contents)
         if !found.hasLog {
             found.hasLog = true
             try found.write(to: &log.disk)

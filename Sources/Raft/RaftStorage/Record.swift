@@ -17,6 +17,8 @@ package enum Record: Hashable, Sendable {
     case length(Int)
     /// Another file follows. This is written last, when that file exists. It is missing only after a crash in between.
     case continued
+    /// The founding of the log, as it is after this frame. It follows the start of a file too, unless its ID is zero.
+    case founding(Founding)
 }
 
 /// A summary of the log at the start of a file.
@@ -33,6 +35,7 @@ package struct SegmentStart: Hashable, Sendable {
     package var last: LogIndex
     /// The minimum length of the file in bytes, including zeros. It is durable.
     package var length: Int
+    package var format = SegmentFormat.marked
 }
 
 extension Record: ByteCodable {
@@ -43,6 +46,7 @@ extension Record: ByteCodable {
         case base
         case length
         case continued
+        case founding
     }
 
     package func write<Output>(to writer: inout ByteWriter<Output>) {
@@ -59,6 +63,7 @@ extension Record: ByteCodable {
             writer.write(case: Code.length)
             writer.writeSize(length)
         case .continued: writer.write(case: Code.continued)
+        case .founding(let founding): writer.write(case: Code.founding, founding)
         }
     }
 
@@ -71,6 +76,7 @@ extension Record: ByteCodable {
             case .base: .base(try reader.read(), isReset: try reader.read())
             case .length: .length(try reader.readSize(max: Record.lengthMax))
             case .continued: .continued
+            case .founding: .founding(try reader.read())
             }
     }
 
@@ -87,11 +93,8 @@ extension Record: ByteCodable {
 }
 
 extension SegmentStart: ByteCodable {
-    /// The version of the file format.
-    static let version: UInt8 = 4
-
     package func write<Output>(to writer: inout ByteWriter<Output>) {
-        writer.write(SegmentStart.version)
+        writer.write(format.rawValue)
         writer.writeVarint(segment)
         writer.writeVarint(frame)
         writer.write(hardState)
@@ -102,9 +105,10 @@ extension SegmentStart: ByteCodable {
 
     package init<Input>(from reader: inout ByteReader<Input>) throws(ByteReadingError) {
         let version = try reader.readByte()
-        guard version == SegmentStart.version else { throw .unknownVersion(version) }
+        guard let format = SegmentFormat(rawValue: version) else { throw .unknownVersion(version) }
         self.init(
             segment: try reader.readVarint(), frame: try reader.readVarint(), hardState: try reader.read(),
-            base: try reader.read(), last: try reader.read(), length: try reader.readSize(max: Record.lengthMax))
+            base: try reader.read(), last: try reader.read(), length: try reader.readSize(max: Record.lengthMax),
+            format: format)
     }
 }

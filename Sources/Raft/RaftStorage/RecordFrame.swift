@@ -13,8 +13,9 @@ import Platform
 ///
 /// Frames start at multiples of 16 bytes, so that a header is always within one sector. They end with a byte that isn't
 /// zero. A disk writes a sector as a whole or not at all. A wrong header is therefore damage. A wrong payload is the
-/// result of a crash only if one of its sectors is missing: beyond the end of the file, or all zeros. The header's
-/// checksum includes the frame's position, so that an old frame in another place is invalid.
+/// result of a crash only if one of its sectors is missing: beyond the end of the file, or all zeros
+/// (``SegmentFormat``). The header's checksum includes the frame's position, so that an old frame in another place is
+/// invalid.
 enum RecordFrame {
     static let headerSize = 16
     static let alignment = 16

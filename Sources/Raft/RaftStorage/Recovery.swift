@@ -11,6 +11,7 @@ package struct Recovered: Sendable {
     package var base = LogPosition.zero
     /// The log's entries after ``base``.
     package var entries: [Entry] = []
+    package var founding = Founding()
     /// The torn ends that were overwritten with zeros.
     package var repairs: [Repair] = []
 
@@ -25,9 +26,28 @@ package struct Recovered: Sendable {
         package var bytes: Int
         /// How recovery recognized that the end is torn.
         package var reason: String
+        /// The last entry that the log keeps.
+        package var kept: LogIndex
+        package var format: SegmentFormat
+
+        /// What was dropped, as a sentence.
+        package var sentence: String {
+            let certainty =
+                format == .marked
+                ? "it was never acknowledged" : "in this file of an older version, damage can look the same"
+            return "dropped an incomplete write of \(bytes) bytes after entry \(kept), at byte \(offset) of \(file): "
+                + "\(reason), and \(certainty)"
+        }
     }
 
     package var log: Log { Log(entries, after: base) }
+}
+
+/// The end of the last frame in a file of the log.
+struct SegmentEnd {
+    let number: UInt64
+    let offset: Int
+    let format: SegmentFormat
 }
 
 /// Restores a log from its files and the snapshot. Rejects files with damage that a crash can't cause.
@@ -35,6 +55,7 @@ struct Recovery {
     private(set) var recovered = Recovered()
     private(set) var nextFrame: UInt64 = 1
     private(set) var lastSegment: UInt64 = 0
+    private(set) var lastFormat = SegmentFormat.marked
     /// Where the last frame of the last file ends.
     private(set) var end = 0
     /// The length of the last file, and the length that its frames state.
@@ -52,7 +73,7 @@ struct Recovery {
     private var isContinued = false
     /// The last file but one and the end of its last frame, if a crash came before the file recorded that another
     /// follows.
-    private(set) var unfinished: (number: UInt64, end: Int)?
+    private(set) var unfinished: SegmentEnd?
     /// The error to throw if the file that was read last lacks frames at its end. The number of the next file's first
     /// frame shows whether it does.
     private var doubt: StorageError?
@@ -71,14 +92,19 @@ struct Recovery {
                 Segment(number: number, contents: contents), isFirst: index == 0, isLast: index == numbers.count - 1,
                 disk)
             length = contents.count
-            if index == numbers.count - 2, !isContinued { unfinished = (number, end) }
+            if index == numbers.count - 2, !isContinued {
+                unfinished = SegmentEnd(number: number, offset: end, format: lastFormat)
+            }
             if let torn, case .torn(let offset, let reason) = torn {
                 // The file keeps its length, because a shorter one would count as damaged.
                 let last = contents.lastIndex { $0 != 0 } ?? offset
                 try disk.writeZeros(offset..<max(offset, last + 1), to: name)
                 try disk.sync(name)
                 let bytes = last + 1 - offset
-                recovered.repairs.append(.init(file: full(name, disk), offset: offset, bytes: bytes, reason: reason))
+                recovered.repairs.append(
+                    .init(
+                        file: full(name, disk), offset: offset, bytes: bytes, reason: reason, kept: self.last,
+                        format: lastFormat))
             }
         }
         if isContinued {
@@ -140,6 +166,7 @@ struct Recovery {
             nextFrame += 1
         }
         lastSegment = segment.number
+        lastFormat = segment.format
         statedLength = segment.statedLength
         switch segment.end {
         case .clean(let offset):
@@ -190,6 +217,7 @@ struct Recovery {
             recovered.hardState = state
         case .entries(let first, let entries): return add(entries, from: first)
         case .base(let position, let isReset): return rebase(position, isReset: isReset)
+        case .founding(let founding): recovered.founding = founding
         case .length, .continued: break
         }
         return nil

@@ -9,6 +9,8 @@ package struct Segment: Sendable {
     package private(set) var end: End
     /// The length that the frames state. A crash can't make the file shorter.
     private(set) var statedLength = 0
+    /// The format that the first frame states. That frame is within one sector, and so has no markers.
+    private(set) var format = SegmentFormat.plain
 
     /// A valid frame.
     package struct StoredFrame: Sendable {
@@ -70,7 +72,8 @@ package struct Segment: Sendable {
                 return
             case .frame(let payload, let number, let next):
                 do {
-                    let records = try Record.all(in: payload)
+                    let records = try Record.all(in: format.unmarked(payload))
+                    if offset == 0, case .start(let start)? = records.first { format = start.format }
                     for record in records { statedLength = max(statedLength, record.statedLength) }
                     frames.append(
                         StoredFrame(offset: offset, size: next - offset, number: number, records: records))
@@ -122,7 +125,7 @@ extension Record {
         switch self {
         case .start(let start): start.length
         case .length(let length): length
-        case .hardState, .entries, .base, .continued: 0
+        case .hardState, .entries, .base, .continued, .founding: 0
         }
     }
 }

@@ -22,6 +22,10 @@ package struct WriteAheadLog<D: Disk> {
     package var disk: D
     private let segmentBytesMax: Int
     private var segment: UInt64
+    /// The format of the current file.
+    private var format: SegmentFormat
+    /// The format of new files.
+    private let newFormat: SegmentFormat
     /// Where the last frame of the current file ends, and where its last synced frame ends.
     private var length: Int
     private var syncedLength: Int
@@ -33,6 +37,7 @@ package struct WriteAheadLog<D: Disk> {
     private var zeroedLength: Int
     private var nextFrame: UInt64
     private var hardState: HardState
+    private var founding: Founding
     private var base: LogPosition
     private var last: LogIndex
     /// The last entry that the snapshot on disk includes.
@@ -48,7 +53,7 @@ package struct WriteAheadLog<D: Disk> {
     /// The maximum number of bytes by which a file is extended beyond its frames.
     private static var leadMax: Int { 8 << 20 }
     /// The size of a frame that only states a length.
-    private static var statementSize: Int { RecordFrame.size(payload: 11) }
+    private static var statementSize: Int { RecordFrame.size(payload: SegmentFormat.marked.storedMax(11)) }
     /// The largest batch that counts as small, in bytes. A batch is everything that one sync makes durable.
     private static var smallBatchMax: Int { 16 << 10 }
     /// The maximum memory that is kept for the next frame, in bytes.
@@ -62,37 +67,41 @@ package struct WriteAheadLog<D: Disk> {
     ///
     /// - Throws: ``StorageError/damaged(file:offset:reason:)`` if synced data is missing or wrong.
     package static func open(
-        on disk: D, segmentBytesMax: Int = WriteAheadLog.segmentBytesMax
+        on disk: D, segmentBytesMax: Int = WriteAheadLog.segmentBytesMax, format: SegmentFormat = .marked
     ) throws(StorageError) -> (log: WriteAheadLog, recovered: Recovered) {
         var contents = NoContents()
-        return try open(on: disk, segmentBytesMax: segmentBytesMax, loading: &contents)
+        return try open(on: disk, segmentBytesMax: segmentBytesMax, format: format, loading: &contents)
     }
 
-    /// Opens the log like ``open(on:segmentBytesMax:)``, and adds the snapshot's contents to `contents`.
+    /// Opens the log like ``open(on:segmentBytesMax:format:)``, and adds the snapshot's contents to `contents`.
     static func open(
-        on disk: D, segmentBytesMax: Int, loading contents: inout some BlockReadable
+        on disk: D, segmentBytesMax: Int, format: SegmentFormat, loading contents: inout some BlockReadable
     ) throws(StorageError) -> (log: WriteAheadLog, recovered: Recovered) {
         var disk = disk
         let recovery = try Recovery(from: &disk, loading: &contents)
-        var log = WriteAheadLog(disk: disk, recovery: recovery, segmentBytesMax: segmentBytesMax)
+        var log = WriteAheadLog(disk: disk, recovery: recovery, segmentBytesMax: segmentBytesMax, format: format)
         if log.files.isEmpty { try log.beginFile() } else { try log.disk.sync(Segment.name(log.segment)) }
         log.certainLength = log.fileLength
         // A power cut could still undo a renaming. Sync the names before any record refers to a file or a snapshot.
         try log.disk.syncNames()
-        if let file = recovery.unfinished { try log.noteNextFile(in: file.number, at: file.end) }
+        if let file = recovery.unfinished { try log.noteNextFile(at: file) }
         if recovery.isResetBySnapshot {
             // The crash came after the snapshot was installed, and before the record that resets the log.
             try log.appendRecords([.hardState(log.hardState), .base(log.base, isReset: true)])
             try log.disk.sync(Segment.name(log.segment))
         }
+        if log.format != format { try log.beginFile() }
         log.syncedLength = log.length
         return (log, recovery.recovered)
     }
 
-    private init(disk: D, recovery: Recovery, segmentBytesMax: Int) {
+    private init(disk: D, recovery: Recovery, segmentBytesMax: Int, format: SegmentFormat) {
         self.disk = disk
         self.segmentBytesMax = segmentBytesMax
         segment = recovery.lastSegment
+        self.format = recovery.lastFormat
+        newFormat = format
+        founding = recovery.recovered.founding
         length = recovery.end
         syncedLength = recovery.end
         fileLength = recovery.length
@@ -108,10 +117,16 @@ package struct WriteAheadLog<D: Disk> {
     }
 
     /// Writes `writes`, in order, as one frame. They are durable after the next ``sync()``.
-    package mutating func append(_ writes: some Sequence<Write>) throws(StorageError) {
+    ///
+    /// - Parameter founding: The founding of the log after these writes; `nil` if it hasn't changed.
+    package mutating func append(_ writes: some Sequence<Write>, founding: Founding? = nil) throws(StorageError) {
         try refuseAfterFailure()
         hasFailed = true
         var writer = beginFrame()
+        if let founding {
+            writer.write(Record.founding(founding))
+            self.founding = founding
+        }
         for write in writes {
             if let image = write.snapshot {
                 // The snapshot replaces the node's own before any record refers to it.
@@ -242,33 +257,37 @@ package struct WriteAheadLog<D: Disk> {
 
     /// Starts the next file. It gets its name when its first frame is durable.
     private mutating func beginFile() throws(StorageError) {
-        let former = (number: segment, end: length)
+        let former = SegmentEnd(number: segment, offset: length, format: format)
         segment += 1
+        format = newFormat
         files.append((segment, last))
         fileLength = max(512, min(WriteAheadLog.zerosMax, segmentBytesMax))
         (length, zeroedLength, certainLength, statedLength) = (0, 0, fileLength, fileLength)
         try disk.create(Segment.draft)
         try disk.truncate(Segment.draft, to: fileLength)
         let start = SegmentStart(
-            segment: segment, frame: nextFrame, hardState: hardState, base: base, last: last, length: fileLength)
+            segment: segment, frame: nextFrame, hardState: hardState, base: base, last: last, length: fileLength,
+            format: format)
         var writer = beginFrame()
         writer.write(Record.start(start))
+        if founding.id != 0 { writer.write(Record.founding(founding)) }
         try write(&writer, to: Segment.draft)
         try disk.sync(Segment.draft)
         try disk.rename(Segment.draft, to: Segment.name(segment))
         try disk.syncNames()
         syncedLength = length
-        if former.number > 0 { try noteNextFile(in: former.number, at: former.end) }
+        if former.number > 0 { try noteNextFile(at: former) }
     }
 
     /// Records at the end of a file that another one follows. Otherwise the loss of the newest file would go unnoticed.
-    private mutating func noteNextFile(in number: UInt64, at offset: Int) throws(StorageError) {
+    private mutating func noteNextFile(at end: SegmentEnd) throws(StorageError) {
         var writer = ByteWriter()
         RecordFrame.begin(&writer)
         writer.write(Record.continued)
-        RecordFrame.finish(&writer, number: nextFrame, segment: number, offset: offset)
-        try disk.write(writer.bytes, to: Segment.name(number), at: offset)
-        try disk.sync(Segment.name(number))
+        end.format.mark(&writer.bytes, at: end.offset)
+        RecordFrame.finish(&writer, number: nextFrame, segment: end.number, offset: end.offset)
+        try disk.write(writer.bytes, to: Segment.name(end.number), at: end.offset)
+        try disk.sync(Segment.name(end.number))
     }
 
     /// Returns a writer for the payload of the next frame, which reuses the memory of the last one. If a greater length
@@ -282,11 +301,12 @@ package struct WriteAheadLog<D: Disk> {
     }
 
     private mutating func appendFrame(_ writer: inout ByteWriter<[UInt8]>) throws(StorageError) {
-        try makeRoom(for: RecordFrame.size(payload: writer.bytes.count - RecordFrame.headerSize))
+        try makeRoom(for: RecordFrame.size(payload: format.storedMax(writer.bytes.count - RecordFrame.headerSize)))
         try write(&writer, to: Segment.name(segment))
     }
 
     private mutating func write(_ writer: inout ByteWriter<[UInt8]>, to name: String) throws(StorageError) {
+        format.mark(&writer.bytes, at: length)
         RecordFrame.finish(&writer, number: nextFrame, segment: segment, offset: length)
         try disk.write(writer.bytes, to: name, at: length)
         nextFrame += 1

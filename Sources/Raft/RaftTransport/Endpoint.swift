@@ -7,6 +7,8 @@ import RaftCore
 package protocol EndpointDelegate: AnyObject {
     /// A message arrived. `number` identifies it in events.
     func endpoint(_ endpoint: Endpoint, received message: Message, number: UInt64)
+    /// A peer reports that this node was removed.
+    func endpoint(_ endpoint: Endpoint, received notice: RemovalNotice)
     /// All input that has arrived so far was delivered.
     func endpointFinishedReading(_ endpoint: Endpoint)
     /// A peer forwards a client's request. The answer goes to ``Endpoint/answer(_:with:)``.
@@ -129,6 +131,9 @@ package final class Endpoint {
         guard let connection = outbound[message.to] else { return .unreachable }
         return connection.send(message, number: number, wantsHandled: wantsHandled)
     }
+
+    /// Sends a notice with the next ``flush()``, if there is a connection.
+    package func send(_ notice: RemovalNotice, to peer: NodeID) { outbound[peer]?.send(notice) }
 
     /// Why a request has no answer.
     package enum AskingFailure: Error, Sendable {

@@ -6,7 +6,7 @@ import RaftCore
 
 extension Frame {
     private static let magic: UInt32 = 0x7466_6172  // "raft"
-    private static let version: UInt8 = 6
+    private static let version: UInt8 = 7
 
     private enum Code: UInt8 {
         case hello = 1
@@ -19,6 +19,8 @@ extension Frame {
         case proof
         case request
         case reply
+        case founding
+        case notice
     }
 
     /// Returns the frame as it is sent: its length, and then its content.
@@ -53,7 +55,7 @@ extension Frame {
         switch self {
         case .message(_, _, _, let form): 128 + form.weight
         case .request(_, let bytes), .reply(_, let bytes): 32 + bytes.count
-        case .hello, .challenge, .proof, .welcome, .refusal, .fence, .handled: 128
+        case .hello, .challenge, .proof, .welcome, .refusal, .fence, .handled, .founding, .notice: 128
         }
     }
 
@@ -76,6 +78,8 @@ extension Frame {
             writer.write(number)
             writer.write(wantsHandled)
             writer.write(form)
+        case .founding(let founding): writer.write(case: Code.founding, founding)
+        case .notice(let notice): writer.write(case: Code.notice, notice)
         case .fence: writer.write(case: Code.fence)
         case .handled(let frame): writer.write(case: Code.handled, frame)
         case .request(let number, let bytes):
@@ -118,6 +122,8 @@ extension Frame {
         case .message:
             self = .message(
                 frame: try reader.read(), number: try reader.read(), wantsHandled: try reader.read(), try reader.read())
+        case .founding: self = .founding(try reader.read())
+        case .notice: self = .notice(try reader.read())
         case .fence: self = .fence
         case .handled: self = .handled(frame: try reader.read())
         case .request: self = .request(number: try reader.read(), Array(try reader.read(reader.remaining)))

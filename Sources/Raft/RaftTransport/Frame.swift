@@ -22,6 +22,9 @@ enum Frame {
     /// A message. `frame` counts the connection's message frames from 1. `number` identifies the message in events.
     /// `wantsHandled` asks for ``handled(frame:)``.
     case message(frame: UInt64, number: UInt64, wantsHandled: Bool, MessageForm)
+    /// The founding of all following messages on the connection.
+    case founding(Founding)
+    case notice(RemovalNotice)
     /// Asks for ``handled(frame:)``.
     case fence
     /// All message frames up to this one have been handled.

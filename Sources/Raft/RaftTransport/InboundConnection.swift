@@ -16,6 +16,7 @@ final class InboundConnection: ChannelInboundHandler {
     private var caller: Hello?
     /// A caller that has yet to prove that it knows the secret, and the random number that this node has sent it.
     private var claimant: (hello: Hello, nonce: [UInt8])?
+    private var founding = Founding()
     private var needsFlush = false
     private var handled: UInt64 = 0
     private var owesHandled = false
@@ -92,12 +93,15 @@ final class InboundConnection: ChannelInboundHandler {
         guard let caller else { return try greet(frame) }
         switch frame {
         case .message(let number, let shown, let wantsHandled, let form):
-            let message = Message(
+            var message = Message(
                 from: caller.from, incarnation: caller.incarnation, to: endpoint.node, term: form.term,
                 body: form.body)
+            message.founding = founding
             endpoint.delegate?.endpoint(endpoint, received: message, number: shown)
             handled = number
             owesHandled = owesHandled || wantsHandled
+        case .founding(let founding): self.founding = founding
+        case .notice(let notice): endpoint.delegate?.endpoint(endpoint, received: notice)
         case .fence: owesHandled = true
         case .request(let request, let bytes):
             let origin = Endpoint.RequestOrigin(peer: caller.from, connection: number, number: request)

@@ -34,6 +34,8 @@ final class OutboundConnection {
     /// The oldest request that may still wait for its answer.
     private var firstAsked: UInt64 = 1
     private var calls: UInt64 = 0
+    /// The founding of the last message on this connection.
+    private var founding = Founding()
     private var framesSent: UInt64 = 0
     private var framesHandled: UInt64 = 0
     /// The last frame for which the peer was asked to confirm that it is handled.
@@ -132,6 +134,7 @@ final class OutboundConnection {
         case (.success(let channel), .connecting):
             state = .open(channel)
             isHeardUp = false
+            founding = Founding()
             framesSent = 0
             framesHandled = 0
             frameAsked = 0
@@ -191,11 +194,20 @@ final class OutboundConnection {
         }
         guard mayTalk else { return .unreachable }
         guard channel.isWritable else { return .full }
+        if message.founding != founding {
+            founding = message.founding
+            write(.founding(founding), to: channel)
+        }
         framesSent += 1
         if wantsHandled { frameAsked = framesSent }
         let form = MessageForm(term: message.term, body: message.body)
         write(.message(frame: framesSent, number: number, wantsHandled: wantsHandled, form), to: channel)
         return .sent
+    }
+
+    func send(_ notice: RemovalNotice) {
+        guard case .open(let channel) = state else { return connect() }
+        if mayTalk, channel.isWritable { write(.notice(notice), to: channel) }
     }
 
     /// Sends a request to the peer. Requests that are made together are sent together.
@@ -281,7 +293,7 @@ final class OutboundConnection {
         case .reply(let number, let bytes):
             asked.removeValue(forKey: number)?.answer(.success(bytes))
             return true
-        case .hello, .proof, .message, .fence, .request: return false
+        case .hello, .proof, .message, .fence, .request, .founding, .notice: return false
         }
     }
 

@@ -55,7 +55,7 @@ final class DiskHost {
     }
 
     /// Writes and syncs `writes`, unless `condition` makes that fail.
-    func write(_ writes: [Write], _ condition: DiskCondition = .ok) throws(StorageError) {
+    func write(_ writes: [Write], founding: Founding? = nil, _ condition: DiskCondition = .ok) throws(StorageError) {
         for write in writes {
             // If a write were missing, it would count as durable with the next one.
             precondition(write.number == nextWrite, "write \(write.number) comes where \(nextWrite) is missing")
@@ -65,7 +65,7 @@ final class DiskHost {
             throw .system(operation: "write", path: directory.path, reason: reason)
         }
         if isInMemory { return try installSnapshots(of: writes) }
-        try log?.append(writes)
+        try log?.append(writes, founding: founding)
         guard power.isOn else { throw .system(operation: "sync", path: directory.path, reason: "the power is cut") }
         try log?.sync()
     }
@@ -103,6 +103,14 @@ final class DiskHost {
         openings += 1
         (log, snapshots) = (nil, nil)
         if how == .wipe { try directory.wipe() }
+    }
+
+    /// Copies the closed disk, and makes its node the only member of a new cluster.
+    func salvage(random: UInt64) throws(StorageError) {
+        let disk = try DirectoryDisk(path: directory.path)
+        guard let salvage = try Salvage(reading: disk) else { return }
+        try disk.copyBeforeSalvage()
+        try salvage.carryOut(on: disk, random: random)
     }
 
     /// Restores the disk that was wiped last.

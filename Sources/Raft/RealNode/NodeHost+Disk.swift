@@ -14,7 +14,7 @@ extension NodeHost {
     /// - Returns: False if the event loop should write instead. Then call ``writeHere()`` after sending the turn's
     ///   replies.
     func beginWriting() -> Bool {
-        guard !actions.writes.isEmpty else { return true }
+        guard actions.hasWrites else { return true }
         counters.syncs += 1
         for write in actions.writes { counters.entriesWritten += write.entries.count }
         if mayWriteHere { return false }
@@ -24,10 +24,11 @@ extension NodeHost {
 
     private func writeOnThread() {
         let box = NIOLoopBound(self, eventLoop: loop)
+        let founding = actions.founding
         disk.execute { [loop, run = replica.runCount, writes = actions.writes, condition = replica.disk] disk in
             let start = NIODeadline.now()
             var failure: String?
-            do { try disk.write(writes, condition) } catch { failure = "\(error)" }
+            do { try disk.write(writes, founding: founding, condition) } catch { failure = "\(error)" }
             let time = NIODeadline.now() - start
             loop.execute { [failure] in
                 let host = box.value
@@ -51,7 +52,9 @@ extension NodeHost {
         guard let idle = disk.idleDisk else { return writeOnThread() }
         let start = NIODeadline.now()
         var result = Replica.Input.written
-        do { try idle.write(actions.writes, replica.disk) } catch { result = .diskFailed("\(error)") }
+        do { try idle.write(actions.writes, founding: actions.founding, replica.disk) } catch {
+            result = .diskFailed("\(error)")
+        }
         syncPace.note(NIODeadline.now() - start)
         replica.step(result, at: clock.now)
     }

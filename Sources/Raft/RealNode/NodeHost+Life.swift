@@ -18,6 +18,7 @@ extension NodeHost {
             case .open(let identity): open(as: identity)
             case .close(let how): close(how)
             case .restore: disk.submit(on: loop) { try $0.unwipe() }
+            case .salvage(let random): disk.submit(on: loop) { try $0.salvage(random: random) }
             }
         work.assumeIsolated().whenComplete { [self] result in
             var failure: String?

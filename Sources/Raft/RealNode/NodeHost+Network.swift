@@ -14,6 +14,11 @@ extension NodeHost: EndpointDelegate {
         replica.step(.message(message, number: number), at: clock.now)
     }
 
+    package func endpoint(_ endpoint: Endpoint, received notice: RemovalNotice) {
+        guard resources?.endpoint === endpoint else { return }
+        replica.step(.notice(notice), at: clock.now)
+    }
+
     package func endpointFinishedReading(_ endpoint: Endpoint) {
         guard resources?.endpoint === endpoint else { return }
         endTurn()

@@ -106,19 +106,24 @@ package final class NodeHost {
         // Input that arrives while a turn is carried out belongs to the next turn. The loop below ends that, too.
         guard !isCarryingOut else { return }
         isCarryingOut = true
+        var next: Replica.Outlook
         repeat {
             let wasWaiting = replica.waitsForViewer
             replica.endTurn(at: clock.now, into: &actions)
-            countElections()
             listener?(self, actions.events)
             carryOut(startsToWait: replica.waitsForViewer && !wasWaiting)
-        } while replica.needsAnotherTurn
+            next = replica.outlook()
+            if next.isLeader, !isLeader { counters.elections += 1 }
+            isLeader = next.isLeader
+        } while next.needsAnotherTurn
         isCarryingOut = false
         if let endpoint = resources?.endpoint, endpoint.isReading == replica.isPaused {
             if replica.isPaused { endpoint.pause() } else { endpoint.resume() }
+            // Messages that have waited were handled in a turn of their own.
+            next = replica.outlook()
         }
-        scheduleWake()
-        if replica.isSettled, !waiting.isEmpty {
+        scheduleWake(by: next.deadline)
+        if next.isSettled, !waiting.isEmpty {
             let settled = waiting
             waiting = []
             for promise in settled { promise.succeed() }
@@ -129,6 +134,7 @@ package final class NodeHost {
         let last = emit()
         if startsToWait { lastUnseen = last }
         for (message, number) in actions.messages { transmit(message, number: number) }
+        for (notice, peer) in actions.notices { resources?.endpoint.send(notice, to: peer) }
         resources?.endpoint.flush()
         let isToWriteHere = !beginWriting()
         beginSnapshots()
@@ -206,7 +212,7 @@ package final class NodeHost {
         if lossEpoch != events.lossEpoch || eventsSinceState >= NodeHost.eventsPerState {
             lossEpoch = events.lossEpoch
             eventsSinceState = 0
-            if replica.isObserved, let state = replica.node?.state {
+            if replica.isObserved, let state = replica.state {
                 actions.events.append(.node(id, replica.term, .state(state)))
             }
         }
@@ -228,12 +234,6 @@ package final class NodeHost {
     /// Continues the turn that waits for the viewer, if its last event has been seen.
     package func release(upTo sequence: UInt64) { if replica.waitsForViewer, lastUnseen <= sequence { handle(.seen) } }
 
-    private func countElections() {
-        let wasLeader = isLeader
-        isLeader = replica.node?.raft.role.name == .leader
-        if isLeader, !wasLeader { counters.elections += 1 }
-    }
-
     // MARK: - Time
 
     package func adopt(_ clock: ClusterClock) {
@@ -242,8 +242,8 @@ package final class NodeHost {
     }
 
     /// Schedules a wake-up for the next action of the node or of a link.
-    private func scheduleWake() {
-        guard let moment = replica.deadline, let delay = clock.realDelay(until: moment) else {
+    private func scheduleWake(by moment: Instant?) {
+        guard let moment, let delay = clock.realDelay(until: moment) else {
             wake?.task.cancel()
             wake = nil
             return

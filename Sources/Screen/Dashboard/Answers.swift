@@ -49,6 +49,7 @@ extension NodeAction {
             case .power: ("is down, without what it had not synced", "are down, without what they had not synced")
             case .wipe: ("is down, without its disk (u: undo)", "are down, without their disks (u: undo)")
             case .revive: ("starts from its disk", "start from their disks")
+            case .salvage: ("starts as the only member of a new cluster", "start new clusters")
             case .pause: ("is paused", "are paused")
             case .resume: ("runs again", "run again")
             case .timeout: ("starts an election", "start elections")

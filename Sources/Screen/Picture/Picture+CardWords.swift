@@ -38,6 +38,8 @@ extension Picture.Fact {
         case .refused(let candidate): return ["refused \(candidate)"]
         case .follows(let leader): return ["follows \(leader)"]
         case .mayNotVote: return ["may not vote", "no vote"]
+        case .excluded(.removed): return ["was removed", "removed"]
+        case .excluded: return ["of another cluster", "foreign disk", "foreign"]
         case .timerHeld: return ["timer held", "▱▱ held"]
         case .silent(let time):
             let tenths = time.nanoseconds / 100_000_000
@@ -52,7 +54,7 @@ extension Picture.Fact {
 
     package var isFault: Bool {
         switch self {
-        case .disk, .wiped, .failed, .mayNotVote: true
+        case .disk, .wiped, .failed, .mayNotVote, .excluded: true
         default: false
         }
     }

@@ -44,6 +44,8 @@ extension Picture {
         case follows(NodeID)
         /// The node has forgotten its earlier votes, so it must not vote (thesis §4.1).
         case mayNotVote
+        /// The node knows that it takes no part in the cluster.
+        case excluded(Exclusion)
         case timerHeld
         /// The node's timer can't be seen. This is the time since it was restarted.
         case silent(Interval)
@@ -104,6 +106,7 @@ extension ClusterView {
 
     private func fact(of node: NodeState, _ role: Picture.Role) -> Picture.Fact? {
         if node.isAwake, node.disk != .ok { return .disk(node.disk) }
+        if node.isAwake, let exclusion = node.exclusion { return .excluded(exclusion) }
         let voters = members(accordingTo: node).electorate
         switch role {
         case .leader:

@@ -137,6 +137,11 @@ extension CommandName {
                 "remove N…": "Remove nodes from the members.",
                 "add N… remove N…": "Replace members in one change.",
             ]
+        case .salvage:
+            [
+                "salvage N":
+                    "Start a stopped node as the only member of a new cluster, after a majority has lost its disks. Writes can be lost."
+            ]
         case .snapshot: ["snapshot N…": "Take a snapshot, and drop the log entries that it covers."]
         case .holdTimer: ["hold-timer N…": "Hold election timers, so that these nodes start no election."]
         case .freeTimer: ["free-timer [N…]": "Release held election timers. Without a node: all."]

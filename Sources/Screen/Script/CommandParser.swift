@@ -43,6 +43,7 @@ extension LineParser {
         case .power: try .nodes(.power, nodeReferences())
         case .wipe: try .nodes(.wipe, nodeReferences())
         case .revive: try .nodes(.revive, nodeReferences())
+        case .salvage: try .nodes(.salvage, [nodeReference()])
         case .pause: try .nodes(.pause, nodeReferences())
         case .resume: try .nodes(.resume, nodeReferences())
         case .timeout: try .nodes(.timeout, [nodeReference()])

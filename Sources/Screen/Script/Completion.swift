@@ -46,7 +46,7 @@ package struct Completion: Hashable, Sendable {
         case .kill, .power, .wipe, .pause, .snapshot:
             let running = clusterState.nodes.filter { $0.isRunning }.map(number)
             return running.filter(others.contains) + (words.contains("leader") ? [] : ["leader"])
-        case .revive: return clusterState.nodes.filter { !$0.isRunning }.map(number)
+        case .revive, .salvage: return clusterState.nodes.filter { !$0.isRunning }.map(number)
         case .resume: return clusterState.nodes.filter { $0.isPaused }.map(number)
         case .holdTimer, .align, .freeTimer: return others
         case .disk: return isFirst ? nodes + ["leader"] : DiskCondition.allCases.map { $0.rawValue }

@@ -83,7 +83,7 @@ package enum Vocabulary {
         // Short synonyms are similar to too many words.
         guard name == main || name.count > 4 else { return false }
         guard let command = CommandName(rawValue: main) else { return true }
-        if command == .reset || command == .wipe { return false }
+        if [.reset, .wipe, .salvage].contains(command) { return false }
         guard command.traits.contains(.fault) || [.remove, .drop, .timeout].contains(command) else { return true }
         return word.first == name.first && word.count >= 3 && Set(word).isSubset(of: Set(name))
     }

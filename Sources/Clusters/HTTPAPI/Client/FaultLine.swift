@@ -31,7 +31,7 @@ enum FaultAnswer {
         case 200: return nil
         case 403:
             return
-                "\(line.node) rejects the secret: start watch with the --secret-file of the nodes"
+                "\(line.node) rejects the secret: start watch and all nodes with the same --secret-file"
         default:
             let reason = answer.json(ErrorBody.self)?.error ?? "unexpected HTTP status \(answer.status)"
             return "\(line.node) rejects '\(line.text)': \(reason)"

@@ -27,7 +27,8 @@ package struct StatusTable: Hashable, Sendable {
             + rows.filter { $0.node == nil }
     }
 
-    private var statuses: [NodeStatus] { rows.compactMap(\.finding.status) }
+    /// The statuses of the nodes that take part in a cluster.
+    private var statuses: [NodeStatus] { rows.compactMap(\.finding.status).filter { $0.excluded == nil } }
 
     /// The members according to the leader or, without a leader, to the first node that answers.
     private var members: Set<NodeID> {
@@ -39,6 +40,10 @@ package struct StatusTable: Hashable, Sendable {
     /// leader.
     package var trouble: String? {
         let count = members.intersection(statuses.filter { $0.role != .halted }.map(\.node)).count
+        if Set(statuses.compactMap(\.founding)).count > 1 {
+            return "these nodes belong to clusters that were founded separately: see their logs"
+        }
+        if count == 0, let reason = rows.lazy.compactMap(\.finding.status?.excluded).first { return reason }
         if count == 0 { return "no node answers: start the nodes, or check their addresses" }
         let healing = hasFaults ? "undo the faults with raft-tui heal" : nil
         if 2 * count <= members.count {
@@ -46,6 +51,9 @@ package struct StatusTable: Hashable, Sendable {
             return "\(count) of \(members.count) members answer: \(advice)"
         }
         if NodeStatus.leader(of: statuses) != nil || hasUnlistedLeader { return nil }
+        if 2 * statuses.count(where: \.isVoter) <= members.count, statuses.count >= members.count {
+            return "there is no leader, because most members have lost their disks: see raft-tui salvage --help"
+        }
         return "there is no leader: " + (healing ?? "retry in a moment")
     }
 
@@ -72,7 +80,8 @@ package struct StatusTable: Hashable, Sendable {
     }
 
     private static func role(of status: NodeStatus) -> String {
-        status.role.rawValue + (status.isVoter || status.role == .halted ? "" : ", no vote")
+        if status.excluded != nil { return "excluded" }
+        return status.role.rawValue + (status.isVoter || status.role == .halted ? "" : ", no vote")
     }
 
     private static func cells(_ row: Row) -> [String] {
@@ -85,7 +94,7 @@ package struct StatusTable: Hashable, Sendable {
             let leader = status.leader.map { "\($0)" } ?? "-"
             return [
                 name, role(of: status), "\(status.term)", "\(status.commit)", "\(status.applied)", leader, faultList,
-                address + (status.halted.map { ": \($0)" } ?? ""),
+                address + ((status.halted ?? status.excluded).map { ": \($0)" } ?? ""),
             ]
         case .stopped:
             return [

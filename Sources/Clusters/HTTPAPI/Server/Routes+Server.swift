@@ -39,6 +39,7 @@ extension HTTPHandler {
         let state = status.state
         let body = NodeStatus(
             node: node.id, role: state.standing, isVoter: status.isVoter, halted: state.halted,
+            excluded: state.excluded?.sentence(of: node.id), founding: status.founding.boundID,
             term: status.term, leader: state.leader,
             leaderAddress: status.leaderAddress, commit: state.commit, applied: state.applied, last: state.last,
             snapshot: state.snapshot?.index, members: state.members?.members.map(\.id) ?? [], keys: state.storeCount,
@@ -119,6 +120,10 @@ extension HTTPHandler {
         for (index, byte) in given.enumerated() { difference |= byte ^ secret[index % secret.count] }
         return difference == 0
     }
+}
+
+extension Founding {
+    fileprivate var boundID: String? { isBound && id != 0 ? String(id, radix: 16) : nil }
 }
 
 extension NodeKeyframe {

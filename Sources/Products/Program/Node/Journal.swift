@@ -9,6 +9,8 @@ import Synchronization
 /// and closed connections. Each line is a fixed message, with the variable parts as its metadata.
 final class Journal: Sendable {
     private let id: NodeID
+    /// Whether the node was started with addresses of other nodes.
+    private let hasPeers: Bool
     private let state = Mutex(State())
 
     private struct State {
@@ -22,7 +24,10 @@ final class Journal: Sendable {
     private static let reasonsMax = 256
 
     /// Creates the log of the node `id`.
-    init(id: NodeID) { self.id = id }
+    init(id: NodeID, hasPeers: Bool) {
+        self.id = id
+        self.hasPeers = hasPeers
+    }
 
     /// Why the node can't start or has failed; `nil` while it is healthy.
     var failure: String? { state.withLock(\.failure) }
@@ -55,7 +60,10 @@ final class Journal: Sendable {
             var metadata = ["entries": "\(entries)"]
             if let port = started.port { metadata["port"] = "\(port)" }
             log("node started", metadata)
-            for repair in started.repairs { log("log repaired", ["repair": "\(repair)"]) }
+            for repair in started.repairs { warn("log repaired", ["repair": "\(repair)"]) }
+            if hasPeers, started.members?.members.map(\.id) == [id] {
+                warn("only member of its cluster, although --peers names others: add them, or replace this node's disk")
+            }
             if !isVoter { log("not a voter: run `add` for this node; to replace a member, `remove` it first") }
         // Not logged, because a node without a leader asks for pre-votes again and again.
         case .state(let new) where new.role == .precandidate: break

@@ -89,7 +89,7 @@ struct NodeProcess: ParsableCommand {
         signal(SIGPIPE, SIG_IGN)
         try Failure.requireOpenFiles()
         let secret = try secretFile.map { try SecretFile($0, isForNodes: true) }
-        let journal = Journal(id: id)
+        let journal = Journal(id: id, hasPeers: !peers.addresses.isEmpty)
         if let secretFile, secret?.isOpen == true {
             journal.warn("secret file is open to other users: run chmod 600", ["file": "\(secretFile)"])
         }

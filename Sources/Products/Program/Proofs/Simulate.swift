@@ -13,6 +13,7 @@ struct Simulate: ParsableCommand {
         abstract: "Run simulated nodes under random faults, and check Raft's properties.",
         discussion: """
             Each seed has its own network, disks, clocks, clients and faults. After the faults the cluster must recover. \
+            Then a new cluster has an accident, such as a damaged log. \
             Exit status: 0 if every seed passed, 1 if a property was broken, 2 if --trace can't be written, 64 usage.
             """)
 
@@ -32,7 +33,8 @@ struct Simulate: ParsableCommand {
     var without: [Rule] = []
 
     @Option(
-        help: "A fault of the disks themselves: \(World.Sabotage.allCases.map(\.rawValue).joined(separator: ", ")).")
+        help: "A defect that no safety rule covers: \(World.Sabotage.allCases.map(\.rawValue).joined(separator: ", "))."
+    )
     var sabotage: [World.Sabotage] = []
 
     @Option(help: "Write the events of one --seed to this file.", completion: .file())
@@ -55,7 +57,7 @@ struct Simulate: ParsableCommand {
         } else {
             Parallel.forEach(in: range) { seed in
                 var simulationRun = simulationRun(of: seed)
-                return Outcome(simulationRun.run(), simulationRun.world)
+                return Outcome(simulationRun.run(), simulationRun)
             } use: { seed, outcome in
                 progress.withLock { report(outcome, of: seed, in: &$0) }
             }
@@ -68,9 +70,13 @@ struct Simulate: ParsableCommand {
         var verdict: SimulationRun.Verdict
         var now: Instant
         var steps: Int
+        var isUndecided: Bool
 
-        init(_ verdict: SimulationRun.Verdict, _ world: World) {
-            (self.verdict, now, steps) = (verdict, world.now, world.steps)
+        init(_ verdict: SimulationRun.Verdict, _ run: SimulationRun) {
+            self.verdict = verdict
+            now = run.world.now
+            steps = run.world.steps
+            isUndecided = run.isUndecided
         }
     }
 
@@ -88,7 +94,7 @@ struct Simulate: ParsableCommand {
     private func simulationRun(of seed: UInt64) -> SimulationRun {
         SimulationRun(
             seed: seed, nodes: nodes, duration: duration, without: without, sabotage: Set(sabotage),
-            keepsEvents: trace != nil)
+            keepsEvents: trace != nil, withAccident: true)
     }
 
     private func write(_ seed: UInt64, to trace: String) throws -> Outcome {
@@ -99,7 +105,7 @@ struct Simulate: ParsableCommand {
             try writer.write(simulationRun.takeEvents(), simulationRun.world.audit)
             guard let verdict else { continue }
             try writer.close()
-            return Outcome(verdict, simulationRun.world)
+            return Outcome(verdict, simulationRun)
         }
     }
 
@@ -118,6 +124,7 @@ private struct Progress {
     private var line = ProgressLine()
     private var done = 0
     private var failures = 0
+    private var undecided = 0
     private var simulated = 0.0
     private var steps = 0
 
@@ -126,6 +133,7 @@ private struct Progress {
     mutating func add(_ outcome: Simulate.Outcome) {
         done += 1
         failures += outcome.verdict == .passed ? 0 : 1
+        undecided += outcome.isUndecided ? 1 : 0
         simulated += Interval(nanoseconds: outcome.now.nanoseconds).seconds
         steps += outcome.steps
         let text = "\(done) of \(total) seeds, \(Int(simulated / max(line.elapsed, 1e-6))) simulated seconds a second"
@@ -142,6 +150,7 @@ private struct Progress {
         Console.print(
             "\(done) seed\(done == 1 ? "" : "s"), \(failed); \(Int(simulated)) simulated seconds in \((elapsed * 10).rounded() / 10) s, \(Int(simulated / elapsed)) a second; \(steps) steps"
         )
+        if undecided > 0 { Console.print("linearizability is undecided in \(undecided) of them: too many open calls") }
         return failures
     }
 }

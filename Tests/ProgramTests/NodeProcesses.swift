@@ -1,0 +1,98 @@
+import Bench
+import Foundation
+import Platform
+import Testing
+
+/// Three nodes in processes of their own, as an operator runs them.
+final class NodeProcesses {
+    let directory: TemporaryDirectory
+    private let ports = (0..<6).map { _ in FreePort.any() }
+    private var processes: [Int: pid_t] = [:]
+    private let token = "72e1fa6eb3edae89076f2103770ba10a350c06c7e86d939e8f71bbd1f5a0825d"
+
+    init() throws {
+        directory = try TemporaryDirectory()
+        try "a secret that is long enough for tests".write(toFile: path("secret"), atomically: false, encoding: .utf8)
+    }
+
+    deinit { for node in processes.keys { kill(node) } }
+
+    func path(_ name: String) -> String { "\(directory.path)/\(name)" }
+
+    var addresses: String { (1...3).map { "127.0.0.1:\(ports[$0 + 2])" }.joined(separator: ",") }
+
+    func arguments(of node: Int, isAlone: Bool = false) -> [String] {
+        let peers = (1...3).filter { $0 != node }.map { "\($0)=127.0.0.1:\(ports[$0 - 1])" }.joined(separator: ",")
+        return [
+            "node", "--id", "\(node)", "--raft", "127.0.0.1:\(ports[node - 1])", "--http",
+            "127.0.0.1:\(ports[node + 2])",
+            "--data-dir", directory.path, "--secret-file", path("secret"),
+        ] + (isAlone ? [] : ["--peers", peers])
+    }
+
+    /// Starts nodes, and waits until they answer.
+    func start(_ nodes: Int..., options: [String] = [], isAlone: Bool = false) throws {
+        for node in nodes {
+            let log = open(path("\(node).log"), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
+            defer { close(log) }
+            processes[node] = try ChildProcess.start(
+                Program.path, arguments(of: node, isAlone: isAlone) + options, environment: [:],
+                descriptors: [nil, nil, log], group: getpgrp())
+            try wait("n\(node) to start") { ask(node, "GET /status").status == 200 }
+        }
+    }
+
+    func kill(_ nodes: Int...) {
+        for node in nodes {
+            guard let process = processes.removeValue(forKey: node) else { continue }
+            Platform.kill(process, SIGKILL)
+            waitpid(process, nil, 0)
+        }
+    }
+
+    func log(of node: Int) throws -> String { try String(contentsOfFile: path("\(node).log"), encoding: .utf8) }
+
+    /// Sends a request. The status is 0 if the node doesn't answer.
+    func ask(_ node: Int, _ request: String, _ body: String = "") -> (status: Int, body: String) {
+        guard let socket = try? TestSocket(to: ports[node + 2]) else { return (0, "") }
+        let fields = "Host: localhost\r\nAuthorization: Bearer \(token)\r\nContent-Length: \(body.utf8.count)"
+        try? socket.write("\(request) HTTP/1.1\r\n\(fields)\r\n\r\n\(body)")
+        guard let head = try? socket.readHead() else { return (0, "") }
+        let status = head[0].split(separator: " ").dropFirst().first.flatMap { Int($0) } ?? 0
+        let length = head.first { $0.lowercased().hasPrefix("content-length") }.flatMap { Int($0.filter(\.isNumber)) }
+        let text = String(decoding: (try? socket.read(length ?? 0)) ?? [], as: UTF8.self)
+        return (status, text.trimmingCharacters(in: .newlines))
+    }
+
+    /// Waits until a node has acknowledged a write.
+    func set(_ key: String, _ value: String, at node: Int) throws {
+        try wait("a write") { ask(node, "PUT /kv/\(key)", value).status == 200 }
+    }
+
+    /// Waits until a node answers a linearizable read.
+    func get(_ key: String, at node: Int) throws -> String? {
+        var answer = (status: 0, body: "")
+        try wait("a read") {
+            answer = ask(node, "GET /get?key=\(key)")
+            return [200, 404].contains(answer.status)
+        }
+        return answer.status == 200 ? answer.body : nil
+    }
+
+    /// Waits until a leader has accepted a change of members.
+    func order(_ command: String) throws {
+        try wait(command) { processes.keys.contains { ask($0, "POST /fault", command).status == 200 } }
+    }
+
+    func wait(forStatusOf node: Int, toContain text: String) throws {
+        try wait("\(text) at n\(node)") { ask(node, "GET /status").body.replacing("\" :", with: "\":").contains(text) }
+    }
+
+    func wait(_ what: String, until isDone: () throws -> Bool) throws {
+        let end = Date.now.addingTimeInterval(120)
+        while try !isDone() {
+            try #require(Date.now < end, "waited in vain for \(what): \((1...3).compactMap { try? log(of: $0) })")
+            usleep(20_000)
+        }
+    }
+}

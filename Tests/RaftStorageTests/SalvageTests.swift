@@ -1,0 +1,48 @@
+import RaftCore
+import Testing
+
+@testable import RaftStorage
+
+/// A survivor that becomes the only member of a new cluster.
+struct SalvageTests {
+    private let entries = [Entry(term: Term(3), payload: .command([1])), Entry(term: Term(3), payload: .noop)]
+
+    private func survivor() throws -> SharedDisk {
+        let disk = SharedDisk()
+        let identity = Identity(
+            cluster: 7, node: NodeID(2), incarnation: .first, configuration: Configuration(count: 3))
+        var (_, log, _) = try identity.open(disk)
+        try log.appendAndSync([
+            Write(number: 1, hardState: HardState(term: Term(4)), first: LogIndex(1), entries: entries)
+        ])
+        return disk
+    }
+
+    @Test("after a power cut at any step, the node is wholly in the old cluster or wholly in the new one")
+    func powerCut() throws {
+        var outcomes: Set<Int> = []
+        for failsAfter in 0..<12 {
+            let disk = try survivor()
+            let salvage = try #require(try Salvage(reading: disk))
+            disk.memory.failsAfter = failsAfter
+            let isDone = (try? salvage.carryOut(on: disk, random: 42)) != nil
+            let after = try #require(try Salvage(reading: disk.memory.afterPowerCut()))
+            let isNew = after.members == salvage.newMembers
+            #expect(isNew || !isDone)
+            #expect(after.recovered.founding.isBound == isNew)
+            #expect(after.recovered.hardState.term == Term(isNew ? 5 : 4))
+            #expect(after.recovered.entries.starts(with: entries))
+            outcomes.insert(after.members.members.count)
+        }
+        #expect(outcomes == [1, 3])
+    }
+
+    @Test("the preview changes nothing, not even a torn end")
+    func preview() throws {
+        let disk = try survivor()
+        disk.memory.files["log-00000001"]?.bytes += [UInt8](repeating: 0, count: 600) + [1]
+        let before = disk.memory.files
+        #expect(try Salvage(reading: disk)?.recovered.repairs.count == 1)
+        #expect(disk.memory.files == before)
+    }
+}
