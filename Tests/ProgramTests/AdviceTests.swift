@@ -92,6 +92,15 @@ struct AdviceTests {
         #expect(try nodes.get("x", at: 3) == "1")
     }
 
+    @Test("a node that was removed before it ever ran finds out")
+    func removedWhileEmpty() throws {
+        try nodes.start(1, 2)
+        try nodes.order("remove 3")
+        try nodes.set("x", "1", at: 1)
+        try nodes.start(3)
+        try nodes.wait(forStatusOf: 3, toContain: "was removed")
+    }
+
     @Test("a survivor is salvaged, the old majority stays apart, and the others join with empty disks")
     func salvage() throws {
         try nodes.start(1, 2)

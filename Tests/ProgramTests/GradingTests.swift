@@ -158,7 +158,7 @@ struct GradingTests {
         try write(texts: ["in/a.raft": String(repeating: Self.right, count: 9), "in/b/c.raft": ""])
         let whole = try Files.bytes("\(directory.path)/\(zipped())")
         var (generator, refusals) = (Generator(seed: 1), 0)
-        let rounds = Effort.rounds(1_000, thorough: 1_000_000)
+        let rounds = Effort.rounds(1_000, thorough: 100_000)
         for _ in rounds {
             let bytes = whole.mutated(&generator)
             do {

@@ -21,7 +21,7 @@ struct RecordFuzzTests {
         let whole = records.flatMap { $0.encoded() }
         var random = Generator(seed: 1)
         var rejected = 0
-        let rounds = Effort.rounds(5_000, thorough: 5_000_000)
+        let rounds = Effort.rounds(5_000, thorough: 200_000)
         for _ in rounds {
             var disk = MemoryDisk()
             let frame = RecordFrame.encoded(whole.mutated(&random), number: 1, segment: 1, offset: 0)

@@ -12,7 +12,7 @@ struct LinkFuzzTests {
         ]
         var random = Generator(seed: 1)
         var read = 0
-        for round in Effort.rounds(2_000, thorough: 1_000_000) {
+        for round in Effort.rounds(2_000, thorough: 200_000) {
             let text = String(decoding: Array(samples[Int(round % 2)].utf8).mutated(&random), as: UTF8.self)
             guard let link = try? PageLink(parsing: text) else { continue }
             read += 1

@@ -17,7 +17,9 @@ extension Replica {
             return false
         }
         switch message.body {
-        case .voteRequest: notifyIfRemoved(message.from)
+        // A candidate with an empty log was a member only if it was one from the start.
+        case .voteRequest(let request):
+            if request.last != .zero || firstMembers.contains(message.from) { notifyIfRemoved(message.from) }
         case .append(let append): if exclusion != nil { readmit(byLeaderOf: message, commit: append.commit) }
         default: break
         }
@@ -32,7 +34,7 @@ extension Replica {
             emit(.ignores(message.from))
         }
         guard message.founding.isBound, message.body.isFromLeader else { return }
-        if wasFoundedAlone, raft.configuration.members.count == 1 {
+        if firstMembers.count == 1, raft.configuration.members.count == 1 {
             exclude(.alone)
         } else if raft.leader == nil, raft.configuration.members.count > 1 {
             exclude(.foreign)
@@ -91,7 +93,7 @@ extension Replica {
     /// Believes a notice, unless this node knows of later changes, one of which may have added it. Raft goes on as
     /// before, so that a wrong notice can't harm safety.
     mutating func handle(_ notice: RemovalNotice) {
-        guard !isPaused, let raft = node?.raft, notice.founding.id == founding.id,
+        guard !isPaused, let raft = node?.raft, notice.founding.id == founding.id || raft.log.last == .zero,
             notice.index >= raft.configurations.latestIndex,
             notice.index >= raft.commitIndex || !raft.configuration.contains(id)
         else { return }

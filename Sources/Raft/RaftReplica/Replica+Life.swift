@@ -52,7 +52,7 @@ extension Replica {
         node.appliesLater = appliesLater
         (glance, self.node) = (node.glance(), node)
         descent = Descent(recovered.founding, raft)
-        wasFoundedAlone = found.configuration.members.count == 1
+        firstMembers = found.configuration.voters
         let repairs = recovered.repairs.map { $0.sentence }
         emit(
             .started(

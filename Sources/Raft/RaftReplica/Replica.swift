@@ -46,8 +46,8 @@ package struct Replica: Sendable {
     /// a random number of its own.
     package var drawsFounding = false
     var descent = Descent()
-    /// Whether the node was the only initial member of its cluster.
-    var wasFoundedAlone = false
+    /// The initial members, according to the disk.
+    var firstMembers = NodeSet()
     /// The nodes of other clusters that were reported in this run.
     var strangers = NodeSet()
     /// The reason why the node takes no part in the cluster; `nil` if it does, as far as it knows.
