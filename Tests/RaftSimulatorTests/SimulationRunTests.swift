@@ -98,6 +98,12 @@ struct SimulationRunTests {
         }
     }
 
+    @Test("a late heartbeat from before the first entry isn't reported as one of another cluster")
+    func lateHeartbeat() {
+        var simulationRun = SimulationRun(seed: 8_747, nodes: 5, duration: .milliseconds(1), withAccident: true)
+        #expect(simulationRun.run() == .passed)
+    }
+
     @Test("the simulator finds each defect that no safety rule covers", arguments: World.Sabotage.allCases)
     func sabotage(kind: World.Sabotage) {
         let isFound = (1...100 as ClosedRange<UInt64>).contains { seed in

@@ -29,6 +29,8 @@ extension Replica {
     /// Ignores a message from another cluster. If that cluster's leader takes this node for a member, clients will do
     /// so too. The node then rejects them, unless it is part of a working cluster.
     private mutating func ignore(_ message: Message, _ raft: Raft) {
+        // This may be a late heartbeat of the node's own leader, from before it appended entry 1.
+        guard message.founding != Founding() else { return }
         if !strangers.contains(message.from) {
             strangers.insert(message.from)
             emit(.ignores(message.from))
