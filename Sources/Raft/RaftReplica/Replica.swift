@@ -81,7 +81,7 @@ package struct Replica: Sendable {
 
     /// Writes that wait for the disk.
     var writes: [Write] = []
-    /// What the disk is writing; `nil` if nothing.
+    /// The sync in progress; `nil` while the disk is idle.
     var writing: Writing?
     /// The next snapshot to be written, and whether one is being written.
     @Rare var draft: SnapshotDraft?

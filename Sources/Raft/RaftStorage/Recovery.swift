@@ -30,7 +30,7 @@ package struct Recovered: Sendable {
         package var kept: LogIndex
         package var format: SegmentFormat
 
-        /// What was dropped, as a sentence.
+        /// A sentence that describes the dropped write.
         package var sentence: String {
             let certainty =
                 format == .marked

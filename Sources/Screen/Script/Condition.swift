@@ -72,7 +72,7 @@ extension Condition {
     /// Whether the condition is known to be true now.
     package func holds(for auditedState: AuditedState) -> Bool { truth(for: auditedState) == true }
 
-    /// Whether the condition is true now; `nil` if the audit can't tell. Neither it nor its negation holds then.
+    /// Evaluates the condition. Returns `nil` if the audit is undecided: neither the condition nor its negation holds.
     package func truth(for auditedState: AuditedState) -> Bool? {
         let clusterState = auditedState.clusterState
         switch self {

@@ -5,8 +5,8 @@ import Synchronization
 
 /// The program's output without a screen: lines on standard output, and messages on standard error.
 ///
-/// Everything that is printed goes through here. Control characters become visible symbols, so that no script, log or
-/// program of a user can control the terminal.
+/// Control characters become visible symbols, so that no script, log or program of a user can control the terminal. Only
+/// the output of `go test` and `make` is forwarded unchanged.
 enum Console {
     /// Prints lines.
     static func print(_ lines: [String]) {
