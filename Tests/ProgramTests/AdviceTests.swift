@@ -66,6 +66,38 @@ struct AdviceTests {
         #expect(try nodes.get("x", at: 3) == "this year")
     }
 
+    @Test("a node that has started on an empty disk by mistake is replaced")
+    func lostDisk() throws {
+        try nodes.start(1, 2)
+        try nodes.set("x", "1", at: 1)
+        try nodes.start(3)
+        #expect(try nodes.get("x", at: 3) == "1")
+        nodes.kill(3)
+        try FileManager.default.removeItem(atPath: nodes.path("n3"))
+        try nodes.start(3)
+        // Only the leader that has received its acknowledgement can notice the loss. Another one sends it the log.
+        try nodes.wait("the advice") {
+            try nodes.log(of: 3).contains(Self.advice) || nodes.ask(3, "GET /get?key=x").status == 200
+        }
+        try replaceDisk(of: 3)
+        try removeAndAdd(3)
+        nodes.kill(1)
+        #expect(try nodes.get("x", at: 3) == "1")
+    }
+
+    @Test("a second process with a copied disk is reported, and stopping it loses nothing")
+    func copiedDisk() throws {
+        try nodes.start(1, 3)
+        try nodes.set("x", "1", at: 1)
+        nodes.kill(3)
+        try nodes.startCopy(of: 3)
+        try nodes.start(3)
+        try nodes.wait("the advice") { try nodes.log(of: 1).contains("stop the one with the copied disk") }
+        nodes.kill(4)
+        try nodes.set("y", "2", at: 3)
+        #expect(try nodes.get("x", at: 3) == "1" && nodes.get("y", at: 1) == "2")
+    }
+
     @Test("a directory of another cluster or in use is refused, and the advice names no empty one")
     func wrongDirectory() throws {
         try nodes.start(1, 2)

@@ -1,3 +1,4 @@
+import KeyValue
 import OutsideView
 import RaftCore
 import RaftEvents
@@ -70,6 +71,22 @@ struct ExamVerdictTests {
     @Test("a scenario about clients hasn't held if no client was served")
     func unserved() throws {
         #expect(try verdict(in: "early-answer") == .notReached)
+    }
+
+    @Test("a scenario hasn't held while linearizability is undecided")
+    mutating func undecided() throws {
+        #expect(try verdict(in: "late-term") == .held)
+        let key = Bytes("x".utf8)
+        for call in 0..<20 as Range<UInt64> {
+            perform(call, .write(.increment(key: key, by: 1 << call)), .unknown)
+        }
+        perform(20, .get(key: key, .readindex), .value(Bytes("-1".utf8)))
+        #expect(try verdict(in: "late-term") == .notReached)
+    }
+
+    private mutating func perform(_ call: UInt64, _ request: Request, _ result: ClientResult) {
+        observer.emit(.called(ClientCall(client: "c\(call)", call: call, request: request, isRetry: false)))
+        observer.emit(.returned(ClientReturn(client: "c\(call)", call: call, result: result)))
     }
 
     @Test("a leader that a request has deposed shows nothing about answers", arguments: [1, 2])

@@ -3,6 +3,9 @@ import Script
 import Testing
 
 /// Every lesson in a real terminal, presented by remote control from its first step to its end.
+///
+/// Where election timers run, the nodes are simulated: a machine that stalls would depose a real leader, and the lesson
+/// would rightly stop.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct LessonsInTmux {
     /// The lesson's title and text: the rows between the first line and the picture or the panes.
@@ -52,7 +55,7 @@ struct LessonsInTmux {
     @Test("a lesson can be played from start to end", arguments: Lesson.all)
     func whole(lesson: Lesson) throws {
         let tmux = try Tmux(columns: 100, rows: 32)
-        try tmux.shell("\(Program.path) lesson \(lesson.name) --speed 1")
+        try tmux.shell("\(Program.path) lesson \(lesson.name) --speed 1 --simulated")
         let steps = try present(tmux)
         #expect(steps >= (try lesson.script()).slideCount)
         try tmux.type("qq")
@@ -100,7 +103,7 @@ struct LessonsInTmux {
         arguments: ["election", "minority", "figure-7"])
     func survives(name: String) throws {
         let tmux = try Tmux(columns: 100, rows: 32)
-        try tmux.shell("\(Program.path) lesson \(name) --speed 1")
+        try tmux.shell("\(Program.path) lesson \(name) --speed 1 --simulated")
         let steps = try #require(Lesson(named: name)).script().slideCount
         func step(in screen: String) -> Int { (1...steps).last { screen.contains(" \($0) of \(steps) ") } ?? 0 }
         var screen = try settled(tmux) { step(in: $0) == 1 && waits($0) }

@@ -33,13 +33,27 @@ final class NodeProcesses {
     /// Starts nodes, and waits until they answer.
     func start(_ nodes: Int..., options: [String] = [], isAlone: Bool = false) throws {
         for node in nodes {
-            let log = open(path("\(node).log"), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
-            defer { close(log) }
-            processes[node] = try ChildProcess.start(
-                Program.path, arguments(of: node, isAlone: isAlone) + options, environment: [:],
-                descriptors: [nil, nil, log], group: getpgrp())
+            try launch(node, arguments(of: node, isAlone: isAlone) + options)
             try wait("n\(node) to start") { ask(node, "GET /status").status == 200 }
         }
+    }
+
+    /// Starts a second process from a copy of a stopped node's directory. It has the number 4 for ``kill(_:)``.
+    func startCopy(of node: Int) throws {
+        try FileManager.default.createDirectory(atPath: path("copy"), withIntermediateDirectories: true)
+        try FileManager.default.copyItem(atPath: path("n\(node)"), toPath: path("copy/n\(node)"))
+        var arguments = arguments(of: node)
+        arguments[4] = "127.0.0.1:\(FreePort.any())"
+        arguments[6] = "127.0.0.1:\(FreePort.any())"
+        arguments[8] = path("copy")
+        try launch(4, arguments)
+    }
+
+    private func launch(_ node: Int, _ arguments: [String]) throws {
+        let log = open(path("\(node).log"), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
+        defer { close(log) }
+        processes[node] = try ChildProcess.start(
+            Program.path, arguments, environment: [:], descriptors: [nil, nil, log], group: getpgrp())
     }
 
     func kill(_ nodes: Int...) {
