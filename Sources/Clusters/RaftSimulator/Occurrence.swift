@@ -27,7 +27,7 @@ enum Occurrence: Sendable {
     /// A node handles the requests that it has gathered.
     case requests(server: Int)
     /// A request arrives that another node has forwarded.
-    case forwarded(ClientRequest, server: Int, from: Requester)
+    case forwarded(ClientRequest, server: Int, from: Requester, Founding)
     /// The leader's reply to a forwarded request arrives at the node that forwarded it, or that node stops waiting
     /// for it.
     case leaderReply(Reply, server: Int, run: UInt64)

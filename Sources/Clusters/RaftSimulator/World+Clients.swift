@@ -176,7 +176,8 @@ extension World {
         schedule(.leaderReply(Reply(id: request.id, result: .unknown), server: server, run: run), at: forwarded.end)
         guard let time = timeOfTravel(from: servers[server].id, to: forwarded.leader) else { return }
         let requester = Requester(Int(run) << 8 | server, peer: servers[server].id)
-        schedule(.forwarded(request, server: index(of: forwarded.leader), from: requester), after: time)
+        schedule(
+            .forwarded(request, server: index(of: forwarded.leader), from: requester, forwarded.founding), after: time)
     }
 
     /// Sends a reply, unless the network loses it.

@@ -190,8 +190,8 @@ package struct World: Sendable {
         case .snapshotTask(let server, let run): performSnapshotTask(server, run: run)
         case .request(let request, let server, let client): receive(request, at: server, from: client)
         case .requests(let server): handleRequests(server)
-        case .forwarded(let request, let server, let requester):
-            handle(.requests([request], from: requester), on: server)
+        case .forwarded(let request, let server, let requester, let founding):
+            handle(.forwarded(request, from: requester, founding), on: server)
         case .leaderReply(let reply, let server, let run):
             if servers[server].replica.runCount == run { handle(.leaderReply(reply), on: server) }
         case .reply(let reply, let client): receive(reply, at: client)

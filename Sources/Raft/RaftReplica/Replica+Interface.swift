@@ -16,6 +16,8 @@ extension Replica {
         /// Client requests. Those of one turn are handled together. `forwardingUntil` is set if the client knows only
         /// this node: the node then forwards requests that need the leader, until the client's call ends at that time.
         case requests([ClientRequest], from: Requester, forwardingUntil: Instant? = nil)
+        /// A request that another node has forwarded, with the founding of that node's log.
+        case forwarded(ClientRequest, from: Requester, Founding)
         /// The leader's reply to a forwarded request.
         case leaderReply(Reply)
         /// ``Replica/deadline`` has been reached.
@@ -106,6 +108,7 @@ extension Replica {
     package struct ForwardedRequest: Sendable {
         package var request: ClientRequest
         package var leader: NodeID
+        package var founding: Founding
         /// The time at which the client's call ends.
         package var end: Instant
     }

@@ -30,13 +30,23 @@ extension Replica {
         }
     }
 
+    /// Accepts a forwarded request, unless the sender's log has another founding. The sender may still follow this node
+    /// from before a salvage, and its client would write to one cluster and read from the other.
+    mutating func accept(_ request: ClientRequest, from requester: Requester, of other: Founding) {
+        guard !isRunning || other.id == founding.id || other == Founding() else {
+            return turn.replies.append((Reply(id: request.id, result: .notLeader(nil)), requester))
+        }
+        accept([request], from: requester, forwardingUntil: nil)
+    }
+
     /// Forwards the requests that need the leader. If this node is the leader or knows none, it handles them itself. If
     /// the link to the leader is cut or held, the client gets an error.
     mutating func forwardRequests() {
         for (request, end) in perhapsForLeader {
             if let leader = node?.raft.leader, leader != id {
                 if canReach(leader) {
-                    turn.forwarded.append(ForwardedRequest(request: request, leader: leader, end: end))
+                    turn.forwarded.append(
+                        ForwardedRequest(request: request, leader: leader, founding: founding, end: end))
                 } else {
                     send(Reply(id: request.id, result: .error(.cutOff(id, from: leader))))
                 }

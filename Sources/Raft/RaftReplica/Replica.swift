@@ -131,6 +131,7 @@ package struct Replica: Sendable {
             handle(.raft(.message(message)), at: now)
         case .notice(let notice): handle(notice)
         case .requests(let requests, let requester, let end): accept(requests, from: requester, forwardingUntil: end)
+        case .forwarded(let request, let requester, let founding): accept(request, from: requester, of: founding)
         case .leaderReply(let reply): send(reply)
         case .time: act(at: now)
         case .due(let due): act(on: due, at: now)

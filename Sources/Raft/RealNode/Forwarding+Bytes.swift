@@ -4,6 +4,24 @@ import RaftCore
 
 // The binary form of forwarded client requests and their replies.
 
+/// A request on its way to the leader.
+struct Forwarding {
+    /// The founding of the sender's log.
+    let founding: Founding
+    let request: ClientRequest.Kind
+}
+
+extension Forwarding: ByteCodable {
+    func write<Output>(to writer: inout ByteWriter<Output>) {
+        writer.write(founding)
+        writer.write(request)
+    }
+
+    init<Input>(from reader: inout ByteReader<Input>) throws(ByteReadingError) {
+        self.init(founding: try reader.read(), request: try reader.read())
+    }
+}
+
 extension ClientRequest.Kind: ByteCodable {
     private enum Code: UInt8 {
         case write = 1

@@ -15,7 +15,7 @@ extension NodeHost {
     /// Forwards a client's request to the leader.
     func forward(_ forwarded: Replica.ForwardedRequest) {
         let (id, leader) = (forwarded.request.id, forwarded.leader)
-        let bytes = forwarded.request.kind.encoded()
+        let bytes = Forwarding(founding: forwarded.founding, request: forwarded.request.kind).encoded()
         guard let endpoint = resources?.endpoint else { return }
         endpoint.ask(bytes, of: leader, at: clock.now, until: forwarded.end) {
             [weak self, run = replica.runCount] result in
@@ -33,12 +33,13 @@ extension NodeHost {
 
     package func endpoint(_ endpoint: Endpoint, asked request: [UInt8], from origin: Endpoint.RequestOrigin) {
         guard resources?.endpoint === endpoint else { return }
-        guard let kind = try? ClientRequest.Kind(decoding: request) else {
+        guard let forwarding = try? Forwarding(decoding: request) else {
             return replica.emit(.hungUp(reason: "\(origin.peer) forwarded an invalid request"))
         }
         // The connection is the requester, and its number for the request is the request's number.
         let requester = Requester(origin.connection, peer: origin.peer)
-        accept([ClientRequest(id: origin.number, kind: kind)], from: requester)
+        let request = ClientRequest(id: origin.number, kind: forwarding.request)
+        accept(.forwarded(request, from: requester, forwarding.founding))
     }
 
     /// Sends a reply to the node that has forwarded the request.

@@ -181,11 +181,11 @@ package final class NodeHost {
     ///
     /// - Parameter end: When the client's call ends. `nil` unless the client knows only this node.
     package func submit(_ requests: [ClientRequest], to channel: ReplyChannel, forwardingUntil end: Instant? = nil) {
-        accept(requests, from: Requester(number(of: channel)), forwardingUntil: end)
+        accept(.requests(requests, from: Requester(number(of: channel)), forwardingUntil: end))
     }
 
-    func accept(_ requests: [ClientRequest], from requester: Requester, forwardingUntil end: Instant? = nil) {
-        replica.step(.requests(requests, from: requester, forwardingUntil: end), at: clock.now)
+    func accept(_ requests: Replica.Input) {
+        replica.step(requests, at: clock.now)
         guard !isTurnEnding else { return }
         isTurnEnding = true
         let box = NIOLoopBound(self, eventLoop: loop)
