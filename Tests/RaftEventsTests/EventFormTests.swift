@@ -45,6 +45,7 @@ struct EventFormTests {
                 peer: n2, next: LogIndex(3), match: LogIndex(2), isProbing: true, isCounted: true,
                 installing: SnapshotTransfer(last: last, size: 100))),
         .committed(Committed(from: LogIndex(1), to: LogIndex(2), stored: 2, voters: 3)),
+        .skipped(Skipped(.logMatching, entry: LogPosition(term: Term(1), index: LogIndex(2)), vote: NodeID(3))),
         .heldBack(HeldBack(index: LogIndex(2), entryTerm: Term(1), stored: 2, voters: 3)),
         .persisted(Persisted(write: 5, index: LogIndex(2))),
         .readRound(

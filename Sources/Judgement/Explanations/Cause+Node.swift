@@ -71,7 +71,7 @@ extension CauseSearch {
             }
         case .snapshotInstalled(let installed): return cause(of: installed, on: node)
         case .lease(let step): return cause(of: step, on: node)
-        case .halted:
+        case .halted, .skipped:
             return nearest(inLifeOf: node) { isTogether($0) && isDelivery(at: $0, to: node) { _ in true } }
                 ?? nearest(inLifeOf: node) { nodeEvent(at: $0, on: node) != nil }
         }

@@ -45,6 +45,7 @@ extension Observation {
             }
             let length = Interval.text(of: step.length, step.length)
             return Explanation("has a lease for \(length), confirmed by a majority", "thesis §6.4.1", .background)
+        case .skipped(let skipped): return skipped.explanation
         case .halted(let violation): return Explanation("halts: \(violation)", nil, .alarming)
         }
     }

@@ -53,7 +53,7 @@ extension Observation {
         case .diskLost: .identity
         case .diskHung(let hung): hung.target == nil ? nil : .transfer
         case .lease: .lease
-        case .timerSet, .appended, .halted: nil
+        case .timerSet, .appended, .halted, .skipped: nil
         }
     }
 }

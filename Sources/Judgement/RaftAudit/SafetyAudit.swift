@@ -135,7 +135,7 @@ struct SafetyAudit: Sendable {
         case .halted(let violation): find(violation.property, "\(node) halts: \(violation)")
         case .termChanged, .voteCast, .voteCounted, .timerSet, .appendRejected, .progressed, .heldBack, .persisted,
             .readRound, .transfer, .diskHung, .diskLost, .lease, .configured, .changeRejected, .compacted,
-            .snapshotReceived:
+            .snapshotReceived, .skipped:
             break
         }
     }

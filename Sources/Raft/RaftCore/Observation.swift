@@ -40,6 +40,8 @@ package enum Observation: Hashable, Sendable {
     case diskLost(DiskLost)
     /// The leader's lease was extended or has ended (thesis §6.4.1).
     case lease(LeaseStep)
+    /// A rule that is switched off would have changed this step.
+    indirect case skipped(Skipped)
     /// A broken invariant halted the node.
     case halted(Violation)
 }

@@ -6,8 +6,7 @@ extension Raft {
     /// the next entry of this term.
     mutating func maybeCommit() {
         guard case .leader(let leadership) = role else { return }
-        let rule = enforces(.majorityCommits) ? Configuration.majority(of:) : Raft.half(of:)
-        let index = decidingConfiguration.index(reachedBy: rule) { storedIndex(of: $0, leadership) }
+        let index = majorityIndex(leadership)
         guard index > commitIndex, let term = log.term(at: index) else { return }
         let stored = configuration.voters.count { storedIndex(of: $0, leadership) >= index }
         guard term == currentTerm || !enforces(.commitOnlyOwnTerm) else {
@@ -16,9 +15,17 @@ extension Raft {
             let voters = configuration.voters.count
             return emit(.heldBack(HeldBack(index: index, entryTerm: term, stored: stored, voters: voters)))
         }
+        reportSkips(at: index) { $0.majorityIndex(leadership) >= index }
+        if term != currentTerm { skip(.commitOnlyOwnTerm, at: index) }
         commit(to: index, stored: stored)
         startEarlyReads()
         continueMembershipChange()
+    }
+
+    /// The last entry that a majority of the voters has on disk.
+    private func majorityIndex(_ leadership: LeaderState) -> LogIndex {
+        let rule = enforces(.majorityCommits) ? Configuration.majority(of:) : Raft.half(of:)
+        return decidingConfiguration.index(reachedBy: rule) { storedIndex(of: $0, leadership) }
     }
 
     /// The last entry known to be on the voter's disk; zero if the voter's acknowledgements don't count. For the leader
@@ -38,6 +45,7 @@ extension Raft {
     mutating func advanceCommit(to leaderCommit: LogIndex, proven: LogIndex) {
         let index = min(leaderCommit, enforces(.commitOnlyProven) ? proven : log.lastIndex)
         guard index > commitIndex else { return }
+        if index > proven { skip(.commitOnlyProven, at: proven) }
         commit(to: index, stored: nil)
     }
 

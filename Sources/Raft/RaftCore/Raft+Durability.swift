@@ -138,6 +138,7 @@ extension Raft {
     /// Sends `body` once the current term and vote are on disk.
     mutating func sendWhenDurable(_ body: Message.Body, to peer: NodeID, term: Term? = nil) {
         guard enforces(.persistBeforeReply), let write = durability.awaitedWrite else {
+            if durability.awaitedWrite != nil { skip(.persistBeforeReply) }
             return send(body, to: peer, term: term)
         }
         let message = Message(from: id, incarnation: incarnation, to: peer, term: term ?? currentTerm, body: body)

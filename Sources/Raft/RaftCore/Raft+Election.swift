@@ -60,14 +60,15 @@ extension Raft {
 
     /// Becomes leader. Appends an empty entry of the term (paper §8), or, if ``Options/noop`` is off, sends heartbeats
     /// at once (§5.2).
-    private mutating func becomeLeader(votes: Int) {
+    private mutating func becomeLeader(electedBy voters: NodeSet) {
+        reportSkips { $0.hasVotes(voters) }
         role = .leader(LeaderState(peers: []))
         discardIncoming()
         updatePeers()
         timers.heartbeat = now + settings.timing.heartbeat
         timers.quorumCheck = now + settings.timing.electionTimeout.lowerBound
         let needed = votesNeeded
-        emit(.roleChanged(RoleChange(role: .leader, reason: .electionWon, votes: votes, needed: needed)))
+        emit(.roleChanged(RoleChange(role: .leader, reason: .electionWon, votes: voters.count, needed: needed)))
         if settings.options.noop {
             append([Entry(term: currentTerm, payload: .noop)])
         } else {
@@ -133,7 +134,7 @@ extension Raft {
         ballot.granted.insert(id)
         role = .candidate(ballot)
         emitVoteCounted(of: VoteResponse(poll: .vote, isGranted: true), by: id, ballot)
-        if isElected { becomeLeader(votes: ballot.granted.count) }
+        if isElected { becomeLeader(electedBy: ballot.granted) }
     }
 
     /// Counts a vote or pre-vote (paper §5.2; thesis §9.6).
@@ -156,13 +157,13 @@ extension Raft {
             guard message.term == currentTerm, response.isGranted, ballot.votes.contains(id) else { return }
             ballot.votes.insert(message.from)
             role = .preCandidate(ballot)
-            if hasVotes(ballot.votes) { becomeLeader(votes: ballot.votes.count) }
+            if hasVotes(ballot.votes) { becomeLeader(electedBy: ballot.votes) }
         case (.candidate(var ballot), .vote):
             guard message.term == currentTerm else { return }
             ballot.count(response, from: message.from)
             role = .candidate(ballot)
             emitVoteCounted(of: response, by: message.from, ballot)
-            if isElected { becomeLeader(votes: ballot.granted.count) } else { stepDownIfLost(ballot) }
+            if isElected { becomeLeader(electedBy: ballot.granted) } else { stepDownIfLost(ballot) }
         default: break
         }
     }
@@ -216,6 +217,7 @@ extension Raft {
     mutating func handleVoteRequest(_ request: VoteRequest, from message: Message) {
         let rejection = rejection(of: request, from: message)
         let isGranted = rejection == nil
+        if isGranted { reportSkips(vote: votedFor) { $0.rejection(of: request, from: message) == nil } }
         if request.poll == .vote, isGranted { vote(for: message.from) }
         emitVoteCast(request, from: message, rejection)
         let response = Message.Body.voteResponse(VoteResponse(poll: request.poll, isGranted: isGranted))
@@ -248,6 +250,7 @@ extension Raft {
             if let rejection = rejectionForLease { return rejection }
             if message.term <= currentTerm, enforces(.refuseEarlierTerm) { return .earlierTerm }
         case .vote:
+            if message.term < currentTerm, enforces(.refuseEarlierTerm) { return .earlierTerm }
             if case .leader = role { return .alreadyVoted }
             if let votedFor, votedFor != message.from, enforces(.voteOncePerTerm) { return .alreadyVoted }
             if votedFor != message.from, !request.isLeadershipTransfer, let rejection = rejectionForLease {

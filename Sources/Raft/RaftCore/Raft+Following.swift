@@ -8,6 +8,7 @@ extension Raft {
             let append = withoutCompacted(append)
         else { return }
         guard isMatched(append.previous) else { return reject(append, from: leader, isEarlierTerm: false) }
+        reportSkips(at: append.previous.index) { $0.isMatched(append.previous) }
         discardIncoming()
         guard store(append) else { return }
         let proven = append.previous.index.advanced(by: append.entries.count)
@@ -103,6 +104,8 @@ extension Raft {
     private mutating func store(_ append: AppendEntries) -> Bool {
         var index = append.previous.index.next
         if !enforces(.truncateOnlyOnConflict), index <= log.lastIndex {
+            let isConflict = append.entries.first.map { $0.term != log.term(at: index) } ?? false
+            if !isConflict { skip(.truncateOnlyOnConflict, at: index) }
             guard truncate(from: index, wanted: append.entries.first?.term) else { return false }
         }
         for (offset, entry) in append.entries.enumerated() {
@@ -129,6 +132,7 @@ extension Raft {
     /// off, replaces only the one at `index`. Returns `false` if this node has halted.
     private mutating func replace(at index: LogIndex, with entry: Entry) -> Bool {
         guard enforces(.truncateWholeTail) else {
+            if index < log.lastIndex { skip(.truncateWholeTail, at: index) }
             durability.change(from: index)
             log.overwrite(at: index, with: entry)
             revertConfigurations(from: index)
@@ -185,6 +189,7 @@ extension Raft {
 
     private mutating func sendAcknowledgement(of match: LogIndex, to leader: NodeID) {
         guard case .follower(var following) = role else { return }
+        if match > max(following.acknowledged, durableIndex) { skip(.persistBeforeReply) }
         following.acknowledged = max(following.acknowledged, match)
         role = .follower(following)
         sendWhenDurable(

@@ -36,11 +36,15 @@ extension Raft {
     /// Answers a client's read at once if this leader's lease hasn't ended. Without a lease, and on other nodes, the
     /// read is handled like one that doesn't allow leases.
     mutating func leaseRead(_ id: ReadID) {
-        guard case .leader = role, settings.options.lease,
-            hasCommittedOwnTerm || !enforces(.readIndexNeedsOwnTermCommit),
-            isLeaseHeld || !enforces(.leaseExpires)
-        else { return read(id) }
+        guard mayReadByLease else { return read(id) }
+        reportSkips { $0.mayReadByLease }
         output.reads.append(.ready(id, index: commitIndex))
+    }
+
+    private var mayReadByLease: Bool {
+        guard case .leader = role, settings.options.lease else { return false }
+        guard hasCommittedOwnTerm || !enforces(.readIndexNeedsOwnTermCommit) else { return false }
+        return isLeaseHeld || !enforces(.leaseExpires)
     }
 
     private var isLeaseHeld: Bool { leaseEnd.map { now < $0 } ?? false }

@@ -32,6 +32,7 @@ extension Raft {
         if let rejection = rejectionOfChange(adding: added, removing: removed) {
             return emit(.changeRejected(ChangeRejected(added: added, removed: removed, reason: rejection)))
         }
+        reportSkips { $0.rejectionOfChange(adding: added, removing: removed) == nil }
         let present = configuration
         let target = present.target(adding: added, removing: removed)
         // Learners are removed at once, because they don't vote.

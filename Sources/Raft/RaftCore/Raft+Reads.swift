@@ -17,6 +17,7 @@ extension Raft {
     /// committed an entry of its own term.
     mutating func read(_ reader: PendingReads.Reader) {
         if hasCommittedOwnTerm || !enforces(.readIndexNeedsOwnTermCommit) {
+            if !hasCommittedOwnTerm { skip(.readIndexNeedsOwnTermCommit) }
             start([reader])
         } else {
             leaderState?.reads.early.append(reader)
@@ -38,6 +39,7 @@ extension Raft {
     /// one after it.
     private mutating func start(_ readers: [PendingReads.Reader]) {
         guard enforces(.readIndexNeedsMajority), !isOnlyVoter else {
+            if !isOnlyVoter { skip(.readIndexNeedsMajority) }
             for reader in readers { answer(reader, index: commitIndex) }
             return
         }

@@ -231,6 +231,7 @@ extension Raft {
         let isNewRound = chunk.round > following.round
         following.round = max(following.round, chunk.round)
         role = .follower(following)
+        reportSkips { $0.isSuperfluous(chunk.metadata) }
         if isSuperfluous(chunk.metadata) {
             let last = chunk.metadata.last.index
             discardIncoming()

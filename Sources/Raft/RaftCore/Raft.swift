@@ -220,8 +220,9 @@ extension Raft {
         guard checkIncarnation(message) else { return }
         if message.term > currentTerm {
             guard handleLaterTerm(of: message) else { return }
-        } else if message.term < currentTerm, enforces(.refuseEarlierTerm) {
-            return rejectEarlierTerm(message)
+        } else if message.term < currentTerm {
+            if enforces(.refuseEarlierTerm) { return rejectEarlierTerm(message) }
+            if actsOnEarlierTerm(message.body) { skip(.refuseEarlierTerm) }
         }
         switch message.body {
         case .voteRequest(let request): handleVoteRequest(request, from: message)
@@ -274,6 +275,16 @@ extension Raft {
         return request.isLeadershipTransfer ? nil : rejectionForLease
     }
 
+    /// Whether a message of an earlier term has an effect while ``Rule/refuseEarlierTerm`` is off. Votes have checks of
+    /// their own.
+    private func actsOnEarlierTerm(_ body: Message.Body) -> Bool {
+        switch body {
+        case .append, .snapshot, .timeoutNow: true
+        case .appendResponse, .snapshotResponse, .readIndexRequest: role.name == .leader
+        case .voteRequest, .voteResponse, .readIndexResponse: false
+        }
+    }
+
     /// Rejects a request of an earlier term. The response carries the current term, so that the sender steps down.
     /// Responses of an earlier term are ignored (paper §5.1).
     private mutating func rejectEarlierTerm(_ message: Message) {
@@ -296,7 +307,11 @@ extension Raft {
     /// Adopts the later `term` and becomes a follower that has not voted in it (paper §5.1).
     private mutating func adoptTerm(_ term: Term, learnedFrom peer: NodeID) {
         changeTerm(to: term, learnedFrom: peer)
-        if enforces(.stepDownOnLaterTerm) { becomeFollower(leader: nil, .laterTerm, peer: peer) }
+        if enforces(.stepDownOnLaterTerm) {
+            becomeFollower(leader: nil, .laterTerm, peer: peer)
+        } else if role.name != .follower || leader != nil {
+            skip(.stepDownOnLaterTerm)
+        }
     }
 
     /// Sends `body` without waiting for the disk.

@@ -72,7 +72,8 @@ extension NodeEvent {
     package var isDroppable: Bool {
         switch self {
         case .raft(.timerSet), .raft(.appended), .raft(.progressed), .raft(.persisted), .raft(.readRound),
-            .raft(.lease), .raft(.appendRejected), .raft(.snapshotReceived), .applied, .hungUp, .reported:
+            .raft(.lease), .raft(.appendRejected), .raft(.snapshotReceived), .raft(.skipped), .applied, .hungUp,
+            .reported:
             true
         case .raft, .started, .stopped, .unwiped, .paused, .resumed, .timerHeld, .timerFreed, .disk, .failed, .snapshot,
             .state, .salvaged, .excluded, .ignores:

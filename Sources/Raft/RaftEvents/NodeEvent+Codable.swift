@@ -80,6 +80,7 @@ extension Observation {
     /// The names in traces of the events of Raft itself.
     enum Name: String, CaseIterable {
         case appended, truncated, progressed, transfer, configured, compacted, lease, committed, persisted, halted
+        case skipped
         case termChanged = "term-changed"
         case roleChanged = "role-changed"
         case voteCast = "vote-cast"
@@ -120,6 +121,7 @@ extension Observation {
         case .heldBack(let held): EventForm(Name.heldBack, held)
         case .persisted(let persisted): EventForm(Name.persisted, persisted)
         case .readRound(let step): EventForm(Name.readRound, step)
+        case .skipped(let skipped): EventForm(Name.skipped, skipped)
         case .halted(let violation): EventForm(Name.halted, ["reason": violation.description])
         }
     }
@@ -150,6 +152,7 @@ extension Observation {
         case .heldBack: self = .heldBack(try decoder.payload())
         case .persisted: self = .persisted(try decoder.payload())
         case .readRound: self = .readRound(try decoder.payload())
+        case .skipped: self = .skipped(try decoder.payload())
         case .halted: self = .halted(.invariant(try decoder.field(.reason)))
         }
     }

@@ -199,7 +199,7 @@ package struct NodeState: Hashable, Sendable {
         case .snapshotInstalled(let installed): install(installed)
         case .lease(let step): lease = step.until == nil ? nil : step
         case .readRound(let step): readRound = step.isConfirmed ? nil : step
-        case .appendRejected, .heldBack, .changeRejected, .diskHung, .diskLost: break
+        case .appendRejected, .heldBack, .changeRejected, .diskHung, .diskLost, .skipped: break
         }
     }
 

@@ -55,6 +55,7 @@ extension Node {
         let metadata = SnapshotMetadata(last: last, configuration: raft.configuration(at: applied))
         writing = SnapshotWriting(metadata: metadata, keeping: count)
         let holdsSessions = raft.settings.rules[.snapshotHoldsSessions]
+        if !holdsSessions { skip(.snapshotHoldsSessions, &effects) }
         effects.draft = SnapshotDraft(metadata: metadata, machine: holdsSessions ? machine : machine.withoutSessions)
         if effects.isObserved { effects.events.append(.snapshot(SnapshotStep(stage: .began, last: last))) }
     }

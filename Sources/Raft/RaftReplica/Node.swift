@@ -108,6 +108,11 @@ package struct Node: Sendable {
         if !appliesLater || raft.isLeader { finishStep(&effects) }
     }
 
+    /// Reports that this step goes against `rule`, which is off.
+    func skip(_ rule: Rule, _ effects: inout Effects) {
+        if effects.isObserved { effects.events.append(.raft(.skipped(Skipped(rule)))) }
+    }
+
     /// Whether ``apply(at:into:)`` has anything to do.
     package var hasUnapplied: Bool {
         diskFailure == nil && raft.violation == nil
@@ -162,7 +167,10 @@ package struct Node: Sendable {
             payloads.append(.command(entered.encoded()))
             ids.append(request.id)
         }
-        if !payloads.isEmpty { propose(payloads, for: ids, at: now, &effects) }
+        if !payloads.isEmpty {
+            if !keepsSessions, raft.isLeader { skip(.exactlyOnce, &effects) }
+            propose(payloads, for: ids, at: now, &effects)
+        }
         for request in requests {
             guard case .read(let read) = request.kind else { continue }
             switch read.readMode {
@@ -232,6 +240,7 @@ package struct Node: Sendable {
             let byTerm = raft.settings.rules[.answerByIndexAndTerm]
             while let waiting = writes.next(upTo: index) {
                 let isItsOwn = waiting.position.index == index && (waiting.position.term == entry.term || !byTerm)
+                if isItsOwn, waiting.position.term != entry.term { skip(.answerByIndexAndTerm, &effects) }
                 let result = isItsOwn ? outcome.map(ClientResult.init) ?? .ok : .unknown
                 let isSessionGone = isItsOwn && outcome == .sessionExpired
                 effects.replies.append(Reply(id: waiting.id, result: result, isSessionGone: isSessionGone))
