@@ -21,8 +21,11 @@ struct LessonScreenTests {
         var steps = 0
         while let slide = played.next() {
             steps += 1
-            for text in Self.missing(from: played.model, slide) {
-                Issue.record("\(lesson.name), step \(steps) lacks \(text): \(slide.text)\n\(played.model.view().text)")
+            // `LensTests` checks the steps that show another view. The picture is one key away then.
+            var model = played.model
+            if model.lens != nil { _ = model.update(.key(.character("b"))) }
+            for text in Self.missing(from: model, slide) {
+                Issue.record("\(lesson.name), step \(steps) lacks \(text): \(slide.text)\n\(model.view().text)")
             }
         }
         #expect(steps >= (try lesson.script()).slideCount)

@@ -35,6 +35,9 @@ enum View: String, CaseIterable {
     case picture
     case pictureSentence = "picture-sentence"
     case pictureQuestion = "picture-question"
+    case time
+    case viewpoint
+    case checks
 
     /// The size in which the view is compared with a file. Some panes are complete only in large terminals.
     var goldenSize: Size {
@@ -66,6 +69,9 @@ enum View: String, CaseIterable {
         case .why: ["because"]
         case .past: ["PAST", "End: now"]
         case .frozen: ["FROZEN"]
+        case .time: ["400 ms", "down", "no-op"]
+        case .viewpoint: ["n3 believes that it leads term 2.", "n5"]
+        case .checks: ["Does a majority store entry 9?", "n3 commits entry 9"]
         case .picture: ["n3 ★ LEADER", "n3 leads term 2.", "copies 1/5", "n1→n2 cut"]
         }
     }
@@ -103,6 +109,9 @@ enum View: String, CaseIterable {
         case .past: stage.press(.left, .left, .left, .left)
         case .frozen: stage.emit(.clock(rate: 0))
         case .picture: stage.type("b")
+        case .time: stage.type("bD")
+        case .viewpoint: stage.type("b3V")
+        case .checks: stage.type("bC3")
         }
         return stage
     }

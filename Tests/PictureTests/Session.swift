@@ -1,10 +1,11 @@
 import ClusterControl
 import Foundation
-import Picture
 import RaftCore
 import RaftEvents
 import Script
 
+@testable import Picture
+@testable import RaftReplica
 @testable import RaftSimulator
 
 /// Simulated nodes under commands, with what a picture needs.
@@ -48,12 +49,23 @@ struct Session {
         takeEvents()
     }
 
-    mutating func pass(_ time: Interval) {
+    /// Is called with the nodes' memory before a turn, and the index of the turn's first event.
+    typealias Witness = (Session, _ before: [NodeID: Raft], _ index: Int) -> Void
+
+    mutating func pass(_ time: Interval, witness: Witness? = nil) {
         let end = cluster.now + time
         while cluster.now < end {
+            let before = witness == nil ? [:] : memories
+            let index = events.count
             cluster.waitForEvents(until: end)
             takeEvents()
+            if index < events.count { witness?(self, before, index) }
         }
+    }
+
+    /// The memory of the running nodes.
+    var memories: [NodeID: Raft] {
+        cluster.world.servers.reduce(into: [:]) { $0[$1.id] = $1.replica.node?.raft }
     }
 
     private mutating func takeEvents() {
@@ -72,15 +84,29 @@ struct Session {
         return Picture(state, recent, context)
     }
 
+    var window: EventWindow { EventWindow(events.indices) { [events] in events[$0] } }
+
+    func checks(at index: Int) -> Checks? {
+        Checks(at: index, in: window, isForeign: false, rulesOff: recent.rules.off(at: index))
+    }
+
+    var history: History {
+        var history = History(after: -1, ClusterState())
+        history.catchUp(with: window, findings: [])
+        return history
+    }
+
+    func diagram() -> TimeDiagram { history.diagram(upTo: events.count - 1, state, now: cluster.now, staleReads: []) }
+
     var sentence: String { picture.claims.map(\.text).joined(separator: " ") }
 
     // MARK: - Random faults
 
     /// Carries out a random command now and then, and lets a random time pass.
-    mutating func wander() {
+    mutating func wander(witness: Witness? = nil) {
         // The cluster refuses some commands, such as reviving a node that runs.
         if random.below(3) == 0 { try? perform(randomCommand()) }
-        pass(.milliseconds(1 + Int64(random.below(60))))
+        pass(.milliseconds(1 + Int64(random.below(60))), witness: witness)
     }
 
     private mutating func randomCommand() -> String {

@@ -94,6 +94,11 @@ present 80 24 'x = blue is committed' minority --step 4
 type_line "screenshot $PWD/assets/projector.svg"
 wait_for 'screenshot saved to'
 
+# The time diagram of a stale read.
+present 120 30 'This is a stale read' stale-read --step 4
+type_line "screenshot $PWD/assets/time.svg"
+wait_for 'screenshot saved to'
+
 # Three members of real etcd: the first leader is down, and the second sends a new entry to the member that is left.
 tmux kill-session -t "$session"
 XDG_STATE_HOME=$(mktemp -d) tmux -u new-session -d -s "$session" -x 100 -y 30 "$program" etcd

@@ -206,6 +206,7 @@ extension Generator {
         case .forbid: .forbid([ForbiddenCommand(words: ["boot"]), ForbiddenCommand(words: ["get", "KEY", "local"])])
         case .once: .once(condition())
         case .hint: .hint(text())
+        case .display: .display(pick([nil, .time, .view(node()), .checks(nil), .checks(node())]))
         }
     }
 }

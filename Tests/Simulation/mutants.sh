@@ -2,6 +2,8 @@
 # Whether the simulator would notice: with any rule switched off, or a disk that lies, it finds a broken property within
 # 300 seeds, and with all rules kept it finds none. Prints a table with the first seed that finds each.
 #
+# The run that finds a rule's absence must have a node's report that it has skipped this rule.
+#
 # The search begins at a seed that is known to find it. With THOROUGH=1 it begins at 1, and all rules are kept
 # for 600 seeds instead of 100.
 #
@@ -12,6 +14,8 @@ known_seeds="commitOnlyOwnTerm=66 readIndexNeedsMajority=30 leaseExpires=56 keep
     jointNeedsBothMajorities=42 oneChangeAtATime=26 configurationAfterOwnCommit=74 rememberIdentity=62"
 kept_seeds=1...$([ -n "${THOROUGH:-}" ] && echo 600 || echo 100)
 status=0
+trace=$(mktemp)
+trap 'rm -f "$trace"' EXIT
 
 row() { # NAME OPTION...
     local name=$1 first='' seeds found
@@ -22,8 +26,11 @@ row() { # NAME OPTION...
         echo "NOT FOUND: no violation without $name in seeds $seeds" >&2
         status=1
     else
-        sed -n 's/^seed \([0-9]*\): \(n[0-9]*[^:]*\|[a-z-]*\)\(:\| \).*/\1 \2/p' <<<"$found" | head -n 1 |
-            { read -r seed property; echo "| \`$name\` | $property | $seed |"; }
+        read -r seed property < <(sed -n 's/^seed \([0-9]*\): \(n[0-9]*[^:]*\|[a-z-]*\)\(:\| \).*/\1 \2/p' <<<"$found")
+        echo "| \`$name\` | $property | $seed |"
+        [ "$1" = --without ] || return 0
+        "$program" simulate --seed "$seed" --trace "$trace" "$@" >/dev/null || true
+        grep -q "\"rule\":\"$name\"" "$trace" || { echo "NOT REPORTED: no node skips $name in seed $seed" >&2; status=1; }
     fi
 }
 

@@ -3,6 +3,14 @@ package enum Braille {
     /// The bit of a Braille letter (U+2800…) for each dot, by row and column.
     private static let bits: [UInt8] = [0x01, 0x08, 0x02, 0x10, 0x04, 0x20, 0x40, 0x80]
 
+    /// Returns a cell with the dots of both cells. Text that isn't dots is replaced.
+    package static func merged(_ dots: String, _ other: String) -> String {
+        guard let one = dots.unicodeScalars.first?.value, let another = other.unicodeScalars.first?.value,
+            (0x2800...0x28ff).contains(another), let both = Unicode.Scalar(one | another)
+        else { return dots }
+        return String(both)
+    }
+
     /// Returns the cells of a straight line, of which only every `step`th dot is set. `x` is in half cells to the right,
     /// `y` in quarter cells down.
     package static func line(

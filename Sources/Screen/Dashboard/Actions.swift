@@ -8,7 +8,7 @@ import RaftEvents
 
 extension Model {
     /// The number of actions that the list has at most.
-    private static let actionsMax = 14
+    private static let actionsMax = 17
 
     /// The most useful keys that work now, each with its effect on this cluster.
     var actions: [Button] {
@@ -67,8 +67,9 @@ extension Model {
     private var screenActions: [Button] {
         let hasLessons = lecture == nil && !isReplay && limits[.clock] == nil
         return (hasLessons ? [Button("s", "Take a lesson")] : []) + [
-            Button("e", "Explain the last event"),
-            Button("b", display.showsDetails ? "Show the picture" : "Show the details"),
+            Button("D", "Show the time diagram"), Button("V", "Show only what \(viewport.selected) knows"),
+            Button("C", "Show the checks behind the last decision"), Button("e", "Explain the last event"),
+            Button("b", display.showsDetails || lens != nil ? "Show the picture" : "Show the details"),
             lecture == nil ? Button("q", "Quit") : Button("q q", "End the lesson"),
         ]
     }

@@ -22,6 +22,10 @@ package struct Chronicle: Sendable {
     /// The commands since the cluster's start or last reset, as a script that repeats them.
     package private(set) var transcript = Transcript()
     private(set) var statistics = Statistics()
+    /// The parts of the time diagram, and the nodes' decisions; `nil` while no view needs them.
+    private(set) var history: History?
+    /// The number of findings that ``history`` has.
+    private var markedFindings = 0
 
     /// An empty chronicle with the same audited state, for a replay that returns to the start of its trace.
     var restarted: Chronicle {
@@ -29,6 +33,20 @@ package struct Chronicle: Sendable {
         chronicle.auditedState = auditedState
         return chronicle
     }
+
+    /// Brings ``history`` up to date.
+    mutating func updateHistory() {
+        guard !timeline.isEmpty else { return }
+        let findings = auditedState.audit.findings
+        // A finding may be about an earlier event.
+        if history.map({ $0.endIndex < timeline.startIndex }) ?? true || findings.count != markedFindings {
+            history = History(after: timeline.startIndex, timeline.moment(after: timeline.startIndex).clusterState)
+        }
+        markedFindings = findings.count
+        history?.catchUp(with: timeline.window, findings: findings)
+    }
+
+    mutating func discardHistory() { history = nil }
 
     /// Adds an event. Events about the clock aren't logged in a lesson, because it freezes the clock at every step.
     mutating func fold(_ event: Event, isInLesson: Bool) {

@@ -12,8 +12,15 @@ extension Model {
     /// The order of the keys in the last row.
     private static let barKeys = [
         "Page Down", "Page Up", ":", "=", "x", "H", "|", "M", "#", "s", "Space", "Left", "Right", "Home", "End", "b",
-        "[", "]", "r", "/", "u",
+        "D", "[", "]", "r", "/", "u", "V", "C",
     ].compactMap { Key(named: $0) }
+    /// The same while a view takes the picture's place. None of these hints reveals a fault.
+    private static let lensKeys = [
+        "Page Down", "b", "Left", "Right", "End", "D", "V", "C", "Space", "=", ":", "[", "]",
+    ]
+    .compactMap { Key(named: $0) }
+
+    private var barKeys: [Key] { lens == nil ? Model.barKeys : Model.lensKeys }
     /// The keys that act on the selected node.
     private static let nodeKeys = ["x", "z", "i", "t", "@", "c", "Enter"]
 
@@ -33,7 +40,7 @@ extension Model {
         switch mode {
         case .watching:
             return (
-                notice.lines(in: size).count > 1 ? [] : hints(for: Model.barKeys),
+                notice.lines(in: size).count > 1 ? [] : hints(for: barKeys),
                 hints(for: [.character("?"), .character("q")])
             )
         case .prompt: return ([], [])
@@ -80,7 +87,7 @@ extension Model {
         guard hasTimelineBar, lecture == nil else { return [] }
         let shown = placedBar.map { $0.button }
         let choice = Button("1-\(clusterState.nodes.count)", "select a node", keys: ["Down"])
-        let rest = hints(for: Model.barKeys).filter { !shown.contains($0) }
+        let rest = hints(for: barKeys).filter { !shown.contains($0) }
         return Model.place((clusterState.nodes.count > 1 ? [choice] : []) + rest, in: 0..<size.columns)
     }
 

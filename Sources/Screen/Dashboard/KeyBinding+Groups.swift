@@ -10,7 +10,8 @@ import Script
 
 extension KeyBinding {
     static let groups: [(title: String, bindings: [KeyBinding])] = [
-        ("Nodes", nodes), ("Links", links), ("Writes", writes), ("Time", time), ("Pages", pages), ("Lessons", lessons),
+        ("Nodes", nodes), ("Links", links), ("Writes", writes), ("Time", time), ("Why", lenses), ("Pages", pages),
+        ("Lessons", lessons),
         ("Screen", screen),
         ("Session", session),
     ]
@@ -94,8 +95,8 @@ extension KeyBinding {
         ) { $0.changeSpeed(.faster) },
         KeyBinding(
             "Left", does: "Go back in time by one event. The cluster itself continues.",
-            hint: { $0.past != nil ? "back" : $0.lecture == nil ? "back in time" : nil }
-        ) { $0.viewport.focus == .logs ? $0.scrollLogs(by: 1) : $0.goBack(by: 1) },
+            hint: { $0.past != nil || $0.lens != nil ? "back" : $0.lecture == nil ? "back in time" : nil }
+        ) { $0.goLeft() },
         KeyBinding(
             "Right", does: "Go forward by one event. In the present, with the clock frozen: run the next step.",
             hint: { $0.past != nil ? "forward" : $0.isReplay ? "next event" : nil }
@@ -107,6 +108,26 @@ extension KeyBinding {
             "End", does: "Return to the present. In a replay, go to its end.",
             hint: { $0.past != nil ? "now" : $0.isReplay ? "to the end" : nil }
         ) { $0.goToEnd() },
+    ]
+
+    private static let lenses = [
+        KeyBinding(
+            "D", in: .pages(areClosed: true),
+            does: "Show the time diagram of messages, terms, commits and clients' calls, or close it.",
+            hint: { $0.lens == .time ? nil : "diagram" }
+        ) { $0.toggle(.time) },
+        KeyBinding(
+            "V", in: .pages(areClosed: true), does: "Show only what the selected node knows, or everything again.",
+            hint: { $0.lens?.hidesCluster == true ? nil : "\($0.viewport.selected)'s view" }
+        ) { $0.toggle(.view($0.viewport.selected)) },
+        KeyBinding(
+            "C", in: .pages(areClosed: true),
+            does: """
+                Show the checks behind the last decision, or close them. Left and Right go from one decision to the \
+                next, and a digit keeps to one node.
+                """,
+            hint: { $0.lens?.isChecks == true ? nil : "checks" }
+        ) { $0.toggle(.checks(nil)) },
     ]
 
     private static let pages = [
@@ -203,10 +224,12 @@ extension KeyBinding {
             "/", isForPanes: true, does: "Filter the events. !prints hides what nodes print; Esc shows all again.",
             hint: { $0.past == nil ? nil : "filter" }
         ) { $0.mode = .filter(LineEditor($0.viewport.filter)) },
-        KeyBinding("Esc", does: "Return to the present; then to all panes and all events.") { $0.returnToPanes() },
+        KeyBinding("Esc", does: "Return to the present; then to the picture, or to all panes and all events.") {
+            $0.returnToPanes()
+        },
         KeyBinding(
             "b", in: .everywhere, does: "Switch between the picture and the details, which have five panes.",
-            hint: { $0.display.showsDetails ? "picture" : "details" }
+            hint: { $0.display.showsDetails || $0.lens != nil ? "picture" : "details" }
         ) { $0.toggleDetails() },
         KeyBinding("S", does: "Hide the picture's sentence, or show it again.") { $0.toggleSentence() },
         KeyBinding(

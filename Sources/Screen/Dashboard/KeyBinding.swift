@@ -87,7 +87,10 @@ extension Model {
             return
         }
         pressed = key
-        if binding.isForPanes { display.showsDetails = true }
+        if binding.isForPanes {
+            display.showsDetails = true
+            viewport.show(nil)
+        }
         binding.action(&self)
     }
 }

@@ -104,6 +104,7 @@ extension Model {
         let earlier = effects
         effects = []
         handle(key)
+        updateLens()
         adaptEffectsToLesson()
         effects = earlier + effects
     }

@@ -14,6 +14,8 @@ package struct Lecture: Sendable {
     /// All slides of the lesson, with the answers to its questions.
     let allSlides: [Slide]
     let notes: [Script.Note]
+    /// The views that steps call up, by the number of the step.
+    private let lenses: [Int: Lens]
     /// The counter of promised and lost writes; `nil` unless the audience chooses commands in this lesson.
     var promises: Promises?
     /// True if the presenter has opened a vote on a question that is asked aloud.
@@ -41,7 +43,9 @@ package struct Lecture: Sendable {
         self.name = name
         self.firstStep = firstStep
         title = script.title ?? name
-        (allSlides, notes) = (script.slides, script.notes)
+        allSlides = script.slides
+        notes = script.notes
+        lenses = script.lenses
         for case .question(let question, _) in allSlides where !question.commands.isEmpty { promises = Promises() }
         hasCalls = script.statements.contains { statement in
             if case .command(let command) = statement.kind { command.capability == .calls } else { false }
@@ -56,6 +60,9 @@ package struct Lecture: Sendable {
 
     /// The slide on the screen; `nil` before the first one.
     var slide: Slide? { slides.indices.contains(shown) ? slides[shown].slide : nil }
+
+    /// The view that the step on the screen calls up. While the nodes play, the audience needs the picture.
+    var lens: Lens? { slide == nil || isRestoring || isAtLatest && !isPresenting ? nil : lenses[step] }
 
     /// Whether the screen shows the latest slide.
     var isAtLatest: Bool { shown >= slides.count - 1 }

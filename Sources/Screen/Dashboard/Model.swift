@@ -27,6 +27,8 @@ package struct Model: Sendable {
     var reportedFindings = 0
     /// The numbers of the latest reads that have returned old values.
     var staleReads: [UInt64] = []
+    /// The timeline index of the first skip of a rule, until the user has opened the checks.
+    var unseenSkip: Int?
     /// The earlier moment that the screen shows; `nil` while it shows the present.
     var past: Past?
     /// The cluster's current time, also while the screen shows an earlier moment.

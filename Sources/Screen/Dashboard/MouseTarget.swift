@@ -46,6 +46,7 @@ extension Model {
             return row < 2 ? nil : visibleActions(chosen: chosen).dropFirst(row - 2).first.map { .action($0) }
         case .watching, .prompt, .filter, .link, .partition, .size: break
         }
+        if lens != nil { return nil }
         guard display.showsDetails else { return pictureTarget(row: row - 1, column: column) }
         for (pane, area) in panes {
             let (row, column) = (row - 1 - area.row, column - area.column)

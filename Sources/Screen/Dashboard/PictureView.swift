@@ -74,7 +74,9 @@ extension Model {
 
     /// Switches between the picture and the panes.
     mutating func toggleDetails() {
-        display.showsDetails.toggle()
+        // From another view, the key leads to the picture.
+        display.showsDetails = viewport.lens == nil && !display.showsDetails
+        viewport.show(nil)
         // The picture has no focus that could change what the arrow keys do.
         if !display.showsDetails { viewport.leavePanes() }
     }

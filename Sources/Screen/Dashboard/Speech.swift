@@ -18,7 +18,7 @@ extension Model {
         let isCovered =
             switch mode {
             case .actions, .help, .lessons, .page: true
-            case .watching, .prompt, .filter, .link, .partition, .size: pageBehind != nil
+            case .watching, .prompt, .filter, .link, .partition, .size: pageBehind != nil || lens != nil
             }
         if !isCovered, isLargeEnough, !display.showsDetails {
             let area = pictureArea

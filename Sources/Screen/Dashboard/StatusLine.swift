@@ -46,12 +46,14 @@ extension Model {
     }
 
     private var statusItems: [StatusItem] {
+        if lens?.hidesCluster == true { return [("only what \(viewport.selected) knows", 0, .plain.bold)] }
         let count = clusterState.nodes.count
         var items: [StatusItem] = clusterState.began?.engine.map { [($0, 2, .faint)] } ?? []
         // In a lesson, these would come and go with the items that a question hides.
         if lecture == nil {
             items += (items.isEmpty ? [("raft-tui", 5, .faint)] : []) + [(count.of("node", "nodes"), 4, .faint)]
         }
+        if case .checks(let node?) = lens { items.append(("only \(node)'s checks", 1, .plain.bold)) }
         items += leaderItems
         if let reason = display.asciiReason { items.append(("ASCII: \(reason)", 1, .faint)) }
         if canBranch { items.append(("SIMULATED", 1, .faint)) }

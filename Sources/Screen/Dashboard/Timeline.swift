@@ -57,6 +57,8 @@ struct Timeline: RandomAccessCollection, Sendable {
         return chapters[chapter].events[rest]
     }
 
+    var window: EventWindow { EventWindow(indices) { self[$0] } }
+
     /// Returns the moment after the event at `index`, which must still be kept.
     func moment(after index: Int) -> Model.Past {
         let (number, rest) = (index - startIndex).quotientAndRemainder(dividingBy: Timeline.chapterLength)

@@ -76,6 +76,7 @@ struct TimelineBar: Sendable {
 extension Model {
     /// The row of the timeline bar; `nil` while the prompt or a notice has its row.
     var barRow: Int? {
+        if lens?.hidesCluster == true { return nil }
         if hasTimelineBar { return size.rows - 3 }
         switch mode {
         case .watching, .actions, .lessons, .page:
@@ -108,6 +109,7 @@ extension Model {
 
     /// Draws the bar for all events that are kept, and marks the moment on the screen.
     func drawTimelineBar(row: Int, on canvas: inout Canvas) {
+        guard lens?.hidesCluster != true else { return }
         guard let first = chronicle.timeline.first?.at, let axis = timelineAxis else { return }
         canvas.fill(symbols.barLine, row: row, columns: 0..<size.columns, style: Style(.shade))
         drawBands(axis, row: row, on: &canvas)

@@ -72,10 +72,17 @@ extension Model {
         notice = Notice(notice.isTrouble ? notice.text : "")
     }
 
+    /// Goes back by one event, or to the decision before.
+    mutating func goLeft() {
+        if lens?.isChecks == true { return goToEarlierDecision() }
+        viewport.focus == .logs ? scrollLogs(by: 1) : goBack(by: 1)
+    }
+
     /// Goes forward by one event. In the present, with the clock frozen, runs the next step.
     mutating func goRight() {
         if viewport.focus == .logs { return scrollLogs(by: -1) }
         if past == nil, present.rate == 0 { return effects.append(.perform(.step(1))) }
+        if lens?.isChecks == true { return goToLaterDecision() }
         goForward(by: 1)
     }
 
@@ -95,6 +102,7 @@ extension Model {
     /// Returns to the present. There, shows all panes and all events.
     mutating func returnToPanes() {
         if past != nil { return returnToPresent() }
+        if lens != nil { return show(nil) }
         // The start button of many remotes sends Esc, so Esc doesn't end the lesson.
         if viewport.isPlain, lecture != nil { notice = Notice("q ends the lesson") }
         (viewport.isZoomed, viewport.filter, viewport.eventsBack) = (false, "", 0)
@@ -123,8 +131,8 @@ extension Model {
     }
 
     mutating func select(_ node: NodeID) {
-        viewport.selected = node
-        showsNodeActions = !isAsking
+        viewport.select(node)
+        showsNodeActions = !isAsking && lens == nil
     }
 
     // MARK: - Links

@@ -111,6 +111,10 @@ extension Model {
         case .say(let sentence):
             chronicle.log.add("» \(sentence)", at: presentNow, weight: .important)
             if !display.showsDetails { notice = Notice("» \(sentence)") }
+        case .display(let lens):
+            pageBehind = nil
+            if lens == nil { display.showsDetails = false }
+            show(lens)
         case .lesson(let name):
             if let name { visit(name) } else { listLessons() }
         case .next: turnForward()

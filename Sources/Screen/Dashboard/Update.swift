@@ -43,6 +43,7 @@ extension Model {
             reject(reason)
             chronicle.log.add(reason, at: presentNow, weight: .normal)
         }
+        updateLens()
         return effects
     }
 
@@ -104,6 +105,7 @@ extension Model {
             notice = Notice("\(call.line) \(symbols.arrow) \(words)", isTrouble: !answer.result.isOK)
             openCall = nil
             showKeys(answer.result)
+        case .node(let node, _, .raft(.skipped(let skipped))): noteSkip(skipped, of: node)
         case .node(let node, _, .failed(let reason)):
             notice = Notice("\(node): \(reason)", isTrouble: true)
         // The picture has no room for the reason.
@@ -120,6 +122,7 @@ extension Model {
         case .began:
             openCall = nil
             staleReads = []
+            unseenSkip = nil
             lastWritten = 0
         // In a replay, this is the replay's rate, not the recorded one. A lesson changes the rate by itself, so keep
         // the user's choice.

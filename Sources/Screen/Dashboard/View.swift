@@ -93,6 +93,7 @@ extension Model {
     private func drawCluster(on canvas: inout Canvas) {
         let rows = lectureRows
         if rows > 0 { canvas.draw(lecturePane(Size(rows: rows, columns: body.columns)), row: 1, column: 0) }
+        if let lens { return draw(lens, on: &canvas) }
         display.showsDetails ? drawPanes(on: &canvas) : drawPicture(on: &canvas)
     }
 

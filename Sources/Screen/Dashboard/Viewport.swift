@@ -1,7 +1,8 @@
 import RaftCore
 import RaftEvents
+import Script
 
-/// The focus, the selected node, the events' filter, and the scroll positions of the panes.
+/// The focus, the selected node, the open view, the events' filter, and the scroll positions of the panes.
 struct Viewport: Sendable {
     /// The selected node. Keys such as `x` act on it.
     var selected = NodeID(1)
@@ -14,12 +15,54 @@ struct Viewport: Sendable {
     /// How far the events pane (in lines) and the logs pane (in entries) are scrolled back.
     var eventsBack = 0
     var entriesBack = 0
+    /// The view that the user has opened.
+    private var chosenLens: Lens?
+    /// The view that the lesson's step has called up, until the user closes it.
+    private var lessonLens: Lens?
+    /// The number of that step.
+    private var lensStep: Int?
+    /// The timeline index of an event whose checks the user has asked for. It may be routine.
+    var chosenDecision: Int?
+
+    /// The view that takes the place of the picture or the panes.
+    var lens: Lens? { lessonLens ?? chosenLens }
+
+    mutating func show(_ lens: Lens?) {
+        lessonLens = nil
+        chosenLens = lens
+        chosenDecision = nil
+        if case .view(let node) = lens { selected = node }
+    }
+
+    /// Opens the view that a lesson's step calls up, once for each visit of the step.
+    mutating func follow(_ lens: Lens?, at step: Int?) {
+        let step = lens == nil ? nil : step
+        guard step != lensStep else { return }
+        lensStep = step
+        lessonLens = lens
+        if case .view(let node) = lens { selected = node }
+    }
+
+    /// Selects a node. The checks are then only that node's, or all nodes' again.
+    mutating func select(_ node: NodeID) {
+        selected = node
+        guard case .checks(let only) = lens else { return }
+        let changed = Lens.checks(only == node ? nil : node)
+        chosenDecision = nil
+        if lessonLens == nil { chosenLens = changed } else { lessonLens = changed }
+    }
 
     /// Whether all panes show the latest events.
     var isPlain: Bool { !isZoomed && filter.isEmpty && eventsBack == 0 }
 
     /// Resets everything that only the panes show.
-    mutating func leavePanes() { self = Viewport(selected: selected) }
+    mutating func leavePanes() {
+        focus = .nodes
+        isZoomed = false
+        filter = ""
+        eventsBack = 0
+        entriesBack = 0
+    }
 
     mutating func changeFocus(by step: Int) {
         let panes = Model.Pane.allCases
@@ -29,7 +72,7 @@ struct Viewport: Sendable {
     /// Selects the node that is `step` places after the selected one.
     mutating func selectNext(_ step: Int, among nodes: [NodeState]) {
         guard let index = nodes.firstIndex(where: { $0.id == selected }) else { return }
-        selected = nodes[(index + step + nodes.count) % nodes.count].id
+        select(nodes[(index + step + nodes.count) % nodes.count].id)
     }
 
     /// Selects the first node if the selected one isn't among `nodes`.

@@ -9,7 +9,7 @@ struct MessageWording {
     private let sender: NodeState?
     private let receiver: NodeState?
 
-    init(_ message: RecordedMessage, sender: NodeState?, receiver: NodeState?) {
+    init(_ message: RecordedMessage, sender: NodeState? = nil, receiver: NodeState? = nil) {
         self.message = message
         self.sender = sender
         self.receiver = receiver
@@ -29,6 +29,19 @@ struct MessageWording {
         case .readIndexResponse: .words(message.index.map { ["read at \($0)", "at \($0)"] } ?? ["no"])
         case .proposal: .words(entryWords)
         case .other: .words([message.name ?? "?", "?"])
+        }
+    }
+
+    /// The words of any message, the longest first, for views in which no sign stands for a heartbeat.
+    var diagramWords: [String] {
+        switch content {
+        case .heartbeat: ["heartbeat", "beat"]
+        case .acknowledgement: [message.match.map { "got \($0)" } ?? "ok"]
+        case .words(let words) where message.entries?.count != 1: words
+        // The commands of labs are bare numbers.
+        case .words(let words) where Int64(words[0]) != nil && message.previous != nil: [message.entryRange.inWords]
+        // One entry's content matters more than the room.
+        case .words(let words): [words[0]]
         }
     }
 

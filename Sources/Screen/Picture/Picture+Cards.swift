@@ -15,7 +15,7 @@ extension Picture {
         /// What matters most in the node's role.
         package let fact: Fact?
         /// A later term of which a leader hasn't heard. The node doesn't know this, so it belongs outside the card.
-        package let missedTerm: Term?
+        package fileprivate(set) var missedTerm: Term?
     }
 
     package enum Role: Hashable, Sendable, CaseIterable {
@@ -67,6 +67,13 @@ extension ClusterView {
             id: node.id, role: role, term: hasTerm ? node.term : nil, timer: timer(of: node, role),
             condition: condition(of: node, role), fact: fact(of: node, role),
             missedTerm: node.standing == .leader && node.term < latest ? latest : nil)
+    }
+
+    /// Returns a card without what only an observer knows.
+    func ownCard(of node: NodeState) -> Picture.Card {
+        var card = card(of: node)
+        card.missedTerm = nil
+        return card
     }
 
     private func role(of node: NodeState) -> Picture.Role {
@@ -147,8 +154,7 @@ extension ClusterView {
     /// Returns the nodes from which a node has heard within two heartbeats, and itself; `nil` if that is unknown.
     private func heard(by node: NodeID) -> NodeSet? {
         guard !state.isOnlyAsked else { return nil }
-        // The heartbeats of a user's program aren't known. Those of usual labs take up to 150 ms.
-        let start = context.now - heartbeat * (state.isDerived ? 7 : 2)
+        let start = context.now - longestPause
         let heard = recent.traffic.senders(to: node, since: start).with(node)
         return recent.traffic.isComplete(since: start) || heard.count == state.nodes.count ? heard : nil
     }

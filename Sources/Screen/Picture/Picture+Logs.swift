@@ -5,7 +5,7 @@ import RaftEvents
 
 extension Picture {
     /// The nodes' logs as a table, like the paper's Figure 6. Of long logs, it has only the columns that matter most.
-    package struct Logs: Sendable {
+    package struct Logs: Hashable, Sendable {
         /// The columns in ascending order. There may be gaps between their indices.
         package let columns: [Column]
         /// A row for each node, in ascending order.
@@ -31,7 +31,7 @@ extension Picture {
         case highest
     }
 
-    package struct Row: Sendable {
+    package struct Row: Hashable, Sendable {
         package let node: NodeID
         /// A cell for each column.
         package let cells: [Cell]
@@ -110,15 +110,30 @@ extension ClusterView {
         let columns = columns
         // Equal entries are decoded once.
         var words: [LogPosition: String] = [:]
-        let rows = state.nodes.map { node in
-            Picture.Row(
-                node: node.id, cells: columns.map { cell(of: node, at: $0.index, &words) },
-                last: node.log.last, snapshot: node.snapshot?.index, commit: node.isRunning ? node.commit : nil,
-                store: store(of: node),
-                isUnknown: node.isUnseen,
-                remark: remark(on: node))
-        }
+        let rows = state.nodes.map { row(of: $0, columns, remark: remark(on: $0), &words) }
         return Picture.Logs(columns: columns, rows: rows, committed: recent.committed(in: state))
+    }
+
+    /// Returns a table with one node's log, which depends on no other node.
+    func ownLog(of node: NodeState) -> Picture.Logs {
+        let last = node.log.last.rawValue
+        let first = max(node.log.base.index.rawValue, last - min(last, ClusterView.latestMax) + 1, 1)
+        let columns = (first..<max(first, last + 1)).map { raw in
+            let isCommit = raw == node.commit.rawValue
+            return Picture.Column(index: LogIndex(raw), importance: raw == last ? .highest : isCommit ? .high : .low)
+        }
+        var words: [LogPosition: String] = [:]
+        let row = row(of: node, columns, remark: node.standing == .leader ? remark(on: node) : nil, &words)
+        return Picture.Logs(columns: columns, rows: [row], committed: node.commit)
+    }
+
+    private func row(
+        of node: NodeState, _ columns: [Picture.Column], remark: Picture.Remark?, _ words: inout [LogPosition: String]
+    ) -> Picture.Row {
+        Picture.Row(
+            node: node.id, cells: columns.map { cell(of: node, at: $0.index, &words) }, last: node.log.last,
+            snapshot: node.snapshot?.index, commit: node.isRunning ? node.commit : nil, store: store(of: node),
+            isUnknown: node.isUnseen, remark: remark)
     }
 
     private var columns: [Picture.Column] {

@@ -76,6 +76,10 @@ struct ClusterView {
     /// The time between two heartbeats. It is the measure for how long passing things are shown.
     var heartbeat: Interval { state.settings?.heartbeat ?? .milliseconds(50) }
 
+    /// The time without a message after which a node counts as silent. The heartbeats of a user's program aren't known.
+    /// Those of usual labs take up to 150 ms.
+    var longestPause: Interval { heartbeat * (state.isDerived ? 7 : 2) }
+
     /// The latest term that has or had a leader.
     var latestLedTerm: Term { max(state.leaders.first?.term ?? .zero, recent.lastLeader?.term ?? .zero) }
 

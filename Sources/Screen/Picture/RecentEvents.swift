@@ -26,6 +26,7 @@ package struct RecentEvents: Sendable {
     private(set) var traffic = Traffic()
     private(set) var calls = RecentCalls()
     private(set) var story = Story()
+    package private(set) var rules = RuleChanges()
     /// The latest removal of each node.
     private(set) var removals: [NodeID: Removal] = [:]
     private(set) var stepDown: StepDown?
@@ -46,7 +47,8 @@ package struct RecentEvents: Sendable {
     /// Applies the event at a timeline index. `state` doesn't include it yet.
     package mutating func apply(_ event: Event, index: Int, before state: ClusterState) {
         if case .began = event.kind { self = RecentEvents() }
-        traffic.apply(event, before: state)
+        traffic.apply(event, index: index, before: state)
+        rules.apply(event, index: index)
         calls.apply(event, before: state)
         story.apply(event, index: index, before: state, calls)
         guard case .node(let id, let term, let nodeEvent) = event.kind else { return }
@@ -58,6 +60,8 @@ package struct RecentEvents: Sendable {
             let entry = state[id].flatMap { truncated.mostTelling(in: $0.log) }
             removals[id] = Removal(
                 count: truncated.count, entry: entry, term: entry?.term ?? truncated.had, at: event.at, index: index)
+        case .raft(.skipped(let skipped)) where rules.firstSkips[skipped.rule]?.index == index:
+            story.add(skipped, of: id, index: index)
         case .raft(.roleChanged(let change)) where change.role == .leader: lastLeader = (id, term)
         case .raft(.voteCast(let cast)) where !cast.isGranted && !cast.isPreVote:
             refusedVotes[id] = (cast.candidate, cast.forTerm)

@@ -38,8 +38,20 @@ struct Story: Sendable {
             if lastCandidate == node { lines.removeLast() }
         }
         lastCandidate = candidate
+        append(Picture.StoryLine(text: text, section: section, tone: tone, index: index))
+    }
+
+    /// Adds the first step in which a rule that is off has made a difference.
+    mutating func add(_ skipped: Skipped, of node: NodeID, index: Int) {
+        lastCandidate = nil
+        append(
+            Picture.StoryLine(
+                text: "\(node) skips \(skipped.rule)", section: skipped.section, tone: .fault, index: index))
+    }
+
+    private mutating func append(_ line: Picture.StoryLine) {
         if lines.count >= Story.linesMax { lines.removeFirst() }
-        lines.append(Picture.StoryLine(text: text, section: section, tone: tone, index: index))
+        lines.append(line)
     }
 
     private typealias Line = (text: String, section: String?, tone: Picture.Tone)

@@ -12,15 +12,22 @@ struct Traffic: Sendable {
         let at: Instant
     }
 
+    /// The moment at which a node has read a message.
+    struct Arrival: Sendable {
+        let at: Instant
+        /// The timeline index of the message's delivery.
+        let index: Int
+    }
+
     /// For each direction of a link, the latest routine message that was lost, and the latest other one.
     private(set) var losses: [Loss] = []
     /// The reasons of the refusals in flight, by the message's number.
     private(set) var refusals: [UInt64: String] = [:]
     /// The refusals that nodes have decided on. Their messages leave once the term is on disk.
     private var unsent: [(link: ClusterState.LinkID, kind: RecordedMessage.Kind, reason: String)] = []
-    private var arrivals: [ClusterState.LinkID: Instant] = [:]
-    /// The links on which messages wait for a paused node.
-    private var unread: Set<ClusterState.LinkID> = []
+    private var arrivals: [ClusterState.LinkID: Arrival] = [:]
+    /// The timeline index of the last message on each link that waits for a paused node.
+    private var unread: [ClusterState.LinkID: Int] = [:]
     /// When events were last missing; `nil` if none ever were.
     private var gap: Instant?
 
@@ -28,20 +35,27 @@ struct Traffic: Sendable {
 
     /// Returns the nodes from which a message has reached `node` since a moment.
     func senders(to node: NodeID, since start: Instant) -> NodeSet {
-        NodeSet(arrivals.lazy.filter { $0.key.to == node && $0.value >= start }.map { $0.key.from })
+        NodeSet(arrivals.lazy.filter { $0.key.to == node && $0.value.at >= start }.map { $0.key.from })
     }
+
+    /// Returns the last message from one node that another has read since it started.
+    func lastArrival(from: NodeID, to: NodeID) -> Arrival? { arrivals[ClusterState.LinkID(from: from, to: to)] }
 
     /// Whether all messages since a moment were seen.
     func isComplete(since start: Instant) -> Bool { gap.map { $0 < start } ?? true }
 
     /// Applies an event that `state` doesn't include yet.
-    mutating func apply(_ event: Event, before state: ClusterState) {
+    mutating func apply(_ event: Event, index: Int, before state: ClusterState) {
         switch event.kind {
         case .began(let began): if began.running != nil { gap = event.at }
         case .sent(let sent): if !unsent.isEmpty { noteRefusal(in: sent) }
         case .delivered(let delivered):
             let link = ClusterState.LinkID(from: delivered.from, to: delivered.to)
-            if state[delivered.to]?.isPaused == true { unread.insert(link) } else { arrivals[link] = event.at }
+            if state[delivered.to]?.isPaused == true {
+                unread[link] = index
+            } else {
+                arrivals[link] = Arrival(at: event.at, index: index)
+            }
             if !refusals.isEmpty { refusals[delivered.number] = nil }
         case .lost(let lost): note(lost, at: event.at, state)
         case .dropped(_, reason: nil):
@@ -59,11 +73,11 @@ struct Traffic: Sendable {
         case .raft(.appendRejected(let rejected)):
             expect(.appendResponse, from: node, to: rejected.leader, rejected.reasonInWords(of: node, in: term))
         case .resumed:
-            for link in unread where link.to == node { arrivals[link] = moment }
-            unread = unread.filter { $0.to != node }
+            for (link, index) in unread where link.to == node { arrivals[link] = Arrival(at: moment, index: index) }
+            unread = unread.filter { $0.key.to != node }
         case .started(let started):
             arrivals = arrivals.filter { $0.key.to != node }
-            unread = unread.filter { $0.to != node }
+            unread = unread.filter { $0.key.to != node }
             unsent.removeAll { $0.link.from == node }
             if started.isSeenAgain == true { gap = moment }
         default: break
@@ -98,7 +112,7 @@ struct Traffic: Sendable {
 }
 
 extension VoteCast {
-    fileprivate func reasonInWords(of voter: NodeID, in term: Term) -> String {
+    func reasonInWords(of voter: NodeID, in term: Term) -> String {
         switch reason {
         case .alreadyVoted: "\(voter) voted for \(votedFor == voter ? "itself" : votedFor?.description ?? "another")"
         case .newerLog: "\(voter)'s log is newer"
@@ -114,7 +128,7 @@ extension VoteCast {
 }
 
 extension AppendRejected {
-    fileprivate func reasonInWords(of node: NodeID, in term: Term) -> String {
+    func reasonInWords(of node: NodeID, in term: Term) -> String {
         if isEarlierTerm { return "\(node) is in term \(term)" }
         return own.map { "\(node)'s entry \(previous.index) is of term \($0)" }
             ?? "\(node) has no entry \(previous.index)"

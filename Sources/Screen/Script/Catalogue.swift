@@ -39,7 +39,7 @@ package enum Catalogue {
 
     /// Lines that only the prompt has.
     package static let prompt = HelpGroup("At the prompt", PromptName.allCases.flatMap { $0.help })
-    /// Lines for scripts. Only `expect` and `say` can also be typed at the prompt.
+    /// Lines for scripts. Only `expect`, `say` and `display` can also be typed at the prompt.
     package static let scripts = HelpGroup("In a script", ScriptName.allCases.flatMap { $0.help })
     /// Conditions for `wait`, `expect` and `when`.
     package static let conditions = HelpGroup("Conditions", ConditionName.allCases.flatMap { $0.help })
@@ -49,7 +49,7 @@ package enum Catalogue {
     /// The names of all lines that a script can have.
     static let scriptNames = commandNames + ScriptName.allCases.map { $0.rawValue }
     /// The names that completion offers at the prompt.
-    static let promptNames = commandNames + PromptName.allCases.map { $0.rawValue } + ["expect", "say"]
+    static let promptNames = commandNames + PromptName.allCases.map { $0.rawValue } + ["expect", "say", "display"]
     /// All names of commands.
     static let allNames =
         commandNames + PromptName.allCases.map { $0.rawValue } + ScriptName.allCases.map { $0.rawValue }
@@ -82,7 +82,8 @@ enum PromptName: String, CaseIterable {
 
 /// The name of a line that only scripts have.
 enum ScriptName: String, CaseIterable {
-    case title, source, cluster, boot, say, ask, elect, choose, sleep, wait, expect, when, tolerate, forbid, once, hint
+    case title, source, cluster, boot, say, display, ask, elect, choose, sleep, wait, expect, when, tolerate
+    case forbid, once, hint
 }
 
 /// The first word of a condition.
@@ -247,6 +248,13 @@ extension ScriptName {
                     "Set what a node's disk holds at the start: the terms of its entries, with a key and value or without."
             ]
         case .say: ["say \"TEXT\"": "Show a sentence. In a presentation, wait for Page Down."]
+        case .display:
+            [
+                "display time": "Show the time diagram. In a script, display applies to the next step only.",
+                "display view N": "Show only what a node knows.",
+                "display checks [N]": "Show the checks behind the last decision of any node, or of node N.",
+                "display picture": "Show the picture.",
+            ]
         case .ask:
             [
                 "ask \"TEXT\" \"CHOICE\" \"CHOICE\" answer 2 [aloud]":

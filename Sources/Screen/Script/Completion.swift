@@ -24,6 +24,8 @@ package struct Completion: Hashable, Sendable {
         if let name = CommandName(rawValue: first) { return arguments(of: name, after: words, in: clusterState) }
         return switch (first, words.count) {
         case ("help", 1): Catalogue.allNames
+        case ("display", 1): Lens.Name.allCases.map { $0.rawValue }
+        case ("display", 2) where words[1] == "view" || words[1] == "checks": clusterState.nodes.map(number)
         case ("nodes", 1): ["3", "5"]
         case ("expect", 1): Catalogue.conditionNames
         case ("expect", _): clusterState.nodes.map(number) + (words.count == 2 || words.last == "on" ? ["any"] : [])

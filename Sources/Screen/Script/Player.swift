@@ -255,6 +255,7 @@ package struct Player {
     private mutating func begin(_ statement: Statement, on cluster: any Cluster) -> Outcome? {
         switch statement.kind {
         case .title, .source, .cluster: lines.append("\(statement.kind)")
+        case .display: break
         case .say(let sentence):
             lines.append("» \(sentence)")
             if keepsScenes { scenes.append(clusterState) }

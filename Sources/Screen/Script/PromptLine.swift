@@ -16,6 +16,8 @@ package enum PromptLine: Hashable, Sendable {
     case expect(Condition)
     /// A sentence for the audience.
     case say(String)
+    /// Shows this view; `nil` shows the picture.
+    case display(Lens?)
     /// Saves the screen to this file, as SVG if the name ends in `.svg`, otherwise as text.
     case screenshot(String)
     /// Saves all commands since the cluster began to this file, as a script.
@@ -98,7 +100,7 @@ package enum PromptLine: Hashable, Sendable {
         let column = parser.column
         let word = parser.next?.name ?? ""
         switch ScriptName(rawValue: word) {
-        case nil, .expect?, .say?: break
+        case nil, .expect?, .say?, .display?: break
         case .forbid?, .once?, .hint?:
             throw ScriptError("'\(word)' works only in a task: raft-tui grade plays one", column: column)
         default: throw ScriptError("'\(word)' works only in a script: raft-tui run plays one", column: column)
@@ -108,6 +110,7 @@ package enum PromptLine: Hashable, Sendable {
         case .shorthand(let shorthand): self = .shorthand(shorthand)
         case .expect(let condition): self = .expect(condition)
         case .say(let sentence): self = .say(sentence)
+        case .display(let lens): self = .display(lens)
         default: preconditionFailure("the other lines of scripts were rejected above")
         }
     }

@@ -34,6 +34,8 @@ package struct Statement: Hashable, Sendable {
         case hint(String)
         /// A sentence for the audience.
         case say(String)
+        /// The view for the next sentence or question; `nil` for the picture.
+        case display(Lens?)
         /// A question whose answer the audience predicts.
         case ask(Question)
         /// A command to the cluster.
@@ -179,7 +181,7 @@ extension Statement.Kind {
         case .when(_, let command): [.armedCommands, command.capability]
         case .command(let command): [command.capability(isFirst: isFirst)]
         case .shorthand(let shorthand): [shorthand.name.capability]
-        case .title, .source, .cluster, .tolerate, .say, .sleep, .wait, .expect, .forbid, .once, .hint: []
+        case .title, .source, .cluster, .tolerate, .say, .display, .sleep, .wait, .expect, .forbid, .once, .hint: []
         }
     }
 
@@ -193,7 +195,7 @@ extension Statement.Kind {
     /// Whether the line can run before the nodes start.
     package var isPrologue: Bool {
         switch self {
-        case .title, .source, .cluster, .boot, .tolerate, .say, .when, .forbid, .once, .hint: true
+        case .title, .source, .cluster, .boot, .tolerate, .say, .display, .when, .forbid, .once, .hint: true
         case .ask(let question): question.commands.isEmpty
         case .command(let command): command.name.traits.contains(.preparesNodes)
         case .sleep, .wait, .expect, .shorthand: false
@@ -246,6 +248,7 @@ extension LineParser {
         case .source: try .source(text("a source"))
         case .cluster: try .cluster(count("a cluster's size", in: 1...9))
         case .say: try .say(text("a sentence"))
+        case .display: try .display(lens())
         case .ask: try .ask(question())
         case .elect: try .ask(election())
         case .choose: try .ask(choiceOfCommands())
@@ -276,6 +279,7 @@ extension Statement.Kind: CustomStringConvertible {
         case .source(let text): "source \(Statement.quoted(text))"
         case .cluster(let count): "cluster \(count)"
         case .say(let text): "say \(Statement.quoted(text))"
+        case .display(let lens): "display \(lens?.description ?? "picture")"
         case .ask(let question): question.description
         case .command(let command): command.description
         case .shorthand(let shorthand): shorthand.description

@@ -40,6 +40,8 @@ package enum Vocabulary {
         "to check what has happened, type expect safe and linearizable": ["check", "verify"],
         "transfer 2 hands the leadership to n2": ["stepdown", "resign", "promote"],
         "the store has keys and values: set x 1, get x, del x, keys": ["select", "insert", "update"],
+        "display time shows the time diagram, and so does the key D": ["diagram", "timeline"],
+        "display checks shows the checks of the last decision, and so does the key C": ["checks"],
         "set x 1 sends a write to the leader": ["request", "propose", "append", "submit", "send", "client", "commit"],
         "get x reads a key, and the screen shows each node's store": ["watch"],
         "raft-tui soak runs nodes under random faults": ["nemesis", "chaos"],

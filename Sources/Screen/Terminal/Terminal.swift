@@ -245,9 +245,8 @@ package final class Terminal {
         resize()
     }
 
-    /// Turns on what ncurses doesn't: marks around pasted text, and the mouse. Turns off flow control.
+    /// Turns on what ncurses doesn't: marks around pasted text, and the mouse.
     private func enterModes() {
-        Terminal.clearFlowControl()
         Terminal.write("\u{1b}[?2004h")
         if reportsMouse { setMouse(true) }
     }
@@ -272,13 +271,5 @@ package final class Terminal {
             getenv(name).flatMap { Int(String(cString: $0)) }.flatMap { $0 > 0 ? $0 : nil }
         }
         return Size(rows: number("LINES") ?? 24, columns: number("COLUMNS") ?? 80)
-    }
-
-    /// Turns off flow control, so that Ctrl-S is a key and doesn't stop the output.
-    private static func clearFlowControl() {
-        var modes = termios()
-        tcgetattr(STDIN_FILENO, &modes)
-        modes.c_iflag &= ~tcflag_t(IXON)
-        tcsetattr(STDIN_FILENO, TCSANOW, &modes)
     }
 }

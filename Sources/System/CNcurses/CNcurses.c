@@ -27,6 +27,16 @@ static void set_modes(void) {
     intrflush(stdscr, FALSE);
 }
 
+// Makes Ctrl-S a key, which doesn't stop the output. ncurses must know of it, or it turns flow control on again for a
+// moment when the process resumes.
+static void turn_off_flow_control(void) {
+    struct termios modes;
+    if (tcgetattr(STDIN_FILENO, &modes) != 0) return;
+    modes.c_iflag &= ~(tcflag_t)IXON;
+    tcsetattr(STDIN_FILENO, TCSANOW, &modes);
+    def_prog_mode();
+}
+
 bool cn_open(void) {
     // ncurses takes SIGTSTP over if it has its default action, and then discards each Ctrl-Z that comes while it draws.
     signal(SIGTSTP, SIG_IGN);
@@ -40,6 +50,7 @@ bool cn_open(void) {
         return false;
     }
     set_modes();
+    turn_off_flow_control();
     // Frames are drawn as a whole, also if a key arrives meanwhile.
     typeahead(-1);
     if (has_colors()) {

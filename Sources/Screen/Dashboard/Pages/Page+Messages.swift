@@ -2,6 +2,8 @@ import Canvas
 import ClusterControl
 import Explanations
 import KeyValue
+import Painter
+import Picture
 import RaftCore
 import RaftEvents
 
@@ -44,10 +46,19 @@ extension Model {
             lines.append(.fact("now", arrival(of: flight)))
         } else if let end = chronicle.timeline[index...].firstIndex(where: { $0.isEnd(of: number) }) {
             lines.append(.fact("ended", chronicle.timeline[end].explanation.sentence, action: .showMoment(end)))
+            lines += checkLines(at: end, columns: columns)
         }
         return lines + [.heading((message.name.map { "\($0): " } ?? "") + message.procedure)] + fields(of: message)
             + [.fact("why it was sent", "Enter shows the cause", action: .explain(index))]
             + frameLines(of: sent, columns: columns)
+    }
+
+    /// Returns the checks to which the event at `index` belongs, if there are any.
+    func checkLines(at index: Int, columns: Int) -> [Page.Line] {
+        guard let checks = checks(at: index) else { return [] }
+        return ChecksPainter.blocks(of: checks, columns: columns).flatMap { block in
+            block.map { Page.Line($0, action: .showChecks(index)) }
+        }
     }
 
     /// Returns the message's fields, with the paper's names where it has them.

@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import Explanations
+import Picture
 import RaftCore
 import RaftEvents
 
@@ -36,6 +37,13 @@ extension Model {
         // Whether another program keeps a rule isn't known.
         let isOn = rule.rule != nil && !clusterState.isDerived
         let mark = isOff ? "OFF " : isLit ? "\(symbols.atWork)   " : isOn ? "\(symbols.tick)   " : "    "
+        if let skip = rule.rule.flatMap({ shownRecent.rules.firstSkips[$0.name] }) {
+            let pieces: StyledText = [
+                (mark, style), (Page.fitted(rule.sentence, to: 66), style),
+                ("first skipped by \(skip.node) \(skip.at.clockText)", style),
+            ]
+            return Page.Line(pieces, action: .showChecks(skip.index))
+        }
         let use = firing.map { "\($0.node) \($0.at.clockText)" } ?? ""
         return Page.Line(
             [

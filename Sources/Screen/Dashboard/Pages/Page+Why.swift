@@ -42,6 +42,7 @@ extension Model {
                 let start = number == 0 ? head : String(repeating: " ", count: Glyph.width(of: head))
                 lines.append(Page.Line([(start, .faint), (text, style)], action: .showMoment(index)))
             }
+            if step == 0, event.isDecision { lines += checkLines(at: index, columns: columns) }
         }
         if clusterState.isForeign, let first = indices.last, chronicle.timeline.indices.contains(first),
             chronicle.timeline[first].hasCause
@@ -67,5 +68,14 @@ extension Model {
 }
 
 extension Event {
+    /// Whether the event is the result of checks, and not just in the same turn.
+    fileprivate var isDecision: Bool {
+        guard case .node(_, _, .raft(let report)) = kind else { return false }
+        switch report {
+        case .voteCast, .appendRejected, .truncated, .committed, .heldBack, .skipped: return true
+        default: return false
+        }
+    }
+
     fileprivate var isCommand: Bool { if case .command = kind { true } else { false } }
 }

@@ -68,6 +68,8 @@ struct Page: Sendable {
         case inspect(UInt64)
         /// Explain the event at this timeline index.
         case explain(Int)
+        /// Show the checks to which the event at this timeline index belongs.
+        case showChecks(Int)
         /// Show the moment after the event at this timeline index.
         case showMoment(Int)
         case perform(Command)
@@ -226,6 +228,7 @@ extension Model {
         case .showMoment(let index):
             mode = .watching
             showMoment(after: index)
+        case .showChecks(let index): showChecks(at: index)
         case .perform(let command): perform(command)
         case .type(let line): mode = .prompt(Prompt(line, after: history))
         case .lesson(let name): effects.append(.lesson(name, step: 1))

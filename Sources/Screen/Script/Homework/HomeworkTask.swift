@@ -56,7 +56,7 @@ extension Script {
         Script(
             statements.filter {
                 switch $0.kind {
-                case .title, .source, .cluster, .say, .ask, .forbid, .once, .hint: false
+                case .title, .source, .cluster, .say, .display, .ask, .forbid, .once, .hint: false
                 default: true
                 }
             })

@@ -25,7 +25,9 @@ struct Renaming {
         case .when(let condition, let command): .when(self(condition), self(command))
         case .command(let command): .command(self(command))
         case .shorthand(.heal(let node)): .shorthand(.heal(self(node)))
-        case .source, .cluster, .boot, .tolerate, .forbid, .ask, .sleep, .shorthand: kind
+        case .display(.view(let node)): .display(.view(self.node(node)))
+        case .display(.checks(let node?)): .display(.checks(self.node(node)))
+        case .source, .cluster, .display, .boot, .tolerate, .forbid, .ask, .sleep, .shorthand: kind
         }
     }
 

@@ -1,0 +1,36 @@
+import Canvas
+import Picture
+import RaftCore
+
+/// Draws logs below a row of indices, each with its node's name.
+struct LogTablePainter {
+    private let logs: Picture.Logs
+    private let cards: [Picture.Card]
+    private let rowHeight: Int
+    private let options: Painter.Options
+
+    /// - Parameter cards: The card of each log's node.
+    init(_ logs: Picture.Logs, _ cards: [Picture.Card], rowHeight: Int, _ options: Painter.Options) {
+        self.logs = logs
+        self.cards = cards
+        self.rowHeight = rowHeight
+        self.options = options
+    }
+
+    func draw(in area: Rect, on canvas: inout Canvas) {
+        var area = area
+        let names = area.takeLeft(area.size.columns < 60 ? 5 : 7)
+        let table = LogPainter(logs, in: area, rowHeight: rowHeight, isASCII: options.isASCII)
+        canvas.write("log", row: area.row, column: 1, style: .faint)
+        table.drawHeading(row: area.row, on: &canvas)
+        for (offset, card) in cards.enumerated() {
+            let row = area.row + 1 + offset * rowHeight
+            let middle = row + rowHeight / 2
+            let sign = card.role == .leader || card.role.isFault ? String(card.role.words[0].prefix(1)) : ""
+            let name = names.size.columns < 7 ? "\(card.id)\(sign)" : "\(card.id) \(sign)"
+            if card.id == options.selected { canvas.write("›", row: middle, column: 0, style: .faint) }
+            canvas.write(name, row: middle, column: 1, style: card.role.isFault ? .fault : .plain.bold)
+            table.draw(logs.rows[offset], at: row, on: &canvas)
+        }
+    }
+}

@@ -1,0 +1,219 @@
+import Explanations
+import KeyValue
+import RaftAudit
+import RaftCore
+import RaftEvents
+
+/// The parts of the time diagram and the nodes' decisions, for all events that are kept. It exists only while a view
+/// needs it.
+package struct History: Sendable {
+    /// A step in which a node has decided something that isn't routine.
+    package struct Decision: Hashable, Sendable {
+        package let index: Int
+        package let node: NodeID
+    }
+
+    /// The timeline index of the next event.
+    package private(set) var endIndex: Int
+    package private(set) var decisions: [Decision] = []
+    /// The nodes' state. Messages aren't applied to it.
+    private var state: ClusterState
+    private var arrows = ArrowRecorder()
+    private var phases: [NodeID: [TimeDiagram.Phase]] = [:]
+    private var marks: [TimeDiagram.Mark] = []
+    private var calls: [TimeDiagram.Call] = []
+    /// The timeline indices at which a new cluster began.
+    private var beginnings: [Int] = []
+    /// The rules that have a mark since the settings last changed.
+    private var skippedRules: Set<String> = []
+
+    /// The number of messages, of marks and of calls in a diagram. They fill the widest screen.
+    private static let partsMax = 400
+
+    /// Begins with the state after the event at `index`.
+    package init(after index: Int, _ state: ClusterState) {
+        endIndex = index + 1
+        self.state = state
+        for node in state.nodes { notePhase(of: node.id, at: TimeDiagram.Moment(index: index, at: state.now)) }
+    }
+
+    /// Adds the events that are new in `events`, and forgets what is older than they are.
+    package mutating func catchUp(with events: EventWindow, findings: [Finding]) {
+        let broken = Dictionary(findings.map { ($0.sequence, $0.property) }) { first, _ in first }
+        while endIndex < events.indices.upperBound {
+            let event = events[endIndex]
+            let moment = TimeDiagram.Moment(index: endIndex, at: event.at)
+            apply(event, at: moment)
+            if let property = broken[event.sequence], !event.isClock {
+                mark(["BROKEN: \(property.rawValue)", "BROKEN"], isFault: true, at: moment)
+            }
+            endIndex += 1
+        }
+        forget(before: events.indices.lowerBound)
+    }
+
+    private mutating func apply(_ event: Event, at moment: TimeDiagram.Moment) {
+        arrows.apply(event, at: moment)
+        switch event.kind {
+        case .sent(let sent):
+            guard state.isForeign, arrows.isShown(sent.number) else { break }
+            let message = sent.message
+            if message.kind == .voteResponse || message.isAnswerToAppend {
+                decisions.append(Decision(index: moment.index, node: message.from))
+            }
+        case .began:
+            state.apply(event)
+            beginnings.append(moment.index)
+            skippedRules = []
+            for node in state.nodes { notePhase(of: node.id, at: moment, isForced: true) }
+        case .node(let node, _, let nodeEvent):
+            state.apply(event)
+            notePhase(of: node, at: moment)
+            if case .raft(let report) = nodeEvent { note(report, of: node, at: moment) }
+        case .settings: skippedRules = []
+        case .command(let command) where command.isOnDiagram:
+            let short = command.text.count > 20 ? String(command.text.prefix { $0 != " " }) : command.text
+            mark([command.text, short], isFault: command.isFault || command.name == .rule, at: moment)
+        case .printed(let printed) where printed.reportsFailure: mark(["the test fails"], isFault: true, at: moment)
+        case .dropped where marks.last?.words != History.gap: mark(History.gap, isFault: false, at: moment)
+        case .called(let call) where Load.number(of: call.client) == nil:
+            calls.append(
+                TimeDiagram.Call(
+                    number: call.call, client: call.client, isRead: call.request.isRead,
+                    request: call.request.abridged.line, node: call.via, start: moment))
+        case .returned(let answer) where Load.number(of: answer.client) == nil: end(answer, at: moment)
+        default: break
+        }
+    }
+
+    private static let gap = ["some events are missing", "gap"]
+
+    private mutating func notePhase(of id: NodeID, at moment: TimeDiagram.Moment, isForced: Bool = false) {
+        guard let node = state[id] else { return }
+        let phase = TimeDiagram.Phase(start: moment, role: TimeDiagram.Role(node), term: node.term)
+        if let last = phases[id]?.last, !isForced {
+            if last.role == phase.role, last.term == phase.term { return }
+            // A node reports its new term and its new role one after the other.
+            if last.start.at == moment.at, last.start.index > beginnings.last ?? -1 {
+                phases[id]?.removeLast()
+                return phases[id, default: []].append(
+                    TimeDiagram.Phase(start: last.start, role: phase.role, term: phase.term))
+            }
+        }
+        phases[id, default: []].append(phase)
+    }
+
+    private mutating func note(_ report: Observation, of node: NodeID, at moment: TimeDiagram.Moment) {
+        switch report {
+        case .committed(let committed) where state[node]?.role == .leader:
+            mark(["✓ commits \(committed.to)", "✓\(committed.to)"], on: node, isFault: false, at: moment)
+            return decisions.append(Decision(index: moment.index, node: node))
+        case .heldBack(let held):
+            let words = ["no commit: entry \(held.index) is of term \(held.entryTerm)"]
+            mark(words, on: node, isFault: false, at: moment)
+        case .truncated(let truncated):
+            let words = ["removes \((truncated.first..<truncated.last.next).inWords)", "removes \(truncated.first)"]
+            mark(words, on: node, isFault: false, at: moment)
+        case .skipped(let skipped):
+            guard skippedRules.insert(skipped.rule).inserted else { break }
+            mark(["SKIPS \(skipped.rule)", "SKIPS a rule"], on: node, isFault: true, at: moment)
+        case .appended where state[node]?.role != .leader, .voteCast, .voteCounted, .appendRejected: break
+        case .termChanged(let change) where change.peer != nil: break
+        default: return
+        }
+        if !state.isForeign { decisions.append(Decision(index: moment.index, node: node)) }
+    }
+
+    private mutating func mark(_ words: [String], on node: NodeID? = nil, isFault: Bool, at moment: TimeDiagram.Moment)
+    {
+        marks.append(TimeDiagram.Mark(node: node, words: words, isFault: isFault, moment: moment))
+    }
+
+    private mutating func end(_ answer: ClientReturn, at moment: TimeDiagram.Moment) {
+        guard let index = calls.lastIndex(where: { $0.number == answer.call && $0.end == nil }) else { return }
+        calls[index].end = moment
+        calls[index].node = answer.node ?? calls[index].node
+        calls[index].outcome = answer.result.isAnswer ? .answered(answer.result.words) : .failed(answer.result.words)
+    }
+
+    private mutating func forget(before first: Int) {
+        arrows.forget(before: first)
+        decisions.removeFirst(decisions.prefix { $0.index < first }.count)
+        marks.removeFirst(marks.prefix { $0.moment.index < first }.count)
+        calls.removeFirst(calls.prefix { $0.start.index < first }.count)
+        beginnings.removeAll { $0 < first }
+        for (node, own) in phases where own.count > 1 && own[1].start.index < first {
+            phases[node] = Array(own.dropFirst(own.prefix { $0.start.index < first }.count - 1))
+        }
+    }
+
+    /// Returns the diagram that ends after the event at `index`. `state` is the cluster's state then.
+    package func diagram(upTo index: Int, _ state: ClusterState, now: Instant, staleReads: [UInt64]) -> TimeDiagram {
+        let shown = arrows.latest(History.partsMax, upTo: index)
+        let marks = Array(marks.prefix { $0.moment.index <= index }.suffix(History.partsMax))
+        let beginning = beginnings.last { $0 <= index } ?? 0
+        let start = max(
+            beginning, shown.count < History.partsMax ? 0 : shown[0].start.index,
+            marks.count < History.partsMax ? 0 : marks[0].moment.index)
+        let lanes = state.nodes.map { node in
+            let past = (phases[node.id] ?? []).filter { $0.start.index >= beginning && $0.start.index <= index }
+            let first = past.lastIndex { $0.start.index <= start } ?? 0
+            return TimeDiagram.Lane(node: node.id, phases: Array(past[first...].suffix(History.partsMax)))
+        }
+        let calls = calls.filter { $0.start.index >= beginning && $0.start.index <= index }
+            .filter { $0.end?.index ?? .max >= start }.suffix(History.partsMax)
+        let heartbeat = state.settings?.heartbeat ?? .milliseconds(50)
+        return TimeDiagram(
+            lanes: lanes,
+            // A message whose end is among the missing events is left out.
+            arrows: shown.filter { $0.start.index >= start && ($0.end != nil || state.inFlight[$0.number] != nil) },
+            marks: marks.filter { $0.moment.index >= start },
+            calls: calls.map { $0.known(upTo: index, isStale: staleReads.contains($0.number)) }, start: start, now: now,
+            idleTime: heartbeat * 2)
+    }
+}
+
+extension TimeDiagram.Call {
+    fileprivate func known(upTo index: Int, isStale: Bool) -> TimeDiagram.Call {
+        var call = self
+        if let end, end.index > index {
+            call.end = nil
+            call.outcome = .waiting
+        }
+        if isStale, case .answered(let answer) = call.outcome { call.outcome = .stale(answer) }
+        return call
+    }
+}
+
+extension TimeDiagram.Role {
+    fileprivate init(_ node: NodeState) {
+        self =
+            switch node.standing {
+            case .down: node.isUnseen ? .unknown : .down
+            case .starting: .unknown
+            case .halted: .halted
+            case _ where node.isPaused: .paused
+            case .leader: .leader
+            case .candidate: .candidate
+            case .follower, .precandidate, .learner: .follower
+            }
+    }
+}
+
+extension CommandDone {
+    /// Whether the command has an effect that no lane shows.
+    fileprivate var isOnDiagram: Bool {
+        name != .reset
+            && (has(.changesLinks) || has(.changesMembers) || name == .disk || name == .rule || name == .wipe)
+    }
+}
+
+extension Event {
+    /// A replay's clock repeats the sequence number of the event before.
+    fileprivate var isClock: Bool {
+        switch kind {
+        case .clock, .stepped: true
+        default: false
+        }
+    }
+}

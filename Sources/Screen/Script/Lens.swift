@@ -1,0 +1,55 @@
+import RaftCore
+
+/// A view that takes the picture's place, to show why something has happened.
+package enum Lens: Hashable, Sendable {
+    /// The time diagram.
+    case time
+    /// The cluster as this node knows it.
+    case view(NodeID)
+    /// The checks of this node's latest decision; with `nil`, of any node's.
+    case checks(NodeID?)
+
+    /// The word after `display`.
+    enum Name: String, CaseIterable {
+        case time, view, checks, picture
+    }
+}
+
+extension LineParser {
+    /// Parses the words after `display`. Returns `nil` for the picture.
+    mutating func lens() throws(ScriptError) -> Lens? {
+        switch try choice("view") as Lens.Name {
+        case .time: .time
+        case .view: .view(try node())
+        case .checks: .checks(next == nil ? nil : try node())
+        case .picture: nil
+        }
+    }
+}
+
+extension Lens: CustomStringConvertible {
+    /// The words after `display`.
+    package var description: String {
+        switch self {
+        case .time: "time"
+        case .view(let node): "view \(node.rawValue)"
+        case .checks(let node): "checks" + (node.map { " \($0.rawValue)" } ?? "")
+        }
+    }
+}
+
+extension Script {
+    /// The views that steps call up, by the number of the step. A line `display` applies to the next step only.
+    package var lenses: [Int: Lens] {
+        var lenses: [Int: Lens] = [:]
+        var step = 1
+        for statement in statements {
+            switch statement.kind {
+            case .display(let lens): lenses[step] = lens
+            case .say, .ask: step += 1
+            default: break
+            }
+        }
+        return lenses
+    }
+}
