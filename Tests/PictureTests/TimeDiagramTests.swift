@@ -29,6 +29,13 @@ struct TimeDiagramTests {
         #expect(arrows.contains { $0.to == NodeID(1) && $0.end?.at == stepDown.start.at && !$0.isLost })
     }
 
+    @Test("states that begin at the same instant stay apart")
+    func sameInstant() throws {
+        var session = try Session.led()
+        for line in ["timeout 2", "kill 2"] { try session.perform(line) }
+        #expect(session.diagram().lanes[1].phases.suffix(2).map(\.role) == [.candidate, .down])
+    }
+
     @Test("a refusal has its reason")
     func refusal() throws {
         var session = try Session.led()

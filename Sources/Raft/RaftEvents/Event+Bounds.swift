@@ -6,7 +6,9 @@ extension Event.Kind {
     /// cluster reaches. Terms, indices and times are checked when they are decoded.
     var hasValidCounts: Bool {
         switch self {
-        case .began(let began): (1...63).contains(began.nodes) && (began.running?.count ?? 0) <= 63
+        case .began(let began):
+            (1...63).contains(began.nodes) && (began.running?.count ?? 0) <= 63 && began.settings.hasValidTimes
+        case .settings(let settings): settings.hasValidTimes
         case .node(_, _, .started(let started)): started.log.hasValidCounts
         case .node(_, _, .state(let state)): state.log.hasValidCounts
         case .node(_, _, .applied(let applied)): applied.revision ?? 0 <= NumberBound.max
@@ -18,6 +20,11 @@ extension Event.Kind {
         default: true
         }
     }
+}
+
+extension SettingsChanged {
+    /// Whether the times are below two years, so that their multiples don't overflow.
+    fileprivate var hasValidTimes: Bool { (electionTimeout + [heartbeat]).allSatisfy { $0.nanoseconds < 1 << 56 } }
 }
 
 extension [TermRun] {

@@ -40,6 +40,7 @@ extension Model {
         let index = chronicle.timeline.endIndex - 1
         guard chronicle.recent.rules.firstSkips[skipped.rule]?.index == index, lecture == nil else { return }
         unseenSkip = index
+        guard lens?.hidesCluster != true else { return }
         // The answer to the command that has led here would replace the notice at once.
         openCall = nil
         notice = Notice("\(node) skips the rule \(skipped.rule) for the first time: C shows it", isTrouble: true)

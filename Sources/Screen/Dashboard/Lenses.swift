@@ -61,7 +61,10 @@ extension Model {
         let size = Size(rows: body.rows - lectureRows, columns: body.columns)
         var painted: Canvas?
         var lack = "There is nothing to show yet."
+        let count = clusterState.nodes.count
         switch lens {
+        case .time where size.rows < count + 1, .view where size.rows < count + 2:
+            lack = "The window is too low for \(count) nodes."
         case .time:
             painted = timeDiagram.map {
                 TimePainter($0, size: size, selected: viewport.selected, isASCII: isASCII).paint()

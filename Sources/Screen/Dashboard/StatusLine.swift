@@ -53,7 +53,7 @@ extension Model {
         if lecture == nil {
             items += (items.isEmpty ? [("raft-tui", 5, .faint)] : []) + [(count.of("node", "nodes"), 4, .faint)]
         }
-        if case .checks(let node?) = lens { items.append(("only \(node)'s checks", 1, .plain.bold)) }
+        if case .checks(let node?) = lens { items.append(("only \(node)", 0, .plain.bold)) }
         items += leaderItems
         if let reason = display.asciiReason { items.append(("ASCII: \(reason)", 1, .faint)) }
         if canBranch { items.append(("SIMULATED", 1, .faint)) }

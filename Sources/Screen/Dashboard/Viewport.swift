@@ -31,7 +31,7 @@ struct Viewport: Sendable {
         lessonLens = nil
         chosenLens = lens
         chosenDecision = nil
-        if case .view(let node) = lens { selected = node }
+        selected = lens?.node ?? selected
     }
 
     /// Opens the view that a lesson's step calls up, once for each visit of the step.
@@ -40,7 +40,7 @@ struct Viewport: Sendable {
         guard step != lensStep else { return }
         lensStep = step
         lessonLens = lens
-        if case .view(let node) = lens { selected = node }
+        selected = lens?.node ?? selected
     }
 
     /// Selects a node. The checks are then only that node's, or all nodes' again.

@@ -73,6 +73,8 @@ package struct RecentEvents: Sendable {
 }
 
 extension Truncated {
+    var range: Range<LogIndex> { first..<max(first, last.next) }
+
     var count: Int { first <= last ? first.distance(to: last) + 1 : 0 }
 
     /// Returns the last removed entry with a command, or else the last one. `log` still has them.

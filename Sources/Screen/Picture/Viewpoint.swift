@@ -77,7 +77,11 @@ extension ClusterView {
         let isComplete = !state.isOnlyAsked && recent.traffic.isComplete(since: arrival ?? .zero)
         guard let arrival else { return isComplete ? .never : .unobserved }
         let age = Interval.milliseconds(max(0, (context.now - arrival).nanoseconds) / 1_000_000)
-        guard age > longestPause else { return .heard(age) }
+        // A candidate expects only one answer in each election.
+        let isAsking = node.role == .candidate || node.role == .precandidate
+        guard age > (isAsking ? (state.settings?.electionTimeout.last ?? .zero) * 2 : longestPause) else {
+            return .heard(age)
+        }
         guard isComplete else { return .unobserved }
         return node.role != .follower || node.leader == id ? .silent(age) : .heard(age)
     }

@@ -9,9 +9,18 @@ package enum Lens: Hashable, Sendable {
     /// The checks of this node's latest decision; with `nil`, of any node's.
     case checks(NodeID?)
 
+    /// The node that the view is about; `nil` if it is about all.
+    package var node: NodeID? {
+        switch self {
+        case .time: nil
+        case .view(let node): node
+        case .checks(let node): node
+        }
+    }
+
     /// The word after `display`.
     enum Name: String, CaseIterable {
-        case time, view, checks, picture
+        case time, diagram, view, checks, picture
     }
 }
 
@@ -19,7 +28,7 @@ extension LineParser {
     /// Parses the words after `display`. Returns `nil` for the picture.
     mutating func lens() throws(ScriptError) -> Lens? {
         switch try choice("view") as Lens.Name {
-        case .time: .time
+        case .time, .diagram: .time
         case .view: .view(try node())
         case .checks: .checks(next == nil ? nil : try node())
         case .picture: nil

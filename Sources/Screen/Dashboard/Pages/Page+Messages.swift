@@ -44,6 +44,9 @@ extension Model {
         if let original = sent.copyOf { lines.append(.fact("copy of", "#\(original)")) }
         if let flight = clusterState.inFlight[number] {
             lines.append(.fact("now", arrival(of: flight)))
+            if message.kind == .voteRequest || message.isFromLeader {
+                lines.append(.fact("checks", "appear here when it has arrived"))
+            }
         } else if let end = chronicle.timeline[index...].firstIndex(where: { $0.isEnd(of: number) }) {
             lines.append(.fact("ended", chronicle.timeline[end].explanation.sentence, action: .showMoment(end)))
             lines += checkLines(at: end, columns: columns)

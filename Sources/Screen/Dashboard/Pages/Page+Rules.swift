@@ -38,11 +38,8 @@ extension Model {
         let isOn = rule.rule != nil && !clusterState.isDerived
         let mark = isOff ? "OFF " : isLit ? "\(symbols.atWork)   " : isOn ? "\(symbols.tick)   " : "    "
         if let skip = rule.rule.flatMap({ shownRecent.rules.firstSkips[$0.name] }) {
-            let pieces: StyledText = [
-                (mark, style), (Page.fitted(rule.sentence, to: 66), style),
-                ("first skipped by \(skip.node) \(skip.at.clockText)", style),
-            ]
-            return Page.Line(pieces, action: .showChecks(skip.index))
+            let text = "\(mark)first skipped by \(skip.node) at \(skip.at.clockText): \(rule.sentence)"
+            return Page.Line(text, style, action: .showChecks(skip.index))
         }
         let use = firing.map { "\($0.node) \($0.at.clockText)" } ?? ""
         return Page.Line(

@@ -185,7 +185,10 @@ package struct TimePainter {
             case .node(let node):
                 if node == selected { canvas.write("›", row: row, column: 0, style: .faint) }
                 canvas.write("\(node)", row: row, column: 1, style: .plain.bold)
-            case .client(let name, _): canvas.write(name.cut(to: TimePainter.namesWidth - 1), row: row, column: 1)
+            case .client(let name, _):
+                // Clients' names usually differ at their ends.
+                let room = TimePainter.namesWidth - 1
+                canvas.write(name.width > room ? "…" + name.suffix(room - 1) : name, row: row, column: 1, limit: room)
             case .faults: break
             }
         }
@@ -203,10 +206,10 @@ package struct TimePainter {
                 ]
             } else {
                 [
-                    "Time runs to the right, in order but not to scale. A label is where its message leaves. ▼ arrives, ✕ is lost, ≈ only heartbeats and repeats.",
-                    "Time runs to the right, not to scale. ▼ arrives, ✕ is lost, ≈ only heartbeats and repeats.",
-                    "Time runs →, not to scale. ▼ arrives, ✕ is lost, ≈ only heartbeats and repeats",
-                    "▼ arrives, ✕ is lost, ≈ idle",
+                    "Time runs to the right, in order but not to scale. A label is where its message leaves. ▼▲ arrive, ✕ is lost, ≈ only heartbeats and repeats.",
+                    "Time runs to the right, not to scale. ▼▲ arrive, ✕ is lost, ≈ only heartbeats and repeats.",
+                    "Time runs →, not to scale. ▼▲ arrive, ✕ is lost, ≈ only heartbeats and repeats",
+                    "▼▲ arrive, ✕ is lost, ≈ idle",
                 ]
             }
         canvas.write(notes.fitting(size.columns - 1) ?? "", row: row, column: 1, style: .faint)

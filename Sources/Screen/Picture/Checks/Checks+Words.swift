@@ -57,7 +57,7 @@ extension Checks.Step {
             "Is term \(term) at least as new as mine\(own.map { " (term \($0))" } ?? "")?"
         case .termIsLater(let term, let own): "Is term \(term) newer than mine (term \(own))?"
         case .adoptsTerm(let term): "I move on to term \(term)."
-        case .noLeaderIsAlive: "Has my leader been silent for long enough?"
+        case .noLeaderIsAlive: "Is the cluster without a live leader, as far as I know?"
         case .mayVote: "May I vote?"
         case .isMember(let candidate): "Is \(candidate) a member, with the disk that it has now?"
         case .voteIsFree(let term, _): "Is my vote in term \(term) still free?"
@@ -65,7 +65,7 @@ extension Checks.Step {
         case .hasPrevious(let previous, _) where previous.index == .zero:
             "Does the message start at the log's beginning?"
         case .hasPrevious(let previous, _): "Do I have the entry before: \(previous.ofTerm)?"
-        case .removes(let truncated): "I remove \((truncated.first..<truncated.last.next).inWords)."
+        case .removes(let truncated): "I remove \(truncated.range.inWords)."
         case .appends(let range): "I append \(range.inWords)."
         case .commits(let index, let leader): "The leader has committed up to \(leader). I commit up to \(index)."
         case .majorityVotes: "Has a majority said yes?"
@@ -87,7 +87,7 @@ extension Checks.Step {
         case .noLeaderIsAlive(let leader) where isFailed:
             return leader.map { "\($0) is alive, or may hold a lease." } ?? "A leader may still hold a lease."
         case .mayVote: return "My disk was replaced, and with it my earlier votes are lost."
-        case .voteIsFree(_, let given) where isFailed: return given.map { "\($0) has it." } ?? "I lead."
+        case .voteIsFree(_, let given) where isFailed: return given.map { "\($0) has it." } ?? "A leader gives no vote."
         case .logIsUpToDate(let candidate, let last, let own):
             let logs = "\(candidate)'s log \(last.asEnd)" + (own.map { ", mine \($0.asEnd)." } ?? ".")
             return isFailed ? logs + " The later term wins, and then the longer log." : logs
@@ -99,6 +99,7 @@ extension Checks.Step {
                 "My entry \(truncated.first) is of term \(truncated.had), the leader's of term \(wanted): a conflict."
         case .majorityVotes(let votes, let needed):
             let have = "I have \(votes.of("vote", "votes"))"
+            if answer == .no, votes >= needed { return "\(have), but the old and the new voters each need a majority." }
             return answer == .skipped || answer == .off ? have + "." : "\(have), and need \(needed)."
         case .majorityStores(_, let stored, let voters): return "I know of \(stored) of \(voters) nodes that store it."
         case .isOfOwnTerm(_, let entry?, _):

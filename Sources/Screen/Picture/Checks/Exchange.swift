@@ -19,7 +19,7 @@ struct Exchange {
             guard let stored = committed.stored else { return nil }
             let majority = Checks.Subject.majorityStores(committed.to, stored: stored, voters: committed.voters)
             let steps = [
-                Checks.Step(majority, 2 * stored > committed.voters ? .yes : .unknown),
+                Checks.Step(majority, stored > committed.voters / 2 ? .yes : .unknown),
                 Checks.Step(.isOfOwnTerm(committed.to, entry: nil, own: term), .unknown),
             ]
             return Checks(

@@ -27,6 +27,9 @@ package struct History: Sendable {
     /// The rules that have a mark since the settings last changed.
     private var skippedRules: Set<String> = []
 
+    /// The time of each node's last change of term, until it reports its role in that term.
+    private var termChanges: [NodeID: Instant] = [:]
+
     /// The number of messages, of marks and of calls in a diagram. They fill the widest screen.
     private static let partsMax = 400
 
@@ -39,7 +42,8 @@ package struct History: Sendable {
 
     /// Adds the events that are new in `events`, and forgets what is older than they are.
     package mutating func catchUp(with events: EventWindow, findings: [Finding]) {
-        let broken = Dictionary(findings.map { ($0.sequence, $0.property) }) { first, _ in first }
+        var broken: [UInt64: Property] = [:]
+        for finding in findings.reversed() { broken[finding.sequence] = finding.property }
         while endIndex < events.indices.upperBound {
             let event = events[endIndex]
             let moment = TimeDiagram.Moment(index: endIndex, at: event.at)
@@ -68,7 +72,7 @@ package struct History: Sendable {
             for node in state.nodes { notePhase(of: node.id, at: moment, isForced: true) }
         case .node(let node, _, let nodeEvent):
             state.apply(event)
-            notePhase(of: node, at: moment)
+            notePhase(of: node, after: nodeEvent, at: moment)
             if case .raft(let report) = nodeEvent { note(report, of: node, at: moment) }
         case .settings: skippedRules = []
         case .command(let command) where command.isOnDiagram:
@@ -88,18 +92,24 @@ package struct History: Sendable {
 
     private static let gap = ["some events are missing", "gap"]
 
+    private mutating func notePhase(of id: NodeID, after event: NodeEvent, at moment: TimeDiagram.Moment) {
+        var start = moment
+        switch event {
+        case .raft(.termChanged): termChanges[id] = moment.at
+        // A node reports its new term and its role in it one after the other. They are one phase.
+        case .raft(.roleChanged):
+            guard termChanges.removeValue(forKey: id) == moment.at else { break }
+            start = phases[id]?.popLast()?.start ?? moment
+        case .raft: break
+        default: termChanges[id] = nil
+        }
+        notePhase(of: id, at: start)
+    }
+
     private mutating func notePhase(of id: NodeID, at moment: TimeDiagram.Moment, isForced: Bool = false) {
         guard let node = state[id] else { return }
         let phase = TimeDiagram.Phase(start: moment, role: TimeDiagram.Role(node), term: node.term)
-        if let last = phases[id]?.last, !isForced {
-            if last.role == phase.role, last.term == phase.term { return }
-            // A node reports its new term and its new role one after the other.
-            if last.start.at == moment.at, last.start.index > beginnings.last ?? -1 {
-                phases[id]?.removeLast()
-                return phases[id, default: []].append(
-                    TimeDiagram.Phase(start: last.start, role: phase.role, term: phase.term))
-            }
-        }
+        if let last = phases[id]?.last, last.role == phase.role, last.term == phase.term, !isForced { return }
         phases[id, default: []].append(phase)
     }
 
@@ -112,7 +122,7 @@ package struct History: Sendable {
             let words = ["no commit: entry \(held.index) is of term \(held.entryTerm)"]
             mark(words, on: node, isFault: false, at: moment)
         case .truncated(let truncated):
-            let words = ["removes \((truncated.first..<truncated.last.next).inWords)", "removes \(truncated.first)"]
+            let words = ["removes \(truncated.range.inWords)", "removes \(truncated.first)"]
             mark(words, on: node, isFault: false, at: moment)
         case .skipped(let skipped):
             guard skippedRules.insert(skipped.rule).inserted else { break }
@@ -204,7 +214,7 @@ extension CommandDone {
     /// Whether the command has an effect that no lane shows.
     fileprivate var isOnDiagram: Bool {
         name != .reset
-            && (has(.changesLinks) || has(.changesMembers) || name == .disk || name == .rule || name == .wipe)
+            && (has(.changesLinks) || has(.changesMembers) || isFault || name == .disk || name == .rule)
     }
 }
 
