@@ -131,8 +131,8 @@ extension Raft {
     /// Removes the entry at `index`, which conflicts with `entry`, and all later ones. If ``Rule/truncateWholeTail`` is
     /// off, replaces only the one at `index`. Returns `false` if this node has halted.
     private mutating func replace(at index: LogIndex, with entry: Entry) -> Bool {
-        guard enforces(.truncateWholeTail) else {
-            if index < log.lastIndex { skip(.truncateWholeTail, at: index) }
+        guard enforces(.truncateWholeTail) || index == log.lastIndex else {
+            skip(.truncateWholeTail, at: index)
             durability.change(from: index)
             log.overwrite(at: index, with: entry)
             revertConfigurations(from: index)
