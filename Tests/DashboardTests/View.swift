@@ -69,7 +69,7 @@ enum View: String, CaseIterable {
         case .why: ["because"]
         case .past: ["PAST", "End: now"]
         case .frozen: ["FROZEN"]
-        case .time: ["400 ms", "down", "no-op"]
+        case .time: ["kill 5", "down", "no-op"]
         case .viewpoint: ["n3 believes that it leads term 2.", "n5"]
         case .checks: ["Does a majority store entry 9?", "n3 commits entry 9"]
         case .picture: ["n3 ★ LEADER", "n3 leads term 2.", "copies 1/5", "n1→n2 cut"]
