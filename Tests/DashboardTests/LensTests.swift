@@ -43,14 +43,14 @@ struct LensTests {
         var model = lesson.model
         func press(_ key: Key) { _ = model.update(.key(key)) }
         press(.character("C"))
-        var spans: [Range<Int>] = []
-        while let checks = model.shownChecks, checks.span != spans.last {
-            spans.append(checks.span)
+        var visited: [Range<Int>] = []
+        while let checks = model.shownChecks, checks.indices != visited.last {
+            visited.append(checks.indices)
             press(.left)
         }
-        #expect(spans.count > 15 && model.notice.text.contains("first decision"))
-        for span in spans.reversed() {
-            #expect(model.shownChecks?.span == span)
+        #expect(visited.count > 15 && model.notice.text.contains("first decision"))
+        for indices in visited.reversed() {
+            #expect(model.shownChecks?.indices == indices)
             press(.right)
         }
         press(.character("2"))

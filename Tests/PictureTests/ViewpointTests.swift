@@ -44,7 +44,7 @@ struct ViewpointTests {
     func paused() throws {
         var session = try Session.led()
         try session.run("pause 2")
-        guard case .silent = try view(of: 2, in: session).peers[0].contact else { throw CancellationError() }
+        #expect(try view(of: 2, in: session).peers[0].contact.words.hasPrefix("silent for"))
         try session.perform("resume 2")
         #expect(try view(of: 2, in: session).peers[0].contact == .heard(.zero))
     }

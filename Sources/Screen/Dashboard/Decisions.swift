@@ -11,7 +11,8 @@ extension Model {
 
     /// The checks of the latest decision up to the moment on the screen.
     package var shownChecks: Checks? {
-        if let chosen = viewport.chosenDecision.flatMap({ checks(at: $0) }), chosen.span.upperBound - 1 == shownIndex {
+        if let chosen = viewport.chosenDecision.flatMap({ checks(at: $0) }), chosen.indices.upperBound - 1 == shownIndex
+        {
             return chosen
         }
         return latestChecks(before: shownIndex + 1)
@@ -32,7 +33,7 @@ extension Model {
         viewport.leavePanes()
         viewport.show(.checks(nil))
         viewport.chosenDecision = index
-        showMoment(after: checks.span.upperBound - 1)
+        showMoment(after: checks.indices.upperBound - 1)
     }
 
     /// Points to the first step in which a rule that is off has made a difference.
@@ -47,11 +48,11 @@ extension Model {
     }
 
     mutating func goToEarlierDecision() {
-        guard let earlier = shownChecks.flatMap({ latestChecks(before: $0.span.lowerBound) }) else {
+        guard let earlier = shownChecks.flatMap({ latestChecks(before: $0.indices.lowerBound) }) else {
             notice = Notice("this is the first decision that is kept")
             return
         }
-        showMoment(after: earlier.span.upperBound - 1)
+        showMoment(after: earlier.indices.upperBound - 1)
     }
 
     mutating func goToLaterDecision() {
@@ -59,7 +60,7 @@ extension Model {
         guard let later = firstChecks(among: chronicle.history?.decisions.drop { $0.index <= index } ?? []) else {
             return returnToPresent()
         }
-        showMoment(after: later.span.upperBound - 1)
+        showMoment(after: later.indices.upperBound - 1)
     }
 
     private func latestChecks(before end: Int) -> Checks? {

@@ -72,7 +72,7 @@ extension Model {
         case .view: painted = viewpoint.map { ViewpointPainter($0, isASCII: isASCII).paint(size) }
         case .checks(let node):
             painted = shownChecks.map { checks in
-                let age = now - chronicle.timeline[checks.span.lowerBound].at
+                let age = now - chronicle.timeline[checks.indices.lowerBound].at
                 return ChecksPainter(checks, age: age, above: picture, isASCII: isASCII).paint(size)
             }
             lack =

@@ -15,7 +15,7 @@ package struct Checks: Hashable, Sendable {
     /// What the node did in the end.
     package let outcome: String
     /// The timeline indices of the decision's events.
-    package let span: Range<Int>
+    package let indices: Range<Int>
 
     package struct Step: Hashable, Sendable {
         package let subject: Subject
@@ -72,13 +72,13 @@ package struct Checks: Hashable, Sendable {
         self = checks
     }
 
-    init(node: NodeID, term: Term, title: String, steps: [Step], outcome: String, span: Range<Int>) {
+    init(node: NodeID, term: Term, title: String, steps: [Step], outcome: String, indices: Range<Int>) {
         self.node = node
         self.term = term
         self.title = title
         self.steps = steps
         self.outcome = outcome
-        self.span = span
+        self.indices = indices
     }
 }
 

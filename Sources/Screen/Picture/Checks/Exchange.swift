@@ -5,7 +5,7 @@ import RaftEvents
 struct Exchange {
     let request: RecordedMessage
     let answer: RecordedMessage
-    let span: Range<Int>
+    let indices: Range<Int>
 
     /// The number of events between a request's arrival and its answer beyond which they aren't paired.
     private static let distanceMax = 2_000
@@ -24,7 +24,7 @@ struct Exchange {
             ]
             return Checks(
                 node: node, term: term, title: Checks.title(ofCommit: committed.to, by: node, in: term), steps: steps,
-                outcome: committed.outcome(on: node), span: index..<index + 1)
+                outcome: committed.outcome(on: node), indices: index..<index + 1)
         default: return nil
         }
     }
@@ -54,7 +54,7 @@ struct Exchange {
     private init(_ request: MessageSent, _ answer: MessageSent, at index: Int) {
         self.request = request.message
         self.answer = answer.message
-        span = index..<index + 1
+        indices = index..<index + 1
     }
 
     private var isAccepted: Bool { answer.isGranted == true || answer.match != nil }
@@ -71,7 +71,7 @@ struct Exchange {
             }
         return Checks(
             node: node, term: answer.term, title: request.checksTitle, steps: steps,
-            outcome: outcome + " Only its messages can be seen, not its checks.", span: span)
+            outcome: outcome + " Only its messages can be seen, not its checks.", indices: indices)
     }
 
     private var steps: [Checks.Step] {

@@ -9,7 +9,7 @@ struct Turn {
     private(set) var reports: [Observation] = []
     /// The node's term after the turn.
     private(set) var term = Term.zero
-    let span: Range<Int>
+    let indices: Range<Int>
     private let rulesOff: [String]
 
     /// Returns `nil` if the event at `index` belongs to no turn with reports, or if some of them may have been dropped.
@@ -21,10 +21,12 @@ struct Turn {
         default: return nil
         }
         self.rulesOff = rulesOff
-        span = Turn.span(around: index, of: node, in: events)
-        if span.upperBound < events.indices.upperBound, case .dropped = events[span.upperBound].kind { return nil }
-        message = events.message(arrivingAt: span.lowerBound)?.message
-        for index in span {
+        indices = Turn.indices(around: index, of: node, in: events)
+        if indices.upperBound < events.indices.upperBound, case .dropped = events[indices.upperBound].kind {
+            return nil
+        }
+        message = events.message(arrivingAt: indices.lowerBound)?.message
+        for index in indices {
             guard case .node(_, let term, let event) = events[index].kind else { continue }
             // A node that resumes handles all waiting messages in one turn.
             if event == .resumed { return nil }
@@ -35,7 +37,7 @@ struct Turn {
         if reports.isEmpty { return nil }
     }
 
-    private static func span(around index: Int, of node: NodeID, in events: EventWindow) -> Range<Int> {
+    private static func indices(around index: Int, of node: NodeID, in events: EventWindow) -> Range<Int> {
         let moment = events[index].at
         /// Returns whether an event begins a turn; `nil` if it isn't of this node and moment.
         func begins(_ index: Int) -> Bool? {
@@ -85,7 +87,7 @@ struct Turn {
             default: break
             }
         }
-        return Checks(node: node, term: term, title: title, steps: steps, outcome: outcome, span: span)
+        return Checks(node: node, term: term, title: title, steps: steps, outcome: outcome, indices: indices)
     }
 
     private var skipChecks: Checks? {
