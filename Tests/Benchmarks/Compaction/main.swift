@@ -7,6 +7,7 @@ import RaftCore
 import RaftEvents
 import RaftStorage
 import RealNode
+import StandaloneNode
 
 // Measures the cost of long logs and large stores: `compaction-benchmark [reopen|catch-up|snapshot|memory]…`. Uses
 // three nodes on real disks, under a temporary directory.
