@@ -103,6 +103,16 @@ extension LectureTests {
         #expect(stage.press(.pageDown) == [.choose(1), .turnPage], "a step that is taken again has a new vote")
     }
 
+    @Test("a tie takes the first of the best choices, and says so")
+    func tie() {
+        var stage = stage()
+        let question = Question("Which?", choices: ["a", "b", "c"], kind: .commands([.undo, .reset, .thaw]))
+        emit(.question(question, isAnswered: false), &stage)
+        stage.type(":hands 1 4 4\n")
+        #expect(stage.press(.pageDown) == [.choose(2), .turnPage])
+        #expect(stage.screen.contains("a tie between 2 and 3: 2 is taken"))
+    }
+
     @Test("a lesson on phones names the nodes that it waits for")
     func missingPhones() {
         var stage = Stage(3)

@@ -76,6 +76,11 @@ struct SceneTests {
         #expect(model.view().text.contains("14  Does a candidate wait for all votes?"))
         #expect(model.update(.key(.enter)) == [.lesson("faq-14", step: 4)])
         #expect(model.plan.origin?.name == "split-brain" && model.plan.origin?.step == 3)
+        let answer = try #require(Lesson(named: "faq-14")).script()
+        _ = model.update(.presenting(answer, name: "faq-14", step: 4))
+        #expect(model.lessonStep?.number == 1 && model.lessonStep?.count == 4)
+        model.endLecture()
+        #expect(model.view().text.contains("n goes back to step 3 of split-brain"))
     }
 
     @Test("the ruler goes back to a place, and its last place is the present")

@@ -22,6 +22,8 @@ package struct Lecture: Sendable {
     var isVoteWanted = false
     /// The step at which the presentation began, counted from 1. The steps before it only prepared the cluster.
     let firstStep: Int
+    /// The number of steps before an answer that is a part of a lesson. They aren't counted or shown.
+    let hiddenSteps: Int
     /// The slides so far, each with the timeline index of the last event that had happened by then.
     private(set) var slides: [(slide: Slide, index: Int)] = []
     /// The index of the slide on the screen.
@@ -40,6 +42,7 @@ package struct Lecture: Sendable {
     init(name: String, script: Script, from firstStep: Int = 1) {
         self.name = name
         self.firstStep = firstStep
+        hiddenSteps = min(firstStep, Lesson.firstStep(of: name)) - 1
         title = script.title ?? name
         allSlides = script.slides
         notes = script.notes
@@ -74,8 +77,13 @@ package struct Lecture: Sendable {
     /// The step on the screen, or the one that is being prepared.
     package var namedStep: Int { isRestoring ? firstStep : step }
 
-    /// The number of the step on the screen, and the number of all steps: `3 of 10`.
-    var progress: String { "\(min(namedStep, allSlides.count)) of \(allSlides.count)" }
+    /// The number of the step on the screen and the number of all steps, as the audience counts them.
+    var place: (number: Int, count: Int) {
+        (min(namedStep, allSlides.count) - hiddenSteps, allSlides.count - hiddenSteps)
+    }
+
+    /// The same in words: `3 of 10`.
+    var progress: String { "\(place.number) of \(place.count)" }
 
     /// Whether a step up to the one on the screen has a word that begins with one of these.
     func hasSaid(_ beginnings: String...) -> Bool {
@@ -142,7 +150,7 @@ package struct Lecture: Sendable {
     /// Moves by `step` slides. Returns the new slide's timeline index; `nil` if the lesson hasn't shown such a slide
     /// yet.
     mutating func turn(by step: Int) -> Int? {
-        guard slides.indices.contains(shown + step) else { return nil }
+        guard slides.indices.contains(shown + step), shown + step >= hiddenSteps else { return nil }
         shown += step
         return slides[shown].index
     }

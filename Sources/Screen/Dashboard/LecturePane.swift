@@ -77,7 +77,7 @@ extension Model {
         guard let lecture else { return [] }
         func lines(_ text: String, _ style: Style) -> [StyledText] { Model.wrapped(text, columns: columns, style) }
         if lecture.isRestoring {
-            return lines("\(symbols.ellipsis) preparing step \(lecture.firstStep) on a fresh cluster", .faint)
+            return lines("\(symbols.ellipsis) preparing step \(lecture.place.number) on a fresh cluster", .faint)
                 + lines(missingPhones ?? "", .plain)
         }
         if lecture.isAtLatest, let ending = lecture.ending {

@@ -121,7 +121,7 @@ package struct Plain: Sendable {
             condition.holds(for: auditedState)
                 ? (["yes: \(condition)"], []) : (["no: \(condition.actual(for: auditedState))"], [])
         case .say(let sentence): (["» \(sentence)"], [])
-        case .lesson(let name?): ([], [.lesson(name, step: Lesson(named: name)?.firstStep ?? 1)])
+        case .lesson(let name?): ([], [.lesson(name, step: Lesson.firstStep(of: name))])
         case .lesson(nil): (lessons.map { "\($0.name)  \($0.title)" }, [])
         case .faq(let words): (FrequentQuestion.matching(words).map { "lesson \($0.answer.name)  \($0.text)" }, [])
         case .next: ([], [.turnPage])

@@ -67,7 +67,7 @@ extension Model {
         if let lecture, lecture.ending == nil, !lecture.isSilent, lecture.name != name, !plan.isChosen(name) {
             plan.origin = plan.origin ?? (lecture.name, lecture.namedStep)
         }
-        effects.append(.lesson(name, step: Lesson(named: name)?.firstStep ?? 1))
+        effects.append(.lesson(name, step: Lesson.firstStep(of: name)))
     }
 
     /// Tries a command at the earlier step on the screen. Running nodes can't go back, so fresh ones play up to there.
@@ -212,7 +212,10 @@ extension Model {
         (lecture, lectureEnd) = (nil, chronicle.timeline.endIndex)
         returnToPresent()
         if isKept { return effects.append(.endLesson) }
-        notice = Notice(Lecture.farewell(present) + (continuation.map { "; n: \($0.title)" } ?? ""))
+        let isDetour = plan.origin != nil
+        let onward = continuation.map { isDetour ? "n goes back to \($0.title)" : "n: \($0.title)" }
+        let parts = isDetour ? [onward, Lecture.farewell(present)] : [Lecture.farewell(present), onward]
+        notice = Notice(parts.compactMap { $0 }.joined(separator: "; "))
         chronicle.log.add(Lecture.farewell(present), at: presentNow, weight: .normal)
         // The lesson may have frozen the clock, or slowed it down.
         effects += [.endLesson, .restore, .perform(.speed(speed))]

@@ -90,7 +90,9 @@ extension ClusterView {
 
     private func belief(in id: NodeID, of node: NodeState) -> String? {
         if node.role == .leader {
-            return node.peers[id].flatMap { $0.match > .zero ? "has my log up to \($0.match)" : nil }
+            guard let peer = node.peers[id] else { return nil }
+            if peer.match > .zero { return "has my log up to \(peer.match)" }
+            return peer.isProbing ? "may need entry \(peer.next) next" : nil
         }
         if node.leader == id { return "my leader" }
         return node.vote == id ? "has my vote" : nil

@@ -38,6 +38,11 @@ package struct Lesson: BuiltInScript {
         self = lesson
     }
 
+    /// Returns the step at which a lesson or an answer begins.
+    package static func firstStep(of name: String) -> Int {
+        FrequentQuestion.isAnswer(name) ? Lesson(named: name)?.firstStep ?? 1 : 1
+    }
+
     /// The lessons, in the order in which they build on each other.
     package static let all = [
         "basics", "copies", "election", "leader-crash", "commit", "minority", "stale-read", "leases", "split-vote",

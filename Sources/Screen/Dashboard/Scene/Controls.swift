@@ -28,7 +28,7 @@ extension Model {
     private func lessonButtons(_ lecture: Lecture) -> [Button] {
         let leave = Button("q q", "play freely")
         guard !lecture.isSilent else { return [leave] }
-        let back = Button("Page Up", "back").enabled(if: lecture.step > 1 && !lecture.isRestoring)
+        let back = Button("Page Up", "back").enabled(if: lecture.place.number > 1 && !lecture.isRestoring)
         let isOver = lecture.isAtLatest && lecture.ending?.isTrouble == false
         if isOver, lecture.isAnswer { return [leave, back, Button("F", "more questions").primary] }
         if isOver, plan.part(after: lecture.name) == nil { return [leave, back, Button("s", "all lessons").primary] }

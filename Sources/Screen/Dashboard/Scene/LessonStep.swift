@@ -35,12 +35,12 @@ package struct LessonStep: Hashable, Sendable {
 extension Model {
     var lessonStep: LessonStep? {
         guard let lecture else { return nil }
-        let count = lecture.allSlides.count
+        let (number, count) = lecture.place
         var step = LessonStep(
-            name: lecture.name, title: lecture.title, number: min(lecture.namedStep, count), count: count)
+            name: lecture.name, title: lecture.title, number: number, count: count)
         if lecture.name == Lesson.path[0] { step.unexplained = LessonStep.parts.filter { !lecture.hasSaid($0) } }
         if lecture.isRestoring {
-            step.remark = "Preparing step \(lecture.firstStep) on a fresh cluster …"
+            step.remark = "Preparing step \(number) on a fresh cluster …"
         } else if lecture.isAtLatest, let ending = lecture.ending {
             step.text = ending.text
             step.isTrouble = ending.isTrouble
