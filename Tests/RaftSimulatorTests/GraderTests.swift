@@ -33,6 +33,40 @@ struct GraderTests {
         #expect(grade.verdicts.contains { $0.actual?.contains(solution.actual) == true }, "\(grade)")
     }
 
+    @Test(
+        "a script that avoids the point of its task doesn't pass",
+        arguments: [
+            ("first-write", "hold-timer 2 3\nwait leader 1\nisolate 3\n\(elections(3, of: 3))kill 3\nset x 1"),
+            ("last-copy", "\(ledByFirst)partition 1,2,3 | 4,5\nset x 1\nkill 1 2\nheal\ntimeout 3\nwait converged"),
+            ("old-answer", "\(ledByFirst)set x new\n\(deposed)set x other via 3\nget x leader via 1\nkill 3 4 5"),
+            (
+                "lost-entry",
+                "\(ledByFirst)set x kept\npartition 1,2 | 3,4,5\nset x lost via 1 &\nwait entry x = lost on 2\n"
+                    + "\(deposed)heal\nwait converged"
+            ),
+            ("two-down", "wait leader\nremove 4 5\nwait leader\nsleep 1s\nkill 4 5\nset x 1"),
+            ("two-down", "kill 4 5\nrevive 4 5\nwait leader\nisolate 4\nisolate 5\nsleep 1s\nset x 1\nkill 4 5"),
+            ("two-leaders", "\(ledByFirst)pause 1\ntimeout 3\nwait leader 3"),
+            ("two-leaders", "\(ledByFirst)hold 1-2 1-3 1-4 1-5\ntimeout 3\nwait leader 3"),
+            ("old-answer", "\(ledByFirst)set x new\nset y 1\n\(deposed)set y 2 via 3\nget y leader via 1"),
+            ("old-answer", "\(ledByFirst)set x 1\n\(deposed)set x 2 via 3\nget x leader via 1\nset x new via 3"),
+            ("no-answer", "\(ledByFirst)hold 1-2 1-3 1-4 1-5\nget y via 1\nrelease\nset x 1 &\nwait value x = 1"),
+        ])
+    func tricks(name: String, trick: String) throws {
+        let task = try #require(HomeworkTask(named: name)).script()
+        let student = try Script(parsing: trick, nodes: task.nodes)
+        let assessment = try Assessment(of: student, by: task, on: SimulatedCluster.forHomework)
+        #expect(!assessment.isPassed)
+        #expect(assessment.error?.contains("stopped") != true, "the trick must be played to its end")
+    }
+
+    private static let ledByFirst = "option checkquorum off\nhold-timer 2 3 4 5\nwait leader 1\nwait converged\n"
+    private static let deposed = "partition 1,2 | 3,4,5\ntimeout 3\nwait leader 3\n"
+
+    private static func elections(_ count: Int, of node: Int) -> String {
+        String(repeating: "timeout \(node)\nsleep 10ms\n", count: count)
+    }
+
     @Test("every task has a solution and a text")
     func tasks() throws {
         let directory = URL(filePath: #filePath).appending(path: "../../../Sources/Screen/Script/Tasks").standardized

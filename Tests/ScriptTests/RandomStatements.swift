@@ -162,6 +162,7 @@ extension Generator {
         case .applied: number(.applied)
         case .first: number(.first)
         case .last: number(.last)
+        case .lastTerm: number(.lastTerm)
         case .snapshot: number(.snapshot)
         case .log: .node(subject(), isEqual: chance(0.5), .log(chance(0.3) ? [] : some { Term($0.below(9)) }))
         case .vote: .node(subject(), isEqual: chance(0.5), .vote(chance(0.3) ? nil : node()))
@@ -170,6 +171,8 @@ extension Generator {
         case .entry: key(in: .entry)
         case .message: .message(ClusterState.LinkID(from: NodeID(1), to: NodeID(2)))
         case .result: .result(isEqual: chance(0.5), pick(Condition.results), chance(0.5) ? bytes() : nil)
+        case .cut: .cut(ClusterState.LinkID(from: NodeID(2), to: NodeID(1)))
+        case .answered: .answered(bytes(), chance(0.5) ? bytes() : nil)
         case .acked: .acknowledged(pick(Condition.Comparison.allCases), below(100))
         case .converged: .converged
         case .stale: .stale

@@ -27,6 +27,8 @@ package struct ClusterState: Sendable {
     package private(set) var openCalls: [ClientCall] = []
     /// The latest result of a client that isn't part of a load.
     package private(set) var lastReturn: ClientReturn?
+    /// The request that ``lastReturn`` answers; `nil` if its call wasn't seen.
+    package private(set) var lastAnswered: Request?
     /// The number of writes whose success was returned to a client.
     package private(set) var acknowledgedWrites = 0
     package private(set) var droppedEvents = 0
@@ -185,10 +187,12 @@ package struct ClusterState: Sendable {
     }
 
     private mutating func close(_ answer: ClientReturn) {
-        if Load.number(of: answer.client) == nil { lastReturn = answer }
-        guard let index = openCalls.firstIndex(where: { $0.client == answer.client && $0.call == answer.call }) else {
-            return
+        let index = openCalls.firstIndex { $0.client == answer.client && $0.call == answer.call }
+        if Load.number(of: answer.client) == nil {
+            lastReturn = answer
+            lastAnswered = index.map { openCalls[$0].request }
         }
+        guard let index else { return }
         let call = openCalls.remove(at: index)
         if answer.result.isOK, !call.request.isRead { acknowledgedWrites += 1 }
         if isDerived { noteValue(of: call.request, answer.result) }

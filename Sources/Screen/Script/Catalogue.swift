@@ -88,8 +88,10 @@ enum ScriptName: String, CaseIterable {
 
 /// The first word of a condition.
 enum ConditionName: String, CaseIterable {
-    case leader, no, role, term, commit, applied, first, last, snapshot, log, vote, members, value, entry, message
-    case result, acked, converged, stale, safe, linearizable, violation, not
+    case leader, no, role, term, commit, applied, first, last
+    case lastTerm = "last-term"
+    case snapshot, log, vote, members, value, entry, message, cut
+    case result, answered, acked, converged, stale, safe, linearizable, violation, not
 }
 
 // MARK: - The help
@@ -302,6 +304,7 @@ extension ConditionName {
         case .applied: ["applied N = COUNT": "The index of the last entry in the node's store."]
         case .first: ["first N = COUNT": "The index of the first entry in the node's log."]
         case .last: ["last N = COUNT": "The index of the last entry in the node's log."]
+        case .lastTerm: ["last-term N = COUNT": "The term of the last entry in the node's log."]
         case .snapshot: ["snapshot N >= COUNT": "The index of the last entry that the node's snapshot covers."]
         case .log: ["log N = 1,1,2|empty": "The terms of the entries in the node's log."]
         case .vote: ["vote N = N|none": "The candidate that node N voted for in its term."]
@@ -319,8 +322,11 @@ extension ConditionName {
                     "With any in the place of N: true if it is true of at least one running node.",
             ]
         case .message: ["message N>N": "A message is on its way from one node to another."]
+        case .cut: ["cut N>N": "The link from one node to another is cut."]
         case .result:
             ["result = \(Condition.results.joined(separator: "|")) [VALUE]": "The answer to the last client's command."]
+        case .answered:
+            ["answered get KEY or answered set KEY VALUE": "The last answer to a client is for this command."]
         case .acked: ["acked COUNT": "The number of writes that clients know to be done."]
         case .converged: ["converged": "All running members have the same log on disk, and have applied all of it."]
         case .stale: ["stale": "The last read missed a write that was acknowledged before the read began."]

@@ -34,6 +34,8 @@ extension Condition {
         case first
         /// Index of the last entry in the log.
         case last
+        /// Term of the last entry in the log.
+        case lastTerm = "last-term"
         /// Index of the last entry that the snapshot covers.
         case snapshot
     }
@@ -116,6 +118,7 @@ extension Condition.NodeNumber {
         case .applied: node.applied.rawValue
         case .first: node.log.base.index.next.rawValue
         case .last: node.log.last.rawValue
+        case .lastTerm: node.log.end.term.rawValue
         case .snapshot: node.snapshot?.index.rawValue ?? 0
         }
     }
@@ -127,6 +130,7 @@ extension Condition.NodeNumber {
         case .applied: "the last applied entry"
         case .first: "the index of the first entry in the log"
         case .last: "the index of the last entry in the log"
+        case .lastTerm: "the term of the last entry in the log"
         case .snapshot: "the last entry in the snapshot"
         }
     }

@@ -22,6 +22,8 @@ extension Condition {
         case .key(let key, let isEqual, let value, let store, let subject):
             store.sentence(key, value, on: subject.map(name) ?? "the leader", isEqual: isEqual)
         case .message(let link): "a message is on its way from \(link.from) to \(link.to)"
+        case .cut(let link): "the link from \(link.from) to \(link.to) is cut"
+        case .answered(let key, let value): "the last answer to a client is for \(Condition.words(key, value))"
         case .result(let isEqual, let name, let value):
             "the last answer to a client is \(isEqual ? "" : "not ")\(name)\(value.map { " " + Word.quoted($0) } ?? "")"
         case .acknowledged(let comparison, let count):
@@ -36,11 +38,17 @@ extension Condition {
         }
     }
 
+    private static func words(_ key: Bytes, _ value: Bytes?) -> String {
+        value.map { "the write \(Word.quoted(key)) = \(Word.quoted($0))" } ?? "a read of \(Word.quoted(key))"
+    }
+
     private var negatedSentence: String {
         switch self {
         case .leader: "no node leads in the latest term"
         case .stale: "the last read is not stale"
         case .safe: "a property of Raft is broken"
+        case .cut(let link): "the link from \(link.from) to \(link.to) is not cut"
+        case .answered(let key, let value): "the last answer to a client is not for \(Condition.words(key, value))"
         case .not(let condition): condition.sentence
         // The condition is about `any` node.
         case _ where sentence(any: "no node") != sentence: sentence(any: "no node")

@@ -20,6 +20,10 @@ package indirect enum Condition: Hashable, Sendable {
     case key(Bytes, isEqual: Bool, Bytes, Store, on: Subject?)
     /// A message is on its way on this link.
     case message(ClusterState.LinkID)
+    /// This link is cut.
+    case cut(ClusterState.LinkID)
+    /// The last result of a client is that of a write of this value; without a value, that of a read of the key.
+    case answered(Bytes, Bytes?)
     /// The last result of a client has this name, and this value if one is given.
     case result(isEqual: Bool, String, Bytes?)
     /// The number of acknowledged writes compares like this with a value.
@@ -91,6 +95,13 @@ extension Condition {
             return clusterState.inFlight.all.contains {
                 $0.sent.message.from == link.from && $0.sent.message.to == link.to
             }
+        case .cut(let link): return clusterState.link(from: link.from, to: link.to).isCut
+        case .answered(let key, let value):
+            switch clusterState.lastAnswered {
+            case .get(let read, _)?: return read == key && value == nil
+            case .write(.set(let written, let new))?: return written == key && new == value
+            default: return false
+            }
         case .result(let isEqual, let name, let value):
             guard let result = clusterState.lastReturn?.result else { return !isEqual }
             return (result.name == name && (value == nil || value == result.detail)) == isEqual
@@ -122,10 +133,10 @@ extension Condition {
     /// Whether only clients' results can change the condition, so it needn't be evaluated after other events.
     var isAboutAnswers: Bool {
         switch self {
-        case .stale, .linearizable, .violation(.linearizability), .result, .acknowledged: true
+        case .stale, .linearizable, .violation(.linearizability), .result, .answered, .acknowledged: true
         case .not(let condition): condition.isAboutAnswers
         case .and(let one, let other): one.isAboutAnswers && other.isAboutAnswers
-        case .leader, .leads, .role, .number, .node, .key, .message, .converged, .safe, .violation: false
+        case .leader, .leads, .role, .number, .node, .key, .message, .cut, .converged, .safe, .violation: false
         }
     }
 
@@ -143,6 +154,7 @@ extension Condition {
             return Condition.sentence(subject, in: clusterState) { store.actual(of: key, value, on: $0) }
         case .message(let link):
             return "\(holds(for: auditedState) ? "a" : "no") message is on its way from \(link.from) to \(link.to)"
+        case .cut, .answered: return holds(for: auditedState) ? sentence : Condition.not(self).sentence
         case .result: return "the last result is \(clusterState.lastReturn.map { "\($0.result)" } ?? "missing")"
         case .acknowledged: return "\(clusterState.acknowledgedWrites) writes are acknowledged"
         case .converged: return "the logs of the running nodes differ"

@@ -61,6 +61,7 @@ extension LineParser {
         case .applied: return try number(.applied)
         case .first: return try number(.first)
         case .last: return try number(.last)
+        case .lastTerm: return try number(.lastTerm)
         case .snapshot: return try number(.snapshot)
         case .log: return try .node(subject(), isEqual: equality(), .log(terms()))
         case .vote: return try .node(subject(), isEqual: equality(), .vote(takes("none") ? nil : node()))
@@ -68,7 +69,9 @@ extension LineParser {
         case .value: return try key(in: .value)
         case .entry: return try key(in: .entry)
         case .message: return .message(try link())
+        case .cut: return .cut(try link())
         case .result: return try result()
+        case .answered: return try answered()
         case .acked: return try .acknowledged(comparisonIfAny() ?? .equal, number("a count"))
         case .converged: return .converged
         case .stale: return .stale
@@ -89,6 +92,12 @@ extension LineParser {
             bytes("a key"), isEqual: equality(), bytes("a value"), store, on: takes("on") ? subject() : nil)
     }
 
+    private mutating func answered() throws(ScriptError) -> Condition {
+        if takes("get") { return .answered(try bytes("a key"), nil) }
+        guard takes("set") else { throw ScriptError("'get' or 'set' follows 'answered'", column: column) }
+        return try .answered(bytes("a key"), bytes("a value"))
+    }
+
     /// Reads `3`, `n3` or `any`.
     private mutating func subject() throws(ScriptError) -> Condition.Subject {
         takes("any") ? .any : .node(try node())
@@ -98,7 +107,7 @@ extension LineParser {
         let token = try require("a link")
         let ends = token.text.split(separator: ">", omittingEmptySubsequences: false).map(String.init)
         guard ends.count == 2 else {
-            throw ScriptError("a message's link is written 1>3, not '\(token.text)'", column: token.column)
+            throw ScriptError("a link in a condition is written 1>3, not '\(token.text)'", column: token.column)
         }
         let from = try LineParser.node(ends[0], column: token.column, nodes: nodes)
         let to = try LineParser.node(ends[1], column: token.column + ends[0].count + 1, nodes: nodes)
@@ -191,6 +200,9 @@ extension Condition: CustomStringConvertible {
             "\(store.rawValue) \(Word.quoted(key)) \(sign(isEqual)) \(Word.quoted(value))"
                 + (node.map { " on \($0)" } ?? "")
         case .message(let link): "message \(link.from.rawValue)>\(link.to.rawValue)"
+        case .cut(let link): "cut \(link.from.rawValue)>\(link.to.rawValue)"
+        case .answered(let key, nil): "answered get \(Word.quoted(key))"
+        case .answered(let key, let value?): "answered set \(Word.quoted(key)) \(Word.quoted(value))"
         case .result(let isEqual, let name, let value):
             "result \(sign(isEqual)) \(name)" + (value.map { " " + Condition.quotedResult($0) } ?? "")
         case .acknowledged(let comparison, let count): "acked \(comparison.rawValue) \(count)"

@@ -79,6 +79,8 @@ struct Renaming {
         case .key(let name, let isEqual, let content, let store, let subject):
             .key(key(name), isEqual: isEqual, value(content), store, on: subject.map { self($0) })
         case .message(let link): .message(ClusterState.LinkID(from: node(link.from), to: node(link.to)))
+        case .cut(let link): .cut(ClusterState.LinkID(from: node(link.from), to: node(link.to)))
+        case .answered(let name, let content): .answered(key(name), content.map { value($0) })
         case .result(let isEqual, let name, let detail):
             .result(isEqual: isEqual, name, detail.map { self.detail($0, ofResult: name) })
         case .not(let inner): .not(self(inner))
