@@ -106,7 +106,7 @@ struct GradingTests {
             try grade(zipped(), "--students", "\(directory.path)/list.csv").rows == [
                 "José Müller": "7 passed", "Bob \"Bobby Ray": "0 missing", "Li Yang": "0 missing",
                 "Yang Li": "7 passed",
-                "Li Wei": "0 missing4 failed", "hw_2027_03_01_ann": "7 passed", "hw_2027_03_01_bob": "4 failed",
+                "Li Wei": "4 failed0 missing", "hw_2027_03_01_ann": "7 passed", "hw_2027_03_01_bob": "4 failed",
             ])
         for time in ["2027-03-01 11:59:00 PM", "2027-03-01 23:59:00 PST", "2027-03-01 23:59 +99", "2027-02-30"] {
             #expect(DueTime.date(time) == nil, "\(time)")
@@ -152,6 +152,128 @@ struct GradingTests {
             try grade(zipped(), "--due", "2027-03-01 23:59 Z").rows
                 == ["Zoe Ash": "7 passed late", "Bo Birch": "7 passed late", "Di Dill": "4 failed"])
     }
+
+    private func imported() throws -> [[String]] {
+        Spreadsheet.verbatimRows(in: HandedText.decoded(try Files.bytes("\(directory.path)/out/import.csv")))
+    }
+
+    private func feedbackNames() throws -> [String] {
+        let archive = try ZipArchive(Data(Files.bytes("\(directory.path)/out/feedback.zip")))
+        for member in archive.members { #expect(try archive.contents(of: member).starts(with: "Task:".utf8)) }
+        return archive.members.map(\.name)
+    }
+
+    @Test("a worksheet of Moodle in another language comes back with a grade for each member of a group")
+    func moodleImport() throws {
+        try write(texts: [
+            "in/Rot_13_assignsubmission_file/a.txt": Self.right,
+            "in/Rot_13_assignsubmission_onlinetext/onlinetext.html": "<p>Siehe Anhang.</p>",
+            "in/Blau_11_assignsubmission_file/a.raft": Self.wrong, "in/stray.raft": Self.right,
+            "list.csv": """
+            ID;Vollständiger Name;Status;Gruppe;Punktzahl;Bestwertung;Geändert
+            Teilnehmer/in11;Zoe Ash;a;Rot;;10,00;-
+            Teilnehmer/in12;Bo Birch;a;Rot;;10,00;-
+            Teilnehmer/in13;Cy Cedar;a;Blau;;10,00;-
+            Teilnehmer/in14;Di Dill;a;Grün;;10,00;-
+            """,
+        ])
+        let output = try grade(zipped(), "--students", "\(directory.path)/list.csv").output
+        #expect(try imported().map { $0[4] } == ["Punktzahl", "10", "10", "5,71", ""])
+        #expect(try imported()[1] == ["Teilnehmer/in11", "Zoe Ash", "a", "Rot", "10", "10,00", "-"])
+        #expect(try feedbackNames().last == "Zoe Ash_11_assignsubmission_file_feedback.txt")
+        let top = output.split(separator: "\n").prefix(6)
+        #expect(top.contains { $0.hasPrefix("Format: Moodle") } && top.contains { $0.contains("stray.raft") })
+    }
+
+    @Test("Canvas's gradebook gets the grades in the chosen column, or in a new one before its totals")
+    func canvasImport() throws {
+        try write(texts: [
+            "in/ashzoe_11_901_a.raft": Self.right, "in/birchbo_12_902_a.raft": Self.wrong,
+            "list.csv": """
+            Student,ID,Section,Quiz (7),Raft (8),Final Score
+            ,,,Manual Posting,,
+                Points Possible,,,5.00,14.00,(read only)
+            "Ash, Zoe",11,A,3,,60
+            "Birch, Bo",12,A,4,EX,80
+            """,
+        ])
+        _ = try grade(zipped(), "--students", "\(directory.path)/list.csv")
+        #expect(
+            try imported().dropFirst(2).map { $0.suffix(4) } == [
+                ["5.00", "14.00", "7", "(read only)"], ["3", "", "7", "60"], ["4", "EX", "4", "80"],
+            ])
+        _ = try grade("in.zip", "--students", "\(directory.path)/list.csv", "--column", "raft")
+        #expect(try imported().dropFirst(3).map { $0[4] } == ["14", "EX"])
+        #expect(try feedbackNames() == ["ashzoe_11_901_feedback.txt", "birchbo_12_902_feedback.txt"])
+    }
+
+    /// Returns the format of files with these paths, and each student with the number of their files.
+    private func divided(
+        _ paths: [String], list: String? = nil, format: ArchiveFormat? = nil
+    ) throws -> (format: ArchiveFormat, students: [String]) {
+        let files = paths.map { HandedFile(path: $0.split(separator: "/").map(String.init)) }
+        let divided = try ClassFiles(files, format: format, roster: list.map(Roster.init))
+        return (
+            divided.format, divided.submissions.map { "\($0.name) \($0.files.count)\($0.doubt.isEmpty ? "" : "?")" }
+        )
+    }
+
+    @Test("the format follows from all names together, and the teacher can choose another")
+    func formats() throws {
+        let alike = ["hw_3_2027001_ash.raft", "hw_3_2027002_birch.raft"]
+        #expect(try divided(alike) == (.plain, ["hw_3_2027001_ash 1", "hw_3_2027002_birch 1"]))
+        #expect(try divided(alike, format: .canvas) == (.canvas, ["hw 2"]))
+        let anonymous = ["anon_Ab3_701_a.raft", "anon_Ab3_702_b.txt", "LATE_anon_x9Y_703_a.raft"]
+        #expect(try divided(anonymous) == (.canvas, ["anon Ab3 2", "anon x9Y 1"]))
+        let attempts = ["z_ash", "birch"].flatMap { user in
+            [".txt", "_a.raft"].map { "HW_1_\(user)_attempt_2027-03-01-22-00-00\($0)" }
+        }
+        #expect(try divided(attempts) == (.blackboard, ["birch 1", "z_ash 1"]))
+        #expect(try divided(["A/ann.raft", "A/bob.raft", "B/cy.raft"]) == (.plain, ["A 2?", "B 1"]))
+    }
+
+    @Test("any other system works by the list's IDs and names in the paths, and the rest is doubted")
+    func search() throws {
+        let list = "Name,ID\nZoe Ash,2027001\nKim Lee,2027002\nKim Lee,2027003\nBo Tom Birch,2027004\nDi Dill,2027005"
+        let paths = [
+            "A/hw3-ash_zoe.raft", "A/Kim Lee (2027003)/a.raft", "B/77-12 - Bo Birch - Mar 1/a.raft", "B/unknown.raft",
+        ]
+        let students = ["Bo Tom Birch 1", "Di Dill 0", "Kim Lee 0", "Kim Lee 1", "unknown 1?", "Zoe Ash 1"]
+        #expect(try divided(paths, list: list) == (.list, students))
+        let similar = "Anna Schmidt\nMaria Schmidt\nJörg Müller\nJosé García"
+        let files = ["Anna Maria Schmidt.raft", "Mueller_Joerg_7/a.raft", "Jose Garcia/from Anna Schmidt.raft"]
+        #expect(
+            try divided(files, list: similar).students
+                == ["Anna Maria Schmidt 1?", "Anna Schmidt 0", "José García 1", "Jörg Müller 1", "Maria Schmidt 0"])
+    }
+
+    @Test("every file belongs to a submission, and every student of the list has a row")
+    func nothingIsLost() throws {
+        let list = "Name,ID\nZoe Ash,11\nKim Lee,12\nKim Lee,13\nBo Birch,2027004"
+        let names = [
+            "Zoe Ash_11_assignsubmission_file", "Kim Lee_7_assignsubmission_file", "leekim_12_901_a.raft", "Kim Lee",
+            "a_b_attempt_2027-03-01-22-00-00_c", "2027004", "all", "hw_3_2027004_x", "Zoe Ash",
+        ]
+        var generator = Generator(seed: 1)
+        for _ in Effort.rounds(200, thorough: 5_000) {
+            let files = (0...generator.below(6)).map { number in
+                HandedFile(path: names.shuffled(using: &generator).prefix(Int(generator.below(3))) + ["\(number).raft"])
+            }
+            let divided = try ClassFiles(files, format: nil, roster: Roster(list))
+            #expect(Set(divided.submissions.flatMap(\.files).map(\.path)) == Set(files.map(\.path)))
+            #expect(divided.submissions.count >= 4)
+            let listed = divided.submissions.compactMap(\.listed)
+            #expect(Set(listed).count == listed.count)
+        }
+    }
+
+    @Test(
+        "names in Windows' code pages are read",
+        arguments: [
+            ([0x47, 0x72, 0x6f, 0xe1], "Groß"), ([0x4a, 0x6f, 0xc6, 0x6f], "João"),
+            ([0x88, 0xa2, 0xa0, 0xad], "Иван"),
+        ] as [([UInt8], String)])
+    func codePages(bytes: [UInt8], name: String) { #expect(CodePage(for: [bytes]).decoded(bytes) == name) }
 
     @Test("a damaged archive is refused or read, and never yields more than it has declared")
     func damage() throws {

@@ -5,67 +5,36 @@ import Script
 
 /// The marks of a class: a table for the screen, one for a spreadsheet, and a page for each student.
 struct GradeBook {
-    private struct Row {
-        var submission: Submission
-        /// The file that counts.
-        var file = ""
-        var mark = Mark(.missing, "no file was handed in")
-        var isLate = false
-        /// The time at which that file was handed in.
-        var time: Date?
-        /// The name of its page of feedback.
-        var page = ""
-
-        /// Higher for the better of a student's files.
-        var rank: (Int, Int, Int) {
-            (-(Mark.Status.allCases.firstIndex(of: mark.status) ?? 0), mark.sum, isLate ? 0 : 1)
-        }
-        var result: String { mark.status.rawValue + (isLate ? ", late" : "") }
-        var remark: String { [mark.remark, submission.remark].filter { !$0.isEmpty }.joined(separator: "; ") }
-    }
-
     private let task: ChosenTask
-    private var rows: [Row] = []
-    private var notes: [String] = []
+    let format: ArchiveFormat
+    let roster: Roster?
+    private(set) var rows: [GradeRow] = []
+    /// Sentences about what the teacher must know before using the grades.
+    private var warnings: [String]
+    /// The number of scripts that an earlier call has played.
+    private let earlier: Int
 
-    /// The number of a student's files that are played.
-    private static let filesMax = 10
-
-    init(_ submissions: [Submission], due: Date?, by marking: Marking) throws {
+    init(_ files: ClassFiles, roster: Roster?, due: Date?, by marking: Marking) throws {
         task = marking.task
-        let texts = submissions.map { submission in
-            let scripts = submission.files.filter {
-                $0.name.lowercased().contains(".raft") || $0.name.hasSuffix("text.html")
-            }
-            return (scripts.isEmpty ? submission.files : scripts).prefix(GradeBook.filesMax).map { file in
-                (file: file, text: Result { try HandedText.script(in: file) })
-            }
-        }
-        let (marks, earlier) = try marking.marks(of: Set(texts.joined().compactMap { try? $0.text.get() }))
+        format = files.format
+        self.roster = roster
+        warnings = files.notes
+        let candidates = files.submissions.map(GradeRow.candidates)
+        let (marks, earlier) = try marking.marks(of: Set(candidates.joined().compactMap { try? $0.text.get() }))
+        self.earlier = earlier
         var pages: Set<String> = []
-        for (submission, files) in zip(submissions, texts) {
-            let marked = files.map { file, text in
-                let time = submission.time ?? file.changed
-                let isOverdue = due.flatMap { due in time.map { $0 >= due + 1 } } ?? false
-                var row = Row(submission: submission, file: file.path.joined(separator: "/"), time: time)
-                row.isLate = submission.isMarkedLate || file.isMarkedLate || isOverdue
-                do { row.mark = marks[try text.get()] ?? row.mark } catch {
-                    row.mark = Mark(.unreadable, "the file can't be read: \(error)")
-                }
-                return row
-            }
-            var row = marked.max { $0.rank < $1.rank } ?? Row(submission: submission)
-            if marked.count > 1 {
-                row.submission.remark += (submission.remark.isEmpty ? "" : "; ") + "the best of \(marked.count) files"
-            }
+        for (submission, candidates) in zip(files.submissions, candidates) {
+            var row = GradeRow(submission, candidates, marks: marks, due: due)
             row.page = GradeBook.pageName(of: submission, besides: &pages)
             rows.append(row)
         }
-        if earlier > 0 { notes.append("An earlier call had played \(earlier.of("script", "scripts")).") }
-        let undated = submissions.count { !$0.files.isEmpty && $0.time ?? $0.files[0].changed == nil }
+        let undated = rows.count { $0.file != nil && $0.file?.changed == nil }
         if due != nil, undated > 0 {
-            notes.append(
+            warnings.append(
                 "--due doesn't apply to \(undated.of("student", "students")), whose files have no time of handing in.")
+        }
+        if let table = roster?.table, table.isMoodleWorksheet, table.titles[0] != "Identifier" {
+            warnings.append("Late files aren't marked, because the worksheet's status is read only in English.")
         }
     }
 
@@ -89,7 +58,7 @@ struct GradeBook {
             let (submission, mark) = (row.submission, row.mark)
             let points = goals.indices.map { mark.points.dropFirst($0).first == true ? "1" : "0" }
             let result = ["\(mark.sum)", "\(goals.count)", mark.status.rawValue, row.isLate ? "late" : ""]
-            let rest = [row.remark, row.time.map(DueTime.text) ?? "", row.file, row.page]
+            let rest = [row.remark, row.file?.changed.map(DueTime.text) ?? "", row.path, row.page]
             return ([submission.name, submission.id] + result + points + rest).map { Glyph.line($0) }
         }
         try Files.write(
@@ -102,26 +71,46 @@ struct GradeBook {
                 try? FileManager.default.removeItem(atPath: path)
             }
         }
-        for row in rows {
-            let head = [
-                "Task:    \(task.heading)", "Student: \(row.submission.name)",
-                "File:    \(row.file.isEmpty ? "none" : row.file)",
-                "Result:  \(row.result), \(row.mark.sum) of \(goals.count.of("point", "points"))", "",
-            ]
-            try Files.write((head + row.mark.lines).map { Glyph.line($0) + "\n" }.joined(), to: "\(folder)/\(row.page)")
+        for row in rows { try Files.write(feedback(for: row), to: "\(folder)/\(row.page)") }
+    }
+
+    /// Returns a student's page.
+    func feedback(for row: GradeRow) -> String {
+        let head = [
+            "Task:    \(task.heading)", "Student: \(row.submission.name)",
+            "File:    \(row.file == nil ? "none" : row.path)",
+            "Result:  \(row.result), \(row.mark.sum) of \(task.script.goals.count.of("point", "points"))", "",
+        ]
+        return (head + row.mark.lines).map { Glyph.line($0) + "\n" }.joined()
+    }
+
+    /// The format, and everything that the teacher must check.
+    private var account: [String] {
+        let files = Set(rows.flatMap(\.submission.files).map(\.path)).count
+        let doubts = rows.filter { !$0.submission.doubt.isEmpty }.map { row in
+            "  \(row.submission.name)\(row.file == nil ? "" : " (\(row.path))"): \(row.submission.doubt)"
         }
+        let isUnsure = roster != nil && rows.contains { $0.submission.listed == nil && $0.file != nil }
+        let missing = isUnsure && rows.contains { $0.mark.status == .missing }
+        return ["Format: \(format.title), with \(files.of("file", "files")). --format chooses another."]
+            + (warnings + (doubts.isEmpty ? [] : ["Check these:"]) + doubts).map(Glyph.line)
+            + (missing ? ["A student who seems to be missing may have handed in one of these."] : [])
     }
 
     /// The lines for the screen.
     var table: [String] {
         let goals = task.script.goals
         let numbers = goals.indices.map { "\($0 + 1)" }
+        let namesakes = Dictionary(rows.map { ($0.submission.name, 1) }, uniquingKeysWith: +)
         let cells =
             [["student"] + numbers + ["points", "result", ""]]
             + rows.map { row in
                 let points = goals.indices.map { row.mark.points.dropFirst($0).first.map { $0 ? "1" : "0" } ?? "-" }
-                let name = Glyph.line(String(row.submission.name.prefix(28)))
-                return [name] + points + ["\(row.mark.sum)/\(goals.count)", row.result, String(row.remark.prefix(120))]
+                let id = namesakes[row.submission.name] == 1 ? "" : " \(row.submission.id)"
+                let name = Glyph.line(String(row.submission.name.prefix(28) + id.prefix(28)))
+                return [name] + points + [
+                    "\(row.mark.sum)/\(goals.count)", row.result, Glyph.line(String(row.remark.prefix(120))),
+                ]
             }
         let widths = cells[0].indices.map { column in cells.map { Glyph.width(of: $0[column]) }.max() ?? 0 }
         let lines = cells.map { row in
@@ -130,7 +119,15 @@ struct GradeBook {
         }
         let counts = Mark.Status.allCases.map { status in (rows.count { $0.mark.status == status }, status.rawValue) }
         let sums = (counts + [(rows.count(where: \.isLate), "late")]).filter { $0.0 > 0 }.map { "\($0) \($1)" }
-        return [task.heading, ""] + zip(numbers, goals).map { "\($0)  \($1)" } + [""] + lines
-            + ["", "\(rows.count.of("student", "students")): \(sums.joined(separator: ", "))."] + notes
+        let doubts = rows.count { !$0.submission.doubt.isEmpty }
+        let ending = [
+            "\(rows.count.of("student", "students")): \(sums.joined(separator: ", ")).",
+            doubts > 0 ? "Check the \(doubts.of("row", "rows")) listed at the top." : nil,
+            earlier > 0 ? "An earlier call had played \(earlier.of("script", "scripts"))." : nil,
+        ]
+        let parts = [
+            [task.heading] + account, zip(numbers, goals).map { "\($0)  \($1)" }, lines, ending.compactMap { $0 },
+        ]
+        return Array(parts.joined(separator: [""]))
     }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Canvas
 import Essentials
 import Script
 
@@ -18,7 +19,7 @@ struct GradeScript: ParsableCommand {
     var task: String
 
     @Argument(
-        help: "A script, - for standard input, a folder, or a zip archive of Moodle, Canvas or Gradescope.",
+        help: "A script, - for standard input, a folder, or a zip archive such as Moodle's or Canvas's.",
         completion: .file())
     var file: String
 
@@ -30,15 +31,26 @@ struct GradeScript: ParsableCommand {
     var to: String?
 
     @Option(
-        help: ArgumentHelp("A list or CSV table of all students, to find the missing ones.", valueName: "file"),
+        help: ArgumentHelp(
+            "A list or CSV table of all students. The table comes back with the grades.", valueName: "file"),
         completion: .file())
     var students: String?
+
+    @Option(help: ArgumentHelp("The title of that table's column for the grades.", valueName: "title"))
+    var column: String?
+
+    @Option(help: "How the names of a class's files identify the students (default: decided from the names).")
+    var format: ArchiveFormat?
 
     @Option(help: ArgumentHelp("Mark files after this time as late, such as \"2027-03-01 23:59\".", valueName: "time"))
     var due: String?
 
     func validate() throws {
         if to?.isEmpty == true { throw ValidationError("--to is empty: name a folder.") }
+        if students == nil, column != nil || format == .list {
+            throw ValidationError(
+                "--\(column == nil ? "format list" : "column") needs --students: name the class list.")
+        }
         if let due, DueTime.date(due) == nil {
             throw ValidationError("--due is a time like \"2027-03-01 23:59\", not '\(due)'.")
         }
@@ -48,8 +60,8 @@ struct GradeScript: ParsableCommand {
         let task = try ChosenTask(task, variant)
         if HandedFile.isCollection(file) { return try gradeClass(with: task) }
         let student = try Script.read(file, nodes: task.script.nodes ?? Script.defaultNodes)
-        guard to == nil, students == nil, due == nil else {
-            throw ValidationError("--to, --students and --due are for a folder or a zip archive.")
+        guard to == nil, students == nil, due == nil, format == nil else {
+            throw ValidationError("--to, --students, --format and --due are for a folder or a zip archive.")
         }
         let assessment = try task.assess(student)
         var lines = assessment.lines
@@ -72,28 +84,29 @@ struct GradeScript: ParsableCommand {
             throw ValidationError("--to is the folder with the students' files: name another one.")
         }
         let roster = try students.map(roster)
-        var submissions = try Submission.all(of: HandedFile.all(in: file, excluding: own), among: roster)
-        guard !submissions.isEmpty else {
+        let grades = try roster.flatMap {
+            try GradeImport($0.table, column: column, task: task.script.title ?? name, goals: task.script.goals.count)
+        }
+        let files = try ClassFiles(HandedFile.all(in: file, excluding: own), format: format, roster: roster)
+        guard files.hasSubmissions else {
             throw Failure("\(file) has no files: name the folder with the students' files")
         }
-        submissions = roster?.completing(submissions) ?? submissions
-        let record = "\(folder)/\(Marking.fileName)"
-        if !FileManager.default.fileExists(atPath: record) {
-            try Files.requireReplaceable("\(folder)/grades.csv", beginningWith: "\u{feff}student,", "a table of grades")
-        }
+        try GradeBook.requireOwn(folder)
         do {
             try FileManager.default.createDirectory(atPath: "\(folder)/feedback", withIntermediateDirectories: true)
         } catch { throw Failure("can't create the folder \(folder) for the results: name another one with --to") }
-        let book = try GradeBook(submissions, due: due.flatMap(DueTime.date), by: Marking(task: task, record: record))
+        let marking = Marking(task: task, record: "\(folder)/\(Marking.fileName)")
+        let book = try GradeBook(files, roster: roster, due: due.flatMap(DueTime.date), by: marking)
         try book.write(to: folder)
-        Console.print(
-            book.table + ["The table is in \(folder)/grades.csv, and the students' pages are in \(folder)/feedback."])
+        let imports = try book.writeImports(grades, to: folder)
+        let place = "The table is in \(folder)/grades.csv, and the students' pages are in \(folder)/feedback."
+        Console.print(book.table + [place] + imports.map(Glyph.line))
     }
 
     private func roster(in path: String) throws -> Roster {
         let bytes = try Files.bytes(path, max: Files.textBytesMax)
         let roster = Roster(HandedText.decoded(bytes))
-        guard !ZipArchive.isArchive(bytes), !roster.isEmpty else {
+        guard !ZipArchive.isArchive(bytes), !roster.students.isEmpty else {
             throw Failure("\(path) is not a list of students: save it as CSV, or as text with a name in each line")
         }
         return roster

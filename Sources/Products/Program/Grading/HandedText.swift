@@ -13,7 +13,19 @@ enum HandedText {
     ]
 
     /// The endings that are not part of a student's name.
-    static let endings = formats.flatMap(\.endings) + [".raft", ".txt", ".text", ".html", ".md"]
+    private static let endings = formats.flatMap(\.endings) + [".raft", ".txt", ".text", ".html", ".md"]
+
+    /// Returns a file's name without these endings. Windows adds one that its users don't see.
+    static func withoutEndings(_ name: String) -> String {
+        var parts = name.split(separator: ".")
+        while parts.count > 1, let last = parts.last, endings.contains(".\(last.lowercased())") { parts.removeLast() }
+        return parts.joined(separator: ".")
+    }
+
+    /// Returns true if a file's name is that of a document or a picture.
+    static func isNamedDocument(_ name: String) -> Bool {
+        formats.contains { $0.endings.contains(where: name.lowercased().hasSuffix) }
+    }
 
     /// Returns the script in a file.
     ///
@@ -25,6 +37,7 @@ enum HandedText {
             throw Failure(
                 named.map { "it is \($0.name): \(advice)" } ?? "it has more than \(bytesMax) bytes: shorten it")
         }
+        guard !name.hasSuffix("_link.html") else { throw Failure("it is a link to a web page: hand in the script") }
         let bytes = try file.contents()
         let isBinary = Files.inUTF8(bytes).contains(0)
         if let format = (isBinary ? named : nil) ?? formats.first(where: { bytes.starts(with: $0.mark) }) {
@@ -34,19 +47,18 @@ enum HandedText {
         return name.hasSuffix(".html") ? withoutMarkup(decoded(bytes)) : decoded(bytes)
     }
 
-    /// The letters from 128 on, as far as they differ from Latin-1: of Windows-1252, and of code page 437 for names in
-    /// zip archives.
-    static let (windows, dos) = ("€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ", "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»")
+    /// The characters of Windows-1252 from 128 on, as far as they differ from Latin-1.
+    private static let windows = "€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ"
 
-    /// Reads UTF-8 and UTF-16, and any other text with the letters of a code page.
-    static func decoded(_ bytes: [UInt8], otherwise letters: String = windows) -> String {
+    /// Reads UTF-8 and UTF-16, and any other text as Windows-1252.
+    static func decoded(_ bytes: [UInt8]) -> String {
         let text = Files.inUTF8(bytes)
         if let valid = String(
             validating: text.starts(with: [0xef, 0xbb, 0xbf]) ? text[3...] : text[...], as: UTF8.self)
         {
             return valid
         }
-        let upper = Array(letters)
+        let upper = Array(windows)
         return String(
             bytes.map { upper.indices.contains(Int($0) - 128) ? upper[Int($0) - 128] : Character(Unicode.Scalar($0)) })
     }
@@ -58,7 +70,7 @@ enum HandedText {
             let tag = index == 0 ? "" : part.prefix { $0 != ">" }
             let name = tag.prefix { $0.isLetter || $0.isNumber || $0 == "/" }.lowercased()
             if ["head", "h1", "/head", "/h1"].contains(name) { isHidden = !name.hasPrefix("/") }
-            if ["br", "br/", "/p", "/div", "/li", "/pre"].contains(name) { text += "\n" }
+            if ["br", "br/", "p", "/p", "div", "/div", "/li", "/pre"].contains(name) { text += "\n" }
             if !isHidden { text += index == 0 ? part : part.dropFirst(tag.count + 1) }
         }
         let signs = [

@@ -1,20 +1,32 @@
 /// Tables as CSV (RFC 4180).
 enum Spreadsheet {
-    /// Returns a table that spreadsheets open as UTF-8, and in which no cell is a formula.
-    static func text(of rows: [[String]]) -> String {
-        "\u{feff}" + rows.map { $0.map(cell).joined(separator: ",") + "\r\n" }.joined()
+    /// Returns a table that spreadsheets open as UTF-8.
+    ///
+    /// - Parameter guardsFormulas: Whether a cell that would be a formula gets an apostrophe before it.
+    static func text(of rows: [[String]], divider: Character = ",", guardsFormulas: Bool = true) -> String {
+        func cell(_ text: String) -> String {
+            let safe = guardsFormulas && text.first.map { "=+-@\t\r".contains($0) } == true ? "'" + text : text
+            let isPlain = !safe.unicodeScalars.contains { ",;\t\"\r\n".unicodeScalars.contains($0) }
+            return isPlain ? safe : "\"" + safe.replacing("\"", with: "\"\"") + "\""
+        }
+        return "\u{feff}" + rows.map { $0.map(cell).joined(separator: String(divider)) + "\r\n" }.joined()
     }
 
-    private static func cell(_ text: String) -> String {
-        let safe = text.first.map { "=+-@\t\r".contains($0) } == true ? "'" + text : text
-        let isPlain = !safe.unicodeScalars.contains { ",;\"\r\n".unicodeScalars.contains($0) }
-        return isPlain ? safe : "\"" + safe.replacing("\"", with: "\"\"") + "\""
-    }
-
-    /// Returns the rows that aren't empty. The first line shows whether commas, semicolons or tabs divide the cells.
-    static func rows(in text: String) -> [[String]] {
+    /// Returns the comma, the semicolon or the tab, whichever the first line has most.
+    static func divider(in text: String) -> Character {
         let first = text.prefix { !$0.isNewline }
-        let divider = [",", ";", "\t"].max { one, other in first.count { $0 == one } < first.count { $0 == other } }
+        return [",", ";", "\t"].max { one, other in first.count { $0 == one } < first.count { $0 == other } } ?? ","
+    }
+
+    /// Returns a cell with single spaces between its words.
+    static func trimmed(_ cell: String) -> String { cell.split(whereSeparator: \.isWhitespace).joined(separator: " ") }
+
+    /// Returns the rows that aren't empty, with trimmed cells.
+    static func rows(in text: String) -> [[String]] { verbatimRows(in: text).map { $0.map(trimmed) } }
+
+    /// Returns the rows that aren't empty, with their cells as they are.
+    static func verbatimRows(in text: String) -> [[String]] {
+        let divider = divider(in: text)
         var (rows, row, cell, isQuoted, before) = ([[String]](), [String](), "", false, Character?.none)
         var quotesLeft = text.count { $0 == "\"" }
         for letter in text + "\n" {
@@ -27,10 +39,10 @@ enum Spreadsheet {
             } else if isQuoted || letter != divider && !letter.isNewline {
                 cell.append(letter)
             } else {
-                row.append(cell.split(whereSeparator: \.isWhitespace).joined(separator: " "))
+                row.append(cell)
                 cell = ""
                 guard letter.isNewline else { continue }
-                if row.contains(where: { !$0.isEmpty }) { rows.append(row) }
+                if row.contains(where: { !$0.allSatisfy(\.isWhitespace) }) { rows.append(row) }
                 row = []
             }
         }

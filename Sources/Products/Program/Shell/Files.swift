@@ -80,8 +80,9 @@ enum Files {
     /// Replaces a file's content. After a failure, the file is as it was before.
     ///
     /// - Throws: ``WriteError``.
-    static func write(_ text: String, to path: String) throws {
-        let bytes = Array(text.utf8)
+    static func write(_ text: String, to path: String) throws { try write(bytes: Array(text.utf8), to: path) }
+
+    static func write(bytes: [UInt8], to path: String) throws {
         do throws(SystemError) {
             if try replace(path, with: bytes) { return }
             let file = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o666)

@@ -7,13 +7,23 @@ struct HandedFile {
     var path: [String]
     var isFolder = false
     var size = 0
-    /// The time of its last change; `nil` in an archive, whose times are often those of the download.
+    /// The time at which it was handed in, or else last changed. An archive's own times are often those of the download.
     var changed: Date?
     /// True if its name has Canvas's mark for late files.
     var isMarkedLate = false
     var contents: () throws -> [UInt8] = { [] }
 
     var name: String { path.last ?? "" }
+
+    /// True if its name is that of a script, perhaps with an ending that an editor has added.
+    var isNamedScript: Bool { name.lowercased().firstRange(of: ".raft") != nil && !HandedText.isNamedDocument(name) }
+
+    /// Returns true for a file about the others, beside the students' files at this depth.
+    func isReadMe(at depth: Int) -> Bool {
+        path.count <= depth + 1 && !isFolder
+            && ["readme", "index"].contains(HandedText.withoutEndings(name).lowercased())
+            && !isNamedScript
+    }
 
     private static let countMax = ZipArchive.membersMax
     /// The size of the largest archive within the folder or the archive.
@@ -121,9 +131,9 @@ struct HandedFile {
         }
     }
 
-    /// Whether the file is a system's, an editor's, or about the others.
+    /// Whether the file is a system's or an editor's.
     private static func isLitter(_ name: String) -> Bool {
-        name.hasPrefix(".") && name != ".raft" || name.lowercased().hasPrefix("readme") || name.hasPrefix("~$")
+        name.hasPrefix(".") && name != ".raft" || name.hasPrefix("~$")
             || name.hasSuffix("~")
             || ["__MACOSX", "Thumbs.db", "desktop.ini"].contains(name)
     }
