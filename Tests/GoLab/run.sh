@@ -53,6 +53,13 @@ expect "a lab that can't be built" "[12]" "failed before any test started" "$bin
 cp "$lab/raft/raft.go" "$copy/raft/raft.go"
 cp "$lab/../Released/7f972f3/labrpc.go" "$copy/labrpc/labrpc.go"
 MISTAKE=two-votes expect "a network without processReq" 1 "TestElection: BROKEN" "$binary" go test -run Election
+cp "$lab/labrpc/labrpc.go" "$copy/labrpc/labrpc.go"
+sed -i 's/^package labrpc/package wire/' "$copy/labrpc/labrpc.go"
+sed -i 's/labrpc\./wire./g' "$copy"/raft/*.go
+echo "field Raft.RequestVote Typo none" >"$TMPDIR/dialect"
+expect "a network with another name, and its dialect" 1 "^field Raft.RequestVote Term term" \
+    "$binary" go --print-dialect --dialect "$TMPDIR/dialect" test -run Fails
+grep -q "names Raft.RequestVote.Typo" "$TMPDIR/output" || { echo "FAILED: an unused correction isn't reported"; failures=1; }
 cd "$lab"
 expect "a package without labrpc" 2 "don't use the package labrpc" "$binary" go test -run Election
 [ "$(git status --porcelain -- "$lab")" = "$before" ] && echo "ok: the checkout stays as it is" || { echo "FAILED: files changed"; failures=1; }

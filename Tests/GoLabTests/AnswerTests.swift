@@ -59,7 +59,7 @@ struct AnswerTests {
             return shown
         }
 
-        var gaps: Set<String> { recording.test.audit.safety.gaps }
+        var gaps: Set<String> { recording.test.audit.safety.gaps.union(recording.test.forEachEvent { _ in }) }
     }
 
     @Test("a vote for an older log is a finding, unless another leader may have cut the voter's log")
@@ -239,6 +239,16 @@ struct AnswerTests {
         #expect(lab.finding == nil && lab.gaps.count == 1)
         for candidate in [0, 2] { lab.vote(candidate, 1, term: 2) }
         #expect(lab.finding?.rules == [.voteOncePerTerm])
+    }
+
+    @Test("a previous term of 0 for an entry that was sent is the lab's mistake")
+    func lostTerm() {
+        var lab = Lab()
+        lab.append(0, 1, term: 1, [1, 1])
+        lab.append(0, 1, term: 1, after: (2, 0))
+        #expect(lab.finding == nil, "heartbeats may leave it unset")
+        lab.append(0, 1, term: 1, after: (2, 0), [1])
+        #expect(lab.finding?.sentence.contains("entry 2 is of term 0") == true && lab.gaps.isEmpty)
     }
 
     @Test("a late message explains a lost entry only until the leader has sent that entry again")

@@ -10,7 +10,8 @@ struct LastMomentsTests {
         var recording = recording
         recording.wait(until: second)
         recording.add(#""end":"other","server":0"#)
-        return recording.test(printed: [TestLine(at: second * 1_000_000_000, text: "--- FAIL: TestX")]).lastMoments()
+        return recording.test(printed: [TestLine(at: second * 1_000_000_000, text: "--- FAIL: TestX")]).failure()
+            .sentences
     }
 
     private static func elect(_ node: Int, term: Int, granted: Bool? = true, in recording: inout Recording) {
@@ -98,7 +99,8 @@ struct LastMomentsTests {
         }
         let test = recording.test(printed: [TestLine(at: 4_000_000_000, text: "--- FAIL: TestX")])
         #expect(try #require(test.events().lastMoment).at < Instant(nanoseconds: 1000))
-        #expect(test.lastMoments().first?.hasPrefix("at the end, n1 led term 1") == true)
+        #expect(
+            test.failure().servers.contains { $0.hasPrefix("  n1 (server 0): led term 1") && !$0.contains("stopped") })
     }
 
     @Test("the silence after the last message counts, unless messages weren't understood")
@@ -106,7 +108,7 @@ struct LastMomentsTests {
         var recording = Recording(servers: 3)
         Self.elect(0, term: 1, in: &recording)
         let failure = [TestLine(at: 9_000_000_000, text: "--- FAIL: TestX")]
-        #expect(recording.test(printed: failure).lastMoments().first?.hasPrefix("no node has led") == true)
+        #expect(recording.test(printed: failure).failure().sentences.first?.hasPrefix("no node has led") == true)
         recording.call(0, 1, "Raft.Sync", #"{"X":1}"#, nil)
         #expect(Self.sentences(recording).isEmpty)
     }

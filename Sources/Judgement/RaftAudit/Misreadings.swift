@@ -22,9 +22,12 @@ struct Misreadings: Sendable {
     /// True once an index was read both as an entry and as the place before all entries.
     var areIndicesUnclear: Bool { firstEntry <= beginning }
 
+    /// Returns true if a message has shown an entry at this index or before it.
+    func isEntry(_ index: LogIndex) -> Bool { index >= firstEntry }
+
     mutating func noteIndices(of message: RecordedMessage) {
         guard let previous = message.previous else { return }
-        if previous.term == .zero { beginning = max(beginning, previous.index) }
+        if previous.term == .zero, !isEntry(previous.index) { beginning = max(beginning, previous.index) }
         if previous.term > .zero { firstEntry = min(firstEntry, previous.index) }
         if message.entries?.isEmpty == false { firstEntry = min(firstEntry, previous.index.next) }
     }
@@ -75,5 +78,5 @@ struct Withdrawals: Sendable {
 }
 
 extension Finding {
-    var restsOnIndices: Bool { property != .electionSafety && rules != [.voteOncePerTerm] }
+    var restsOnIndices: Bool { property != .electionSafety && !rules.contains(.voteOncePerTerm) }
 }

@@ -51,6 +51,8 @@ struct WireAudit: Sendable {
         var acknowledged = LogPosition.zero
         /// The last entry covered by any snapshot that was sent to it.
         var snapshot = LogIndex.zero
+        /// The event of its last start.
+        var started: UInt64 = 0
     }
 
     /// The change of a key, as reported by a member's store.
@@ -80,6 +82,7 @@ struct WireAudit: Sendable {
             misreadings.count(sent.message, breaking: broken)
         case .node(let node, _, .started(let started)):
             if seesDisks { start(node, started) } else { renew(node, started.incarnation) }
+            nodes[node, default: Node()].started = sequence
             answers?.start(node, started.incarnation, sequence: sequence)
         case .node(let node, _, .raft(.appended(let appended))): if seesDisks { append(appended, to: node) }
         case .node(let node, _, .applied(let applied)): apply(applied, on: node)
@@ -165,12 +168,15 @@ struct WireAudit: Sendable {
         // A candidate's vote for itself is seen only in its requests.
         let given = other.node == voter ? candidate : other.node
         let isOwn = other.node == voter || candidate == voter
-        find(
-            .promise,
+        let sentence =
             isOwn
-                ? FindingSentence.candidateVote(of: voter, for: given, in: term)
-                : FindingSentence.twoVotes(of: voter, for: other.node, and: candidate, in: term),
-            nodes: [voter, other.node, candidate], rules: [.voteOncePerTerm], after: other)
+            ? FindingSentence.candidateVote(of: voter, for: given, in: term)
+            : FindingSentence.twoVotes(of: voter, for: other.node, and: candidate, in: term)
+        let hasRestarted = nodes[voter]?.started ?? 0 > other.sequence
+        find(
+            .promise, sentence + (hasRestarted ? ", with a restart between the two votes" : ""),
+            nodes: [voter, other.node, candidate],
+            rules: (hasRestarted ? [.persistBeforeReply] : []) + [.voteOncePerTerm], after: other)
     }
 
     private func isRecent(_ term: Term, in present: Term) -> Bool {
@@ -208,7 +214,10 @@ struct WireAudit: Sendable {
             for entry in message.entries ?? [] {
                 let previous = position.term
                 position = LogPosition(term: entry.term, index: position.index.next)
-                note(position, after: previous, holding: entry.content, on: leader, leaderOf: term)
+                // A wrong term 0 is reported once, and says nothing about the entries after it.
+                note(
+                    position, after: previous > .zero ? previous : nil, holding: entry.content, on: leader,
+                    leaderOf: term)
             }
         }
         if let commit = message.commit { self.commit(upTo: commit, by: leader, in: term) }
@@ -220,6 +229,10 @@ struct WireAudit: Sendable {
         _ position: LogPosition, after previous: Term? = nil, holding content: ObservedEntry.Content? = nil,
         on node: NodeID, leaderOf term: Term
     ) {
+        if position.term == .zero, !seesDisks, misreadings.isEntry(position.index) {
+            let sentence = "\(node) says that entry \(position.index) is of term 0, but terms begin with 1"
+            return find(.logMatching, sentence, entry: position.index, nodes: [node])
+        }
         if entries.hasForgotten(position.index) { return verdict.unchecked += position.index > .zero ? 1 : 0 }
         verdict.judged.insert(.logMatching)
         verdict.judged.insert(.leaderAppendOnly)

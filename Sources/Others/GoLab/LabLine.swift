@@ -29,6 +29,9 @@ struct LabLine {
     var message: [UInt8]?
     var isJSON: Bool
 
+    /// Returns the name of the answers to a method.
+    static func answerName(of method: String) -> String { "\(method) reply" }
+
     /// `nil` if the line is no JSON, or has no time.
     init?(_ line: some Collection<UInt8>) {
         guard let value = JSONValue(line), let time = value["at"]?.int else { return nil }

@@ -1,23 +1,116 @@
 import OutsideView
 
-/// Decodes and reads the messages of a recording.
+/// Decodes the messages of a recording in its dialect.
 ///
 /// Most messages are repeated: heartbeats, their answers, and long lists of entries for a follower that can't be reached.
 /// So a cache saves most of the check's time.
 struct LabMessages {
-    private var reader = MessageReader()
-    /// The type definitions that the recording has by their numbers.
-    private var types: [Int: GobReader] = [:]
-    private var cache: [Key: Reading] = [:]
+    let dialect: Dialect
+    var bodies = LabBodies()
+    private var cache = LabCache<Reading>()
     private(set) var indices = OwnIndices()
-    /// The kinds of requests that were answered with a "yes". Pre-votes don't count.
-    private var accepted: Set<RequestKind> = []
 
-    private struct Reading {
-        var message: ReadMessage
-        /// True if it has several Boolean fields, and one of them is true.
-        var maySayYes: Bool
+    init(_ dialect: Dialect) { self.dialect = dialect }
+
+    mutating func request(_ line: LabLine, named name: String) -> Reading {
+        let reading = read(line, named: name, answering: nil)
+        guard indices.mismatch != nil, let message = reading.message else { return reading }
+        return .message(message.withoutLog)
     }
+
+    mutating func answer(_ line: LabLine, named name: String, to kind: RequestKind) -> Reading {
+        read(line, named: name, answering: kind)
+    }
+
+    private mutating func read(_ line: LabLine, named name: String, answering kind: RequestKind?) -> Reading {
+        if let known = cache[line, name, kind] { return known }
+        guard let body = bodies.body(of: line) else { return .unknown }
+        let reading = kind.map { dialect.answer(body, named: name, to: $0) } ?? dialect.request(body, named: name)
+        if let message = reading.message { indices.compare(message, with: body) }
+        cache[line, name, kind] = reading
+        return reading
+    }
+}
+
+/// Learns the dialect of a recording from its calls.
+struct LabDialect {
+    private var learner: DialectLearner
+    private let corrections: DialectCorrections
+    private var bodies = LabBodies()
+    private var requests = LabCache<Call?>()
+    private var answers = LabCache<Bool>()
+    /// The calls without an answer.
+    private var open: [Int: Call] = [:]
+    private var hasRaftService = false
+
+    private struct Call {
+        var name: String
+        var kind: RequestKind
+        var isPreVote: Bool
+    }
+
+    init(_ corrections: DialectCorrections) {
+        self.corrections = corrections
+        learner = DialectLearner(corrections)
+    }
+
+    var dialect: Dialect { learner.finalDialect }
+
+    /// - Parameter servers: The servers according to the lines up to this one.
+    mutating func add(_ line: LabLine, _ servers: LabServers) {
+        guard let number = line.call else { return bodies.learnTypes(from: line) }
+        if servers.hasRaftService, !hasRaftService {
+            // The calls so far were those of other services.
+            hasRaftService = true
+            learner = DialectLearner(corrections)
+            open = [:]
+        }
+        if line.ok == nil {
+            guard let name = line.method, servers.isRaft(name) else { return }
+            open[number] = learn(request: line, named: name)
+        } else if let call = open.removeValue(forKey: number), line.ok == true {
+            learn(answer: line, to: call)
+        }
+    }
+
+    private mutating func learn(request line: LabLine, named name: String) -> Call? {
+        if let known = requests[line, name, nil] { return known }
+        guard let body = bodies.body(of: line) else { return nil }
+        let call = learner.learn(request: body, named: name).map { kind in
+            let isPreVote = kind == .vote && learner.dialect.request(body, named: name).message?.isPreVote == true
+            return Call(name: name, kind: kind, isPreVote: isPreVote)
+        }
+        requests[line, name, nil] = .some(call)
+        return call
+    }
+
+    private mutating func learn(answer line: LabLine, to call: Call) {
+        let name = LabLine.answerName(of: call.name)
+        guard answers[line, name, call.kind] != call.isPreVote, let body = bodies.body(of: line) else { return }
+        learner.learn(answer: body, named: name, to: call.kind, isPreVote: call.isPreVote)
+        answers[line, name, call.kind] = call.isPreVote
+    }
+}
+
+/// Decodes the bytes of recorded calls.
+struct LabBodies {
+    /// The type definitions that the recording has, by their numbers.
+    private var types: [Int: GobReader] = [:]
+
+    mutating func learnTypes(from line: LabLine) {
+        guard let number = line.types else { return }
+        types[number, default: GobReader()].learnTypes(line.message ?? [])
+    }
+
+    mutating func body(of line: LabLine) -> JSONValue? {
+        let bytes = line.message ?? []
+        return line.isJSON ? JSONValue(bytes) : types[line.types ?? 0, default: GobReader()].value(bytes)
+    }
+}
+
+/// A value for each of the latest messages.
+private struct LabCache<Value> {
+    private var values: [Key: Value] = [:]
 
     private struct Key: Hashable {
         var name: String
@@ -29,53 +122,13 @@ struct LabMessages {
         func hash(into hasher: inout Hasher) { bytes.withUnsafeBytes { hasher.combine(bytes: $0) } }
     }
 
-    private static let cacheMax = 100
+    private static var countMax: Int { 100 }
 
-    /// The messages that aren't understood, each with the reason.
-    var gaps: [String: String] { reader.gaps }
-    var hasSentEntries: Bool { reader.hasSentEntries }
-
-    mutating func learnTypes(_ number: Int, from line: LabLine) {
-        types[number, default: GobReader()].learnTypes(line.message ?? [])
-    }
-
-    /// Returns `nil` if the request isn't understood.
-    mutating func request(_ line: LabLine, named name: String) -> ReadMessage? {
-        guard var request = read(line, named: name, answering: nil)?.message else { return nil }
-        if indices.mismatch != nil {
-            (request.previous, request.entries, request.commit, request.last) = (nil, nil, nil, nil)
+    subscript(line: LabLine, name: String, answered: RequestKind?) -> Value? {
+        get { values[Key(name: name, types: line.types, bytes: line.message ?? [], answered: answered)] }
+        set {
+            if values.count >= Self.countMax { values.removeAll(keepingCapacity: true) }
+            values[Key(name: name, types: line.types, bytes: line.message ?? [], answered: answered)] = newValue
         }
-        return request
-    }
-
-    /// Returns `nil` if the answer isn't understood.
-    mutating func answer(_ line: LabLine, named name: String, to kind: RequestKind, isPreVote: Bool) -> ReadMessage? {
-        guard let reading = read(line, named: name, answering: kind) else { return nil }
-        var answer = reading.message
-        guard !isPreVote else { return answer }
-        if answer.answer == true { accepted.insert(kind) }
-        // Of several fields, one that has never said yes may be the wrong one.
-        if reading.maySayYes, !accepted.contains(kind) { answer.answer = nil }
-        return answer
-    }
-
-    private mutating func read(_ line: LabLine, named name: String, answering kind: RequestKind?) -> Reading? {
-        let key = Key(name: name, types: line.types, bytes: line.message ?? [], answered: kind)
-        if let known = cache[key] { return known }
-        let body = line.isJSON ? JSONValue(key.bytes) : types[line.types ?? 0, default: GobReader()].value(key.bytes)
-        guard let body else { return nil }
-        let before = (reader.hasSentEntries, reader.lateKnowledge)
-        let message =
-            if let kind { reader.answer(body, named: name, to: kind) } else { reader.request(body, named: name) }
-        // The reader learns how the program counts. Then the same bytes can mean other indices.
-        if before != (reader.hasSentEntries, reader.lateKnowledge) || cache.count >= LabMessages.cacheMax {
-            cache.removeAll(keepingCapacity: true)
-        }
-        guard let message, case .object(let fields) = body else { return nil }
-        indices.compare(message, with: body)
-        let flags = fields.compactMap(\.value.bool)
-        let reading = Reading(message: message, maySayYes: flags.count > 1 && flags.contains(true))
-        cache[key] = reading
-        return reading
     }
 }

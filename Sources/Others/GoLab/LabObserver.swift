@@ -5,11 +5,14 @@ import RaftEvents
 /// Derives events from the recorded calls of a test. Each call is a message and its answer.
 struct LabObserver {
     private var observer: ShapeObserver
-    private var reader = LabMessages()
+    private var reader: LabMessages
     private let servers: LabServers
     private let nodes: [LabName: NodeID]
     /// The latest term of any request.
     private var term = Term.zero
+    private var hasSentEntries = false
+    /// The ends of each node's present start.
+    private var ends: [NodeID: [LabName]] = [:]
     /// The server behind each end.
     private var receivers: [LabName: LabName] = [:]
     /// The ends that pass nothing on.
@@ -29,22 +32,39 @@ struct LabObserver {
         var to: NodeID
         var name: String
         var kind: RequestKind
-        var isPreVote: Bool
         /// Whether the sender was stopped before.
         var isStray: Bool
     }
 
     /// - Parameter nodes: The servers of one group.
-    init(_ servers: LabServers, nodes: [LabName: NodeID]) {
-        (self.servers, self.nodes) = (servers, nodes)
+    init(_ servers: LabServers, nodes: [LabName: NodeID], _ dialect: Dialect) {
+        self.servers = servers
+        self.nodes = nodes
+        reader = LabMessages(dialect)
         observer = ShapeObserver(nodes: nodes.count, engine: "Go lab")
         observer.emit(.clock(rate: 1))
+        if let conflict = dialect.numbering.conflict { noteGap("logs and commits, because \(conflict)") }
     }
 
     /// The messages that aren't understood, and other reasons why a rule can't be checked.
-    var gaps: Set<String> { Set(reader.gaps.map { "\($0.key) \($0.value)" } + [gap, indexGap].compactMap { $0 }) }
-    private var gap: String?
-    private var indexGap: String?
+    private(set) var gaps: Set<String> = []
+
+    private static let gapsMax = 20
+
+    /// The nodes that the test has taken off the network.
+    var disconnected: NodeSet {
+        NodeSet(ends.filter { !$0.value.isEmpty && $0.value.allSatisfy(disabled.contains) }.map(\.key))
+    }
+
+    private mutating func noteGap(_ reason: String) {
+        if gaps.count < LabObserver.gapsMax { gaps.insert(reason) }
+        observer.emit(.dropped(count: 1))
+    }
+
+    private mutating func noteGap(in name: String, _ reading: Reading) {
+        if case .unclear(let reason) = reading { return noteGap("\(name) \(reason)") }
+        noteGap("\(name) isn't understood")
+    }
 
     /// Returns the events since the last call.
     mutating func takeEvents() -> [Event] { observer.takeEvents() }
@@ -57,11 +77,10 @@ struct LabObserver {
     /// - Parameter time: In nanoseconds since the recording began.
     mutating func handle(_ line: LabLine, at time: Int64) {
         observer.advance(to: Instant(nanoseconds: time))
-        if line.isGap {
-            gap = "a part of the recording is missing"
-            observer.emit(.dropped(count: 1))
-        }
+        if line.isGap { noteGap("a part of the recording is missing") }
         if let server = line.up {
+            let life = LabServers.Life(server: server, number: starts[server] ?? 0)
+            if let node = nodes[server] { ends[node] = servers.ends(of: life) }
             starts[server, default: 0] += 1
             stopped.remove(server)
             if let node = nodes[server], !isRunning(node) { observer.start(node) }
@@ -70,7 +89,7 @@ struct LabObserver {
             stopped.insert(server)
             if let node = nodes[server] { observer.stop(node) }
         }
-        if let types = line.types, line.call == nil { reader.learnTypes(types, from: line) }
+        if line.call == nil { reader.bodies.learnTypes(from: line) }
         guard let call = line.call else { return handleEnd(line) }
         if line.ok != nil { finish(call, line) } else { begin(call, line) }
     }
@@ -92,11 +111,10 @@ struct LabObserver {
     /// Handles the beginning of a call.
     private mutating func begin(_ number: Int, _ line: LabLine) {
         guard let end = line.end, let name = line.method, servers.isRaft(name), let server = receivers[end],
-            let to = nodes[server]
+            let to = nodes[server], !reader.dialect.ignores(name)
         else { return }
         guard let owner = servers.owner(of: end), let from = nodes[owner.server] else {
-            gap = "\(name) was called over an end that belongs to no server"
-            return observer.emit(.dropped(count: 1))
+            return noteGap("\(name) was called over an end that belongs to no server")
         }
         // Skip a server's calls to itself. They contain nothing new.
         if from == to { return }
@@ -112,22 +130,17 @@ struct LabObserver {
         }
         // A server may run before the others can reach it.
         if !isStray, !isRunning(from) { observer.start(from) }
-        guard let request = reader.request(line, named: name) else {
-            if reader.gaps[name] == nil { gap = "\(name) isn't understood" }
-            return observer.emit(.dropped(count: 1))
-        }
-        if indexGap == nil, let mismatch = reader.indices.mismatch {
-            indexGap = "logs and commits after \(mismatch)"
-            observer.emit(.dropped(count: 1))
-        }
+        let hadMismatch = reader.indices.mismatch != nil
+        let reading = reader.request(line, named: name)
+        guard let request = reading.message else { return noteGap(in: name, reading) }
+        if !hadMismatch, let mismatch = reader.indices.mismatch { noteGap("logs and commits after \(mismatch)") }
         // An entry that was never sent can be of a leader that has crashed at once. But its election was recorded.
-        if request.kind == .vote, request.last?.term ?? .zero > term, !reader.hasSentEntries, gap == nil {
-            gap = "the servers had entries on their disks before the recording began"
-            observer.emit(.dropped(count: 1))
+        if request.kind == .vote, request.last?.term ?? .zero > term, !hasSentEntries, gaps.isEmpty {
+            noteGap("the servers had entries on their disks before the recording began")
         }
         term = max(term, request.term)
-        open[number] = Call(
-            from: from, to: to, name: name, kind: request.kind, isPreVote: request.isPreVote, isStray: isStray)
+        hasSentEntries = hasSentEntries || request.entries?.isEmpty == false
+        open[number] = Call(from: from, to: to, name: name, kind: request.kind, isStray: isStray)
         observer.send(request, named: name, event(of: number), from: from, to: to, isStray: isStray)
     }
 
@@ -140,13 +153,12 @@ struct LabObserver {
             return observer.lose(request, from: call.from, to: call.to, because: .unreachable)
         }
         observer.deliver(request, from: call.from, to: call.to)
-        let name = "\(call.name) reply"
-        let answer = reader.answer(line, named: name, to: call.kind, isPreVote: call.isPreVote)
+        let name = LabLine.answerName(of: call.name)
+        let reading = reader.answer(line, named: name, to: call.kind)
+        guard let answer = reading.message else { return noteGap(in: name, reading) }
         // Each answer in a recording has all its fields, so one of them must say yes or no.
-        guard let answer = answer, answer.answer != nil || call.kind == .snapshot else {
-            let reason = answer == nil ? "isn't understood" : "has no field that is known to say yes or no"
-            if reader.gaps[name] == nil { gap = "\(name) \(reason)" }
-            return observer.emit(.dropped(count: 1))
+        guard answer.answer != nil || call.kind == .snapshot else {
+            return noteGap("\(name) has no field that is known to say yes or no")
         }
         observer.send(answer, named: name, request + 1, to: request)
         if call.isStray {

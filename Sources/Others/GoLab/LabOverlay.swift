@@ -1,5 +1,5 @@
-/// Replaces the lab's package `labrpc` for one run of the tests. `go test -overlay` reads other files in the place of the
-/// lab's own, so the checkout stays as it is.
+/// Replaces the lab's network, the package `labrpc` in most courses, for one run of the tests. `go test -overlay` reads
+/// other files instead of the lab's own, so the checkout stays as it is.
 package enum LabOverlay {
     /// The functions of `labrpc` that the recorder wraps. Some years begin the last name with a capital letter.
     package static let names = common + [passage, "Enable"]
@@ -8,6 +8,11 @@ package enum LabOverlay {
     private static let passage = "processReq"
     /// The function that is wrapped where another `labrpc` lacks ``passage``.
     private static let call = "Call"
+
+    /// Returns true if a file makes a lab's network, whatever its package is called.
+    package static func isNetwork(_ source: String) -> Bool {
+        source.firstRange(of: "func MakeNetwork(") != nil || source.firstRange(of: ") MakeEnd(") != nil
+    }
 
     /// The functions that `source` lacks.
     package static func missingFunctions(in source: String) -> [String] {
@@ -34,7 +39,7 @@ package enum LabOverlay {
         lines = lines.map { line in
             wrapped.lazy.compactMap { declared($0, by: line) }.first.map { renamed($0, in: line) } ?? line
         }
-        let package = lines.firstIndex { $0.hasPrefix("package labrpc") } ?? 0
+        let package = lines.firstIndex { $0.hasPrefix("package ") } ?? 0
         lines.insert(contentsOf: imports + ["//line \(path):\(package + 2)"], at: package + 1)
         let rest = spelling.map { recorder.passage.replacing(" \(passage)(", with: " \($0)(") } ?? recorder.calls
         return lines.joined(separator: "\n") + "\n//line recorder.go:1\n" + recorder.common[end...]

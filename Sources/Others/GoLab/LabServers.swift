@@ -23,7 +23,8 @@ struct LabServers: Sendable {
     private var peers: [LabName: Set<LabName>] = [:]
     /// The servers in the order in which they were started.
     private var started: [LabName] = []
-    private var hasRaftService = false
+    /// True once a method of a service named `Raft` was called.
+    private(set) var hasRaftService = false
 
     mutating func add(_ line: LabLine) {
         if let end = line.made, let goroutine = line.by { made[goroutine, default: []].append(end) }
@@ -49,6 +50,11 @@ struct LabServers: Sendable {
 
     /// Whether Raft's methods were called.
     var areCalled: Bool { !peers.isEmpty }
+
+    /// The ends over which a server calls the others.
+    func ends(of life: Life) -> [LabName] {
+        owners.filter { $0.value == life && receivers[$0.key] != life.server }.map(\.key)
+    }
 
     func owner(of end: LabName) -> Life? { owners[end] }
 

@@ -6,6 +6,8 @@ import RaftEvents
 /// servers, each with its own Raft.
 package struct LabTest: Sendable {
     package let name: String
+    /// The meaning of the messages, according to the whole recording.
+    package let dialect: Dialect
     private let recording: [UInt8]
     private var printed: [TestLine]
     private let servers: LabServers
@@ -24,14 +26,20 @@ package struct LabTest: Sendable {
     ///   - began: When the recording began, in nanoseconds since 1970.
     ///   - failed: When the test had failed at the latest; `nil` if it hasn't failed, and `Int64.max` if the time
     ///     isn't known. Not every failure is printed.
-    package init(_ recording: [UInt8], printed: [TestLine] = [], began: Int64 = 0, failed: Int64? = nil) {
+    package init(
+        _ recording: [UInt8], printed: [TestLine] = [], began: Int64 = 0, failed: Int64? = nil,
+        corrections: DialectCorrections = DialectCorrections()
+    ) {
         self.recording = recording
         var test: String?
         var servers = LabServers()
+        var learner = LabDialect(corrections)
         LabTest.forEachLine(of: recording) {
             test = test ?? $0.test
             servers.add($0)
+            learner.add($0, servers)
         }
+        dialect = learner.dialect
         name = test ?? "a test without a name"
         self.servers = servers
         nodes = servers.groups()
@@ -56,8 +64,13 @@ package struct LabTest: Sendable {
     package func forEachEvent(
         of group: Int = 0, _ handle: (Event) throws -> Void
     ) rethrows -> Set<String> {
+        try replay(group) { events, _ in try events.forEach(handle) }
+    }
+
+    /// Handles the events of each recorded line, with the observer that has derived them.
+    private func replay(_ group: Int, _ handle: ([Event], LabObserver) throws -> Void) rethrows -> Set<String> {
         guard group < groups else { return [] }
-        var observer = LabObserver(servers, nodes: nodes[group])
+        var observer = LabObserver(servers, nodes: nodes[group], dialect)
         var lines = printed[...]
         var start: Int64?
         try LabTest.forEachLine(of: recording) { line in
@@ -65,31 +78,36 @@ package struct LabTest: Sendable {
             start = start ?? line.at
             while let next = lines.first, next.at <= time { observer.handle(lines.removeFirst()) }
             observer.handle(line, at: time)
-            try observer.takeEvents().forEach(handle)
+            try handle(observer.takeEvents(), observer)
         }
         // The silence after the last message can be the reason for a failure, so these lines keep their times.
         for line in lines { observer.handle(TestLine(at: line.at == .max ? 0 : line.at, text: line.text)) }
-        try observer.takeEvents().forEach(handle)
+        try handle(observer.takeEvents(), observer)
         return observer.gaps
     }
 
-    /// Returns sentences about the last messages of a group, for a test that has failed.
+    /// Describes the end of a group in a test that has failed.
     ///
-    /// - Parameter reasons: What the test says about its failure.
-    package func lastMoments(of group: Int = 0, reasons: [String] = []) -> [String] {
-        let isAboutIndices = reasons.contains { reason in
-            !reason.hasPrefix("panic") && ["index", "not an int"].contains { reason.firstRange(of: $0) != nil }
-        }
-        var moments = LastMoments(nodes: nodes[group].count, isAboutIndices: isAboutIndices)
-        var (shutdown, before, hasEnded) = (Shutdown(), moments, false)
-        forEachEvent(of: group) { event in
+    /// - Parameter reasons: The test's own words about its failure.
+    /// - Returns: Facts that may explain the failure, and lines with each server's last state.
+    package func failure(of group: Int = 0, reasons: [String] = []) -> (sentences: [String], servers: [String]) {
+        var report = FailureReport(nodes: nodes[group].count, reasons: reasons)
+        var beforeShutdown = report
+        var shutdown = Shutdown()
+        var hasEnded = false
+        _ = replay(group) { events, observer in
             // The nodes may run on after the test.
-            guard !hasEnded else { return }
-            moments.handle(event)
-            if shutdown.mayBegin(with: event) { before = moments }
-            hasEnded = event.reportsFailure
+            for event in events where !hasEnded {
+                if shutdown.mayBegin(with: event) {
+                    beforeShutdown = report
+                    beforeShutdown.advance(to: event.at)
+                }
+                report.handle(event, disconnected: observer.disconnected)
+                hasEnded = event.reportsFailure
+            }
         }
-        return (shutdown.isComplete ? before : moments).sentences
+        if shutdown.isComplete { report = beforeShutdown }
+        return (report.sentences, report.table)
     }
 
     private static func forEachLine(of recording: [UInt8], _ handle: (LabLine) throws -> Void) rethrows {

@@ -32,10 +32,7 @@ struct ProgramMessages {
     private static let patience: UInt64 = 50
 
     /// - Parameter reader: What is known of the program's messages from an earlier cluster.
-    init(reader: MessageReader = MessageReader()) {
-        self.reader = reader.forNextCluster
-        self.reader.keepsOrigin = true
-    }
+    init(reader: MessageReader = MessageReader()) { self.reader = reader.forNextCluster }
 
     /// Reports a message that was sent.
     ///
@@ -49,14 +46,16 @@ struct ProgramMessages {
         let match = match(body, named: name, from: node, to: peer, observer)
         if case .request(let request, let answer) = match {
             answeredKinds.insert(answer.kind)
+            noteMisreading(on: &observer)
             observer.send(answer, named: name, number, to: request, due: message.due)
             return false
         }
         let isAnswer = if case .nothing = match { false } else { true }
         if let id = body["msg_id"]?.int { pairing.open(id, number, from: node, to: peer, observer) }
-        let isRelayed = ProgramMessages.clientTypes.contains(name)
+        let isRelayed = ProgramMessages.clientTypes.contains(name) || reader.dialect.ignores(name)
         if !isAnswer, !isRelayed, let request = reader.request(body, named: name, from: "\(node)", describing: describe)
         {
+            noteMisreading(on: &observer)
             noteOldState(of: node, request, on: &observer)
             noteEffects(of: request, by: node, on: &observer)
             observer.send(request, named: name, number, from: node, to: peer, due: message.due)
@@ -66,7 +65,7 @@ struct ProgramMessages {
         case .unread: noteGap(in: name, on: &observer)
         case .nothing where !isRelayed:
             unknownType = name
-            if MessageReader.hasTerm(body) || reader.gaps[name] != nil { noteGap(in: name, on: &observer) }
+            if MessageShape(body, named: name).hasTerm || reader.gaps[name] != nil { noteGap(in: name, on: &observer) }
         default: break
         }
         if number == ProgramMessages.patience, observer.clusterState.nodes.allSatisfy({ $0.term == .zero }) {
@@ -100,7 +99,7 @@ struct ProgramMessages {
             }
             answer = reader.answer(body, named: name, to: kind)
         } else {
-            guard let kind = MessageReader.answeredKind(body, named: name) else { return .nothing }
+            guard let kind = MessageShape(body, named: name).answeredKind else { return .nothing }
             answer = reader.answer(body, named: name, to: kind)
             guard let answer else { return .unread }
             match = pairing.match(answer, from: node, to: peer)
@@ -141,9 +140,16 @@ struct ProgramMessages {
 
     /// Ends the checks that a message which isn't understood makes impossible.
     private mutating func noteGap(_ reason: String, on observer: inout ShapeObserver) {
+        endChecks(because: "a node sends \(reason)", on: &observer)
+    }
+
+    private mutating func noteMisreading(on observer: inout ShapeObserver) {
+        if let reason = reader.misreading { endChecks(because: reason, on: &observer) }
+    }
+
+    private mutating func endChecks(because reason: String, on observer: inout ShapeObserver) {
         guard !hasGap else { return }
         hasGap = true
-        observer.emit(
-            .dropped(count: 1, reason: "a node sends \(reason), so majorities, commits and logs aren't checked"))
+        observer.emit(.dropped(count: 1, reason: "\(reason), so majorities, commits and logs aren't checked"))
     }
 }

@@ -22,6 +22,13 @@ package struct Player {
         case unstartable(String)
     }
 
+    /// A command of the script that wasn't carried out.
+    package struct Omission: Sendable {
+        /// The rejected command; `nil` for a `when` line that never ran, and for a short form.
+        package var rejected: Command?
+        package var sentence: String
+    }
+
     /// The result of an `expect` line.
     struct Check {
         var line: Int
@@ -34,8 +41,10 @@ package struct Player {
     var continuesAfterFailures = false
     /// The results of the `expect` lines so far.
     private(set) var checks: [Check] = []
-    /// Rejected commands, and `when` lines that never ran, a sentence each.
-    package private(set) var hints: [String] = []
+    /// Rejected commands, and `when` lines that never ran.
+    package private(set) var omissions: [Omission] = []
+    /// The same, a sentence each.
+    package var hints: [String] { omissions.map { $0.sentence } }
     /// Whether ``scenes`` are kept.
     var keepsScenes = false
     /// The cluster's state at each sentence and question; empty unless ``keepsScenes`` is true.
@@ -142,7 +151,7 @@ package struct Player {
         for trigger in armed.waiting {
             let line = "when \(trigger.condition) do \(trigger.command)"
             lines.append("\(line) → never happened")
-            hints.append("\(line) never happened")
+            omissions.append(Omission(sentence: "\(line) never happened"))
         }
         auditedState.finish()
         return auditedState.audit.firstFinding(besides: tolerated).map { .failed(line: max(1, line), "\($0)") }
@@ -336,13 +345,13 @@ package struct Player {
                 state = .settling("\(command)")
             }
         } catch {
-            refuse("\(command)", for: error)
+            refuse("\(command)", command, for: error)
         }
     }
 
-    private mutating func refuse(_ text: String, for refusal: CommandError) {
+    private mutating func refuse(_ text: String, _ command: Command? = nil, for refusal: CommandError) {
         note(refusal, of: text)
-        hints.append("line \(line): \(text) was refused: \(refusal)")
+        omissions.append(Omission(rejected: command, sentence: "line \(line): \(text) was refused: \(refusal)"))
     }
 
     private mutating func note(_ refusal: CommandError, of line: String) {

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Essentials
+import OutsideView
 import Platform
 import ProgramCluster
 import Script
@@ -41,6 +42,8 @@ struct Exam: ParsableCommand {
     @Option(help: "The seed of simulated time (default: 1).")
     var seed: UInt64?
 
+    @OptionGroup var dialect: DialectOptions
+
     @Flag(help: "Print a JSON object for each result.")
     var json = false
 
@@ -63,6 +66,9 @@ struct Exam: ParsableCommand {
         }
         if only == "random", random == 0 { throw ValidationError("--random 0 leaves nothing to examine.") }
         if seed != nil, !simulated { throw ValidationError("--seed needs --simulated: real time can't be repeated.") }
+        if dialect.printDialect, programs.count > 1 || container != nil {
+            throw ValidationError("--print-dialect runs one program, without a container: name only that one.")
+        }
         if container != nil, to == nil {
             throw ValidationError("--in needs --to: name a folder that the container shares, for the results.")
         }
@@ -70,6 +76,7 @@ struct Exam: ParsableCommand {
 
     func run() throws {
         let signals = SignalPipe()
+        if dialect.printDialect { return try printDialect(signals) }
         let folder = try ExamFolder(to, programs: programs.count)
         var sheets: [ExamSheet] = []
         for program in programs {
@@ -98,6 +105,15 @@ struct Exam: ParsableCommand {
         if sheets.contains(where: { $0.results.contains { $0.verdict == .broken } }) { throw ExitCode(1) }
     }
 
+    private func printDialect(_ signals: SignalPipe) throws {
+        let command = try ProgramCommand(programs[0])
+        try command.check()
+        var examination = try Examination(command, signals, ExamFolder(nil, programs: 1), seed: timeSeed, dialect.given)
+        do { Console.print(try examination.learnDialect().lines) } catch let error as Unstartable {
+            throw Failure("\(command.text) can't be examined: \(error.reason)")
+        }
+    }
+
     /// A program that ends before it has said anything.
     struct Unstartable: Error {
         var reason: String
@@ -106,15 +122,14 @@ struct Exam: ParsableCommand {
     private func examine(
         _ command: ProgramCommand, _ folder: ExamFolder, _ signals: SignalPipe, _ handle: (ExamResult) throws -> Void
     ) throws {
-        if let container, !questions.allSatisfy({ folder.result(of: $0, for: command, seed: timeSeed) != nil }) {
+        var examination = try Examination(command, signals, folder, seed: timeSeed, dialect.given)
+        if let container, !questions.allSatisfy({ examination.earlierResult(of: $0) != nil }) {
             try ExamContainer(container).examine(command, options, count: questions.count, handle)
             return try signals.check()
         }
         if container == nil { try command.check() }
-        var examination = Examination(
-            command: command, signals: signals, folder: folder, seed: timeSeed)
         for question in questions {
-            if let result = folder.result(of: question, for: command, seed: timeSeed) {
+            if let result = examination.earlierResult(of: question) {
                 try handle(result)
             } else {
                 let result = try examination.ask(question)
@@ -128,6 +143,7 @@ struct Exam: ParsableCommand {
     private var options: [String] {
         ["--json", "--random", "\(random)"] + (only.map { ["--only", $0] } ?? []) + (to.map { ["--to", $0] } ?? [])
             + (timeSeed.map { ["--simulated", "--seed", "\($0)"] } ?? [])
+            + (dialect.given.dialect.map { ["--dialect", $0] } ?? [])
     }
 
     private var questions: [ExamQuestion] {

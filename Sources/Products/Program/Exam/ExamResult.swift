@@ -1,5 +1,4 @@
 import Essentials
-import Explanations
 import RaftAudit
 
 /// The result of a scenario, as `--json` prints it and a folder of results keeps it.
@@ -12,12 +11,14 @@ struct ExamResult: Codable {
     var verdict: Verdict
     /// What was found, or why nothing was.
     var reason: String?
-    /// The rules of which the node has broken one.
+    /// The rules of which the node has broken one; empty without a proof.
     var rules: [String] = []
     /// The program's files, so that a changed program is examined again.
     var version: String?
     /// The seed of an exam in simulated time.
     var seed: UInt64?
+    /// The user's corrections of the dialect, so that a program is examined again with others.
+    var dialect: String?
     /// The commands that show and repeat the run.
     var commands: [String] = []
 
@@ -32,10 +33,8 @@ struct ExamResult: Codable {
     /// The lines about it in the terminal.
     var lines: [String] {
         let heading = name + String(repeating: " ", count: max(1, 18 - name.count)) + verdict.word
-        return [heading + (reason.map { ": \($0)" } ?? "")]
-            + ((commands.isEmpty ? [] : [rules.first ?? title]) + commands).map {
-                String(repeating: " ", count: 18) + $0
-            }
+        let details = Finding.lines(about: rules) + commands
+        return [heading + (reason.map { ": \($0)" } ?? "")] + details.map { String(repeating: " ", count: 18) + $0 }
     }
 
     /// The result as JSON, on one line.
@@ -43,12 +42,6 @@ struct ExamResult: Codable {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         return String(decoding: (try? encoder.encode(self)) ?? Data(), as: UTF8.self)
-    }
-
-    /// The rules of which a node has broken one, in words.
-    static func rules(of finding: Finding) -> [String] {
-        finding.rules.compactMap { rule in RuleLine.allCases.first { $0.rule == rule } }
-            .map { "\($0.sentence) (\($0.section))." }
     }
 }
 

@@ -16,10 +16,11 @@ struct ExamPace {
     let seed: UInt64?
     /// How much longer than usual the nodes wait until they stand for election.
     var slowness = 1.0
-    /// The reader has learned the program's messages in earlier runs.
-    var reader = MessageReader()
+    /// The reader with the dialect of earlier runs.
+    var reader: MessageReader
 
-    init(seed: UInt64?) {
+    init(seed: UInt64?, _ corrections: DialectCorrections) {
+        reader = MessageReader(corrections)
         self.seed = seed
         speed = seed == nil ? 4 : 1
     }
@@ -41,6 +42,8 @@ struct ExamRun {
     let hasOwnClock: Bool
     /// The seed that repeats the run; `nil` in real time.
     var seed: UInt64?
+    /// The reader at the end of the run.
+    var reader = MessageReader()
 }
 
 extension ExamRun {
@@ -80,7 +83,7 @@ extension ExamRun {
         }
         (self.player, self.trace) = (player, trace)
         hasOwnClock = cluster.hasOwnClock
-        pace.reader = cluster.reader
+        reader = cluster.reader
     }
 
     /// Whether no node has asked for votes.

@@ -9,85 +9,114 @@ import Terminal
 
 /// The exam of one program.
 struct Examination {
-    let command: ProgramCommand
-    let signals: SignalPipe
-    let folder: ExamFolder
+    private let command: ProgramCommand
+    private let signals: SignalPipe
+    private let folder: ExamFolder
+    private let dialectOption: DialectOption
+    /// The text of the user's corrections.
+    private let corrections: String?
     private var pace: ExamPace
-    /// Whether any node has asked for votes.
-    private var hasWorked = false
-    /// The rules that a calm cluster of the program seems to break, too. It is played once something seems to be wrong.
+    /// The rules that a calm cluster of the program seems to break; `nil` until it was played.
     private var misread: [[Rule]: String]?
+    /// The reason why no node of that cluster has asked for votes.
+    private var noVotes: String?
 
+    private static let electionsFirst =
+        "its nodes ask for no votes: write elections first (§5.2), with timers that need no message"
     /// A correct node may miss the situation that a scenario is about, above all on a busy machine.
     private static let attemptsMax = 3
 
     /// - Parameter seed: The seed of simulated time; `nil` for real time.
-    init(command: ProgramCommand, signals: SignalPipe, folder: ExamFolder, seed: UInt64?) {
-        (self.command, self.signals, self.folder) = (command, signals, folder)
-        pace = ExamPace(seed: seed)
+    init(
+        _ command: ProgramCommand, _ signals: SignalPipe, _ folder: ExamFolder, seed: UInt64?, _ dialect: DialectOption
+    ) throws {
+        self.command = command
+        self.signals = signals
+        self.folder = folder
+        dialectOption = dialect
+        corrections = try dialect.dialect.map(Files.read)
+        pace = ExamPace(seed: seed, try dialect.corrections())
+    }
+
+    /// Returns the result that the folder has for the same program, seed and corrections.
+    func earlierResult(of question: ExamQuestion) -> ExamResult? {
+        folder.result(of: question, for: command, seed: pace.seed).flatMap { $0.dialect == corrections ? $0 : nil }
+    }
+
+    /// Plays a cluster without faults, which isn't judged. It shows the program's dialect and its timeouts. Whatever
+    /// breaks a rule there in nearly every message is misunderstood.
+    @discardableResult
+    mutating func learnDialect() throws -> Dialect {
+        var calm = try ExamRun(ExamRun.calm, command, signals, pace: &pace)
+        if calm.hasOwnClock { pace.keep() }
+        pace.reader = calm.reader
+        if calm.asksForNoVotes {
+            if case .unstartable(let reason) = calm.outcome { throw Exam.Unstartable(reason: reason) }
+        } else if calm.reader.misreading != nil, calm.reader.dialect.numbering.conflict == nil {
+            // Its audit has ended early, and can't show what is misunderstood.
+            calm = try ExamRun(ExamRun.calm, command, signals, pace: &pace)
+        }
+        pace.slowness = max(pace.slowness, Patience.slowness(in: calm.trace))
+        misread = calm.player.auditedState.audit.safety.misread
+        noVotes = calm.asksForNoVotes ? calm.trace.gap ?? Examination.electionsFirst : nil
+        dialectOption.report(unused: pace.reader.dialect.unusedCorrections)
+        return pace.reader.dialect
     }
 
     /// Plays a scenario, again if it says nothing yet. On a busy machine, each attempt has a slower clock.
     mutating func ask(_ question: ExamQuestion) throws -> ExamResult {
-        var (attempt, slowdown) = (1, 1.0)
+        if misread == nil { try learnDialect() }
+        if let noVotes { throw Exam.Unstartable(reason: noVotes) }
+        var attempt = 1
+        var slowdown = 1.0
         while true {
             let before = pace
             let text = Patience.text(question.text, times: pace.slowness)
             let run = try ExamRun(text, command, signals, pace: &pace, attempt: attempt, slowdown: slowdown)
-            var verdict = ExamVerdict(on: run, of: question.mistake)
-            hasWorked = hasWorked || !run.asksForNoVotes
-            if case .unstartable(let reason) = run.outcome, !hasWorked { throw Exam.Unstartable(reason: reason) }
-            if verdict.name == .notReached, !hasWorked {
-                throw Exam.Unstartable(
-                    reason: run.trace.gap
-                        ?? "its nodes ask for no votes: write elections first (§5.2), with timers that need no message")
-            }
-            if verdict.name != .held { try learn(from: run, &verdict) }
-            // What was learned since can change any verdict.
-            let hasLearned = pace.reader.lateKnowledge != before.reader.lateKnowledge
-            let isUnclear = [.notReached, .suspected].contains(verdict.name)
-            let canLearn =
-                verdict.isMissed || pace.slowness > 1.5 * before.slowness || pace.speed < before.speed
+            let outcome = judge(run, of: question.mistake)
             let lag = ExamLag(in: run.trace, slowness: pace.slowness)
-            let isDisturbed = verdict.dependsOnTime && lag.isNoticeable && slowdown < pace.speed
-            let canChange = isDisturbed || verdict.name != .held && (hasLearned || isUnclear && canLearn)
+            let isDisturbed = outcome.dependsOnTime(in: question.mistake) && lag.isNoticeable && slowdown < pace.speed
+            let isSlower = pace.slowness > 1.5 * before.slowness || pace.speed < before.speed
+            let isUnclear = [.notReached, .suspected].contains(outcome.verdict)
+            let canChange = isDisturbed || outcome.canDifferNextTime || isUnclear && isSlower
             guard canChange, attempt < Examination.attemptsMax else {
-                return try result(of: question, verdict.considering(lag), run)
+                return try result(of: question, outcome.considering(lag, in: question.mistake), run)
             }
             if isDisturbed { slowdown *= 2 }
             attempt += 1
         }
     }
 
-    /// Compares a run with a calm cluster: what breaks a rule there, too, in nearly every message, is misunderstood.
-    private mutating func learn(from run: ExamRun, _ verdict: inout ExamVerdict) throws {
+    /// Returns the outcome of a run, and learns from it for the next ones.
+    private mutating func judge(_ run: ExamRun, of mistake: Mistake?) -> ExamOutcome {
+        // A node's mistake can make its messages contradict each other. That must not end the later checks.
+        if run.reader.dialect.numbering.conflict == nil { pace.reader = run.reader }
+        let outcome = ExamOutcome(of: run, mistake)
+        guard outcome.verdict != .held else { return outcome }
         pace.slowness = max(pace.slowness, Patience.slowness(in: run.trace))
-        if misread == nil {
-            let calm = try ExamRun(ExamRun.calm, command, signals, pace: &pace)
-            misread = calm.player.auditedState.audit.safety.misread
-            if calm.hasOwnClock { pace.keep() }
-        }
         if run.hasOwnClock { pace.keep() }
-        if let rules = verdict.finding?.rules, let reason = misread?[rules] { verdict = .notReached(reason) }
+        if case .broken(let finding) = outcome, let reason = misread?[finding.rules] { return .unread(reason) }
+        return outcome
     }
 
-    private func result(of question: ExamQuestion, _ verdict: ExamVerdict, _ run: ExamRun) throws -> ExamResult {
+    private func result(of question: ExamQuestion, _ outcome: ExamOutcome, _ run: ExamRun) throws -> ExamResult {
         var result = ExamResult(
             program: command.text, name: question.name, title: run.player.script.title ?? question.name,
-            verdict: verdict.name, reason: verdict.reason, version: command.version, seed: pace.seed)
-        result.rules = verdict.finding.map(ExamResult.rules) ?? []
-        if [.broken, .suspected].contains(verdict.name) {
-            let files = try folder.files(for: question, of: command)
-            let writer = try TraceWriter(path: "\(files).jsonl")
-            try writer.write(run.trace, run.player.auditedState.audit)
-            try writer.close()
-            try Files.write(run.text, to: "\(files).raft")
-            let time = run.seed.map { "--simulated --seed \($0) " } ?? ""
-            result.commands = [
-                "\(Console.programName) replay \(files).jsonl",
-                "\(Console.programName) run --on \(command.quoted) \(time)\(files).raft",
-            ]
-        }
+            verdict: outcome.verdict, reason: outcome.reason, version: command.version, seed: pace.seed,
+            dialect: corrections)
+        if case .broken(let finding) = outcome { result.rules = finding.ruleSentences }
+        guard outcome.verdict != .held else { return result }
+        let files = try folder.files(for: question, of: command)
+        let writer = try TraceWriter(path: "\(files).jsonl")
+        try writer.write(run.trace, run.player.auditedState.audit)
+        try writer.close()
+        try Files.write(run.text, to: "\(files).raft")
+        let time = run.seed.map { "--simulated --seed \($0) " } ?? ""
+        let dialect = dialectOption.dialect.map { "--dialect \($0.contains(" ") ? "'\($0)'" : $0) " } ?? ""
+        result.commands = [
+            "\(Console.programName) replay \(files).jsonl",
+            "\(Console.programName) run --on \(command.quoted) \(time)\(dialect)\(files).raft",
+        ]
         return result
     }
 }

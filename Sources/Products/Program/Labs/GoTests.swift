@@ -1,6 +1,8 @@
 import ArgumentParser
+import Canvas
 import Essentials
 import GoLab
+import OutsideView
 import Platform
 import Scratch
 import Terminal
@@ -17,6 +19,8 @@ struct GoTests: ParsableCommand {
             only a rule is broken.
             """)
 
+    @OptionGroup var dialect: DialectOptions
+
     @Argument(parsing: .captureForPassthrough, help: "test, and the arguments of go test.")
     var arguments: [String] = []
 
@@ -31,7 +35,7 @@ struct GoTests: ParsableCommand {
         if options.contains("-c") { throw ValidationError("go test -c runs no test: leave out raft-tui.") }
         // With packages, go test reports their failures together.
         let isLate = !LabPackage.packages(in: options).isEmpty
-        try LabTests(package: LabPackage(of: options), isLate: isLate).run("go", arguments)
+        try LabTests(package: LabPackage(of: options), isLate: isLate, dialect: dialect).run("go", arguments)
     }
 }
 
@@ -45,12 +49,14 @@ struct MakeTests: ParsableCommand {
             Everything else is as with raft-tui go test.
             """)
 
+    @OptionGroup var dialect: DialectOptions
+
     @Argument(parsing: .captureForPassthrough, help: "The arguments of make.")
     var arguments: [String] = []
 
     func run() throws {
         if arguments.first.map({ ["-h", "--help"].contains($0) }) ?? true { throw CleanExit.helpRequest(self) }
-        try LabTests(package: LabPackage(ofMake: arguments), isLate: false).run("make", arguments)
+        try LabTests(package: LabPackage(ofMake: arguments), isLate: false, dialect: dialect).run("make", arguments)
     }
 }
 
@@ -58,8 +64,10 @@ struct MakeTests: ParsableCommand {
 private struct LabTests {
     let package: LabPackage
     let isLate: Bool
+    let dialect: DialectOptions
 
     func run(_ program: String, _ arguments: [String]) throws {
+        let corrections = try dialect.given.corrections()
         let directory = try ScratchDirectory(for: "go")
         defer { directory.remove() }
         // The tests get Ctrl-C and Ctrl-\ too. What was recorded until then is still checked.
@@ -84,18 +92,39 @@ private struct LabTests {
         output.end(at: RealTime.sinceEpoch)
         let results = RunResults(of: LabRun.all(in: try directory.names()), output)
         var report = LabReport(on: results, hasNoTests: output.hasNoTests, hasFailed: status != 0)
+        var dialects = LabDialects()
         // One at a time, because a recording can be large.
         for (index, result) in results.all.enumerated() {
             let run = result.run
             progress.show("checking \(run.test), run \(index + 1) of \(results.all.count)")
             let recording = try Files.bytes("\(directory.path)/\(run.file)")
             let test = LabTest(
-                recording, printed: Array(result.lines), began: run.began, failed: result.hasFailed ? result.end : nil)
+                recording, printed: Array(result.lines), began: run.began, failed: result.hasFailed ? result.end : nil,
+                corrections: corrections)
+            dialects.add(test, bytes: recording.count)
             try report.add(result, test)
         }
         progress.clear()
         report.write(coversNetwork: arguments.contains { $0.firstRange(of: "-coverpkg") != nil })
+        dialect.given.report(unused: dialects.unused ?? [])
+        if dialect.printDialect { Console.writeError(dialects.lines.map { Glyph.line($0) + "\n" }.joined()) }
         try signals.check()
         if status != 0 || report.isBroken { throw ExitCode(status == 0 ? 1 : status) }
+    }
+}
+
+/// The dialects of a lab's tests. Each test has its own, so that a mistake in one doesn't end the checks of the others.
+private struct LabDialects {
+    /// The lines of the dialect that was learned from the longest recording.
+    private(set) var lines: [String] = []
+    private var bytes = 0
+    /// The corrections that fit no message of any test.
+    private(set) var unused: Set<String>?
+
+    mutating func add(_ test: LabTest, bytes: Int) {
+        unused = unused?.intersection(test.dialect.unusedCorrections) ?? test.dialect.unusedCorrections
+        guard bytes > self.bytes else { return }
+        self.bytes = bytes
+        lines = ["", "# The dialect of \(test.name). --dialect FILE reads lines like these."] + test.dialect.lines
     }
 }

@@ -4,7 +4,7 @@ import GoLab
 import Platform
 import Scratch
 
-/// The files of a lab's package `labrpc`.
+/// The files of a lab that simulate its network: `labrpc.go` in most courses.
 struct LabPackage {
     var files: [String]
 
@@ -44,7 +44,7 @@ struct LabPackage {
         if files.isEmpty { try self.init(listing: ["."], directory) }
         guard files.isEmpty else { return }
         throw Failure(
-            "these tests don't exist, or don't use the package labrpc, whose calls raft-tui records: "
+            "these tests don't exist, or don't use the package labrpc or another with its function MakeNetwork: "
                 + "go to the directory of the lab's tests, such as src/raft")
     }
 
@@ -66,7 +66,13 @@ struct LabPackage {
         defer { _ = chdir(here) }
         try self.init(listing: ["./..."], [])
         guard files.isEmpty else { return }
-        throw Failure("no package here uses labrpc, whose calls raft-tui records: go to the directory of the makefile")
+        throw Failure(
+            "no package here uses labrpc or another with its function MakeNetwork: go to the directory of the makefile")
+    }
+
+    /// Returns the text of a file; an empty one if it can't be read, which Go reports itself.
+    static func source(of file: String) -> String {
+        String(decoding: (try? Files.bytes(file, max: Files.textBytesMax)) ?? [], as: UTF8.self)
     }
 
     private init(listing packages: [String], _ directory: [String]) throws {
@@ -80,7 +86,7 @@ struct LabPackage {
             .filter { flag in !["json", "v"].contains(flag.drop { $0 == "-" }.prefix { $0 != "=" }) }
             .joined(separator: " ")
         let format = """
-            {{if eq .Name "labrpc"}}{{$directory := .Dir}}{{range .GoFiles}}{{$directory}}/{{.}}{{"\\n"}}{{end}}{{end}}
+            {{if not .Standard}}{{$directory := .Dir}}{{range .GoFiles}}{{$directory}}/{{.}}{{"\\n"}}{{end}}{{end}}
             """
         let arguments = ["list"] + directory + ["-e", "-deps", "-test", "-f", format] + packages
         var text: [UInt8] = []
@@ -90,6 +96,9 @@ struct LabPackage {
             throw Failure("go can't list these packages: see above")
         }
         files = Set(String(decoding: text, as: UTF8.self).split(separator: "\n").map(String.init)).sorted()
+            .filter {
+                $0.hasSuffix(".go") && !$0.hasSuffix("_test.go") && LabOverlay.isNetwork(LabPackage.source(of: $0))
+            }
     }
 }
 
@@ -121,25 +130,30 @@ enum ChildProgram {
 }
 
 extension ScratchDirectory {
-    /// Writes the file that replaces `labrpc.go`. Returns the path of the list for the option `-overlay`.
+    /// Writes the files that replace the lab's network. Returns the path of the list for the option `-overlay`.
     func writeOverlay(of package: LabPackage) throws -> String {
         func text(_ name: String) -> String {
             guard let text = text_of_file(name) else { preconditionFailure("CTexts.c lacks \(name)") }
             return String(cString: text)
         }
         let recorder = (text("recorder.go"), text("passage.go"), text("calls.go"))
-        var missing = LabOverlay.names
+        var missing: [String] = []
+        var copies: [String: String] = [:]
         for file in package.files {
             let source = try Files.read(file)
             missing = LabOverlay.missingFunctions(in: source)
             guard missing.isEmpty else { continue }
-            let copy = "\(path)/labrpc.go"
+            let copy = "\(path)/network\(copies.count).go"
             try Files.write(LabOverlay.recording(source, at: file, with: recorder), to: copy)
-            let list = try JSONEncoder().encode(["Replace": [file: copy]])
-            try Files.write(String(decoding: list, as: UTF8.self), to: "\(path)/overlay.json")
-            return "\(path)/overlay.json"
+            copies[file] = copy
         }
-        throw Failure("this lab's package labrpc has no \(missing.joined(separator: ", ")), so it can't be recorded")
+        guard !copies.isEmpty else {
+            let file = package.files.last ?? "the lab's network"
+            throw Failure("\(file) has no \(missing.joined(separator: ", ")), so its calls can't be recorded")
+        }
+        let list = try JSONEncoder().encode(["Replace": copies])
+        try Files.write(String(decoding: list, as: UTF8.self), to: "\(path)/overlay.json")
+        return "\(path)/overlay.json"
     }
 
     func names() throws -> [String] { try FileManager.default.contentsOfDirectory(atPath: path) }

@@ -86,10 +86,13 @@ struct LabReport {
             // Many runs show the same mistake.
             let isNew = finding.map { entries[index].entry.rules.insert($0.rules).inserted } ?? false
             let (path, messages) = try kept.add(test, group: group, audit, number: number)
-            let proof = finding.map { isNew ? LabReport.proof(of: $0, by: messages) : [$0.sentence] } ?? []
-            let moments = result.hasFailed ? test.lastMoments(of: group, reasons: result.reasons) : []
+            let proof = finding.map { isNew ? [$0.sentence] + messages + $0.ruleLines : [$0.sentence] } ?? []
+            let failure =
+                result.hasFailed ? test.failure(of: group, reasons: result.reasons) : (sentences: [], servers: [])
             entries[index].entry.details +=
-                moments + proof + ["\(Console.programName) replay \(path.contains(" ") ? "'\(path)'" : path)"]
+                proof + failure.sentences + failure.servers + [
+                    "\(Console.programName) replay \(path.contains(" ") ? "'\(path)'" : path)"
+                ]
         }
     }
 
@@ -145,14 +148,6 @@ struct LabReport {
         if failed > 0 { return (outcomes.count > 1 ? "\(failed) failed" : "the test failed") + ending }
         if outcomes.contains(.unknown) { return "the output doesn't say whether the test passed" }
         return outcomes.count > 1 ? "all passed" : "the test passed"
-    }
-
-    /// Returns the finding, the messages that prove it, and the rule that the node should have kept.
-    private static func proof(of finding: Finding, by messages: [String]) -> [String] {
-        let rules = finding.rules.compactMap { rule in RuleLine.allCases.first { $0.rule == rule } }
-            .map { "\($0.sentence) (\($0.section))." }
-        let heading = rules.count > 1 ? ["One of these rules was broken:"] : []
-        return ["\(finding.sentence)"] + messages + heading + rules
     }
 }
 

@@ -1,6 +1,7 @@
 import ArgumentParser
 import EtcdCluster
 import LiveCluster
+import OutsideView
 import ProgramCluster
 import RaftCore
 import RaftSimulator
@@ -34,6 +35,8 @@ struct ClusterOptions: ParsableArguments {
     @Flag(help: "Run Raft as in the paper: without PreVote and CheckQuorum, which production systems add.")
     var paper = false
 
+    @OptionGroup var dialect: DialectOption
+
     /// The protocol's settings at the start.
     private var settings: Settings {
         var settings = Settings()
@@ -58,6 +61,9 @@ struct ClusterOptions: ParsableArguments {
             "--latency": latency != nil, "--paper": paper,
         ]
         var refused = others
+        if dialect.dialect != nil, [.raft, .etcd].contains(engine) {
+            throw ValidationError("--dialect is for your own program: add --on, or leave it out.")
+        }
         switch engine {
         case .raft: return
         case .etcd: break
@@ -86,10 +92,11 @@ struct ClusterOptions: ParsableArguments {
     }
 
     /// The options of a cluster of the user's program.
-    func program(_ command: ProgramCommand, nodes: Int?) -> ProgramCluster.Options {
+    func program(_ command: ProgramCommand, nodes: Int?) throws -> ProgramCluster.Options {
         var options = ProgramCluster.Options(command, size: nodes ?? LiveCluster.defaultSize)
         options.latency = latency?.range ?? options.latency
         options.speed = speed?.rate ?? 1
+        options.reader = MessageReader(try dialect.corrections())
         return options
     }
 

@@ -64,7 +64,7 @@ extension ProgramCluster {
     /// Opens clusters of the user's program.
     static func source(_ command: ProgramCommand, _ options: ClusterOptions) -> ClusterSource {
         { request in
-            var chosen = options.program(command, nodes: request.nodes ?? options.nodes)
+            var chosen = try options.program(command, nodes: request.nodes ?? options.nodes)
             chosen.beginning = request.beginning ?? chosen.beginning
             return try ProgramCluster(chosen)
         }

@@ -57,7 +57,7 @@ struct Run: ParsableCommand {
         case .raft where simulated: return SimulatedCluster(clusterOptions.simulated(nodes: nodes))
         case .raft: return try LiveCluster(clusterOptions.live(nodes: nodes))
         case .program(let command):
-            var options = clusterOptions.program(command, nodes: nodes)
+            var options = try clusterOptions.program(command, nodes: nodes)
             options.seed = simulated ? clusterOptions.seed : nil
             return try ProgramCluster(options)
         case .etcd:

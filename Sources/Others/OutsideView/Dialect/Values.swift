@@ -4,19 +4,22 @@ struct Values {
     private(set) var entries: JSONValue?
     private var yes: Bool?
     private var refusal: Bool?
+    private let omittedAnswer: Bool?
     private(set) var isPreVote = false
     /// Whether all numbers can be terms and indices.
     private(set) var areClear = true
 
     static let numberMax = 1 << 40
 
-    init(_ fields: [JSONValue.Field], _ form: MessageForm) {
-        for field in fields {
+    init(_ shape: MessageShape, _ form: MessageForm) {
+        // Some programs leave out what is false.
+        omittedAnswer = form.has(.answer) ? false : form.has(.refusal) ? true : nil
+        for field in shape.allFields {
             guard let meaning = form[field.name] else { continue }
             switch meaning {
             case .entries: entries = field.value
-            case .answer: yes = field.value.bool ?? yes
-            case .refusal: refusal = field.value.bool ?? refusal
+            case .answer: yes = field.value.bool
+            case .refusal: refusal = field.value.bool
             case .preVote:
                 let isReal = ["real", "actual", "final", "binding"].contains { part in
                     field.name.lowercased().firstRange(of: part) != nil
@@ -33,11 +36,5 @@ struct Values {
     subscript(meaning: MessageForm.Meaning) -> Int? { numbers[meaning] }
 
     /// Whether an answer says yes.
-    var answer: Bool? { yes ?? refusal.map { !$0 } }
-
-    /// Sets the place of the new entries.
-    mutating func place(_ previous: Int) { numbers[.previousIndex] = previous }
-
-    /// Moves the place of the new entries by one.
-    mutating func skipEntry() { numbers[.previousIndex]? += 1 }
+    var answer: Bool? { yes ?? refusal.map { !$0 } ?? omittedAnswer }
 }

@@ -2,19 +2,18 @@ import RaftCore
 import RaftEvents
 
 /// Finds what a test's last messages show: why no entry was committed, or no node led, when the test failed.
-///
-/// Its sentences are facts, not broken rules. A network that loses messages can lead to each of them.
 struct LastMoments {
-    private var now = Instant.zero
+    var now = Instant.zero
     /// The requests without an answer.
     private var requests: [UInt64: (message: RecordedMessage, at: Instant)] = [:]
     /// When each node last answered or started.
     private var lastAlive: [NodeID: Instant] = [:]
     /// The node that has sent a leader's message last, and when.
     private var leader: (node: NodeID, term: Term, at: Instant)?
-    /// When each term's first vote request was sent, since the last leader's message.
-    private var elections: [Term: Instant] = [:]
-    private var votes = (granted: 0, refused: 0, lost: 0)
+    /// The elections of the terms after that of ``leader``.
+    private var elections: [Term: (began: Instant, asked: Int, granted: Int, refused: Int)] = [:]
+    /// The last time at which each follower has agreed with ``leader``.
+    private var agreed: [NodeID: Instant] = [:]
     /// How often each follower has rejected its leader's messages in a row, and what comes before the last one.
     private var rejections: [NodeID: (count: Int, previous: LogIndex, since: Instant)] = [:]
     /// How far each follower's log matches that of ``leader``.
@@ -29,8 +28,6 @@ struct LastMoments {
     private var hasEntries = false
     /// The first entry without a command.
     private var blank: LogPosition?
-    /// True once a message is missing or isn't understood. Then it isn't known what has never happened.
-    private var hasGaps = false
     private let size: Int
     /// Whether the test complains about an index.
     private let isAboutIndices: Bool
@@ -42,18 +39,14 @@ struct LastMoments {
 
     init(nodes: Int, isAboutIndices: Bool) { (size, self.isAboutIndices) = (nodes, isAboutIndices) }
 
-    mutating func handle(_ event: Event) {
-        now = event.at
+    mutating func handle(_ event: Event, answering request: RecordedMessage?) {
         switch event.kind {
-        case .sent(let sent) where sent.replyTo != nil:
-            guard let request = sent.replyTo.flatMap({ requests.removeValue(forKey: $0) }) else { return }
-            handle(sent.message, to: request.message)
-        case .sent(let sent): handle(sent)
-        case .lost(let lost):
-            guard let request = requests.removeValue(forKey: lost.number) else { return }
-            if request.message.kind == .voteRequest { votes.lost += 1 }
+        case .sent(let sent) where sent.replyTo == nil: handle(sent)
+        case .sent(let sent):
+            if let number = sent.replyTo { requests[number] = nil }
+            if let request { handle(sent.message, to: request) }
+        case .lost(let lost): requests[lost.number] = nil
         case .node(let node, _, .started): lastAlive[node] = now
-        case .dropped: hasGaps = true
         default: break
         }
     }
@@ -62,12 +55,14 @@ struct LastMoments {
         let message = sent.message
         requests[sent.number] = (message, now)
         if message.kind == .voteRequest, message.isPreVote != true, message.term > leader?.term ?? .zero {
-            if elections.isEmpty { votes = (0, 0, 0) }
-            elections[message.term] = elections[message.term] ?? now
+            elections[message.term, default: (now, 0, 0, 0)].asked += 1
         }
         guard message.isFromLeader, message.term >= leader?.term ?? .zero else { return }
         if leader?.term != message.term || leader?.node != message.from {
-            (matches, waiting, rejections) = ([:], nil, [:])
+            matches = [:]
+            waiting = nil
+            rejections = [:]
+            agreed = [:]
         }
         leader = (message.from, message.term, now)
         hasEntries = hasEntries || message.entries?.isEmpty == false || message.kind == .snapshot
@@ -86,7 +81,9 @@ struct LastMoments {
         lastAlive[node] = now
         if answer.term < request.term, answer.isRejection { oldTerm = (node, request.term, answer.term) }
         switch answer.kind {
-        case .voteResponse: if answer.isGranted == true { votes.granted += 1 } else { votes.refused += 1 }
+        case .voteResponse where request.isPreVote == true: break
+        case .voteResponse where answer.isGranted == true: elections[request.term]?.granted += 1
+        case .voteResponse: elections[request.term]?.refused += 1
         case .appendResponse where request.term == leader?.term:
             guard let match = answer.match else {
                 let known = rejections[node] ?? (0, .zero, now)
@@ -94,6 +91,7 @@ struct LastMoments {
                 return
             }
             rejections[node] = nil
+            agreed[node] = now
             let term = request.entries?.last?.term ?? request.previous?.term ?? .zero
             matches[node] = max(matches[node] ?? .zero, LogPosition(term: term, index: match))
             let copied = matches.values.sorted { $0.index > $1.index }
@@ -108,9 +106,8 @@ struct LastMoments {
 
     /// Facts about the end of the test, the most helpful one first.
     var sentences: [String] {
-        if hasGaps { return [outdated].compactMap { $0 } }
         let specific = silent + [leaderless, rejecting, uncommitted, entryless, blankEntry, outdated].compactMap { $0 }
-        return specific.isEmpty ? [summary].compactMap { $0 } : Array(specific.prefix(3))
+        return Array(specific.prefix(3))
     }
 
     /// Nodes that don't answer any more, though messages reach them.
@@ -126,14 +123,25 @@ struct LastMoments {
     }
 
     private var leaderless: String? {
-        let silence = now - (leader?.at ?? .zero)
-        guard silence > LastMoments.patience else { return nil }
-        // The leader of an earlier term may be cut off, and still send.
-        let since = leader.map { "in term \($0.term) or later since \($0.node) at \($0.at.seconds)" } ?? "in this test"
-        guard let last = elections.keys.max() else { return "no node has sent a leader's message \(since)" }
+        let isSilent = now - (leader?.at ?? .zero) > LastMoments.patience
+        let since = leader.map { "since \($0.node) at \($0.at.seconds), in term \($0.term)" } ?? "in this test"
+        guard let last = elections.keys.max(), let began = elections.values.map(\.began).min() else {
+            return isSilent ? "no node has sent a leader's message \(since)" : nil
+        }
+        // A leader that is cut off still sends. A follower that is cut off starts elections, which do no harm.
+        let hasMajority = agreed.values.count { now - $0 <= LastMoments.patience } >= size / 2
+        guard isSilent || !hasMajority && now - began > LastMoments.patience else { return nil }
+        let head = leader.flatMap { leader in
+            isSilent
+                ? nil
+                : "\(leader.node) still sends in term \(leader.term) without a majority, and no later term has a leader"
+        }
+        let asked = elections.values.reduce(0) { $0 + $1.asked }
+        let granted = elections.values.reduce(0) { $0 + $1.granted }
+        let refused = elections.values.reduce(0) { $0 + $1.refused }
         let count = elections.count == 1 ? "an election" : "\(elections.count) elections"
-        return "no node has led \(since), in spite of \(count) up to term \(last): "
-            + "\(votes.granted) votes were granted, \(votes.refused) refused and \(votes.lost) requests not answered"
+        return "\(head ?? "no node has led \(since)"), in spite of \(count) up to term \(last): "
+            + "\(granted) votes were granted, \(refused) refused and \(asked - granted - refused) requests not answered"
     }
 
     private var rejecting: String? {
@@ -161,17 +169,7 @@ struct LastMoments {
         }
     }
 
-    private var outdated: String? {
+    var outdated: String? {
         oldTerm.map { "\($0.node) answered a request of term \($0.asked) in term \($0.answered)" }
     }
-
-    private var summary: String? {
-        leader.map {
-            "at the end, \($0.node) led term \($0.term), and had declared \(commit) entries committed"
-        }
-    }
-}
-
-extension Instant {
-    fileprivate var seconds: String { "\((Double(nanoseconds) / 1e8).rounded() / 10) s" }
 }

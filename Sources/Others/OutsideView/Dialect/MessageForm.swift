@@ -1,5 +1,5 @@
 /// A request that Raft's nodes send to each other.
-package enum RequestKind: Sendable {
+package enum RequestKind: String, CaseIterable, Sendable {
     case vote, append, snapshot
 
     /// The kind that a type's name says; `nil` if it says none. The service before it, as in `Raft.RequestVote`, says
@@ -54,8 +54,25 @@ struct TypeName {
 /// Programs name their fields as they like. The names of a type have in common that one field is the term, another the
 /// index of the last entry, and so on. So each meaning goes to the field that fits best, and to none if several do.
 struct MessageForm: Sendable {
-    enum Meaning: Sendable {
-        case term, lastIndex, lastTerm, previousIndex, previousTerm, commit, entries, answer, refusal, preVote
+    /// The raw values are the words in a dialect's lines.
+    enum Meaning: String, CaseIterable, Sendable {
+        case term
+        case lastIndex = "last-index"
+        case lastTerm = "last-term"
+        case previousIndex = "previous-index"
+        case previousTerm = "previous-term"
+        case commit, entries
+        case answer = "yes"
+        case refusal = "no"
+        case preVote = "pre-vote"
+    }
+
+    /// A type of messages. Some programs use one name for several kinds.
+    struct Key: Hashable, Sendable {
+        var name: String
+        /// The kind of request that has these fields, or that is answered by them.
+        var kind: RequestKind
+        var isAnswer: Bool
     }
 
     /// A field, with the types of its values so far.
@@ -65,6 +82,8 @@ struct MessageForm: Sendable {
         var plainName: String
         /// The same without the name of the field that contains it.
         var lastName: String
+        /// True if it is two levels down.
+        var isDeep: Bool
         var isNumber = false
         var isBool = false
         var isList = false
@@ -96,16 +115,30 @@ struct MessageForm: Sendable {
         }
     }
 
-    /// The kind of request that has these fields, or that is answered by them.
-    let kind: RequestKind
-    private let isAnswer: Bool
+    let key: Key
+    /// True if the user has stated the kind.
+    let isKindGiven: Bool
+    /// The meanings that the user has stated.
+    private let given: [String: Meaning?]
     private var fields: [Field] = []
     private var meanings: [String: Meaning] = [:]
 
     /// More fields than that say nothing.
     private static let fieldsMax = 64
 
-    init(_ kind: RequestKind, isAnswer: Bool) { (self.kind, self.isAnswer) = (kind, isAnswer) }
+    init(_ key: Key, _ corrections: DialectCorrections) {
+        self.key = key
+        isKindGiven = corrections.kinds[key.name] != nil
+        given = corrections.meanings[key.name] ?? [:]
+        findMeanings()
+    }
+
+    var fieldNames: [String] { fields.map(\.name) }
+
+    /// Returns true if a field is inside of the one with the entries.
+    func isInEntries(_ name: String) -> Bool {
+        meanings.contains { $0.value == .entries && name.hasPrefix($0.key + ".") }
+    }
 
     subscript(name: String) -> Meaning? { meanings[name] }
 
@@ -120,7 +153,9 @@ struct MessageForm: Sendable {
     }
 
     /// Notes the fields of a message. Many programs leave fields out or write `null` until they need them.
-    mutating func learn(_ message: [JSONValue.Field]) {
+    ///
+    /// - Returns: Whether a field or its type is new.
+    mutating func learn(_ message: [JSONValue.Field]) -> Bool {
         var hasChanged = false
         for field in message {
             var place = fields.firstIndex { $0.name == field.name }
@@ -128,7 +163,9 @@ struct MessageForm: Sendable {
                 place = fields.endIndex
                 let names = field.name.lowercased().filter { $0 != "_" && $0 != "-" }.split(separator: ".")
                 fields.append(
-                    Field(name: field.name, plainName: names.joined(), lastName: String(names.last ?? "")))
+                    Field(
+                        name: field.name, plainName: names.joined(), lastName: String(names.last ?? ""),
+                        isDeep: names.count > 2))
             }
             guard let place else { continue }
             switch field.value {
@@ -141,6 +178,7 @@ struct MessageForm: Sendable {
             hasChanged = true
         }
         if hasChanged { findMeanings() }
+        return hasChanged
     }
 
     // MARK: - Names
@@ -186,7 +224,9 @@ struct MessageForm: Sendable {
                 ], others: ["term", "commit", "leader"]),
             Names(
                 meaning: .commit, type: \.isNumber, rows: ["leader commit", "commit index", "commit"], others: ["term"]),
-            Names(meaning: .entries, type: \.isList, rows: ["=entries", "~entries", "entr", "log", "suffix", ""]),
+            Names(
+                meaning: .entries, type: \.isList, rows: ["=entries", "~entries", "entr", "log", "suffix", ""],
+                others: ["prev"]),
         ],
         .snapshot: [
             Names(
@@ -222,19 +262,21 @@ struct MessageForm: Sendable {
         meaning: .refusal, type: \.isBool, rows: ["reject", "refus", "denied", "deny", "conflict", "fail", "mismatch"])
 
     private mutating func findMeanings() {
-        meanings = [:]
-        for names in (isAnswer ? MessageForm.answers : MessageForm.names)[kind] ?? [] {
+        meanings = given.compactMapValues { $0 }
+        for names in (key.isAnswer ? MessageForm.answers : MessageForm.names)[key.kind] ?? [] where !has(names.meaning)
+        {
             let candidates = fields.filter { field in
-                field[keyPath: names.type] && meanings[field.name] == nil
+                field[keyPath: names.type] && meanings[field.name] == nil && given[field.name] == nil
                     // A field `preVote` says which request is answered, and `preVoteGranted` how.
-                    && !(isAnswer && field.lastName.hasSuffix("prevote"))
+                    && !(key.isAnswer && field.lastName.hasSuffix("prevote"))
                     && !names.others.contains { field.plainName.firstRange(of: $0) != nil }
             }
-            func fitting(isExact: Bool) -> [Field]? {
-                names.rows.lazy.map { row in candidates.filter { $0.fits(row, isExact: isExact) } }
+            func fitting(isExact: Bool, isDeep: Bool = false) -> [Field]? {
+                names.rows.lazy.filter { !isDeep || !$0.isEmpty }
+                    .map { row in candidates.filter { $0.isDeep == isDeep && $0.fits(row, isExact: isExact) } }
                     .first { !$0.isEmpty }
             }
-            let fitting = fitting(isExact: true) ?? fitting(isExact: false)
+            let fitting = fitting(isExact: true) ?? fitting(isExact: false) ?? fitting(isExact: true, isDeep: true)
             // Of several fields, none is certain.
             if let fitting, fitting.count == 1 { meanings[fitting[0].name] = names.meaning }
         }

@@ -1,5 +1,6 @@
 import KeyValue
 import OutsideView
+import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
@@ -8,7 +9,7 @@ import Testing
 @testable import Program
 
 /// The verdicts on runs that break no rule.
-struct ExamVerdictTests {
+struct ExamOutcomeTests {
     private var observer = ShapeObserver(nodes: 5, engine: "test")
     private var reader = MessageReader()
     private var number: UInt64 = 0
@@ -39,7 +40,7 @@ struct ExamVerdictTests {
         let last = mistake.text.split(separator: "\n").lastIndex { $0.hasPrefix("wait") } ?? 0
         let outcome: Player.Outcome = isSilent ? .failed(line: last + 1, "no leader") : .passed(expectations: 0)
         let run = ExamRun(text: mistake.text, outcome: outcome, player: player, trace: trace, hasOwnClock: false)
-        return ExamVerdict(on: run, of: mistake).considering(ExamLag(in: trace)).name
+        return ExamOutcome(of: run, mistake).considering(ExamLag(in: trace), in: mistake).verdict
     }
 
     @Test("a refused vote is suspected only if its request wasn't outdated")
@@ -66,6 +67,13 @@ struct ExamVerdictTests {
         #expect(try verdict(in: "two-crashes", isSilent: true) == .suspected)
         observer.emit(.dropped(count: 1))
         #expect(try verdict(in: "two-crashes", isSilent: true) == .notReached)
+    }
+
+    @Test("a finding names its own rules, or else its property")
+    func rules() {
+        let finding = Finding(.promise, "a", sequence: 1, rules: [.persistBeforeReply, .voteOncePerTerm])
+        #expect(finding.ruleLines.count == 3 && finding.ruleLines[1].contains("on disk"))
+        #expect(Finding(.linearizability, "a", sequence: 1).ruleLines.first?.contains("§8") == true)
     }
 
     @Test("a scenario about clients hasn't held if no client was served")
