@@ -81,6 +81,16 @@ struct FailureReportTests {
         #expect(lines.contains("  n2: 8 of term 1 at 0.0 s, then 9 of term 2 at 2.0 s"))
     }
 
+    @Test("a complaint about a snapshot, or about the order after one, names that snapshot")
+    mutating func snapshot() {
+        vote(0, 1, term: 1)
+        recording.call(
+            0, 2, "Raft.InstallSnapshot", #"{"Term":1,"LastIncludedIndex":9,"LastIncludedTerm":1}"#, #"{"Term":1}"#)
+        for reason in ["snapshot decode error", "server 2 apply out of order, expected index 1, got 10"] {
+            #expect(lines(at: 1, reason).first?.hasPrefix("n3 accepted a snapshot up to 9") == true)
+        }
+    }
+
     @Test("a command without agreement is followed as far as it came")
     mutating func command() {
         func sentence() -> String {

@@ -86,9 +86,38 @@ struct DialectTests {
         #expect(corrected.unusedCorrections == ["sync me.typo"] && corrected.ignores("ping"))
     }
 
+    @Test("an index in a field with an unknown name is never taken for 0")
+    func unknownIndex() throws {
+        let message: Message = ("append", #"{"term":1,"pli":4,"prev_term":1,"entries":[{"team":1,"op":7}]}"#)
+        #expect(read(message, in: try dialect(of: [message], corrections: "empty previous-index 0")) == nil)
+        let corrected = try dialect(of: [message], corrections: "field append pli previous-index")
+        #expect(read(message, in: corrected)?.entries?.first?.term == Term(1))
+    }
+
+    @Test(
+        "a field that the user calls a yes can be a number, but no word",
+        arguments: [("1", true), ("0", false), (#""granted""#, nil)] as [(String, Bool?)])
+    func yes(value: String, answer: Bool?) throws {
+        var reader = MessageReader(try DialectCorrections(parsing: "field a code yes"))
+        #expect(reader.answer(Self.json(#"{"term":1,"code":\#(value)}"#), named: "a", to: .vote)?.answer == answer)
+    }
+
+    @Test("a server's own number in an answer isn't an index of its log")
+    func serverNumber() {
+        var reader = MessageReader()
+        let body = Self.json(#"{"Term":1,"Success":true,"FollowerIndex":2,"MatchIndex":9}"#)
+        #expect(reader.answer(body, named: "a", to: .append)?.lowest == LogIndex(9))
+    }
+
+    @Test("entries of a leader in term 0 end the checks of logs")
+    func termZero() throws {
+        let message: Message = ("append", #"{"term":0,"prev_index":-1,"prev_term":0,"entries":[{"term":0,"op":7}]}"#)
+        #expect(try dialect(of: [message]).numbering.conflict?.contains("term 0") == true)
+    }
+
     @Test(
         "a wrong correction is refused with its line",
-        arguments: ["type a", "type a heartbeat", "field a b index", "empty term 0", "empty commit x", "rename a b"])
+        arguments: ["type a", "type a heartbeat", "field a b place", "empty term 0", "empty commit x", "rename a b"])
     func mistakes(line: String) {
         let error = #expect(throws: DialectCorrections.Mistake.self) {
             try DialectCorrections(parsing: "# a\n\n" + line)

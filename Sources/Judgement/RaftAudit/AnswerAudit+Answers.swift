@@ -15,7 +15,7 @@ extension AnswerAudit {
         else { return nil }
         return Finding(
             .promise,
-            "\(node) had \(known.certain.position.entry), but voted for \(message.to), whose log \(last.ending)",
+            "\(node) had \(known.certain.position.entry)\(known.restart), but voted for \(message.to), whose log \(last.ending)",
             sequence: request.sequence, nodes: [node, message.to],
             rules: [.electionRestriction] + known.rules(since: known.certain.sequence),
             messages: [known.certain.sequence] + known.culprit)

@@ -102,6 +102,9 @@ extension AnswerAudit {
             earlier.map { ": an older message had only entries up to \($0.position.index)" } ?? ""
         }
 
+        /// The words after an entry that the node had, if it has restarted since.
+        var restart: String { started > certain.sequence ? " before its restart" : "" }
+
         /// The rules of which the node has broken one if it lacks an entry that it had when it sent this message.
         func rules(since sequence: UInt64) -> [Rule] {
             started > sequence

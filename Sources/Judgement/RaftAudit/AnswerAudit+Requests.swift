@@ -125,7 +125,7 @@ extension AnswerAudit {
         }
         return Finding(
             .promise,
-            "\(node) had \(known.certain.position.entry), but asks for votes with a log that \(last.ending)"
+            "\(node) had \(known.certain.position.entry)\(known.restart), but asks for votes with a log that \(last.ending)"
                 + known.hint,
             sequence: sequence, nodes: [node], entry: known.certain.position.index,
             rules: known.rules(since: known.certain.sequence) + [.electionRestriction],

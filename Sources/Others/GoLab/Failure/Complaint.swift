@@ -6,6 +6,9 @@ import RaftEvents
 struct Complaint {
     /// True if the test complains about an index.
     let isAboutIndices: Bool
+    let isAboutSnapshots: Bool
+    /// The server that has applied an entry out of order.
+    let disordered: NodeID?
     private let servers: [Int]
     private let size: Int
     /// The index at which servers have applied something wrong.
@@ -39,8 +42,10 @@ struct Complaint {
             reasons.filter { reason in parts.contains { reason.firstRange(of: $0) != nil } }
         }
         size = nodes
-        isAboutIndices = !mentions("index", "not an int", "out of order").isEmpty
+        isAboutIndices = !mentions("index", "not an int").isEmpty
         servers = Set(reasons.flatMap { Complaint.numbers(after: ["server"], in: $0) }).filter { $0 < nodes }.sorted()
+        isAboutSnapshots = !mentions("snapshot", "Snapshot").isEmpty
+        disordered = mentions("out of order").isEmpty ? nil : servers.first.map { NodeID($0 + 1) }
         index = mentions("apply", "committed values").flatMap { Complaint.numbers(after: ["index", "order"], in: $0) }
             .first.map { LogIndex(UInt64($0)) }
         command = mentions("failed to reach agreement").flatMap { Complaint.numbers(after: ["one"], in: $0) }.first
@@ -60,9 +65,10 @@ struct Complaint {
             noteVersion(in: message, on: message.from, at: now)
             if command != nil { follow(message, at: now) }
         }
-        guard let request, let match = message.match else { return }
+        guard let request, message.match != nil else { return }
         noteVersion(in: request, on: message.from, at: now)
-        guard let fate, fate.replacement == nil, request.term >= fate.position.term, match >= fate.position.index else {
+        guard let fate, fate.replacement == nil, request.term >= fate.position.term, request.end >= fate.position.index
+        else {
             return
         }
         self.fate?.holders.insert(message.from)

@@ -15,7 +15,7 @@ struct FailureReport {
     /// - Parameter reasons: The test's own words about its failure.
     init(nodes: Int, reasons: [String]) {
         complaint = Complaint(reasons, nodes: nodes)
-        moments = LastMoments(nodes: nodes, isAboutIndices: complaint.isAboutIndices)
+        moments = LastMoments(nodes: nodes)
         servers = ServerStates(nodes: nodes)
     }
 
@@ -44,7 +44,11 @@ struct FailureReport {
     /// The facts that may explain the failure, the most helpful one first.
     var sentences: [String] {
         guard !hasGaps else { return complaint.serverNames + [moments.outdated].compactMap { $0 } }
-        return servers.lostTerms + moments.sentences + complaint.serverNames + complaint.entrySentences
+        let disorder = complaint.disordered.flatMap(servers.disorder)
+        let own = [complaint.isAboutSnapshots ? servers.lastSnapshot : nil, disorder].compactMap { $0 }
+        let blank = complaint.isAboutIndices && disorder == nil ? moments.blankEntry : nil
+        return own + servers.lostTerms + moments.sentences + [blank].compactMap { $0 } + complaint.serverNames
+            + complaint.entrySentences
     }
 
     /// Each server's last state.

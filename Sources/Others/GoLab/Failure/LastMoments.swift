@@ -29,15 +29,13 @@ struct LastMoments {
     /// The first entry without a command.
     private var blank: LogPosition?
     private let size: Int
-    /// Whether the test complains about an index.
-    private let isAboutIndices: Bool
 
     /// Shorter silences are normal.
     private static let patience = Interval.seconds(1)
     /// Calls to a node that can't be reached take up to 7 s in some tests.
     private static let delayMax = Interval.seconds(8)
 
-    init(nodes: Int, isAboutIndices: Bool) { (size, self.isAboutIndices) = (nodes, isAboutIndices) }
+    init(nodes: Int) { size = nodes }
 
     mutating func handle(_ event: Event, answering request: RecordedMessage?) {
         switch event.kind {
@@ -106,7 +104,7 @@ struct LastMoments {
 
     /// Facts about the end of the test, the most helpful one first.
     var sentences: [String] {
-        let specific = silent + [leaderless, rejecting, uncommitted, entryless, blankEntry, outdated].compactMap { $0 }
+        let specific = silent + [leaderless, rejecting, uncommitted, entryless, outdated].compactMap { $0 }
         return Array(specific.prefix(3))
     }
 
@@ -162,9 +160,8 @@ struct LastMoments {
         hasEntries ? nil : leader.map { "\($0.node) led term \($0.term), but no leader has sent an entry" }
     }
 
-    private var blankEntry: String? {
-        guard isAboutIndices else { return nil }
-        return blank.map {
+    var blankEntry: String? {
+        blank.map {
             "entry \($0.index) of term \($0.term) has an empty command: tests that count indices expect one of theirs there"
         }
     }

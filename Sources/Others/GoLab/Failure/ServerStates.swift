@@ -22,6 +22,8 @@ struct ServerStates {
         /// The last entry that it has acknowledged to the latest leader, and that leader's commit index.
         var acknowledged: (index: LogIndex, term: Term, commit: LogIndex)?
         var answeredAt: Instant?
+        /// The last snapshot that it has accepted.
+        var snapshot: (index: LogIndex, at: Instant)?
         /// The number of votes that it has refused since the last one that it granted.
         var refusedVotes = 0
         var inbox: Inbox?
@@ -106,7 +108,8 @@ struct ServerStates {
         if let isGranted = answer.isGranted { server.refusedVotes = isGranted ? 0 : server.refusedVotes + 1 }
         guard request.isFromLeader, request.term >= server.acknowledged?.term ?? .zero else { return }
         let isPresent = server.inbox?.last.term == request.term
-        guard let match = answer.match ?? (answer.term == request.term ? answer.last?.index : nil) else {
+        let match = request.lastIndex
+        guard answer.match != nil || request.kind == .snapshot && answer.term == request.term else {
             if isPresent { server.inbox?.rejected += 1 }
             return
         }
@@ -114,6 +117,7 @@ struct ServerStates {
         let commit = max(before?.commit ?? .zero, request.commit ?? .zero)
         server.acknowledged = (max(before?.index ?? .zero, match), request.term, commit)
         server.refusedVotes = 0
+        if request.kind == .snapshot { server.snapshot = (match, now) }
         guard isPresent else { return }
         server.inbox?.accepted += 1
         let isUpToDate = !request.hasContent && server.inbox?.last.lastIndex ?? .zero <= match
@@ -121,6 +125,26 @@ struct ServerStates {
     }
 
     // MARK: - Lines
+
+    /// A sentence about the last snapshot that a server has accepted.
+    var lastSnapshot: String? {
+        let all = servers.compactMap { node, server in server.snapshot.map { (node: node, index: $0.index, at: $0.at) }
+        }
+        return all.max { ($0.at, $0.node) < ($1.at, $1.node) }.map {
+            "\($0.node) accepted a snapshot up to \($0.index) at \($0.at.seconds): what does it contain, and how is it applied?"
+        }
+    }
+
+    /// Returns a sentence about a server that applies entries out of order; `nil` unless it has restarted or got a snapshot.
+    func disorder(on node: NodeID) -> String? {
+        guard let server = servers[node] else { return nil }
+        let snapshot = server.snapshot.map { "accepted a snapshot up to \($0.index) at \($0.at.seconds)" }
+        let restart = server.starts > 1 ? "restarted at \(server.startedAt.seconds)" : nil
+        let events = [snapshot, restart].compactMap { $0 }
+        guard !events.isEmpty else { return nil }
+        return
+            "\(node) \(events.joined(separator: " and ")): do its snapshot and its last applied index fit after that?"
+    }
 
     var lines: [String] {
         ["the servers at \(now.seconds), according to their messages:"]
@@ -138,7 +162,9 @@ struct ServerStates {
     }
 
     private func role(of server: Server) -> String {
-        guard server.term > .zero else { return server.starts > 1 ? "no message since its restart" : "no message" }
+        guard server.term > .zero || server.request != nil || server.answeredAt ?? .zero > server.startedAt else {
+            return server.starts > 1 ? "no message since its restart" : "no message"
+        }
         guard let (request, moment) = server.request, request.term == server.term else { return "term \(server.term)" }
         if request.isFromLeader {
             return "led term \(server.term) until \(moment.seconds), with entries up to \(server.led.end) and commit "

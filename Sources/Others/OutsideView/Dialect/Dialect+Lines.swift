@@ -13,11 +13,17 @@ extension Dialect {
             // A line would apply to all kinds that share the type.
             lines += ([heading] + fields).map { isShared && !$0.hasPrefix("#") ? "# \($0)" : $0 } + [""]
         }
+        for (name, fields) in unknownTypes.sorted(by: { $0.key < $1.key })
+        where !ignores(name) && !forms.keys.contains(where: { $0.name == name }) {
+            lines.append("# \(Dialect.quoted(name)) isn't recognised. Its fields: \(fields.joined(separator: ", "))")
+        }
         lines += corrections.kinds.filter { $0.value == nil }.keys.sorted().map { "type \(Dialect.quoted($0)) other" }
         lines += signs.yes.filter { $0.flag == nil }.map { "yes \(Dialect.quoted($0.type))" }.sorted()
         if let conflict = numbering.conflict {
-            return lines + ["# Logs aren't checked, because \(conflict).", "# Say how an empty log is counted:"]
-                + ["# empty previous-index 0"]
+            return lines + [
+                "# Logs aren't checked, because \(conflict).",
+                "# If all fields above are right, state the previous index of an empty log: empty previous-index NUMBER",
+            ]
         }
         lines += DialectCorrections.counted.map { "empty \($0.rawValue) \(numbering.origins[$0] ?? 0)" }
         return lines + ["commit-excess \(numbering.commitExcess)"]

@@ -7,6 +7,8 @@ import RaftEvents
 package struct Dialect: Sendable {
     /// The fields of each type of messages.
     var forms: [MessageForm.Key: MessageForm] = [:]
+    /// The fields of the types that nothing shows to be Raft's.
+    var unknownTypes: [String: [String]] = [:]
     package internal(set) var numbering = Numbering()
     var signs = AnswerSigns()
     /// The requests to which no answer says yes. Of several Boolean fields, the wrong one may have been chosen.
@@ -32,6 +34,11 @@ package struct Dialect: Sendable {
         } catch { return .unclear(error.reason) }
     }
 
+    /// True if vote requests have no fields for the end of the candidate's log.
+    package var lacksCandidateLog: Bool {
+        !forms.values.contains { $0.key.kind == .vote && $0.has(.lastIndex) && $0.has(.lastTerm) }
+    }
+
     /// Returns true if the user has stated that a type isn't Raft's.
     package func ignores(_ name: String) -> Bool { corrections.kinds[name] == .some(nil) }
 
@@ -48,7 +55,9 @@ package struct Dialect: Sendable {
         guard let form = forms[MessageForm.Key(name: name, kind: kind, isAnswer: true)] else { return .unknown }
         let shape = MessageShape(body, named: name)
         let values = Values(shape, form)
-        guard values.areClear else { return .unclear("has numbers that can't be a term") }
+        guard values.areClear else {
+            return .unclear("has a term that is no number, or a yes that is neither Boolean nor a number")
+        }
         var message = ReadMessage(kind: kind, term: Term(clamping: values[.term] ?? 0))
         message.isPreVote = kind == .vote && shape.isNamedPreVote
         message.answer = values.answer
@@ -57,13 +66,10 @@ package struct Dialect: Sendable {
             message.isNamedYes = message.answer == true && sign.flag == nil
         }
         if message.answer == false, neverAccepted.contains(kind), shape.maySayYes { message.answer = nil }
-        func index(_ number: Int) -> LogIndex { numbering.index(min(number, Values.numberMax), .previousIndex) }
-        let numbers = shape.fields.filter { form[$0.name] == nil && MessageForm.isIndex($0.name) }
-            .compactMap(\.value.int)
-        message.commit = shape.fields.first { $0.name.lowercased().firstRange(of: "commit") != nil }?.value.int
-            .map(index)
-        message.lowest = numbers.filter { $0 > 0 }.min().map(index)
-        message.highest = numbers.max().map(index)
+        func index(_ number: Int) -> LogIndex { numbering.index(number, .previousIndex) }
+        message.commit = values[.commit].map(index)
+        message.lowest = values.indices.filter { $0 > 0 }.min().map(index)
+        message.highest = (values.indices + [values[.commit]].compactMap { $0 }).max().map(index)
         return .message(numbering.conflict == nil ? message : message.withoutLog)
     }
 }

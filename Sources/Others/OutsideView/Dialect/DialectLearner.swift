@@ -25,7 +25,13 @@ package struct DialectLearner: Sendable {
     package mutating func learn(request body: JSONValue, named name: String, from sender: String? = nil) -> RequestKind?
     {
         let shape = MessageShape(body, named: name, from: sender)
-        guard let kind = dialect.kind(of: shape), let form = learn(shape, kind, isAnswer: false) else { return nil }
+        guard let kind = dialect.kind(of: shape) else {
+            if dialect.unknownTypes[name] == nil, dialect.unknownTypes.count < DialectLearner.formsMax {
+                dialect.unknownTypes[name] = shape.allFields.map(\.name)
+            }
+            return nil
+        }
+        guard let form = learn(shape, kind, isAnswer: false) else { return nil }
         if let request = try? RawRequest(shape, form, describing: { _ in "" }) {
             evidence.add(request)
             updateNumbering()

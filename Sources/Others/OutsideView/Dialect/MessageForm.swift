@@ -65,6 +65,8 @@ struct MessageForm: Sendable {
         case answer = "yes"
         case refusal = "no"
         case preVote = "pre-vote"
+        /// An index in an answer, such as the end of the follower's log. Several fields can have this meaning.
+        case index
     }
 
     /// A type of messages. Some programs use one name for several kinds.
@@ -144,12 +146,14 @@ struct MessageForm: Sendable {
 
     func has(_ meaning: Meaning) -> Bool { meanings.values.contains(meaning) }
 
-    /// Whether a field can contain an index, whatever for.
-    static func isIndex(_ name: String) -> Bool {
-        let name = name.lowercased()
-        return ["index", "idx", "len", "match", "next", "last", "log", "ack"].contains { part in
-            name.firstRange(of: part) != nil
+    /// Returns the meaning of a number in an answer. Some programs call a server's number its index.
+    private static func meaning(ofNumber name: String) -> Meaning? {
+        func has(_ parts: [String]) -> Bool { parts.contains { name.firstRange(of: $0) != nil } }
+        if has(["commit"]) { return .commit }
+        let isServer = ["follower", "server", "peer", "node", "my"].contains {
+            [$0 + "index", $0 + "idx"].contains(name)
         }
+        return !isServer && has(["index", "idx", "len", "match", "next", "last", "log", "ack"]) ? .index : nil
     }
 
     /// Notes the fields of a message. Many programs leave fields out or write `null` until they need them.
@@ -221,7 +225,7 @@ struct MessageForm: Sendable {
                 rows: [
                     "pre log index", "pre index", "pre idx", "prev index", "before index", "pre len", "pre log", "pre",
                     "prev",
-                ], others: ["term", "commit", "leader"]),
+                ], others: ["term", "commit", "prevleader", "preleader", "previousleader"]),
             Names(
                 meaning: .commit, type: \.isNumber, rows: ["leader commit", "commit index", "commit"], others: ["term"]),
             Names(
@@ -279,6 +283,9 @@ struct MessageForm: Sendable {
             let fitting = fitting(isExact: true) ?? fitting(isExact: false) ?? fitting(isExact: true, isDeep: true)
             // Of several fields, none is certain.
             if let fitting, fitting.count == 1 { meanings[fitting[0].name] = names.meaning }
+        }
+        for field in fields where key.isAnswer && field.isNumber && !field.isDeep && given[field.name] == nil {
+            meanings[field.name] = meanings[field.name] ?? MessageForm.meaning(ofNumber: field.plainName)
         }
     }
 }

@@ -70,6 +70,8 @@ struct NumberingEvidence: Sendable {
     private var emptyInHeartbeats: Int?
     /// The highest index of an entry of term 0 that was sent.
     private var placeholder: Int?
+    /// True if a leader of term 0 has sent entries, which can't be told from placeholders.
+    private var hasEntriesOfTermZero = false
     private var lowestCommit: Int?
     /// The last entry that a leader of the present cluster has sent or named.
     var lastSent: Int?
@@ -104,6 +106,7 @@ struct NumberingEvidence: Sendable {
         let index = previous.index
         if previous.isEntry || !request.entries.isEmpty { lastSent.raise(to: index + request.entries.count) }
         if request.hasPlaceholders { placeholder.raise(to: index) }
+        if request.hasPlaceholders, request.term <= 0 { hasEntriesOfTermZero = true }
         if previous.isEntry { return appends.entry.lower(to: index) }
         guard index <= NumberingEvidence.originMax else { return }
         if request.entries.isEmpty { emptyInHeartbeats.lower(to: index) } else { appends.empty.lower(to: index) }
@@ -118,6 +121,9 @@ struct NumberingEvidence: Sendable {
         numbering.origins[.commit] = lowestCommit ?? 0
         numbering.origins.merge(corrections.origins) { $1 }
         if corrections.origins[.previousIndex] == nil { numbering.conflict = conflict(origin: shown) }
+        if hasEntriesOfTermZero {
+            numbering.conflict = "a leader sends entries in term 0, and raft-tui needs terms from 1"
+        }
         // No entry is committed that no leader has sent.
         let shift = max(0, (numbering.origins[.commit] ?? 0) - (numbering.origins[.previousIndex] ?? 0))
         let excess = min(NumberingEvidence.originMax, max(0, (commitLead ?? 0) - shift))

@@ -54,16 +54,19 @@ struct RawRequest {
             entries = values.entries.map { ShapedEntry.list($0, describing: describe) } ?? []
             guard !entries.contains(where: { $0.term == nil }) else { throw Unclear("has entries without a term") }
             commit = values[.commit]
-            try placeEntries(values, areAllNumbersKnown: shape.areAllNumbersKnown(in: form))
+            let isOmitted = form.has(.previousIndex) && values[.previousTerm] ?? 0 > 0
+            try placeEntries(values, mayBeOmitted: isOmitted || shape.areAllNumbersKnown(in: form))
         }
     }
 
     /// Finds the entry before the new ones.
-    private mutating func placeEntries(_ values: Values, areAllNumbersKnown: Bool) throws(Unclear) {
+    ///
+    /// - Parameter mayBeOmitted: False if an unknown field can have the index.
+    private mutating func placeEntries(_ values: Values, mayBeOmitted: Bool) throws(Unclear) {
         let term = values[.previousTerm]
         // Some programs leave out what is 0, which can be the index of the first entry.
-        guard var index = values[.previousIndex] ?? (term ?? 0 > 0 ? 0 : nil) else {
-            if entries.isEmpty || areAllNumbersKnown { return }
+        guard var index = values[.previousIndex] ?? (term ?? 0 > 0 && mayBeOmitted ? 0 : nil) else {
+            if entries.isEmpty || mayBeOmitted { return }
             throw Unclear("doesn't say which entry comes before the new ones")
         }
         if entries.beginWithPlaceholder(after: index) { entries.removeFirst() }

@@ -50,8 +50,10 @@ struct ShapedEntry {
                 || name.hasSuffix("term") && !["pre", "last"].contains { name.firstRange(of: $0) != nil }
         }
         if !terms.isEmpty { return terms.count == 1 ? terms[0] : terms.first { $0.name.lowercased() == "term" } }
-        // Each entry has a term, so the only number is it. Of several, it may have a short name.
-        let numbers = fields.filter { $0.value.int != nil }
+        // Each entry has a term, so the only number besides its command and its index is it. Of several, it may
+        // have a short name.
+        let all = fields.filter { $0.value.int != nil }
+        let numbers = all.count == 1 ? all : all.filter { isPart($0) && !commands.contains($0.name.lowercased()) }
         return numbers.count == 1 ? numbers[0] : numbers.first { ["t", "epoch"].contains($0.name.lowercased()) }
     }
 

@@ -5,8 +5,10 @@ struct Values {
     private var yes: Bool?
     private var refusal: Bool?
     private let omittedAnswer: Bool?
+    /// The indices in an answer.
+    private(set) var indices: [Int] = []
     private(set) var isPreVote = false
-    /// Whether all numbers can be terms and indices.
+    /// Whether all values fit their meanings.
     private(set) var areClear = true
 
     static let numberMax = 1 << 40
@@ -18,8 +20,9 @@ struct Values {
             guard let meaning = form[field.name] else { continue }
             switch meaning {
             case .entries: entries = field.value
-            case .answer: yes = field.value.bool
-            case .refusal: refusal = field.value.bool
+            case .answer: yes = truth(of: field.value)
+            case .refusal: refusal = truth(of: field.value)
+            case .index: if let number = field.value.int { indices.append(min(number, Values.numberMax)) }
             case .preVote:
                 let isReal = ["real", "actual", "final", "binding"].contains { part in
                     field.name.lowercased().firstRange(of: part) != nil
@@ -31,6 +34,13 @@ struct Values {
                 areClear = areClear && number >= -1 && number <= Values.numberMax
             }
         }
+    }
+
+    /// Programs in C write 1 and 0. Any other value is unclear.
+    private mutating func truth(of value: JSONValue) -> Bool? {
+        let truth = value.bool ?? value.int.map { $0 != 0 }
+        areClear = areClear && (truth != nil || value == .null)
+        return truth
     }
 
     subscript(meaning: MessageForm.Meaning) -> Int? { numbers[meaning] }

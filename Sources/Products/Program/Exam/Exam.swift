@@ -1,6 +1,5 @@
 import ArgumentParser
 import Essentials
-import OutsideView
 import Platform
 import ProgramCluster
 import Script
@@ -76,14 +75,15 @@ struct Exam: ParsableCommand {
 
     func run() throws {
         let signals = SignalPipe()
-        if dialect.printDialect { return try printDialect(signals) }
+        let given = try dialect.given.read()
+        if dialect.printDialect { return try printDialect(given, signals) }
         let folder = try ExamFolder(to, programs: programs.count)
         var sheets: [ExamSheet] = []
         for program in programs {
             if programs.count > 1, !json { Console.print("\(program):") }
             var sheet = ExamSheet(program: program)
             do {
-                try examine(try ProgramCommand(program), folder, signals) { result in
+                try examine(try ProgramCommand(program), given, folder, signals) { result in
                     Console.print(json ? [result.json] : result.lines)
                     sheet.results.append(result)
                     try Console.flush()
@@ -105,11 +105,11 @@ struct Exam: ParsableCommand {
         if sheets.contains(where: { $0.results.contains { $0.verdict == .broken } }) { throw ExitCode(1) }
     }
 
-    private func printDialect(_ signals: SignalPipe) throws {
+    private func printDialect(_ given: GivenDialect, _ signals: SignalPipe) throws {
         let command = try ProgramCommand(programs[0])
         try command.check()
-        var examination = try Examination(command, signals, ExamFolder(nil, programs: 1), seed: timeSeed, dialect.given)
-        do { Console.print(try examination.learnDialect().lines) } catch let error as Unstartable {
+        var examination = try Examination(command, signals, ExamFolder(nil, programs: 1), seed: timeSeed, given)
+        do { Console.print(try examination.learnDialect()) } catch let error as Unstartable {
             throw Failure("\(command.text) can't be examined: \(error.reason)")
         }
     }
@@ -120,9 +120,10 @@ struct Exam: ParsableCommand {
     }
 
     private func examine(
-        _ command: ProgramCommand, _ folder: ExamFolder, _ signals: SignalPipe, _ handle: (ExamResult) throws -> Void
+        _ command: ProgramCommand, _ given: GivenDialect, _ folder: ExamFolder, _ signals: SignalPipe,
+        _ handle: (ExamResult) throws -> Void
     ) throws {
-        var examination = try Examination(command, signals, folder, seed: timeSeed, dialect.given)
+        var examination = Examination(command, signals, folder, seed: timeSeed, given)
         if let container, !questions.allSatisfy({ examination.earlierResult(of: $0) != nil }) {
             try ExamContainer(container).examine(command, options, count: questions.count, handle)
             return try signals.check()

@@ -50,6 +50,9 @@ extension ExamOutcome {
         if mistake?.situation == .laterTerm, QuietLeader.wasDeposedByRequest(NodeID(1), in: run.trace) {
             return .missed("a request has brought the later term to the leader, and not only answers")
         }
+        if mistake?.situation == .longerLog, run.reader.dialect.lacksCandidateLog {
+            return .unread("no fields of a vote request are known to say where the log ends: see --print-dialect")
+        }
         if let situation = mistake?.situation {
             return situations.contains(situation)
                 ? .held : .missed("the nodes never came into the situation in which the mistake shows")

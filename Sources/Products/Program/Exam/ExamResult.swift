@@ -33,7 +33,9 @@ struct ExamResult: Codable {
     /// The lines about it in the terminal.
     var lines: [String] {
         let heading = name + String(repeating: " ", count: max(1, 18 - name.count)) + verdict.word
-        let details = Finding.lines(about: rules) + commands
+        let details =
+            Finding.lines(about: rules) + (verdict == .broken && dialect != nil ? [GivenDialect.reservation] : [])
+            + commands
         return [heading + (reason.map { ": \($0)" } ?? "")] + details.map { String(repeating: " ", count: 18) + $0 }
     }
 

@@ -12,9 +12,7 @@ struct Examination {
     private let command: ProgramCommand
     private let signals: SignalPipe
     private let folder: ExamFolder
-    private let dialectOption: DialectOption
-    /// The text of the user's corrections.
-    private let corrections: String?
+    private let given: GivenDialect
     private var pace: ExamPace
     /// The rules that a calm cluster of the program seems to break; `nil` until it was played.
     private var misread: [[Rule]: String]?
@@ -28,25 +26,26 @@ struct Examination {
 
     /// - Parameter seed: The seed of simulated time; `nil` for real time.
     init(
-        _ command: ProgramCommand, _ signals: SignalPipe, _ folder: ExamFolder, seed: UInt64?, _ dialect: DialectOption
-    ) throws {
+        _ command: ProgramCommand, _ signals: SignalPipe, _ folder: ExamFolder, seed: UInt64?, _ given: GivenDialect
+    ) {
         self.command = command
         self.signals = signals
         self.folder = folder
-        dialectOption = dialect
-        corrections = try dialect.dialect.map(Files.read)
-        pace = ExamPace(seed: seed, try dialect.corrections())
+        self.given = given
+        pace = ExamPace(seed: seed, given.corrections)
     }
 
     /// Returns the result that the folder has for the same program, seed and corrections.
     func earlierResult(of question: ExamQuestion) -> ExamResult? {
-        folder.result(of: question, for: command, seed: pace.seed).flatMap { $0.dialect == corrections ? $0 : nil }
+        folder.result(of: question, for: command, seed: pace.seed).flatMap { $0.dialect == given.text ? $0 : nil }
     }
 
     /// Plays a cluster without faults, which isn't judged. It shows the program's dialect and its timeouts. Whatever
     /// breaks a rule there in nearly every message is misunderstood.
+    ///
+    /// - Returns: The dialect's lines, and a comment on what isn't understood.
     @discardableResult
-    mutating func learnDialect() throws -> Dialect {
+    mutating func learnDialect() throws -> [String] {
         var calm = try ExamRun(ExamRun.calm, command, signals, pace: &pace)
         if calm.hasOwnClock { pace.keep() }
         pace.reader = calm.reader
@@ -58,9 +57,11 @@ struct Examination {
         }
         pace.slowness = max(pace.slowness, Patience.slowness(in: calm.trace))
         misread = calm.player.auditedState.audit.safety.misread
-        noVotes = calm.asksForNoVotes ? calm.trace.gap ?? Examination.electionsFirst : nil
-        dialectOption.report(unused: pace.reader.dialect.unusedCorrections)
-        return pace.reader.dialect
+        noVotes =
+            calm.asksForNoVotes
+            ? calm.trace.gap.map { "\($0): see --print-dialect" } ?? Examination.electionsFirst : nil
+        given.report(unused: pace.reader.dialect.unusedCorrections)
+        return pace.reader.dialect.lines + (calm.trace.gap.map { ["# Not understood: \($0)."] } ?? [])
     }
 
     /// Plays a scenario, again if it says nothing yet. On a busy machine, each attempt has a slower clock.
@@ -103,7 +104,7 @@ struct Examination {
         var result = ExamResult(
             program: command.text, name: question.name, title: run.player.script.title ?? question.name,
             verdict: outcome.verdict, reason: outcome.reason, version: command.version, seed: pace.seed,
-            dialect: corrections)
+            dialect: given.text)
         if case .broken(let finding) = outcome { result.rules = finding.ruleSentences }
         guard outcome.verdict != .held else { return result }
         let files = try folder.files(for: question, of: command)
@@ -112,7 +113,7 @@ struct Examination {
         try writer.close()
         try Files.write(run.text, to: "\(files).raft")
         let time = run.seed.map { "--simulated --seed \($0) " } ?? ""
-        let dialect = dialectOption.dialect.map { "--dialect \($0.contains(" ") ? "'\($0)'" : $0) " } ?? ""
+        let dialect = given.path.map { "--dialect \($0.contains(" ") ? "'\($0)'" : $0) " } ?? ""
         result.commands = [
             "\(Console.programName) replay \(files).jsonl",
             "\(Console.programName) run --on \(command.quoted) \(time)\(dialect)\(files).raft",

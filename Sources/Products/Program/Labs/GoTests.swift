@@ -67,7 +67,7 @@ private struct LabTests {
     let dialect: DialectOptions
 
     func run(_ program: String, _ arguments: [String]) throws {
-        let corrections = try dialect.given.corrections()
+        let given = try dialect.given.read()
         let directory = try ScratchDirectory(for: "go")
         defer { directory.remove() }
         // The tests get Ctrl-C and Ctrl-\ too. What was recorded until then is still checked.
@@ -100,13 +100,14 @@ private struct LabTests {
             let recording = try Files.bytes("\(directory.path)/\(run.file)")
             let test = LabTest(
                 recording, printed: Array(result.lines), began: run.began, failed: result.hasFailed ? result.end : nil,
-                corrections: corrections)
+                corrections: given.corrections)
             dialects.add(test, bytes: recording.count)
             try report.add(result, test)
         }
         progress.clear()
         report.write(coversNetwork: arguments.contains { $0.firstRange(of: "-coverpkg") != nil })
-        dialect.given.report(unused: dialects.unused ?? [])
+        if report.isBroken, given.path != nil { Console.writeError(GivenDialect.reservation + "\n") }
+        given.report(unused: dialects.unused ?? [])
         if dialect.printDialect { Console.writeError(dialects.lines.map { Glyph.line($0) + "\n" }.joined()) }
         try signals.check()
         if status != 0 || report.isBroken { throw ExitCode(status == 0 ? 1 : status) }

@@ -96,7 +96,7 @@ struct ClusterOptions: ParsableArguments {
         var options = ProgramCluster.Options(command, size: nodes ?? LiveCluster.defaultSize)
         options.latency = latency?.range ?? options.latency
         options.speed = speed?.rate ?? 1
-        options.reader = MessageReader(try dialect.corrections())
+        options.reader = MessageReader(try dialect.read().corrections)
         return options
     }
 

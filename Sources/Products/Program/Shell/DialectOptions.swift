@@ -8,17 +8,29 @@ struct DialectOption: ParsableArguments {
         completion: .file())
     var dialect: String?
 
-    func corrections() throws -> DialectCorrections {
-        guard let dialect else { return DialectCorrections() }
+    func read() throws -> GivenDialect {
+        guard let dialect else { return GivenDialect() }
         let text = try Files.read(dialect)
-        do { return try DialectCorrections(parsing: text) } catch { throw Failure("\(dialect), \(error)") }
+        do {
+            return try GivenDialect(path: dialect, text: text, corrections: DialectCorrections(parsing: text))
+        } catch { throw Failure("\(dialect), \(error)") }
     }
+}
+
+/// The file of `--dialect`, which is read once, because it can be a pipe.
+struct GivenDialect {
+    var path: String?
+    var text: String?
+    var corrections = DialectCorrections()
+
+    /// The line below a finding that rests on such a file.
+    static let reservation = "This holds if the lines of --dialect are right."
 
     /// Warns of names in the file that no message has.
     func report(unused names: Set<String>) {
-        guard let dialect, !names.isEmpty else { return }
+        guard let path, !names.isEmpty else { return }
         Console.report(
-            "\(dialect) names \(names.sorted().joined(separator: ", ")), which no message has had: "
+            "\(path) names \(names.sorted().joined(separator: ", ")), which raft-tui has found in no message: "
                 + "--print-dialect lists the names")
     }
 }
