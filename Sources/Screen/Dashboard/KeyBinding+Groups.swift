@@ -181,7 +181,7 @@ extension KeyBinding {
         KeyBinding(
             "Page Up", "p", does: "Go back to the step before, and to the cluster as it was then.",
             hint: { $0.lecture == nil ? nil : "back" }
-        ) { $0.lecture == nil ? $0.scrollEvents(by: 10) : $0.turnBack() },
+        ) { $0.lecture == nil && $0.plan.origin == nil ? $0.scrollEvents(by: 10) : $0.turnBack() },
         KeyBinding(
             "1-9", does: "Mark the audience's guess while a question is open, and select that node.",
             while: { $0.isAsking }
@@ -208,7 +208,11 @@ extension KeyBinding {
         KeyBinding(
             "q q", does: "End the lesson, and use the cluster freely. n returns to it.",
             while: { $0.lecture != nil }, hint: { _ in "end the lesson" },
-            question: { _ in "press q again to end the lesson; the cluster keeps running" }
+            question: { model in
+                model.plan.origin == nil
+                    ? "press q again to end the lesson; the cluster keeps running"
+                    : "press q again to leave this detour; n then returns to the lecture"
+            }
         ) { $0.endLecture() },
     ]
 

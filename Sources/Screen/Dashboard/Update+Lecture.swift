@@ -120,6 +120,8 @@ extension Model {
             showMoment(after: index)
         } else if let lecture, past == nil, let before = plan.part(before: lecture.name) {
             effects.append(.lesson(before.name, step: .max))
+        } else if lecture == nil, let continuation {
+            notice = Notice("n goes back to \(continuation.title)")
         } else {
             notice = Notice("this is the first step of the lesson")
         }
