@@ -209,6 +209,7 @@ test-page: build setup-test setup-browser setup-webkit $(TESTED_PAGE) ## test ra
 
 goldens: build-tests ## update the expected screens, and the tables in the guides: check the difference
 	@UPDATE_GOLDENS=1 $(TEST) --filter 'DashboardTests|DocumentationTests' | tail -n 1
+	@UPDATE_GOLDENS=1 Tests/EtcdLogs/run.sh $(BINARY) | tail -n 1
 
 build-tests: build setup-test
 	@$(SWIFT) build $(RELEASE) --product raft-tuiPackageTests

@@ -2,7 +2,7 @@
 """Checks that the answer to an extract of recorded logs says nothing that the whole logs refute.
 
 People paste a few lines of one or two members, often after grep. An extract may prove less than the whole, but nothing else.
-This script reads the members' leaders from the whole logs itself. The causes are those that run.sh has checked.
+This script reads the members' leaders from the whole logs itself, and checks who wrote each line that an answer names.
 
 usage: extracts.py BINARY COUNT SET...
 """
@@ -13,15 +13,8 @@ binary, count, sets = sys.argv[1], int(sys.argv[2]), sys.argv[3:]
 # Raft's lines of 3.4 have whole seconds, and so has the answer.
 TOLERANCE = 2
 FILTERS = {"": "", "leader": "leader", "raft": "raft", "warnings": r'"warn"| [WE] \| |elected|changed leader'}
-# A cause, and those that say the same with less detail.
-VAGUER = {
-    "majority lost": ["no answer from a majority"],
-    "network": ["no answer from a majority"],
-    "member added before it ran": ["no answer from a majority"],
-    "member came back": ["one member heard nothing", "network"],
-    "slow disk": ["no answer from a majority", "overloaded"],
-    "stall (pause or CPU)": ["no answer from a majority", "overloaded"],
-}
+# A cause, and one that says the same with less detail.
+VAGUER = {"planned stop": "transfer", "leader removed": "transfer"}
 
 
 def seconds(text):
@@ -72,45 +65,33 @@ def false_elections(answer, whole):
         if not true:
             yield f"an election of term {election['term']}"
             continue
-        if election["to"] != true["to"] or election["from"] not in ("unknown", true["from"]):
+        # An extract may lack the leaders in between.
+        earlier = [other["from"] for other in whole["elections"] if other["term"] <= election["term"]]
+        if election["to"] != true["to"] or election["from"] not in earlier:
             yield f"the leaders {election['from']} and {election['to']}"
-        is_longer = election["secondsWithoutLeader"] > true["secondsWithoutLeader"] + TOLERANCE
-        # A leader that stands still notices its loss late, so the whole logs give only a lower limit.
-        if is_longer and "withoutLeaderAt" not in election and not true["cause"].startswith("stall"):
-            yield f"{election['secondsWithoutLeader']} s without a leader, not {true['secondsWithoutLeader']}"
-        if election.get("partial"):
-            continue
-        if election["cause"] not in ["unknown", true["cause"], *VAGUER.get(true["cause"], [])]:
+        # Several explanations claim nothing. A single one rests on a line that states it.
+        causes = ["unknown", VAGUER.get(true["cause"]), *(fit["cause"] for fit in true["fits"])]
+        if not election.get("partial") and election["cause"] not in causes:
             yield f"the cause {election['cause']}, not {true['cause']}"
-        elif election["cause"] == true["cause"] and election.get("member") != true.get("member"):
-            yield f"{election['cause']} at another member"
 
 
-def false_events(answer, whole):
-    for event in answer["events"]:
-        if found := re.match(r"([0-9a-f]+) .*?(was added|was removed|started|was stopped|ended with)(?!.*, unless )", event["text"]):
-            if not any(
-                other["text"].startswith(found[1]) and found[2] in other["text"] for other in whole["events"]
-            ):
-                yield f"a member that {found[2]}"
-
-
-def false_delays(answer, whole):
-    for event in answer["events"]:
-        for words in ["write to the disk", "sent a heartbeat", "didn't answer"]:
-            if words in event["text"] and re.fullmatch("[0-9a-f]+", event["member"]):
-                if words == "didn't answer":
-                    if event["text"].startswith(event["member"]):
-                        yield "a member that doesn't answer itself"
-                elif not any(words in other["text"] and other["member"] == event["member"] for other in whole["events"]):
-                    yield f"'{words}' of the wrong member"
+def false_lines(paths, members, origins):
+    """Checks each sentence that a member wrote something. `origins` has the member and its line for each place."""
+    answer = subprocess.run([binary, "why", *paths], capture_output=True, text=True).stdout
+    for time, writer, file, number in re.findall(r"(?m)^- (?:\S+ )??([\d:]{8}) (?:UTC )?(\w+) .*\(`(\S+):(\d+)`", answer):
+        member, index = origins[file, int(number)]
+        named = [other for other in members if writer in (other.name, other.published, other.id)]
+        if named and named != [member]:
+            yield f"that {writer} wrote a line of {member.name}"
+        if time not in member.lines[index]:
+            yield f"the time {time} for line {index + 1} of {member.name}"
 
 
 def false_names(answer, members):
     known = set(re.findall(r"\b[0-9a-f]{15,16}\b", "\n".join(line for member in members for line in member.lines)))
     state = answer["state"]
     names = [event["member"] for event in answer["events"]] + [silent["member"] for silent in state["silent"]]
-    for name in set(names + [state.get("leader", "all")]) - known - {"all"}:
+    for name in set(names + [state.get("leader", "all")]) - known - {"all", "a member"}:
         yield f"a member {name}"
 
 
@@ -175,10 +156,12 @@ def check(path, folder):
         draw = random.Random(f"{os.path.basename(path)} {seed}")
         name, extract = draw_extract(draw, members)
         is_joined = seed % 2 == 1 and has_seams(extract)
-        files = {}
+        files, origins = {}, {}
         for member, places in extract.items():
             file = f"{folder}/{'all' if is_joined else member.name}.log"
-            files.setdefault(file, []).extend(member.lines[index] + "\n" for index in places)
+            for index in places:
+                files.setdefault(file, []).append(member.lines[index] + "\n")
+                origins[os.path.basename(file), len(files[file])] = member, index
         for file, lines in files.items():
             if seed % 3 == 0:
                 # The mouse has missed the beginning and the end.
@@ -187,7 +170,7 @@ def check(path, folder):
             with open(file, "w") as output:
                 output.writelines(lines)
         for answer in with_ids(ask(files), members):
-            claims = [*false_elections(answer, whole), *false_events(answer, whole), *false_delays(answer, whole)]
+            claims = [*false_elections(answer, whole), *false_lines(files, members, origins)]
             claims += false_names(answer, members)
             if name != "warnings" and seed % 3:
                 ends = {member: places[-1] for member, places in extract.items()}

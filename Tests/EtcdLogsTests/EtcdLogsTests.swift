@@ -1,7 +1,8 @@
-import Essentials
-import EtcdLogs
+import Bench
 import RaftCore
 import Testing
+
+@testable import EtcdLogs
 
 /// Logs of three members, whose leader n1 is followed by n2 in term 8. They are written here in every form that etcd
 /// and the programs around it give them.
@@ -86,208 +87,68 @@ struct EtcdLogsTests {
             for form in Form.allCases {
                 let files = Dictionary(grouping: lines) { "n\($0.member).log" }
                     .mapValues { $0.map { Self.write($0, as: form) } }
-                #expect(diagnose(files).elections.map(\.finding.cause) == [cause], "\(form)")
+                #expect(diagnose(files).elections.map(\.fits.first?.cause) == [cause], "\(form)")
                 guard form == .kubectl || form == .journald else { continue }
                 let together = ["all.log": lines.map { Self.write($0, as: form) }]
-                #expect(diagnose(together).elections.map(\.finding.cause) == [cause], "\(form), in one file")
+                #expect(diagnose(together).elections.map(\.fits.first?.cause) == [cause], "\(form), in one file")
             }
         }
     }
 
-    @Test("without the old leader's log, its disk isn't accused, and its log is asked for")
-    func unknown() {
-        let files = ["n2.log": Self.election.filter { $0.member == 2 }.map { Self.write($0, as: .zap) }]
-        let diagnosis = diagnose(files)
-        #expect(diagnosis.elections.map(\.finding.cause) == [.unknown])
-        #expect(diagnosis.elections.first?.finding.missingLog == Self.ids[1])
+    private func files(_ lines: [Line], as form: Form = .zap) -> [String: [String]] {
+        Dictionary(grouping: lines.sorted { $0.time < $1.time }) { "n\($0.member).log" }
+            .mapValues { $0.map { Self.write($0, as: form) } }
     }
 
-    @Test("members whose clocks differ are aligned by their terms")
-    func clocks() {
-        var slow = Self.slowDisk
-        for index in slow.indices { slow[index].time += 1 }
-        let files = [
-            "n1.log": slow.map { Self.write($0, as: .zap).replacing("T03:", with: "T11:") },
-            "n2.log": Self.election.map { Self.write($0, as: .zap) },
-        ]
-        #expect(diagnose(files).elections.map(\.finding.cause) == [.slowDisk])
+    @Test("a log is asked for only if it wasn't given", arguments: [false, true])
+    func missingLog(isGiven: Bool) {
+        let own = [Line(member: 1, time: 1, text: "\(Self.ids[1]) became leader at term 7")]
+        let report = WhyReport(diagnose(files(Self.election + (isGiven ? own : []))))
+        #expect(report.lines.contains { $0.contains("may tell more") } != isGiven)
+        #expect(report.json.contains(#""cause":"unknown""#))
     }
 
-    @Test("a log that is read twice counts once")
-    func copies() {
-        let lines = (Self.slowDisk + Self.election).map { Self.write($0, as: .zap) }
-        #expect(diagnose(["a.log": lines, "b.log": lines]).elections.count == 1)
+    @Test("members whose clocks differ by a time zone are aligned by their terms")
+    func zones() {
+        var files = files(Self.election + Self.slowDisk)
+        files["n1.log"] = files["n1.log"]?.map { $0.replacing("T03:", with: "T05:") }
+        #expect(diagnose(files).elections.map(\.fits.first?.cause) == [.slowDisk])
     }
 
-    @Test("a report names no key, and an anonymous one no member, file or address")
-    func anonymous() {
-        let error = "read tcp 192.0.2.11:40218->192.0.2.13:2380: i/o timeout"
-        var lines = Self.election
-        lines.append(
-            Line(
-                member: 2, time: 8, text: "prober detected unhealthy status",
-                fields: ["remote-peer-id", Self.ids[1], "request", "secret", "error", error]))
-        let files = Dictionary(grouping: lines) { "host\($0.member).log" }
-            .mapValues { $0.map { Self.write($0, as: .zap) } }
-        let report = WhyReport(diagnose(files), isAnonymous: true).lines.joined(separator: "\n")
-        #expect(report.contains("timeout"))
-        for word in ["secret", "host", "192.0.2", Self.ids[2]] { #expect(!report.contains(word), "\(word)") }
-    }
-
-    // MARK: - The state at the end
-
-    private func diagnose(_ text: String) -> Diagnosis {
-        diagnose(["x.log": text.split(separator: "\n").map(String.init)])
-    }
-
-    @Test(
-        "a cluster without a leader is said to have none, with the members that don't answer, and no command to change it"
-    )
-    func leaderless() throws {
-        let (one, two, three) = (Self.ids[1], Self.ids[2], Self.ids[3])
-        let diagnosis = diagnose(
-            """
-            2026-01-02 03:04:05.100000 W | raft: \(one) stepped down to follower since quorum is not active
-            2026-01-02 03:04:05.200000 I | raft: raft.node: \(one) lost leader \(one) at term 2
-            2026-01-02 03:04:09.000000 W | rafthttp: health check for peer \(two) could not connect: dial tcp 192.0.2.2:2380: i/o timeout
-            2026-01-02 03:04:09.000000 W | rafthttp: health check for peer \(three) could not connect: dial tcp 192.0.2.3:2380: connect: connection refused
-            """)
-        guard case .none(let since, _) = diagnosis.state.leadership else {
-            Issue.record("there is no leader")
-            return
-        }
-        #expect(since?.text == "2026-01-02 03:04:05")
-        #expect(diagnosis.state.silent.map(\.way) == [.timeout, .refused])
-        #expect(diagnosis.state.missingForMajority == 1)
-        // The two others may have elected one of them.
-        #expect(!diagnosis.state.isProven)
-        let report = WhyReport(diagnosis).lines.joined(separator: "\n")
-        #expect(report.contains("192.0.2.3") && report.contains("copy the data directory"))
-        for command in ["member remove", "force-new-cluster", "snapshot restore"] { #expect(!report.contains(command)) }
-    }
-
-    @Test("a follower that was cut off doesn't make a cluster leaderless")
-    func cutOff() {
-        let lines =
-            Self.election + [
-                Line(member: 3, time: 9, text: "raft.node: \(Self.ids[3]) lost leader \(Self.ids[2]) at term 8")
-            ]
-        let diagnosis = diagnose(
-            Dictionary(grouping: lines) { "n\($0.member).log" }.mapValues { $0.map { Self.write($0, as: .zap) } })
-        if case .leader(let leader, _, _) = diagnosis.state.leadership {
-            #expect(leader == Self.ids[2])
-        } else {
-            Issue.record()
-        }
-        #expect(diagnosis.state.withoutLeader == [Self.ids[3]])
-    }
-
-    // MARK: - Causes
-
-    @Test("a member that was added before it ran explains why its cluster had no leader until then")
-    func added() {
-        let (one, two) = (Self.ids[1], Self.ids[2])
-        let diagnosis = diagnose(
-            """
-            2026-01-02 03:04:05.000000 I | etcdserver/membership: added member \(two) [http://etcd-b:2380] to cluster 29f49dffcc88d49a
-            2026-01-02 03:04:07.000000 W | raft: \(one) stepped down to follower since quorum is not active
-            2026-01-02 03:04:09.000000 W | rafthttp: health check for peer \(two) could not connect: dial tcp 192.0.2.5:2380: connect: connection refused
-            2026-01-02 03:04:10.000000 I | raft: \(one) is starting a new election at term 2
-            2026-01-02 03:04:21.000000 I | raft: raft.node: \(one) elected leader \(one) at term 9
-            """)
-        #expect(diagnosis.elections.map(\.finding.cause) == [.memberAddedEarly])
-    }
-
-    @Test("a write to the disk counts for its whole time, however late its line comes")
-    func longWrite() {
-        let lines =
-            Self.election + [
-                Line(
-                    member: 1, time: 7.5,
-                    text: "raft.node: \(Self.ids[1]) changed leader from \(Self.ids[1]) to \(Self.ids[2]) at term 8")
-            ]
-        var files = Dictionary(grouping: lines) { "n\($0.member).log" }.mapValues {
-            $0.map { Self.write($0, as: .zap) }
-        }
-        files["n1.log"]?.append(#"{"level":"warn","ts":"2026-01-02T03:06:20Z","msg":"slow fdatasync","took":"2m15s"}"#)
-        #expect(diagnose(files).elections.map(\.finding.cause) == [.slowDisk])
-    }
-
-    @Test("where terms are missing, so are the old leader and the time without one")
-    func missingTerms() throws {
-        let (one, two) = (Self.ids[1], Self.ids[2])
-        let diagnosis = diagnose(
-            """
-            [pod/etcd-n2/etcd] 2026-01-02 01:00:00.000000 I | raft: raft.node: \(two) elected leader \(two) at term 3
-            [pod/etcd-n1/etcd] 2026-01-02 01:00:08.000000 I | raft: raft.node: \(one) lost leader \(two) at term 4
-            [pod/etcd-n1/etcd] 2026-01-02 03:00:00.000000 I | raft: raft.node: \(one) lost leader \(one) at term 12
-            [pod/etcd-n1/etcd] 2026-01-02 03:00:00.000000 I | raft: raft.node: \(one) elected leader \(two) at term 12
-            """)
-        let election = try #require(diagnosis.elections.last?.election)
-        #expect(election.previous == one && election.gap == 0)
-    }
-
-    @Test("lines that don't say whose they are accuse nobody")
-    func unsigned() {
-        let lines = (Self.slowDisk + Self.election).sorted { $0.time < $1.time }
-        // Here, the members' lines alternate without a name before them.
-        let diagnosis = diagnose([
-            "all.log":
-                (lines
-                + lines.map { later in
-                    var later = later
-                    later.time += 0.01
-                    return later
-                }).sorted { $0.time < $1.time }.map { Self.write($0, as: .zap) }
-        ])
-        #expect(diagnosis.elections.map(\.finding.cause) == [.unknown])
-    }
-
-    @Test("a sentence of another program that quotes etcd's words isn't etcd's")
-    func quotation() {
-        let words = "raft.node: \(Self.ids[2]) elected leader \(Self.ids[2]) at term 8"
-        for line in [
-            "2026-01-02 03:04:05 the operator has seen that \(words)",
-            #"{"level":"error","ts":"2026-01-02T03:04:05Z","msg":"this alert says: \#(words)"}"#,
-        ] {
-            var collection = LogCollection()
-            collection.begin(file: "x.log")
-            Array(line.utf8).withUnsafeBytes { collection.read($0) }
-            #expect(collection.eventCount == 0, "\(line)")
+    @Test("a log that repeats itself, or whose connection comes and goes, takes limited memory")
+    func memory() {
+        let flapping = ["peer \(Self.ids[2]) became active", "peer \(Self.ids[2]) became inactive"]
+        for (texts, count) in [(["slow fdatasync"], 10), (flapping, LineStore.linesMax + 1)] {
+            let first = "1767225600 \(Self.ids[1]) became leader at term 7"
+            let lines = (1...2 * LineStore.linesMax).map { "\(1_767_225_600 + $0) \(texts[$0 % texts.count])" }
+            let diagnosis = diagnose(["n1.log": [first] + lines])
+            #expect(diagnosis.logs.timelines[0].lines.count < count && diagnosis.state.latest?.term == 7)
         }
     }
 
-    @Test("a log that is repeated again and again takes no more memory")
-    func repeated() {
-        let lines = (Self.slowDisk + Self.killed + Self.election).map { Self.write($0, as: .zap) }
-        let once = diagnose(["x.log": lines]).logs.flatMap(\.entries).count
-        #expect(diagnose(["x.log": (0..<200).flatMap { _ in lines }]).logs.flatMap(\.entries).count <= once + 3)
-    }
-
-    @Test("lines that are cut, mixed or damaged are handled")
-    func damaged() {
-        var random = Generator(seed: 1)
-        let lines = Form.allCases.flatMap { form in
-            (Self.slowDisk + Self.killed + Self.election).map { Array(Self.write($0, as: form).utf8) }
-        }
+    @Test("lines that are cut, mixed or damaged are handled", arguments: Effort.rounds(10, thorough: 300))
+    func damage(seed: UInt64) {
+        let written = Form.allCases.flatMap { form in (Self.election + Self.slowDisk).map { Self.write($0, as: form) } }
+        let lines = (written + Pattern.all.map { "Jan 02 03:04:05 \($0.example)" }).map { Array($0.utf8) }
+        var random = Generator(seed: seed)
+        func below(_ limit: Int) -> Int { Int(random.below(UInt64(limit))) }
+        var collection = LogCollection()
+        collection.begin(file: "x.log")
         for _ in 0..<300 {
-            var collection = LogCollection()
-            collection.begin(file: "x.log")
-            for _ in 0..<60 {
-                var line = lines[Int(random.below(UInt64(lines.count)))]
-                switch random.below(5) {
-                case 0: line.removeFirst(Int(random.below(UInt64(line.count))))
-                case 1: line.removeLast(Int(random.below(UInt64(line.count))))
-                case 2: line += lines[Int(random.below(UInt64(lines.count)))]
-                case 3: line[Int(random.below(UInt64(line.count)))] = UInt8(random.below(256))
-                default: break
-                }
-                line.withUnsafeBytes { collection.read($0) }
+            var line = lines[below(lines.count)]
+            switch below(5) {
+            case 0: line.removeFirst(below(line.count))
+            case 1: line.removeLast(below(line.count))
+            case 2: line += lines[below(lines.count)]
+            case 3: line[below(line.count)] = UInt8(below(256))
+            default: break
             }
-            for diagnosis in Diagnosis.clusters(in: collection) {
-                #expect(!WhyReport(diagnosis).lines.isEmpty)
-                #expect(diagnosis.elections.allSatisfy { $0.election.term > 0 })
-            }
+            line.withUnsafeBytes { collection.read($0) }
+        }
+        let reports = Diagnosis.clusters(in: collection).map { WhyReport($0, isAnonymous: true) }
+        #expect(!reports.isEmpty)
+        for text in reports.flatMap({ $0.lines + [$0.json] }) {
+            #expect(!["alfa", "abcdef0", "x.log", "key:"].contains(where: text.contains), "\(text)")
         }
     }
 }

@@ -9,7 +9,7 @@ package struct EtcdProgram: Hashable, Sendable {
     package let version: String
 
     /// The versions that were tested with this program.
-    private static let tried = ["3.4.", "3.5."]
+    private static let tried = ["3.4.", "3.5.", "3.6."]
 
     /// The name on the screen. It mentions if a version was never tested.
     static func name(version: String) -> String {

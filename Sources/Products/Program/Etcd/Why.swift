@@ -1,17 +1,16 @@
 import ArgumentParser
-import Essentials
 import EtcdLogs
 import Platform
 
 /// `raft-tui why`: explains the state and the elections of a cluster from etcd's ordinary logs.
 struct Why: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Explain from etcd's logs what happened to it: who leads, and why.",
+        abstract: "Read etcd's logs: its elections, what each member wrote last, and what fits.",
         discussion: """
             Give the logs of all members, if you have them: files, directories, or - for standard input. Logs of etcd 3.3 to 3.6 \
             are read as journalctl, docker, kubectl and collectors write them, in JSON, CSV or pasted text, also with \
-            gzip. The answer is Markdown. It begins with the state at the end of the logs. It quotes no request, but it \
-            quotes fatal errors, which can name a key: --anonymous leaves them out.
+            gzip. The answer is Markdown. It says only what the lines prove, and nothing about the present. It \
+            quotes no request, but it quotes errors, which can name a key: --anonymous leaves them out.
             """)
 
     @Argument(help: "Logs, directories with logs, or - for standard input.", completion: .file())
@@ -67,30 +66,28 @@ struct Why: ParsableCommand {
         for copy in collection.copies.sorted() {
             Console.report("\(anonymous ? "a file" : copy) repeats lines of another file, which count once")
         }
-        if collection.timelessCount > 0 {
-            Console.report("some lines have no time, so causes may be missing: save the log with its times")
-        }
-        let setbacks = collection.setbacks.subtracting(clusters.flatMap(\.filesWithSetback))
+        let setbacks = collection.setbacks
         if !setbacks.isEmpty {
             let files = anonymous ? "a log" : setbacks.sorted().joined(separator: ", ")
             Console.report(
-                "the time goes back in \(files): if a clock was set back, the answer may be wrong, so give only the "
-                    + "lines behind that place")
+                "the time goes back in \(files): if a clock was set back, give only the lines after that place")
         }
         if let at {
-            for index in clusters.indices { clusters[index].elections.removeAll { !$0.election.time.begins(with: at) } }
-            clusters.removeAll(where: \.elections.isEmpty)
+            clusters = clusters.compactMap { cluster in
+                var cluster = cluster
+                return cluster.keepElections(at: at) ? cluster : nil
+            }
             if clusters.isEmpty {
                 throw Failure("no election has ended at \(at): leave out --at to see outages and all elections")
             }
             if !json { Console.report("only the elections at \(at) are counted and shown") }
         }
         for (index, cluster) in clusters.enumerated() {
-            let report = WhyReport(cluster, isAnonymous: anonymous, now: Date().timeIntervalSince1970)
+            let report = WhyReport(cluster, isAnonymous: anonymous)
             if index > 0, !json { Console.print("") }
             if clusters.count > 1, !json {
                 // Extracts of one cluster's logs may not name each other's members.
-                let isApart = clusters.allSatisfy(\.state.knowsAllVoters)
+                let isApart = clusters.allSatisfy(\.listsVoters)
                 let doubt =
                     isApart
                     ? []
@@ -99,7 +96,13 @@ struct Why: ParsableCommand {
                         "",
                     ]
                 let title = "# \(isApart ? "Cluster" : "Part") \(index + 1) of \(clusters.count): \(report.memberNames)"
-                Console.print([title, ""] + doubt)
+                let isSuccessor = clusters[..<index].contains {
+                    WhyReport($0).memberNames == WhyReport(cluster).memberNames
+                }
+                let remark = [
+                    "These members came earlier, with the same names and other IDs, as before a restore.", "",
+                ]
+                Console.print([title, ""] + (isSuccessor ? remark : doubt))
             }
             Console.print(json ? [report.json] : report.lines)
         }
