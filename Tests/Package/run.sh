@@ -22,7 +22,7 @@ let package = Package(
     targets: [.executableTarget(name: "counter", dependencies: [.product(name: "RaftCore", package: "raft-tui")])])
 END
 mkdir -p Sources/counter
-page="$directory/raft-tui/Sources/Raft/RaftCore/README.md"
+page="$directory/raft-tui/assets/docs/library.md"
 sed -n '/^```swift$/,/^```$/p' "$page" | grep -v '^```' >Sources/counter/main.swift
 # Each module in one compiler run, without an index and debug information, because the build is used once.
 once=(--quiet --disable-index-store -debug-info-format none -Xswiftc -wmo -Xswiftc -num-threads -Xswiftc 1)

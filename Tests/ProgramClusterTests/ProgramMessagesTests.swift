@@ -31,7 +31,7 @@ struct ProgramMessagesTests {
 
     @Test("the messages in the manual are understood")
     func manual() throws {
-        let file = URL(filePath: #filePath).appending(path: "../../../Sources/Others/ProgramCluster/README.md")
+        let file = URL(filePath: #filePath).appending(path: "../../../assets/docs/your-own-raft.md")
             .standardized
         let texts = try String(contentsOf: file, encoding: .utf8).split(separator: "\n").filter {
             $0.hasPrefix("{\"src\"") && !$0.contains("\"tick")
