@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 
-const RaftNode = Function(`${readFileSync(new URL('../../Sources/Others/Phones/node.js', import.meta.url))}; return RaftNode`)()
+const RaftNode = Function(`${readFileSync(new URL('../../Sources/Integrations/Phones/node.js', import.meta.url))}; return RaftNode`)()
 const file = `${process.env.RAFT_DATA}/disk`, disk = existsSync(file) ? JSON.parse(readFileSync(file)) : { entries: [] }
 const node = new RaftNode(disk)
 

@@ -104,7 +104,7 @@ room.close()
 await browser.close()
 
 await test('a deposed leader refuses a write once it can never be committed, although no entry takes its place', () => {
-  const RaftNode = Function(`${readFileSync('Sources/Others/Phones/node.js')}; return RaftNode`)(), node = new RaftNode({ entries: [] })
+  const RaftNode = Function(`${readFileSync('Sources/Integrations/Phones/node.js')}; return RaftNode`)(), node = new RaftNode({ entries: [] })
   const answers = (src, body) => (node.receive({ src, body }), node.outbox.splice(0).filter(message => message.dest === 'c1'))
   answers('c0', { type: 'init', node_id: 'n1', node_ids: ['n1', 'n2', 'n3'] })
   answers('c0', { type: 'timeout' })

@@ -5,7 +5,7 @@ import Testing
 struct ModuleTests {
     /// A file of a module, with the modules that it imports.
     private struct Source {
-        var floor: String
+        var layer: String
         var module: String
         var name: String
         var imports: [String]
@@ -24,7 +24,7 @@ struct ModuleTests {
                 .filter { $0.contains("import ") }
                 .compactMap { $0.wholeMatch(of: /\s*(?:@\w+ |internal |public )*import (\w+)/).map { String($0.1) } }
             let folders = name.split(separator: "/").map(String.init)
-            return Source(floor: folders[0], module: folders[1], name: name, imports: imports)
+            return Source(layer: folders[0], module: folders[1], name: name, imports: imports)
         }
     }
 
@@ -63,14 +63,14 @@ struct ModuleTests {
         }
     }
 
-    @Test("no module imports one of a higher floor")
-    func floors() throws {
+    @Test("no module imports one of a higher layer")
+    func layers() throws {
         let package = try String(contentsOf: Self.root.appending(path: "Package.swift"), encoding: .utf8)
         let order = package.matches(of: /(?m)^    "(\w+)": \[$/).map { String($0.1) }
         let sources = try sources()
         var heights: [String: Int] = [:]
         for source in sources {
-            let height: Int = try #require(order.firstIndex(of: source.floor))
+            let height: Int = try #require(order.firstIndex(of: source.layer))
             heights[source.module] = height
         }
         for source in sources {

@@ -12,7 +12,7 @@ struct LessonTests {
     @Test("every lesson's file belongs to a lesson, and no two lessons have the same title")
     func table() throws {
         let directory = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "../../Sources/Screen/Script/Lessons")
+            .appending(path: "../../Sources/Teaching/Script/Lessons")
         let files = try FileManager.default.contentsOfDirectory(atPath: directory.path)
         let lessons =
             Lesson.all.map { ($0, "\($0.name).raft") } + Lesson.onEtcd.map { ($0, "\($0.name).etcd.raft") }
