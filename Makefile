@@ -109,7 +109,7 @@ $(SECRET):
 		[ -s $@ ] || { echo "can't create $@: check the free disk space"; exit 1; }
 
 demo: setup-demo cluster ## write and read keys on three nodes, and kill their leader
-	@Tests/Cluster/demo.sh
+	@Tests/Clusters/StandaloneNode/EndToEnd/demo.sh
 
 status: $(BUILT) ## say of each of the three nodes what it is
 	@$(BINARY) status $(URLS) || true
@@ -170,46 +170,46 @@ MORE := EtcdLessons|TransferTests
 # The tests of the last build, without those of Apple's older library. Only on Linux are they a program.
 TEST = $(SWIFT) test $(RELEASE) --skip-build --disable-xctest
 TEST_PROGRAM = $(if $(NODE_CLOCK),.build/release/raft-tuiPackageTests.xctest --testing-library swift-testing,$(TEST))
-VALUE_TESTS = Tests/processes.py --jobs 2 --by-module --filter '$(VALUES)' -- $(TEST_PROGRAM)
+VALUE_TESTS = Tests/Tools/processes.py --jobs 2 --by-module --filter '$(VALUES)' -- $(TEST_PROGRAM)
 
 test: build-tests ## run the tests
-	@Tests/run.sh "processes=Tests/processes.py --jobs 4 --skip '$(VALUES)|$(MORE)' -- $(TEST_PROGRAM)" \
-		"values=$(VALUE_TESTS)" "simulations=Tests/Simulation/all.sh $(BINARY)" \
-		"nodes=Tests/Nodes/run.sh $(BINARY)" "logs=Tests/EtcdLogs/run.sh $(BINARY)"
+	@Tests/Tools/run.sh "processes=Tests/Tools/processes.py --jobs 4 --skip '$(VALUES)|$(MORE)' -- $(TEST_PROGRAM)" \
+		"values=$(VALUE_TESTS)" "simulations=Tests/Clusters/RaftSimulator/EndToEnd/all.sh $(BINARY)" \
+		"nodes=Tests/Integrations/ProgramCluster/EndToEnd/run.sh $(BINARY)" "logs=Tests/Integrations/EtcdLogs/EndToEnd/run.sh $(BINARY)"
 
 check: build-tests ## run the quick tests: everything without sockets and terminals
-	@Tests/run.sh "values=$(VALUE_TESTS)"
+	@Tests/Tools/run.sh "values=$(VALUE_TESTS)"
 
-LONG_TESTS = "long=Tests/processes.py --jobs 2 --filter '$(MORE)' -- $(TEST_PROGRAM)" \
-	"etcd=Tests/Etcd/all.sh $(BINARY) $$(command -v etcd) $(ETCD_3_5)" "go=Tests/GoLab/run.sh $(BINARY)" \
-	"exams=Tests/Nodes/run.sh $(BINARY) exams" "package=nice -n 10 Tests/Package/run.sh $(SWIFT)" \
-	"worlds=nice -n 10 Tests/Simulation/small-worlds.sh $(BINARY) largest" \
-	$(if $(NODE_CLOCK),"mac=nice -n 10 Tests/Mac/typecheck.py $(APPLE)")
-PAGE_TESTS = "page=nice -n 10 node Tests/Page/program.mjs $(BINARY)" \
-	"browser=node Tests/Page/browser.mjs $(BINARY) && node Tests/Page/audience.mjs $(BINARY)" \
-	"hosts=node Tests/Page/hosts.mjs $(BINARY) && xvfb-run -a node Tests/Page/webkit.mjs" \
-	"phones=node Tests/Page/phones.mjs $(BINARY)"
+LONG_TESTS = "long=Tests/Tools/processes.py --jobs 2 --filter '$(MORE)' -- $(TEST_PROGRAM)" \
+	"etcd=Tests/Integrations/EtcdCluster/EndToEnd/all.sh $(BINARY) $$(command -v etcd) $(ETCD_3_5)" "go=Tests/Integrations/GoLab/EndToEnd/run.sh $(BINARY)" \
+	"exams=Tests/Integrations/ProgramCluster/EndToEnd/run.sh $(BINARY) exams" "package=nice -n 10 Tests/Raft/RaftCore/EndToEnd/run.sh $(SWIFT)" \
+	"worlds=nice -n 10 Tests/Clusters/RaftSimulator/EndToEnd/small-worlds.sh $(BINARY) largest" \
+	$(if $(NODE_CLOCK),"mac=nice -n 10 Tests/Tools/Mac/typecheck.py $(APPLE)")
+PAGE_TESTS = "page=nice -n 10 node Tests/Products/WebPage/program.mjs $(BINARY)" \
+	"browser=node Tests/Products/WebPage/browser.mjs $(BINARY) && node Tests/Products/WebPage/audience.mjs $(BINARY)" \
+	"hosts=node Tests/Products/WebPage/hosts.mjs $(BINARY) && xvfb-run -a node Tests/Products/WebPage/webkit.mjs" \
+	"phones=node Tests/Products/WebPage/phones.mjs $(BINARY)"
 # A release builds its page once, and tests that one on each kind of machine.
 TESTED_PAGE := $(if $(PAGE_IS_BUILT),setup-page,page)
 
 test-more: build-tests setup-more $(TESTED_PAGE) ## run what `make test` leaves out: the long tests, and those of the page
-	@Tests/run.sh $(LONG_TESTS) $(PAGE_TESTS)
+	@Tests/Tools/run.sh $(LONG_TESTS) $(PAGE_TESTS)
 
 test-long: build-tests setup-etcd setup-languages $(ETCD_3_5) $(APPLE) ## run the long tests, with etcd and Go
-	@Tests/run.sh $(LONG_TESTS)
+	@Tests/Tools/run.sh $(LONG_TESTS)
 
 test-release: ## run all tests, and the seeded ones with more seeds
 	@THOROUGH=1 .ci/run
 
 test-mac: build-tests $(APPLE) ## check on Linux that the code compiles with Apple's C headers
-	@Tests/run.sh "mac=Tests/Mac/typecheck.py $(APPLE)"
+	@Tests/Tools/run.sh "mac=Tests/Tools/Mac/typecheck.py $(APPLE)"
 
 test-page: build setup-test setup-browser setup-webkit $(TESTED_PAGE) ## test raft-tui.html in node, Chromium and WebKit
-	@Tests/run.sh $(PAGE_TESTS)
+	@Tests/Tools/run.sh $(PAGE_TESTS)
 
 goldens: build-tests ## update the expected screens, and the tables in the guides: check the difference
 	@UPDATE_GOLDENS=1 $(TEST) --filter 'DashboardTests|DocumentationTests' | tail -n 1
-	@UPDATE_GOLDENS=1 Tests/EtcdLogs/run.sh $(BINARY) | tail -n 1
+	@UPDATE_GOLDENS=1 Tests/Integrations/EtcdLogs/EndToEnd/run.sh $(BINARY) | tail -n 1
 
 build-tests: build setup-test
 	@$(SWIFT) build $(RELEASE) --product raft-tuiPackageTests
@@ -286,8 +286,8 @@ simulate: build ## run 10,000 simulated clusters with faults
 	@$(BINARY) simulate --seeds 1...10000
 
 screenshots: build page setup-test setup-browser setup-etcd setup-pictures ## update the README's pictures
-	@Tests/Screenshots/take.sh
-	@node Tests/Screenshots/browser.mjs
+	@Tests/Tools/Screenshots/take.sh
+	@node Tests/Tools/Screenshots/browser.mjs
 
 clean: ## delete all build output
 	@rm -rf .build .build-* $(PAGE)

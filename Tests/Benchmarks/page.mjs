@@ -2,8 +2,8 @@
 //
 // usage: node Tests/Benchmarks/page.mjs
 import { setTimeout as pause } from 'node:timers/promises'
-import { pageAddress, startChromium } from '../Page/chromium.mjs'
-import { openDashboard } from '../Page/dashboard.mjs'
+import { pageAddress, startChromium } from '../Products/WebPage/chromium.mjs'
+import { openDashboard } from '../Products/WebPage/dashboard.mjs'
 
 const browser = startChromium(), seconds = 5
 const processorTime = async () =>

@@ -1,0 +1,104 @@
+#!/usr/bin/env bash
+# Examines the nodes beside this.
+#
+# usage: run.sh BINARY          the clock, the lessons, and each wrong node in its own scenario, in one of four forms
+#        run.sh BINARY exams    whole exams of correct nodes
+#
+# The nodes run in simulated time, so a verdict depends on the seed alone. SEED names another one. The checks in real
+# time hold on a machine of any speed. many.sh counts the verdicts in real time.
+set -uo pipefail
+binary=$(realpath "$1")
+cd "${0%/*}"
+export TMPDIR=$(mktemp -d)
+trap 'rm -rf "$TMPDIR"' EXIT
+# A version manager's python3 is a script, which is slow to start.
+python="'$(python3 -c 'import sys; print(sys.executable)')' -S raft.py"
+simulated=(--simulated --seed "${SEED:-1}")
+failures=0
+
+# report NAME COMMAND...: runs a command, and prints its output if it fails.
+report() {
+    local name=$1 output
+    shift
+    if output=$("$@" 2>&1); then
+        echo "ok: $name"
+    else
+        printf 'FAILED: %s\n%s\n' "$name" "$output"
+        failures=1
+    fi
+}
+
+# says VERDICT SCENARIO COMMAND: the exam says this about a node. Only BROKEN has the status 1.
+says() {
+    local output status=0
+    output=$("$binary" exam "$3" --only "$2" "${simulated[@]}" 2>&1) || status=$?
+    echo "$output"
+    grep -q "^$2 *$1" <<<"$output" && [ $status = "$([ "$1" = BROKEN ] && echo 1 || echo 0)" ]
+}
+
+# holds COMMAND: every scenario of a whole exam holds.
+holds() {
+    "$binary" exam "$1" --random 1 "${simulated[@]}" | tee "$TMPDIR/exam" &&
+        [ "$(grep -c ' held$' "$TMPDIR/exam")" = $(($(ls ../../../../Sources/Teaching/Script/Mistakes | wc -l) + 1)) ]
+}
+
+# The same seed gives the same trace, and another seed another one.
+repeats() {
+    local run
+    for run in 7a 7b 8a; do
+        "$binary" run --on "$python" --simulated --seed ${run%?} --trace "$TMPDIR/$run" failover.raft || return
+    done
+    cmp "$TMPDIR/7a" "$TMPDIR/7b" && ! cmp "$TMPDIR/7a" "$TMPDIR/8a"
+}
+
+# A node that refuses what it doesn't know ends a run in simulated time at once.
+lacks_ticks() {
+    local answer='{"src":"n1","dest":"c0","body":{"type":"error","code":10,"in_reply_to":0}}'
+    echo "while read -r line; do echo '$answer'; done" >"$TMPDIR/node"
+    "$binary" run --on "sh $TMPDIR/node" --simulated failover.raft >"$TMPDIR/refusal" 2>&1
+    cat "$TMPDIR/refusal"
+    grep -q 'has refused a tick' "$TMPDIR/refusal"
+}
+
+# The clock library in a program that waits as neither Python nor JavaScript does.
+waits() {
+    local sources=../../../../Sources/System/CNodeClock
+    $(command -v clang cc | head -n 1) -O1 -pthread -I $sources/include waits.c $sources/NodeClock.c -o "$TMPDIR/waits" &&
+        "$TMPDIR/waits" "$TMPDIR/page" &&
+        LD_PRELOAD=$PWD/../../../../.build/libraft-tui-clock.so RAFT_TUI_CLOCK=$TMPDIR/page timeout 240 "$TMPDIR/waits"
+}
+
+if [ "${2:-}" = exams ]; then
+    report "raft.js has no mistake" holds 'node raft.js'
+    for form in struct typed; do FORM=$form report "raft.py has no mistake in the form $form" holds "$python"; done
+    # Delays can keep a scenario from being reached, but they never excuse BROKEN.
+    report "raft.js isn't accused in real time" "$binary" exam 'node raft.js' --random 1
+    exit $failures
+fi
+
+forms=(plain struct typed packed)
+count=0
+# finds VERDICT MISTAKE...: the exam says this about a node with each mistake.
+finds() {
+    local mistake form
+    for mistake in "${@:2}"; do
+        form=${forms[count++ % ${#forms[@]}]}
+        FORM=$form MISTAKE=$mistake report "$mistake in the form $form" says "$1" "$mistake" "$python"
+    done
+}
+
+finds BROKEN stale-replies lost-vote longest-log blind-heartbeat cut-always match-by-length old-term-commit old-copies \
+    commit-unbounded early-answer old-clients followers forgetful second-vote no-step-down
+finds suspected no-retry restless old-leader late-term two-crashes
+for scenario in lost-vote old-term-commit early-answer restless; do
+    report "a correct node in $scenario" says held $scenario "$python"
+done
+report "a node without ticks is told so" lacks_ticks
+for lesson in ../../../../Sources/Teaching/Script/Lessons/*.nodes.raft; do
+    report "${lesson##*/}" "$binary" run --on "$python" "${simulated[@]}" "$lesson"
+done
+FORM=unpaired report flood.raft "$binary" run --on "$python" "${simulated[@]}" flood.raft
+report "a seed repeats a run" repeats
+report "a failover in real time" "$binary" run --on "$python" failover.raft
+[ "$(uname)" != Linux ] || report "waits follow the clock" waits
+exit $failures

@@ -1,0 +1,123 @@
+import ArgumentParser
+import Bench
+import Foundation
+import ProgramCluster
+import Testing
+
+@testable import Program
+
+/// Checks the links, commands and tables of the documentation.
+@Suite(.serialized, .timeLimit(.minutes(10)))
+struct DocumentationTests {
+    @Test("every link within the repository leads to an existing file and heading", arguments: Page.all)
+    func links(page: Page) throws {
+        for match in page.prose.matches(of: /\]\(([^)\s]+)\)/) where !match.1.contains("://") {
+            let parts = match.1.split(separator: "#", maxSplits: 1, omittingEmptySubsequences: false)
+            let target = parts[0].isEmpty ? page.file : page.file.deletingLastPathComponent().appending(path: parts[0])
+            #expect(FileManager.default.fileExists(atPath: target.path), "\(page): \(match.1) leads nowhere")
+            guard parts.count == 2 else { continue }
+            let anchors = try Page(target.standardized).anchors
+            #expect(anchors.contains(String(parts[1])), "\(page): \(match.1) names no heading")
+        }
+    }
+
+    @Test("the tables of keys, commands and conditions equal the program's own", arguments: Page.all)
+    func tables(page: Page) throws {
+        let text = try page.text.replacing(/(<!-- raft-tui help --markdown (\w+) -->\n)(?s).*?(<!-- end -->)/) {
+            match in
+            match.1 + (try Program.run(["help", "--markdown", String(match.2)]).output) + match.3
+        }
+        guard text != page.text else { return }
+        if ProcessInfo.processInfo.environment["UPDATE_GOLDENS"] != nil {
+            try text.write(to: page.file, atomically: true, encoding: .utf8)
+        } else {
+            Issue.record("\(page) is out of date: make goldens rewrites it")
+        }
+    }
+
+    @Test("every command line in a page works, or can at least be parsed", arguments: Page.all)
+    func commands(page: Page) throws {
+        let directory = try TemporaryDirectory()
+        for (name, text) in page.files {
+            try text.write(toFile: directory.path + "/" + name, atomically: false, encoding: .utf8)
+        }
+        for line in page.commandLines {
+            if line.hasPrefix("make ") {
+                let words =
+                    ["make", "-n", "-C", Page.root.path] + line.split(separator: " ").dropFirst().map(String.init)
+                let ending = try Program.command(words)
+                #expect(ending.status == 0, "\(page): \(line): \(ending.errors)")
+            }
+            let calls = try line.matches(of: /(?:^|\| )(raft-tui(?: [^|>#]*|$))/).map {
+                Array(try ProgramCommand(String($0.1)).words.dropFirst())
+            }
+            for arguments in calls {
+                #expect(throws: Never.self, "\(page): \(line)") { _ = try RaftTUI.parseAsRoot(arguments) }
+            }
+            guard line.hasPrefix("printf ") || !calls.isEmpty, calls.allSatisfy(Page.isQuick) else { continue }
+            let script = "cd \(directory.path) && PATH=\"$(dirname \"$0\"):$PATH\" && \(line)"
+            let ending = try Program.command(["bash", "-c", script, Program.path])
+            #expect(ending.status == 0, "\(page): \(line): \(ending.output)\(ending.errors)")
+        }
+    }
+}
+
+/// A page of the documentation.
+struct Page: CustomTestStringConvertible, CustomStringConvertible {
+    static let root = URL(filePath: #filePath).appending(path: "../../../..").standardized
+
+    /// The pages in the repository.
+    static let all: [Page] = {
+        let names = FileManager.default.enumerator(atPath: root.path)?.compactMap { $0 as? String } ?? []
+        return names.filter { $0.hasSuffix(".md") && !$0.hasPrefix(".") }.sorted().compactMap {
+            try? Page(root.appending(path: $0))
+        }
+    }()
+
+    let file: URL
+    let text: String
+
+    init(_ file: URL) throws {
+        self.file = file
+        text = try String(contentsOf: file, encoding: .utf8)
+    }
+
+    var description: String { file.path.replacing(Page.root.path + "/", with: "") }
+    var testDescription: String { description }
+
+    /// The text without code.
+    var prose: String { text.replacing(/(?m)^```(?s).*?^```$/, with: "").replacing(/`[^`\n]*`/, with: "") }
+
+    /// The headings as GitHub names them in links.
+    var anchors: [String] {
+        text.replacing(/(?m)^```(?s).*?^```$/, with: "").matches(of: /(?m)^#+ (.*)$/).map { match in
+            let heading = String(match.1).lowercased()
+            return String(
+                heading.filter { $0.isLetter || $0.isNumber || "- _".contains($0) }.map { $0 == " " ? "-" : $0 })
+        }
+    }
+
+    /// The lines of all blocks of shell commands, without comments.
+    var commandLines: [String] {
+        text.matches(of: /(?m)^```sh\n((?s).*?)^```$/).flatMap { block -> [String] in
+            let lines = String(block.1).replacing(/\\\n */, with: "").split(separator: "\n")
+            return lines.map { String($0).replacing(/(^| +)# .*$/, with: "") }
+        }.filter { !$0.isEmpty }
+    }
+
+    /// The files that a reader is asked to save: `Save this as `NAME`:` and a block.
+    var files: [(name: String, text: String)] {
+        text.matches(of: /[Ss]ave this as `([^`]+)`:\n\n```\n((?s).*?)^```$/.anchorsMatchLineEndings()).map {
+            (String($0.1), String($0.2))
+        }
+    }
+
+    /// Whether a call of the program ends within seconds and needs no terminal.
+    static func isQuick(_ arguments: [String]) -> Bool {
+        // The student's program exists only in the page.
+        ["help", "lessons", "rules", "run", "check", "tasks", "grade"].contains(arguments.first)
+            && !arguments.contains { $0.hasSuffix(".zip") }
+            && !arguments.contains("--on")
+            || !["--worksheet", "--answers", "--script", "--plain"].allSatisfy { !arguments.contains($0) }
+    }
+}

@@ -1,0 +1,80 @@
+import Foundation
+import Testing
+
+/// What the modules may import.
+struct ModuleTests {
+    /// A file of a module, with the modules that it imports.
+    private struct Source {
+        var layer: String
+        var module: String
+        var name: String
+        var imports: [String]
+    }
+
+    private static let root = Page.root
+
+    /// All files below Sources.
+    private func sources() throws -> [Source] {
+        let folder = Self.root.appending(path: "Sources").path + "/"
+        let names = FileManager.default.enumerator(atPath: folder)?.compactMap { $0 as? String } ?? []
+        return try names.filter { $0.hasSuffix(".swift") }.map { name in
+            let text = try String(contentsOfFile: folder + name, encoding: .utf8)
+            let imports = text.utf8.split(separator: 10).prefix(40).map { String(Substring($0)) }
+                .filter { $0.contains("import ") }
+                .compactMap { $0.wholeMatch(of: /\s*(?:@\w+ |internal |public )*import (\w+)/).map { String($0.1) } }
+            let folders = name.split(separator: "/").map(String.init)
+            return Source(layer: folders[0], module: folders[1], name: name, imports: imports)
+        }
+    }
+
+    @Test("each module depends on exactly the modules that its files import")
+    func dependencies() throws {
+        let package = try String(contentsOf: Self.root.appending(path: "Package.swift"), encoding: .utf8)
+        var declared: [String: Set<Substring>] = [:]
+        for target in package.matches(of: /(?:module|program)\(\s*"([\w-]+)"((?:[\s,+]*"[^"]*")*)/) {
+            declared[String(target.1)] = Set(target.2.split { !$0.isLetter && !$0.isNumber })
+        }
+        let system: Set = [
+            "Darwin", "Dispatch", "Foundation", "FoundationEssentials", "Glibc", "MachO", "Synchronization",
+        ]
+        let used = Dictionary(grouping: try sources(), by: \.module)
+            .mapValues { Set($0.flatMap(\.imports)).subtracting(system) }
+        #expect(used.count > 15)
+        for (module, imports) in used { #expect(declared[module] == Set(imports.map { $0[...] }), "\(module)") }
+    }
+
+    @Test("only Platform imports the system's C library")
+    func platform() throws {
+        let names = try sources().filter { $0.imports.contains("Glibc") }.map(\.name)
+        #expect(names == ["System/Platform/Platform.swift"])
+    }
+
+    @Test(
+        "the engine knows no commands, no sentences and no clients over HTTP",
+        arguments: ["RealNode", "RaftTransport"])
+    func engine(module: String) throws {
+        let imports = Dictionary(grouping: try sources(), by: \.module).mapValues { $0.flatMap(\.imports) }
+        var (known, new): (Set<String>, [String]) = ([], [module])
+        while let next = new.popLast() { if known.insert(next).inserted { new += imports[next] ?? [] } }
+        #expect(known.isSuperset(of: ["RaftCore", module]))
+        for taught in ["ClusterControl", "Explanations", "Script", "NodeForHTTP", "HTTPAPI"] {
+            #expect(!known.contains(taught), "\(module) depends on \(taught)")
+        }
+    }
+
+    @Test("no module imports one of a higher layer")
+    func layers() throws {
+        let package = try String(contentsOf: Self.root.appending(path: "Package.swift"), encoding: .utf8)
+        let order = package.matches(of: /(?m)^    "(\w+)": \[$/).map { String($0.1) }
+        let sources = try sources()
+        var heights: [String: Int] = [:]
+        for source in sources {
+            let height: Int = try #require(order.firstIndex(of: source.layer))
+            heights[source.module] = height
+        }
+        for source in sources {
+            let higher = source.imports.filter { heights[$0, default: 0] > heights[source.module, default: 0] }
+            #expect(higher.isEmpty, "\(source.name)")
+        }
+    }
+}

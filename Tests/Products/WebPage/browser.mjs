@@ -1,0 +1,329 @@
+// Uses raft-tui.html in headless Chromium, by keys and by touches. No test may cause an error or a request.
+//
+// usage: node Tests/Products/WebPage/browser.mjs BINARY
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { pageAddress, startChromium } from './chromium.mjs'
+import { test } from './test.mjs'
+
+const laptop = { width: 1280, height: 720 }, phone = { width: 390, height: 760, isTouch: true }
+const linkTo = script => execFileSync(process.argv[2], ['link', '-', '--page', ''], { input: script, encoding: 'utf8' }).trim()
+const browser = startChromium()
+
+const on = (device, link, name, body) => test(name, async () => {
+  const tab = await browser.open(pageAddress + link, device)
+  try {
+    await body(tab)
+    assert.deepEqual(tab.problems, [])
+  } finally {
+    await tab.close()
+  }
+})
+
+await on(laptop, '', 'keys write, kill the leader and go back in time, and a screen reader gets all of it', async tab => {
+  const [, leader] = await tab.sees(/(n\d) ★ LEADER/)
+  await tab.press(...']]:set x 17', 'Enter')
+  await tab.sees(/set x 17 → ok/)
+  await tab.press('X')
+  await tab.sees(new RegExp(`(?!${leader})n\\d ★ LEADER`))
+  await tab.press('ArrowLeft')
+  await tab.sees(/This is the past/)
+  const names = async () => (await tab.call('Accessibility.getFullAXTree')).nodes.filter(node => !node.ignored).map(node => node.name?.value ?? '')
+  const heard = await names()
+  for (const text of [`${leader} ✕ down`, `${leader} is killed`, 'x←17 term 1']) assert(heard.some(name => name.startsWith(text)), text)
+  await tab.press('b')
+  await tab.until("$('spoken').textContent.includes('PAST')")
+  assert((await names()).includes('Nodes'))
+})
+
+await on(laptop, '', 'a mouse alone begins, writes, kills, revives, partitions, heals, and drags the timeline', async tab => {
+  await tab.sees(/Raft lets several servers[^]*★ LEADER/)
+  await tab.until("document.querySelector('.box')")
+  await tab.tapButton('Play')
+  for (const speed of ['1/3', '1']) {
+    await tab.tapButton('Faster')
+    await tab.until(`$('speed').textContent === 'speed ${speed}'`)
+  }
+  await tab.until("document.querySelectorAll('.box.committed').length >= 5")
+  await tab.tapButton('Write x←1')
+  await tab.until("document.querySelectorAll('.box.command.committed').length >= 5")
+  await tab.tapButton('Read x')
+  await tab.sees(/get x.*\s+→ 1/)
+  await tab.tapButton('Kill the leader')
+  await tab.sees(/✕ down/)
+  await tab.tapButton('Revive')
+  await tab.until("!document.querySelector('.node.faulty')")
+  await tab.tapButton('Partition')
+  await tab.tapButton('Cut the network')
+  await tab.sees(/2 of 5\s+no majority/)
+  await tab.tapButton('Heal')
+  await tab.until("!document.querySelector('.wall')")
+  await tab.tapButton('Freeze')
+  const { x, y } = await tab.placeOf("$('moment')")
+  for (const [type, shift] of [['mousePressed', 0], ['mouseMoved', -500], ['mouseReleased', -500]]) {
+    await tab.call('Input.dispatchMouseEvent', { type, x: x + shift, y, button: 'left', buttons: 1, clickCount: 1 })
+  }
+  await tab.until("controls.ruler.place === 0 && !document.querySelector('.box')")
+  await tab.tapButton('Now')
+  for (const [view, pattern] of [['Diagram', /★ leads term/], ['One node', /believes that|knows of no/], ['Checks', /§5/], ['Details', /Nodes/]]) {
+    await tab.tapButton(view)
+    await tab.sees(pattern)
+  }
+})
+
+await on(laptop, '', 'Learn Raft leads through a lesson by clicks, and the browser keeps the progress', async tab => {
+  await tab.tapButton('Learn Raft')
+  await tab.sees(/Lesson 1 of 7[^]*three servers/)
+  assert.doesNotMatch(await tab.evaluate('document.querySelector("main").innerText'), /term|log|follower|heartbeat|commit/)
+  for (let step = {}; step.text !== 'The end.';) {
+    const before = JSON.stringify(step)
+    step = await tab.until(`JSON.stringify(scene.parts.step) !== ${JSON.stringify(before)} && scene.parts.step`)
+    if (step.takesGuess) {
+      await tab.tapButton('1')
+      await tab.sees(/Not quite/)
+    } else if (step.text !== 'The end.') await tab.tap(await tab.placeOf("$('buttons').lastChild"))
+  }
+  await tab.evaluate('window.isOld = true')
+  await tab.call('Page.navigate', { url: pageAddress })
+  await tab.until('!window.isOld')
+  await tab.tapButton('Learn Raft')
+  await tab.sees(/1 of 7 finished/)
+  await tab.tapButton('Start')
+  await tab.sees(/Lesson 2 of 7/)
+  await tab.evaluate('localStorage.clear()')
+})
+
+await on(phone, '#v1&lesson=figure-7&step=2', "a phone shows where each of Figure 7's logs ends", async tab => {
+  const ends = `[...document.querySelectorAll('.logs tr')].slice(1).map(row => {
+    const last = [...row.cells].findLastIndex(cell => cell.querySelector('.box'))
+    return document.querySelector('.logs tr').cells[last]?.textContent
+  }).join()`
+  await tab.until(`state.lesson && ${ends} === '10,9,4,11,12,7,11'`)
+})
+
+await on(laptop, '#v1&lesson=commit', "a double click on Next doesn't show the next question's answer", async tab => {
+  await tab.tapButton('Next')
+  await tab.sees(/Show the answer/)
+  const place = await tab.placeOf("$('buttons').lastChild")
+  for (const type of ['mousePressed', 'mouseReleased']) await tab.call('Input.dispatchMouseEvent', { type, ...place, button: 'left', clickCount: 2 })
+  await tab.tapButton('3')
+  await tab.sees(/That is right/)
+})
+
+await on(laptop, '#v1', 'typed words find a question, whose answer plays', async tab => {
+  await tab.tapButton('Questions')
+  await tab.until("document.activeElement === $('field')")
+  await tab.call('Input.insertText', { text: 'byzantine' })
+  await tab.until("document.querySelectorAll('#lessons button').length === 1")
+  await tab.tapButton('What if a node lies')
+  await tab.sees(/never lie/)
+})
+
+await on(laptop, '#v1', 'a keyboard alone reaches a node, its actions and the menu, and leaves the details', async tab => {
+  await tab.sees(/★ LEADER/)
+  await tab.press('Tab', 'Tab', 'Enter')
+  await tab.until("document.activeElement.textContent === 'Kill'")
+  await tab.press('Enter')
+  await tab.sees(/n2 ✕ down/)
+  await tab.press('b')
+  await tab.until('showsCells()')
+  await tab.press('Escape', 'Tab')
+  await tab.until("$('buttons').contains(document.activeElement)")
+  await tab.evaluate("$('more').focus()")
+  await tab.press('Enter')
+  await tab.until("$('menu').open && $('menu').textContent.includes('Apache License')")
+  await tab.press('Escape')
+  await tab.until("document.activeElement === $('screen')")
+})
+
+await on(laptop, '#v1', 'text can be pasted and selected, and the colours follow the system', async tab => {
+  await tab.sees(/★ LEADER/)
+  await tab.press(...']]:')
+  await tab.evaluate(`{
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text', 'set x <b>日本</b>')
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+  }`)
+  await tab.until("$('field').value")
+  await tab.press('Enter')
+  await tab.sees(/client\s+set x "?<b>日本<.b>/)
+  await tab.press('b')
+  await tab.until("showsCells() && /<b>日本<.b>\"? → ok/.test($('letters').textContent)")
+  assert.match(await tab.evaluate("getSelection().selectAllChildren($('letters')), String(getSelection())"), /<b>日本/)
+  await tab.prefer('light')
+  await tab.until("colours.paper === '#ffffff' && getComputedStyle(document.documentElement).backgroundColor === 'rgb(255, 255, 255)'")
+})
+
+await on(laptop, '#v1', 'timers and messages move by themselves, but not while frozen or with reduced motion', async tab => {
+  const running = "document.getAnimations().filter(animation => animation.playState === 'running').length"
+  await tab.until(`document.querySelector('.message') && ${running} > 8`)
+  await tab.press(' ')
+  await tab.until(`$('freeze').textContent === 'Run' && !${running}`)
+  await tab.prefer('reduce', 'prefers-reduced-motion')
+  await tab.press(' ', '=')
+  await tab.until("document.querySelector('.message:not(.dot)')")
+  assert.equal(await tab.evaluate(running), 0)
+})
+
+await on(laptop, '#v1', 'Back closes the help, and returns from a lesson', async tab => {
+  await tab.sees(/★ LEADER/)
+  await tab.press('?')
+  await tab.until('history.state?.isOpen')
+  await tab.evaluate('history.back()')
+  await tab.until('!showsCells()')
+  await tab.press('s', 'Enter')
+  await tab.until("location.hash.includes('lesson=')")
+  await tab.evaluate('history.back()')
+  await tab.until("state.link === 'v1'")
+})
+
+await on(laptop, '#v1', 'L makes a link that repeats the commands', async tab => {
+  await tab.sees(/★ LEADER/)
+  await tab.press(' ', '4', 'x')
+  await tab.sees(/n4 ✕ down/)
+  await tab.press('L')
+  await tab.call('Page.navigate', { url: await tab.until("$('share').open && $('link').value") })
+  await tab.until("$('note').open && $('noteScript').textContent.includes('kill 4')")
+  await tab.press('Tab', 'Tab', 'Enter')
+  await tab.sees(/My script[^]*n4 ✕ down/)
+})
+
+await on(phone, '#v1', 'fingers kill a node, cut and heal a link, and reach every key', async tab => {
+  await tab.sees(/★ LEADER/)
+  await tab.tapButton('Freeze')
+  for (const [action, pattern] of [['Cut', /cut 3-4/], ['Heal', /heal 3-4/]]) {
+    await tab.tap(await tab.placeOf("document.querySelector('[data-link=n3-n4] line')"))
+    await tab.until("!$('actions').hidden")
+    await tab.tapButton(action)
+    await tab.sees(pattern)
+  }
+  await tab.tapButton('n4')
+  await tab.until("!$('actions').hidden")
+  await tab.tapButton('Kill')
+  await tab.sees(/n4 ✕ down/)
+  await tab.tapButton('More')
+  await tab.tapButton('!')
+  await tab.sees(/Rules/)
+  assert(await tab.evaluate('cell.size / cell.ratio') >= 14)
+})
+
+await on(phone, '#v1', "the prompt opens the phone's keyboard, and completes", async tab => {
+  await tab.sees(/★ LEADER/)
+  await tab.tapButton('More')
+  await tab.tapButton(':')
+  await tab.until("state.typed && document.activeElement === $('field')")
+  await tab.call('Input.insertText', { text: 'inc' })
+  await tab.until("state.typed.text === 'inc'")
+  await tab.tapButton('incr')
+  await tab.until("$('field').value === 'incr ' && document.activeElement === $('field')")
+  await tab.call('Input.insertText', { text: 'n 17' })
+  await tab.tapButton('Run')
+  await tab.sees(/incr n 17 → ok 17/)
+})
+
+await on(phone, '#v1&amp;lesson=commit.', 'swipes lead through a lesson from a link in a sentence, and the address follows', async tab => {
+  await tab.until('state.lesson')
+  await tab.press(']', ']')
+  for (let text = ''; !text.includes('The end.');) {
+    if (text) await tab.touch({ x: 300, y: 500 }, { x: 200, y: 500 }, { x: 100, y: 500 })
+    text = await tab.until(`state.lesson !== ${JSON.stringify(text)} && state.lesson`)
+    assert.doesNotMatch(text, /lesson stopped/)
+  }
+  await tab.until("location.hash.startsWith('#v1&lesson=commit&step=')")
+})
+
+await on(phone, linkTo('title "<img src=x>"\nwait leader\nload 10000/s\nsleep 3600s\n'),
+  "somebody else's script starts at a tap, stays text, and can be stopped", async tab => {
+    await tab.until("$('note').open && $('noteScript').textContent.includes('<img')")
+    assert.equal(await tab.evaluate("engine.ask('spoken')"), null)
+    await tab.tapButton('Start it')
+    await tab.sees(/<img src=x>[^]*★ LEADER/)
+    assert.match(await tab.evaluate("$('banner').hidden || $('banner').innerText"), /somebody else/)
+    await tab.tapButton('Stop')
+    await tab.until("state.link === 'v1' && $('banner').hidden")
+  })
+
+/** Tasks with their solutions: a line from the menus, or a button. */
+const solutions = {
+  'two-down': ['timeout 1', 'kill 4', 'kill 5', 'set x 1 via 1 &'],
+  'lost-entry': ['timeout 1', 'partition 1,2 | 3,4,5', 'set x lost via 1 &', 'timeout 3', 'set x kept via 3 &', 'heal'],
+  'last-copy': ['timeout 1', 'partition 4,5 | 1,2,3', 'set x 1 via 1 &', 'kill 1', 'kill 2', 'heal', 'timeout 4', 'timeout 3'],
+}
+for (const [task, lines] of Object.entries(solutions)) {
+  await on(phone, `#v1&task=${task}`, `fingers alone solve the task ${task}, and its file passes grade`, async tab => {
+    await tab.tapButton('Check')
+    await tab.until("$('verdict').textContent.startsWith('Not passed')")
+    await tab.tapButton('Cluster')
+    await tab.tapButton('Kill n1')
+    await tab.sees(/n1 ✕ down/)
+    await tab.tapButton('Undo')
+    for (const line of lines) {
+      await tab.tapButton('Add a line')
+      await tab.tapButton(line)
+      await tab.until(`$('lastLines').textContent.endsWith(${JSON.stringify(line)})`)
+    }
+    await tab.evaluate('window.isOld = true')
+    await tab.call('Page.reload')
+    await tab.until("!window.isOld && document.readyState === 'complete' && $('task').open && $('workText').value.includes('timeout 1')")
+    await tab.tapButton('Check')
+    await tab.until("$('verdict').textContent.startsWith('Passed')")
+    await tab.evaluate('download = file => { window.saved = file }')
+    await tab.tapButton('Save a file')
+    const [name, input] = await tab.until('window.saved')
+    assert.equal(name, `${task}.raft`)
+    execFileSync(process.argv[2], ['grade', task, '-'], { input })
+  })
+}
+
+await on(laptop, execFileSync(process.argv[2], ['link', 'two-down', '--variant', 'a', '--page', ''], { encoding: 'utf8' }).trim(),
+  'a variant stands beside its cluster, hints come on request, and a link has the typed script', async tab => {
+    await tab.until("!$('side').hidden && /x\\d\\d = 1\\d\\d/.test($('side').innerText) && !$('side').innerText.includes('Useful')")
+    await tab.evaluate("$('showHint').click(), $('workText').focus(), $('workText').select()")
+    await tab.until("$('hints').textContent.includes('Useful')")
+    await tab.call('Input.insertText', { text: 'kill 2' })
+    await tab.sees(/n2 ✕ down/)
+    const link = await tab.evaluate("engine.ask('workLink')")
+    await tab.evaluate(`localStorage.clear(), visit(${JSON.stringify(link)})`)
+    await tab.until("state.work === 'kill 2'")
+  })
+
+await on(laptop, '', 'homework that a released version stored in the browser opens with its task', async tab => {
+  await tab.sees(/★ LEADER/)
+  for (const [key, script] of Object.entries(JSON.parse(readFileSync('Tests/Released/eaea8c3/homework.json', 'utf8')))) {
+    await tab.evaluate(`localStorage.setItem(...${JSON.stringify([key, script])}), visit('${key.split(' ')[1]}')`)
+    await tab.until(`$('workText').value === ${JSON.stringify(script)}`)
+  }
+})
+
+await on(phone, `#v1&script=${'IyMj'.repeat(6000)}`, 'a script that is too large is refused with the limit', async tab => {
+  await tab.until("$('noteText').textContent.includes('16384')")
+  await tab.tapButton('Open a cluster')
+  await tab.sees(/★ LEADER/)
+})
+
+await on(phone, '#v1', 'Back closes a dialog, and an edited script stays', async tab => {
+  await tab.sees(/★ LEADER/)
+  await tab.press('L')
+  await tab.until("$('share').open && history.state?.isOpen")
+  await tab.evaluate("$('script').focus(), $('script').select()")
+  await tab.call('Input.insertText', { text: 'kill 2' })
+  await tab.evaluate('history.back()')
+  await tab.until("!$('share').open")
+  await tab.press('L')
+  await tab.tapButton('Play')
+  await tab.sees(/n2 ✕ down/)
+})
+
+await on(phone, '#v1', 'the letters get their size back when the keyboard has gone', async tab => {
+  const resize = height => tab.call('Emulation.setDeviceMetricsOverride', { width: 390, height, deviceScaleFactor: 3, mobile: true })
+  await tab.sees(/★ LEADER/)
+  await tab.press('b', ':')
+  await tab.until('state.typed && showsCells()')
+  await resize(200)
+  await tab.until('cell.size / cell.ratio < 14')
+  await resize(760)
+  await tab.until('cell.size / cell.ratio >= 14')
+})
+
+await browser.close()

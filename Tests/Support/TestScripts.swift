@@ -1,0 +1,15 @@
+import Foundation
+
+/// The scripts in `Tests/Teaching/Script/Scripts`.
+package enum TestScripts {
+    private static let directory = URL(filePath: #filePath).appending(path: "../../Teaching/Script/Scripts").standardized
+
+    package static let names: [String] = {
+        let files = try? FileManager.default.contentsOfDirectory(atPath: directory.path)
+        return (files ?? []).filter { $0.hasSuffix(".raft") }.sorted()
+    }()
+
+    package static func text(of name: String) throws -> String {
+        try String(contentsOf: directory.appending(path: name), encoding: .utf8)
+    }
+}

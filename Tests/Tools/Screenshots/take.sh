@@ -1,0 +1,117 @@
+#!/usr/bin/env bash
+# Takes the README's pictures: the dashboard in tmux, with keys pressed, kept by its own :screenshot command.
+#
+# usage: take.sh
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+program="$PWD/.build/release/raft-tui"
+session="raft-tui-screenshots-$$"
+trap 'tmux kill-session -t "$session" 2>/dev/null || true' EXIT
+
+rm -f assets/*.svg
+
+wait_for() {
+    for _ in $(seq 200); do
+        if tmux capture-pane -p -t "$session" | grep -q -- "$1"; then return; fi
+        sleep 0.05
+    done
+    echo "the screen never showed '$1'" >&2
+    exit 1
+}
+
+open_dashboard() { # COLUMNS ROWS [OPTION...]
+    local columns=$1 rows=$2
+    shift 2
+    tmux kill-session -t "$session" 2>/dev/null || true
+    XDG_STATE_HOME=$(mktemp -d) tmux -u new-session -d -s "$session" -x "$columns" -y "$rows" "$program" "$@"
+    wait_for 'leader n'
+}
+
+press() { tmux send-keys -t "$session" -l "$1"; }
+
+type_line() {
+    tmux send-keys -t "$session" : && tmux send-keys -t "$session" -l "$1" && tmux send-keys -t "$session" Enter
+}
+
+# The animation: a write, a partition, a new leader, and the repair.
+recording=$(mktemp)
+open_dashboard 80 24 --paper --seed 4
+type_line 'transfer 1'
+wait_for 'leader n1'
+sleep 5
+type_line "record $recording"
+press '='
+wait_for 'set x 1 .*→ ok'
+sleep 1.5
+press '|'
+sleep 1.5
+press '|'
+sleep 1
+press '='
+wait_for 'still leads'
+sleep 1.5
+press '='
+wait_for 'set x 3 .*→ ok'
+sleep 2.5
+press H
+wait_for 'removed'
+sleep 4.5
+type_line 'record off'
+wait_for 'recording saved'
+Tests/Tools/Screenshots/animate.py "$recording" assets/dashboard.gif
+rm "$recording"
+
+# Why there is a leader: back to the command that killed the one before.
+open_dashboard 120 40 --seed 4 --speed 1
+type_line 'set x 1'
+wait_for 'set x 1 → ok'
+type_line 'kill leader'
+wait_for 'wins term [2-9]'
+tmux send-keys -t "$session" Escape
+tmux send-keys -t "$session" / && tmux send-keys -t "$session" -l 'becomes leader' && tmux send-keys -t "$session" Enter
+tmux send-keys -t "$session" e
+wait_for 'because'
+tmux send-keys -t "$session" :
+tmux send-keys -t "$session" -l "screenshot $PWD/assets/why.svg" && tmux send-keys -t "$session" Enter
+wait_for 'screenshot saved to'
+
+present() { # COLUMNS ROWS SENTENCE [OPTION...]
+    local columns=$1 rows=$2 sentence=$3
+    shift 3
+    tmux kill-session -t "$session"
+    XDG_STATE_HOME=$(mktemp -d) tmux -u new-session -d -s "$session" -x "$columns" -y "$rows" "$program" lesson "$@"
+    wait_for "$sentence"
+}
+
+# A question of a lesson, before its answer: Figure 8 of the paper.
+present 100 30 'Does n1 commit the entry' figure-8 --step 5
+tmux send-keys -t "$session" 1
+type_line "screenshot $PWD/assets/lesson.svg"
+wait_for 'screenshot saved to'
+
+# A lesson on a projector: two leaders, and the clients of both.
+present 80 24 'x = blue is committed' minority --step 4
+type_line "screenshot $PWD/assets/projector.svg"
+wait_for 'screenshot saved to'
+
+# The time diagram of a stale read.
+present 120 30 'This is a stale read' stale-read --step 4
+type_line "screenshot $PWD/assets/time.svg"
+wait_for 'screenshot saved to'
+
+# Three members of real etcd: the first leader is down, and the second sends a new entry to the member that is left.
+tmux kill-session -t "$session"
+XDG_STATE_HOME=$(mktemp -d) tmux -u new-session -d -s "$session" -x 100 -y 30 "$program" etcd
+wait_for 'leader n'
+for line in 'set capital Reykjavik' 'incr visits' 'kill leader'; do
+    type_line "$line"
+    sleep 1.5
+done
+wait_for 'leader n'
+sleep 1.5
+type_line 'set x 1'
+wait_for 'x←1'
+type_line 'freeze'
+wait_for FROZEN
+type_line "screenshot $PWD/assets/etcd.svg"
+wait_for 'screenshot saved to'
