@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import Testing
 
 @testable import HTTP

@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import HTTP
 import KeyValue
 import RaftEvents

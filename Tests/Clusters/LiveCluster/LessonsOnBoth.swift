@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import ClusterControl
 import LiveCluster
 import RaftCore

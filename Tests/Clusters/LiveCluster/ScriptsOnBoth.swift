@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import LiveCluster
 import RaftSimulator
 import Script

@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import Explanations
 import RaftCore
 import RaftEvents

@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import RaftAudit
 import RaftCore
 import RaftEvents

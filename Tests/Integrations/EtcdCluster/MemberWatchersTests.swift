@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import ClusterTime
 import NIOCore
 import NIOPosix

@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import RaftCore
 import Testing
 

@@ -1,5 +1,5 @@
 import ArgumentParser
-import Bench
+import TestSupport
 import Foundation
 import ProgramCluster
 import Testing

@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import Foundation
 import Script
 import Testing

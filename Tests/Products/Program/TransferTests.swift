@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import Testing
 
 /// Transfers of a large snapshot between processes. The files differ even for the same entries, because each process

@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import Foundation
 import Platform
 import Testing

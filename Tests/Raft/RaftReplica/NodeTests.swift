@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import KeyValue
 import RaftCore
 import RaftEvents

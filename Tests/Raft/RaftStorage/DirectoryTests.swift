@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import Platform
 import RaftCore
 import RaftStorage

@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import Canvas
 import KeyValue
 import Picture

@@ -1,4 +1,4 @@
-import Bench
+import TestSupport
 import Essentials
 import RaftCore
 import Testing
