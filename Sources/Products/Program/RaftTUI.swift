@@ -26,7 +26,7 @@ package struct RaftTUI: ParsableCommand {
                 subcommands: [PresentLecture.self, PresentScript.self, MakeLink.self, Tasks.self, GradeScript.self]),
             CommandGroup(
                 name: "Raft authors'",
-                subcommands: [Exam.self, GoTests.self, MakeTests.self, Check.self, ReplayTrace.self]),
+                subcommands: [Examine.self, GoTests.self, MakeTests.self, Check.self, ReplayTrace.self]),
             CommandGroup(
                 name: "Cluster operators'",
                 subcommands: [NodeProcess.self, Status.self, Watch.self, Heal.self, ShowLog.self, SalvageNode.self]),

@@ -1,8 +1,10 @@
+import Shell
 import TestSupport
 import Foundation
 import RaftCore
 import Testing
 
+@testable import Grading
 @testable import Program
 
 /// `raft-tui grade` with the files of a class.

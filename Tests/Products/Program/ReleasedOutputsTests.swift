@@ -1,8 +1,10 @@
+import Shell
 import TestSupport
 import Foundation
 import Script
 import Testing
 
+@testable import Grading
 @testable import Program
 
 /// Homework, folders of results and JSON that the released versions wrote.
@@ -116,7 +118,9 @@ import Testing
     func whyFields(version: Released) throws {
         let lines = try version.lines("why-fields").map { $0.components(separatedBy: ": ") }
         for (logs, lines) in Dictionary(grouping: lines, by: \.[0]) {
-            let output = try Program.run(["why", "--json", "\(version.directory)/../../Integrations/EtcdLogs/EndToEnd/\(logs)"]).output
+            let output = try Program.run([
+                "why", "--json", "\(version.directory)/../../Integrations/EtcdLogs/EndToEnd/\(logs)",
+            ]).output
             let fields = try JSONDecoder().decode(Fields.self, from: Data(output.utf8)).all
             for line in lines { #expect(fields.contains(line[1]), "\(logs) lacks \(line[1]): \(output)") }
         }

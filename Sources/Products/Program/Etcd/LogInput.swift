@@ -1,3 +1,4 @@
+import Shell
 import Essentials
 import EtcdLogs
 import Platform

@@ -1,3 +1,4 @@
+import Shell
 import CTexts
 import Essentials
 import GoLab
@@ -108,24 +109,6 @@ enum GoFlags {
         var text: [UInt8] = []
         _ = try ChildProgram.run("go", ["env", "GOFLAGS"], ProcessInfo.processInfo.environment) { text += $0 }
         return String(decoding: text, as: UTF8.self).filter { !$0.isNewline }
-    }
-}
-
-/// A program of the user's.
-enum ChildProgram {
-    /// Runs the program, which writes errors where this one does, unless it is to be silent.
-    static func run(
-        _ name: String, _ arguments: [String], _ environment: [String: String], isSilent: Bool = false,
-        _ handle: (ArraySlice<UInt8>) -> Void
-    ) throws -> Int32 {
-        do {
-            return try ChildProcess.run(
-                name, arguments, environment: environment, errors: isSilent ? nil : STDERR_FILENO, group: getpgrp()
-            ) { bytes in
-                handle(bytes)
-                return true
-            }
-        } catch { throw Failure("can't start \(name): \(error)") }
     }
 }
 

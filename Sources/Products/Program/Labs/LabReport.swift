@@ -1,3 +1,5 @@
+import Exam
+import Shell
 import Canvas
 import Essentials
 import Explanations

@@ -1,3 +1,4 @@
+import Shell
 import Explanations
 import Platform
 import RaftCore

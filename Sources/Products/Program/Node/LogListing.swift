@@ -1,3 +1,4 @@
+import Shell
 import ClusterControl
 import Explanations
 import KeyValue

@@ -1,3 +1,4 @@
+import Shell
 import HTTP
 import HTTPAPI
 import NodeForHTTP

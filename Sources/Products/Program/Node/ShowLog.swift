@@ -1,3 +1,4 @@
+import Shell
 import ArgumentParser
 
 /// `raft-tui log`: prints the content of a node's disk.

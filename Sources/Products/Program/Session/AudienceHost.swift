@@ -1,3 +1,4 @@
+import Shell
 import Audience
 import Canvas
 import ClusterControl

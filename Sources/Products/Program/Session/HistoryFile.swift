@@ -1,3 +1,4 @@
+import Shell
 import Platform
 
 /// The lines typed at the prompt, saved across sessions in the XDG state directory.

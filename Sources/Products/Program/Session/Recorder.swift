@@ -1,3 +1,4 @@
+import Shell
 import Canvas
 import Dashboard
 import Platform

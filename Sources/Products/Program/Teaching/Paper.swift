@@ -1,3 +1,4 @@
+import Shell
 import ArgumentParser
 import LiveCluster
 import RaftSimulator

@@ -1,3 +1,4 @@
+import Shell
 import Script
 
 // Reads the scripts and lessons that are named on the command line.

@@ -1,0 +1,157 @@
+import Shell
+import ArgumentParser
+import Essentials
+import Exam
+import Platform
+import ProgramCluster
+import Script
+import Terminal
+
+/// `raft-tui exam`: provokes the mistakes that students make most in their own Raft.
+struct Examine: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "exam",
+        abstract: "Find the mistakes in your own Raft.",
+        discussion: """
+            The program is a node that speaks JSON lines on standard input and output, as with --on. Each scenario provokes a \
+            mistake; then random faults follow. A line says held, BROKEN with the proof, suspected (silence proves nothing), or \
+            not reached. Exit status: 0, 1 if a rule was broken, 2 if a program can't be run.
+            """)
+
+    @Argument(help: "The command that starts a node, such as './my-raft'. Several are compared in a table.")
+    var programs: [String]
+
+    @Option(
+        help: "Only this mistake, or random, or one random run such as random-17.", completion: .list(Examine.names))
+    var only: String?
+
+    @Option(help: "How many runs with random faults follow.")
+    var random = 3
+
+    @Option(
+        help:
+            "Keep the results and the runs that prove them in this folder. The same call goes on where it was interrupted.",
+        completion: .directory)
+    var to: String?
+
+    @Option(
+        name: .customLong("in"),
+        help: "Examine each program in a container: the command that runs another one there. It needs --to.")
+    var container: String?
+
+    @Flag(help: "Use simulated time, for nodes that answer the message tick. The same --seed gives the same results.")
+    var simulated = false
+
+    @Option(help: "The seed of simulated time (default: 1).")
+    var seed: UInt64?
+
+    @OptionGroup var dialect: DialectOptions
+
+    @Flag(help: "Print a JSON object for each result.")
+    var json = false
+
+    private static let names = Mistake.names + ["random"]
+
+    /// The seed of simulated time; `nil` for real time.
+    private var timeSeed: UInt64? { simulated ? seed ?? 1 : nil }
+
+    /// The seed of a random run that was asked for by its name, like `random-17`.
+    private var faultSeed: UInt64? {
+        only?.hasPrefix("random-") == true ? only.flatMap { UInt64($0.dropFirst(7)) } : nil
+    }
+
+    func validate() throws {
+        if let only, only != "random", faultSeed == nil, Mistake(named: only) == nil {
+            throw ValidationError("--only takes one of \(Examine.names.joined(separator: ", ")), not \(only).")
+        }
+        if !(0...1_000).contains(random) {
+            throw ValidationError("--random is a number from 0 to 1000, not \(random).")
+        }
+        if only == "random", random == 0 { throw ValidationError("--random 0 leaves nothing to examine.") }
+        if seed != nil, !simulated { throw ValidationError("--seed needs --simulated: real time can't be repeated.") }
+        if dialect.printDialect, programs.count > 1 || container != nil {
+            throw ValidationError("--print-dialect runs one program, without a container: name only that one.")
+        }
+        if container != nil, to == nil {
+            throw ValidationError("--in needs --to: name a folder that the container shares, for the results.")
+        }
+    }
+
+    func run() throws {
+        let signals = SignalPipe()
+        let given = try dialect.given.read()
+        if dialect.printDialect { return try printDialect(given, signals) }
+        let folder = try ExamFolder(to, programs: programs.count)
+        var sheets: [ExamSheet] = []
+        for program in programs {
+            if programs.count > 1, !json { Console.print("\(program):") }
+            var sheet = ExamSheet(program: program)
+            do {
+                try examine(try ProgramCommand(program), given, folder, signals) { result in
+                    Console.print(json ? [result.json] : result.lines)
+                    sheet.results.append(result)
+                    try Console.flush()
+                }
+            } catch let error as Unstartable {
+                try signals.check()
+                Console.report("\(program) can't be examined: \(error.reason)")
+                sheet.failure = error.reason
+            } catch let error as ProgramFailure {
+                // The others of a class are examined all the same.
+                if programs.count == 1 { throw Failure("\(error)") }
+                Console.report("\(error)")
+                sheet.failure = "\(error)"
+            }
+            sheets.append(sheet)
+        }
+        if sheets.count > 1, !json { Console.print([""] + ExamSheet.table(of: sheets)) }
+        if sheets.contains(where: { $0.failure != nil }) { throw ExitCode(2) }
+        if sheets.contains(where: { $0.results.contains { $0.verdict == .broken } }) { throw ExitCode(1) }
+    }
+
+    private func printDialect(_ given: GivenDialect, _ signals: SignalPipe) throws {
+        let command = try ProgramCommand(programs[0])
+        try command.check()
+        var examination = try Examination(command, signals, ExamFolder(nil, programs: 1), seed: timeSeed, given)
+        do { Console.print(try examination.learnDialect()) } catch let error as Unstartable {
+            throw Failure("\(command.text) can't be examined: \(error.reason)")
+        }
+    }
+
+    private func examine(
+        _ command: ProgramCommand, _ given: GivenDialect, _ folder: ExamFolder, _ signals: SignalPipe,
+        _ handle: (ExamResult) throws -> Void
+    ) throws {
+        var examination = Examination(command, signals, folder, seed: timeSeed, given)
+        if let container, !questions.allSatisfy({ examination.earlierResult(of: $0) != nil }) {
+            try ExamContainer(container).examine(command, options, count: questions.count, handle)
+            return try signals.check()
+        }
+        if container == nil { try command.check() }
+        for question in questions {
+            if let result = examination.earlierResult(of: question) {
+                try handle(result)
+            } else {
+                let result = try examination.ask(question)
+                try folder.add(result)
+                try handle(result)
+            }
+        }
+    }
+
+    /// The same options for an exam in a container.
+    private var options: [String] {
+        ["--json", "--random", "\(random)"] + (only.map { ["--only", $0] } ?? []) + (to.map { ["--to", $0] } ?? [])
+            + (timeSeed.map { ["--simulated", "--seed", "\($0)"] } ?? [])
+            + (dialect.given.dialect.map { ["--dialect", $0] } ?? [])
+    }
+
+    private var questions: [ExamQuestion] {
+        let mistakes = Mistake.all.map { ExamQuestion(name: $0.name, text: $0.text, mistake: $0) }
+        let seeds = faultSeed.map { [$0] } ?? (0..<random).map { UInt64($0 + 1) }
+        let runs = seeds.map { ExamQuestion(name: "random-\($0)", text: RandomFaults(seed: $0).text) }
+        return (mistakes + runs).filter {
+            only == nil || $0.name == only || only == "random" && $0.name.hasPrefix("random")
+        }
+    }
+}

@@ -1,0 +1,44 @@
+import Shell
+import Essentials
+import Platform
+import ProgramCluster
+
+/// An exam of a stranger's program, which has nothing but what its container gives it.
+package struct ExamContainer {
+    /// The command that runs another one in a container.
+    private let words: [String]
+
+    /// - Parameter command: Such as `docker run --rm --network none IMAGE`.
+    package init(_ command: String) throws(ProgramFailure) { words = try ProgramCommand(command).words }
+
+    /// Lets `raft-tui` examine the program in the container, and passes on its results.
+    ///
+    /// - Parameter count: The number of results of a complete exam.
+    package func examine(
+        _ command: ProgramCommand, _ options: [String], count: Int, _ handle: (ExamResult) throws -> Void
+    )
+        throws
+    {
+        var (rest, failure): ([UInt8], (any Error)?) = ([], nil)
+        var missing = count
+        let arguments = words.dropFirst() + ["raft-tui", "exam"] + options + ["--", command.text]
+        let status = try ChildProgram.run(words[0], Array(arguments), ProcessInfo.processInfo.environment) { bytes in
+            rest += bytes
+            while let end = rest.firstIndex(of: UInt8(ascii: "\n")) {
+                let line = Data(rest[..<end])
+                rest.removeFirst(end + 1)
+                guard failure == nil, let result = try? JSONDecoder().decode(ExamResult.self, from: line) else {
+                    continue
+                }
+                missing -= 1
+                do { try handle(result) } catch { failure = error }
+            }
+        }
+        if let failure { throw failure }
+        // A container that can't start may end with the same status as an exam with findings.
+        guard missing > 0 || status != 0 && status != 1 else { return }
+        throw Unstartable(
+            reason:
+                "the exam in its container ended with status \(status), after \(count - missing) of \(count) scenarios")
+    }
+}

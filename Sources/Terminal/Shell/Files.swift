@@ -1,0 +1,161 @@
+import Platform
+
+/// Reads and writes files that the user names.
+package enum Files {
+    /// Expands `~` or `~user` at the beginning of a path, because no shell has done so for text from the prompt. If
+    /// there is no such user, the path stays as it is.
+    package static func expanded(_ path: String) -> String {
+        guard path.first == "~" else { return path }
+        let user = path.dropFirst().prefix { $0 != "/" }
+        let rest = path.dropFirst(1 + user.count)
+        if user.isEmpty, let home = getenv("HOME") { return String(cString: home) + rest }
+        guard let entry = user.isEmpty ? getpwuid(getuid()) : getpwnam(String(user)), let home = entry.pointee.pw_dir
+        else { return path }
+        return String(cString: home) + rest
+    }
+
+    /// The size of the largest text file, such as a script or a list of students.
+    package static let textBytesMax = 16 << 20
+
+    /// Returns the absolute path of a file, without links.
+    package static func realPath(_ path: String) throws -> String {
+        guard let resolved = realpath(path, nil) else { throw Failure("can't read \(path): \(SystemError())") }
+        defer { free(resolved) }
+        return String(cString: resolved)
+    }
+
+    /// The text of a file; of standard input for `-`.
+    package static func read(_ path: String) throws -> String {
+        guard let text = String(validating: inUTF8(try bytes(path, max: textBytesMax)), as: UTF8.self) else {
+            throw Failure("\(path) is not UTF-8 text: save it as UTF-8")
+        }
+        return text
+    }
+
+    /// Returns a text in UTF-8, if it is in UTF-16: some editors and PowerShell save it so.
+    package static func inUTF8(_ bytes: [UInt8]) -> [UInt8] {
+        guard let isLittle = isLittleEndianUTF16(bytes) else { return bytes }
+        let units = stride(from: 0, to: bytes.count - 1, by: 2).map { index -> UInt16 in
+            let (one, two) = (UInt16(bytes[index]), UInt16(bytes[index + 1]))
+            return isLittle ? two << 8 | one : one << 8 | two
+        }
+        return Array(String(decoding: units.drop { $0 == 0xfeff }, as: UTF16.self).utf8)
+    }
+
+    /// Whether a text in UTF-16 has the lower byte first; `nil` if the text is not in UTF-16.
+    package static func isLittleEndianUTF16(_ bytes: [UInt8]) -> Bool? {
+        guard bytes.count >= 2 else { return nil }
+        switch (bytes[0], bytes[1]) {
+        case (0, 0): return nil
+        // Without a mark at its beginning, every other byte of a text with mostly ASCII is zero.
+        case (0xff, 0xfe), (_, 0): return true
+        case (0xfe, 0xff), (0, _): return false
+        default: return nil
+        }
+    }
+
+    /// The bytes of a file; of standard input for `-`.
+    ///
+    /// - Throws: ``Failure`` if it can't be read, or has more than `max` bytes.
+    package static func bytes(_ path: String, max: Int = 1 << 30) throws -> [UInt8] {
+        try InputFile(path).rest(max: max)
+    }
+
+    /// Checks that writing to `path` destroys nothing of value: the file doesn't exist, is empty, or begins with
+    /// `mark`. A pipe is rejected, because writing to it blocks until it is read.
+    ///
+    /// - Throws: ``Failure`` if the file has other content, or isn't a regular file. The error says that it isn't
+    ///   `what`.
+    package static func requireReplaceable(_ path: String, beginningWith mark: String?, _ what: String) throws {
+        var status = stat()
+        guard stat(path, &status) == 0 else { return }
+        switch status.st_mode & S_IFMT {
+        case S_IFREG where status.st_size > 0: break
+        case S_IFREG, S_IFCHR: return
+        default: throw Failure("\(path) is not a regular file: choose another name")
+        }
+        guard let mark, try InputFile(path).next().starts(with: mark.utf8) else {
+            throw Failure("\(path) exists and is not \(what): choose another name, or delete it")
+        }
+    }
+
+    /// Replaces a file's content. After a failure, the file is as it was before.
+    ///
+    /// - Throws: ``WriteError``.
+    package static func write(_ text: String, to path: String) throws { try write(bytes: Array(text.utf8), to: path) }
+
+    package static func write(bytes: [UInt8], to path: String) throws {
+        do throws(SystemError) {
+            if try replace(path, with: bytes) { return }
+            let file = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o666)
+            guard file >= 0 else { throw SystemError() }
+            defer { close(file) }
+            try write(bytes, to: file)
+        } catch {
+            throw WriteError(path: path, cause: error)
+        }
+    }
+
+    /// Writes a draft beside a file, and gives it the file's name. Returns false if the file can only be written in
+    /// place: a device, a mounted file, or one in a directory that the user may not change.
+    private static func replace(_ path: String, with bytes: [UInt8]) throws(SystemError) -> Bool {
+        // A link stays a link.
+        let resolved = realpath(path, nil)
+        defer { free(resolved) }
+        let target = resolved.map { String(cString: $0) } ?? path
+        var old = stat()
+        let exists = lstat(target, &old) == 0
+        if exists, old.st_mode & S_IFMT != S_IFREG || access(target, W_OK) != 0 { return false }
+        let directory = target.lastIndex(of: "/").map { target[...$0] } ?? ""
+        let draft = "\(directory).raft-tui-draft-\(String(UInt32.random(in: 0 ... .max), radix: 36))"
+        let file = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
+        if file < 0, [EACCES, EPERM, EROFS].contains(errno) { return false }
+        guard file >= 0 else { throw SystemError() }
+        defer {
+            close(file)
+            unlink(draft)
+        }
+        if exists { _ = (fchown(file, old.st_uid, old.st_gid), fchmod(file, old.st_mode & 0o777)) }
+        try write(bytes, to: file)
+        // Network file systems report a full disk only here.
+        guard fsync(file) == 0 || errno == EINVAL else { throw SystemError() }
+        if rename(draft, target) == 0 { return true }
+        guard [EBUSY, EPERM].contains(errno) else { throw SystemError() }
+        return false
+    }
+
+    /// Writes all bytes to an open file.
+    package static func write(_ bytes: [UInt8], to file: Int32) throws(SystemError) {
+        var rest = bytes[...]
+        while !rest.isEmpty {
+            let count = rest.withUnsafeBytes { Platform.write(file, $0.baseAddress, $0.count) }
+            guard count >= 0 || errno == EINTR else { throw SystemError() }
+            rest = rest.dropFirst(max(0, count))
+        }
+    }
+
+    /// Adds lines to an open file. After a failure, the file ends with a whole line.
+    package static func append(lines bytes: [UInt8], to file: Int32) throws(SystemError) {
+        let start = lseek(file, 0, SEEK_END)
+        do { try write(bytes, to: file) } catch {
+            let written = bytes.prefix(max(0, Int(lseek(file, 0, SEEK_END) - start)))
+            _ = ftruncate(file, start + off_t(written.lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0))
+            throw error
+        }
+    }
+}
+
+/// A file that can't be written.
+package struct WriteError: Error, CustomStringConvertible {
+    package let path: String
+    package let cause: SystemError
+
+    package init(path: String, cause: SystemError = SystemError()) {
+        self.path = path
+        self.cause = cause
+    }
+
+    package var description: String {
+        "can't write \(path): \(cause)" + ([ENOSPC, EDQUOT].contains(cause.number) ? ", free some space" : "")
+    }
+}

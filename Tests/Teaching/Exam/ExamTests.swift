@@ -1,0 +1,70 @@
+import Shell
+import TestSupport
+import Essentials
+import ProgramCluster
+import Script
+import Testing
+
+@testable import Exam
+
+/// What an exam keeps, and how long it waits.
+struct ExamTests {
+    private let question = ExamQuestion(name: "late-term", text: "")
+
+    private func result(of command: ProgramCommand, _ verdict: ExamResult.Verdict) -> ExamResult {
+        ExamResult(program: command.text, name: question.name, title: "", verdict: verdict, version: command.version)
+    }
+
+    @Test("an exam goes on where it was interrupted, and examines a changed program again")
+    func folder() throws {
+        let directory = try TemporaryDirectory()
+        let (path, program) = (directory.path + "/results", directory.path + "/node")
+        try Files.write("one", to: program)
+        let (command, other) = (try ProgramCommand(program), try ProgramCommand("other"))
+        let first = try ExamFolder(path, programs: 1)
+        #expect(first.result(of: question, for: command) == nil)
+        try first.add(result(of: command, .broken))
+        // The call was interrupted while it wrote a line.
+        let list = path + "/results.jsonl"
+        try Files.write(try Files.read(list) + #"{"name":"half"#, to: list)
+        try ExamFolder(path, programs: 1).add(result(of: other, .held))
+
+        let second = try ExamFolder(path, programs: 2)
+        #expect(second.result(of: question, for: command)?.verdict == .broken)
+        #expect(second.result(of: question, for: other)?.verdict == .held)
+        #expect(second.result(of: question, for: command, seed: 2) == nil)
+        try Files.write("changed", to: program)
+        #expect(second.result(of: question, for: command) == nil)
+    }
+
+    @Test("a folder exists only if something was found, and no two programs share one")
+    func files() throws {
+        let directory = try TemporaryDirectory()
+        let folder = try ExamFolder(directory.path + "/results", programs: 2)
+        let commands = try ["./a/node", "./a node", "./a_node", "./a/node -x"].map { try ProgramCommand($0) }
+        let files = try commands.map { try folder.files(for: question, of: $0) }
+        #expect(Set(files).count == files.count && files[0].hasSuffix("/a-node/late-term"))
+    }
+
+    @Test("a script waits longer for slow nodes, and only its waits change")
+    func patience() {
+        let text = "wait leader within 60s\nsleep 5s\nwait role 1 follower within 10s"
+        #expect(Patience.text(text, times: 1) == text)
+        #expect(Patience.text(text, times: 2.5) == "wait leader within 150s\nsleep 5s\nwait role 1 follower within 25s")
+    }
+
+    @Test("each scenario can be read, and names a rule")
+    func scenarios() throws {
+        for mistake in Mistake.all {
+            let script = try mistake.script()
+            #expect(script.nodes != nil && mistake.title.contains("("), "\(mistake)")
+        }
+    }
+
+    @Test("a container that ends without results is a failure, whatever its status", arguments: ["true", "false"])
+    func container(command: String) {
+        #expect(throws: Exam.Unstartable.self) {
+            try ExamContainer(command).examine(try ProgramCommand("./node"), [], count: 1) { _ in }
+        }
+    }
+}
