@@ -29,8 +29,8 @@ import Testing
 
     @Test("an untested version of etcd is marked as such") func version() {
         #expect(EtcdProgram.version(in: "etcd Version: 3.6.1\nGit SHA: e8732fb5f\n") == "3.6.1")
-        #expect(EtcdProgram.name(version: "3.6.1") == "etcd 3.6.1 (not tried)")
-        #expect(EtcdProgram.name(version: "3.5.17") == "etcd 3.5.17")
+        #expect(EtcdProgram.name(version: "3.7.0") == "etcd 3.7.0 (not tried)")
+        #expect(EtcdProgram.name(version: "3.6.1") == "etcd 3.6.1")
         #expect(throws: EtcdFailure.self) { try EtcdProgram(path: "/bin/echo") }
         #expect(throws: EtcdFailure.self) { try EtcdProgram(path: self.directory + "/missing") }
     }
