@@ -1,3 +1,4 @@
+import Basics
 import ClusterControl
 import ClusterTime
 import KeyValue
@@ -168,9 +169,7 @@ extension Server.Options {
 }
 
 extension Server {
-    /// Returns the number of the cluster that has this name (FNV-1a of 64 bits). Processes that start separately agree
+    /// Returns the number of the cluster that has this name. Processes that start separately agree
     /// on it without contact.
-    package static func number(ofCluster name: String) -> UInt64 {
-        name.utf8.reduce(0xcbf2_9ce4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 }
-    }
+    package static func number(ofCluster name: String) -> UInt64 { FNV1a.hash(name) }
 }

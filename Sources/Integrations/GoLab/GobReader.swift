@@ -1,3 +1,4 @@
+import Basics
 import OutsideView
 
 /// Reads values of Go's encoding `gob`, in which `labrpc` sends messages. A value comes with the definitions of its types,
@@ -173,9 +174,7 @@ struct GobReader {
         if let text = String(validating: data, as: UTF8.self), text.unicodeScalars.allSatisfy({ $0.value >= 0x20 }) {
             return text
         }
-        var hash: UInt64 = 0xcbf2_9ce4_8422_2325
-        for byte in data { hash = (hash ^ UInt64(byte)) &* 0x100_0000_01b3 }
-        return "\(data.count) bytes #\(String(hash, radix: 16))"
+        return "\(data.count) bytes #\(String(FNV1a.hash(data), radix: 16))"
     }
 
     // MARK: - Numbers

@@ -1,3 +1,4 @@
+import Basics
 import NIOCore
 
 /// Splits what a node prints into lines. Reads no faster than the lines can be handled, so that a node that prints too
@@ -16,8 +17,7 @@ final class LineReader: ChannelInboundHandler {
     private let handle: (Line) -> Void
     /// The most lines that are handled in a tenth of a second. The rest is left out.
     private let handledMax: Int
-    private var rest: [UInt8] = []
-    private var isSkipping = false
+    private var splitter = LineSplitter(bytesMax: LineReader.bytesMax)
     /// The lines since the present tenth of a second has begun.
     private var count = 0
     private var tenth = NIODeadline.now()
@@ -34,29 +34,17 @@ final class LineReader: ChannelInboundHandler {
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        let bytes = unwrapInboundIn(data).readableBytesView
-        var start = bytes.startIndex
-        while let end = bytes[start...].firstIndex(of: UInt8(ascii: "\n")) {
-            take(bytes[start..<end])
-            if !isSkipping { pass(.whole(rest)) }
-            (rest, isSkipping) = ([], false)
-            start = end + 1
-        }
-        take(bytes[start...])
+        splitter.lines(in: ArraySlice(Array(buffer: unwrapInboundIn(data)))).forEach(pass)
         limit(context)
     }
 
-    private func take(_ bytes: ByteBufferView.SubSequence) {
-        guard !isSkipping else { return }
-        rest += bytes
-        guard rest.count > LineReader.bytesMax else { return }
-        pass(.tooLong(Array(rest.prefix(200))))
-        (rest, isSkipping) = ([], true)
-    }
-
-    private func pass(_ line: Line) {
+    private func pass(_ line: LineSplitter.Line) {
         count += 1
-        if count <= handledMax { handle(line) }
+        guard count <= handledMax else { return }
+        switch line {
+        case .whole(let bytes): handle(.whole(bytes))
+        case .tooLong(let bytes): handle(.tooLong(bytes))
+        }
     }
 
     /// Stops reading for the rest of a tenth of a second in which too many lines have come.
@@ -77,8 +65,7 @@ final class LineReader: ChannelInboundHandler {
     }
 
     func channelInactive(context: ChannelHandlerContext) {
-        if !rest.isEmpty { pass(.whole(rest)) }
-        rest = []
+        if let line = splitter.finish() { pass(line) }
         context.fireChannelInactive()
     }
 

@@ -1,3 +1,4 @@
+import Basics
 import ByteCoding
 import HashTreeCollections
 
@@ -25,7 +26,7 @@ extension StateMachine: BlockReadable {
     package func write<Failure: Error>(
         blockBytes: Int = StateMachine.blockBytes, to body: (Bytes) throws(Failure) -> Void
     ) throws(Failure) -> UInt64 {
-        var digest = clock &* FNVHash.factor
+        var digest = clock &* PartHash.factor
         var writer = ByteWriter()
         writer.write(case: BlockKind.header)
         writer.write(StateMachine.version)
@@ -34,7 +35,7 @@ extension StateMachine: BlockReadable {
         try body(writer.bytes)
         writer = ByteWriter(appendingTo: [BlockKind.store.rawValue])
         for (key, value) in store.pairs {
-            digest &+= FNVHash.of(key, value)
+            digest &+= PartHash.of(key, value)
             writer.writeCounted(key)
             writer.writeCounted(value)
             try writer.pass(to: body, from: blockBytes, kind: BlockKind.store.rawValue)
@@ -45,7 +46,7 @@ extension StateMachine: BlockReadable {
             let start = writer.bytes.count
             writer.write(client)
             writer.write(session)
-            digest &+= FNVHash.of(writer.bytes[start...], seed: ~FNVHash.start)
+            digest &+= PartHash.of(writer.bytes[start...], seed: ~PartHash.start)
             try writer.pass(to: body, from: blockBytes, kind: BlockKind.sessions.rawValue)
         }
         try writer.pass(to: body, from: 2, kind: BlockKind.sessions.rawValue)
@@ -98,22 +99,18 @@ extension ByteWriter<Bytes> {
 
 extension Operation {
     /// A 64-bit hash of the operation, always above zero.
-    package var fingerprint: UInt64 { max(1, FNVHash.of(SessionCommand(self).encoded()[...], seed: FNVHash.start)) }
+    package var fingerprint: UInt64 { max(1, PartHash.of(SessionCommand(self).encoded()[...], seed: PartHash.start)) }
 }
 
-/// 64-bit FNV-1a. It includes the length of each part, so that moving a boundary between two parts changes the hash.
-private enum FNVHash {
-    static let start: UInt64 = 0xcbf2_9ce4_8422_2325
+/// A hash that includes the length of each part, so that moving a boundary between two parts changes the hash.
+private enum PartHash {
+    static let start = FNV1a.offsetBasis
     static let factor: UInt64 = 0x9e37_79b9_7f4a_7c15
 
     static func of(_ key: Bytes, _ value: Bytes) -> UInt64 { of(value[...], seed: of(key[...], seed: start)) }
 
     static func of(_ bytes: ArraySlice<UInt8>, seed: UInt64) -> UInt64 {
-        bytes.withUnsafeBufferPointer { buffer in
-            var hash = (seed ^ UInt64(buffer.count)) &* 0x0000_0100_0000_01b3
-            for byte in buffer { hash = (hash ^ UInt64(byte)) &* 0x0000_0100_0000_01b3 }
-            return hash
-        }
+        FNV1a.hash(bytes, seed: (seed ^ UInt64(bytes.count)) &* FNV1a.prime)
     }
 }
 

@@ -1,3 +1,4 @@
+import Basics
 import Canvas
 import NIOCore
 import Phones
@@ -362,7 +363,7 @@ package struct AudienceCall: Sendable {
     /// show the browser's cookie.
     package var client: String {
         let letters = Array("bcdfghjkmnpqrstvwxz23456789")
-        var hash = seat.utf8.reduce(0xcbf2_9ce4_8422_2325 as UInt64) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 }
+        var hash = FNV1a.hash(seat)
         let name = (0..<4).map { _ in
             defer { hash /= UInt64(letters.count) }
             return letters[Int(hash % UInt64(letters.count))]

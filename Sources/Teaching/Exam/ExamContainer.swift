@@ -1,3 +1,4 @@
+import Basics
 import Shell
 import Essentials
 import Platform
@@ -19,15 +20,13 @@ package struct ExamContainer {
     )
         throws
     {
-        var (rest, failure): ([UInt8], (any Error)?) = ([], nil)
+        var splitter = LineSplitter(bytesMax: Files.textBytesMax)
+        var failure: (any Error)?
         var missing = count
         let arguments = words.dropFirst() + ["raft-tui", "exam"] + options + ["--", command.text]
         let status = try ChildProgram.run(words[0], Array(arguments), ProcessInfo.processInfo.environment) { bytes in
-            rest += bytes
-            while let end = rest.firstIndex(of: UInt8(ascii: "\n")) {
-                let line = Data(rest[..<end])
-                rest.removeFirst(end + 1)
-                guard failure == nil, let result = try? JSONDecoder().decode(ExamResult.self, from: line) else {
+            for case .whole(let line) in splitter.lines(in: bytes) {
+                guard failure == nil, let result = try? JSONDecoder().decode(ExamResult.self, from: Data(line)) else {
                     continue
                 }
                 missing -= 1

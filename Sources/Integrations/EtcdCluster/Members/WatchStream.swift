@@ -1,3 +1,4 @@
+import Basics
 import HTTP
 import NIOCore
 import NIOHTTP1
@@ -12,7 +13,7 @@ final class WatchStream: ChannelInboundHandler {
     private let address: NodeAddress
     private let call: GatewayCall
     private let changes: EventLoopPromise<[StoreChange]>
-    private var line: [UInt8] = []
+    private var splitter = LineSplitter(bytesMax: WatchStream.lineMax)
 
     /// The maximum length of a line. The longest one has the changes that a member catches up on.
     private static let lineMax = 64 << 20
@@ -44,17 +45,13 @@ final class WatchStream: ChannelInboundHandler {
     }
 
     private func read(_ bytes: ByteBufferView, _ context: ChannelHandlerContext) {
-        var rest = bytes
-        while let newline = rest.firstIndex(of: UInt8(ascii: "\n")) {
-            let answer = WatchLine(line + rest[..<newline])
+        for line in splitter.lines(in: ArraySlice(bytes)) {
+            guard case .whole(let text) = line else { return context.close(promise: nil) }
+            let answer = WatchLine(text)
             guard answer.changes.isEmpty, !answer.isLast else {
                 changes.succeed(answer.changes)
                 return context.close(promise: nil)
             }
-            line = []
-            rest = rest[(newline + 1)...]
         }
-        line += rest
-        if line.count > WatchStream.lineMax { context.close(promise: nil) }
     }
 }

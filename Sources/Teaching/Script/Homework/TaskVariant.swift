@@ -1,3 +1,4 @@
+import Basics
 import ClusterControl
 import KeyValue
 import RaftCore
@@ -52,11 +53,9 @@ package struct TaskVariant: Hashable, Sendable {
             key: { $0 + key.utf8 }, value: { $0 + value.utf8 })
     }
 
-    /// Returns one of the word's numbers: FNV-1a, of which only the upper bits are well mixed.
+    /// Returns one of the word's numbers.
     private func number(_ index: Int, below limit: Int) -> Int {
-        let hash = ([UInt8(index)] + word.utf8 + "raft".utf8).reduce(0xcbf2_9ce4_8422_2325 as UInt64) {
-            ($0 ^ UInt64($1)) &* 0x100_0000_01b3
-        }
+        let hash = FNV1a.hash([UInt8(index)] + ArraySlice((word + "raft").utf8))
         return Int((hash >> 32) % UInt64(limit))
     }
 }
