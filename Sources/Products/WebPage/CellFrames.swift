@@ -9,7 +9,7 @@ struct CellFrames {
 
     mutating func next(_ next: Canvas, _ theme: Theme) -> JSON {
         let before = self.theme == theme && canvas?.size == next.size ? canvas : nil
-        let rows = (0..<next.size.rows).filter { before?.row($0) != next.row($0) }
+        let rows = next.changedRows(since: before)
         canvas = next
         self.theme = theme
         return JSON(fields: [

@@ -23,7 +23,7 @@ struct ScreenFeed: Sendable {
     /// Sets the next frame. Returns whether anything changed.
     mutating func show(_ next: Canvas) -> Bool {
         let isSameSize = canvas?.size == next.size
-        let changed = (0..<next.size.rows).filter { !isSameSize || canvas?.row($0) != next.row($0) }
+        let changed = next.changedRows(since: canvas)
         guard !changed.isEmpty else { return false }
         version += 1
         if !isSameSize { changes = Array(repeating: version, count: next.size.rows) }

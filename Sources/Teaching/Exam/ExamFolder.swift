@@ -25,18 +25,10 @@ package final class ExamFolder {
         do { try FileManager.default.createDirectory(atPath: chosen, withIntermediateDirectories: true) } catch {
             throw Failure("can't create the folder \(chosen) for the results: name another one with --to")
         }
-        earlier = try load()
+        earlier = try journal?.records() ?? []
     }
 
-    private var list: String? { chosen.map { "\($0)/results.jsonl" } }
-
-    /// The results in the folder. A call that was interrupted may have left half a line at the end.
-    private func load() throws -> [ExamResult] {
-        guard let list, FileManager.default.fileExists(atPath: list) else { return [] }
-        return try Files.bytes(list).split(separator: UInt8(ascii: "\n")).compactMap {
-            try? JSONDecoder().decode(ExamResult.self, from: Data($0))
-        }
-    }
+    private var journal: ResultJournal<ExamResult>? { chosen.map { ResultJournal(path: "\($0)/results.jsonl") } }
 
     /// The result of a scenario in an earlier call, unless the program was changed since, or the seed is another.
     func result(of question: ExamQuestion, for command: ProgramCommand, seed: UInt64? = nil) -> ExamResult? {
@@ -46,18 +38,7 @@ package final class ExamFolder {
     }
 
     /// Adds a result to the user's folder.
-    package func add(_ result: ExamResult) throws {
-        guard let list else { return }
-        let file = open(list, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
-        guard file >= 0 else { throw WriteError(path: list) }
-        defer { close(file) }
-        // After an interrupted call, the last line may be incomplete.
-        var last: UInt8 = 0
-        let end = lseek(file, 0, SEEK_END)
-        let isWhole = end <= 0 || pread(file, &last, 1, end - 1) == 1 && last == UInt8(ascii: "\n")
-        let bytes = Array("\(isWhole ? "" : "\n")\(result.json)\n".utf8)
-        do { try Files.append(lines: bytes, to: file) } catch { throw WriteError(path: list, cause: error) }
-    }
+    package func add(_ result: ExamResult) throws { try journal?.append(result) }
 
     /// The beginning of the names of a run's files.
     func files(for question: ExamQuestion, of command: ProgramCommand) throws -> String {

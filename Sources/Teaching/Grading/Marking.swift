@@ -22,26 +22,21 @@ struct Marking {
     /// Returns the mark of each script, and the number of those that an earlier call has marked.
     func marks(of scripts: Set<String>) throws -> (marks: [String: Mark], earlier: Int) {
         let version = "\(programVersion)\n\(task.name)\n\(task.script)"
-        // An interrupted call may have left half a line.
-        let lines = ((try? Files.bytes(record)) ?? []).split(separator: UInt8(ascii: "\n"))
-            .compactMap { try? JSONDecoder().decode(Line.self, from: Data($0)) }
-            .filter { $0.task == version && scripts.contains($0.script) }
+        let journal = ResultJournal<Line>(path: record)
+        let lines = ((try? journal.records()) ?? []).filter { $0.task == version && scripts.contains($0.script) }
         let earlier = Dictionary(lines.map { ($0.script, $0.mark) }) { $1 }
         let rest = scripts.subtracting(earlier.keys).sorted()
         guard !rest.isEmpty else { return (earlier, earlier.count) }
-        let file = open(record, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
-        guard file >= 0 else { throw WriteError(path: record) }
-        defer { close(file) }
         let state = Mutex((marks: earlier, progress: ProgressLine(), error: (any Error)?.none))
-        Parallel.forEach(in: 0...UInt64(rest.count - 1)) { [task, record] number in
+        Parallel.forEach(in: 0...UInt64(rest.count - 1)) { [task] number in
             let script = rest[Int(number)]
             let result = Result { try Mark(of: script, for: task) }
             state.withLock { state in
                 do {
                     let line = Line(task: version, script: script, mark: try result.get())
                     state.marks[script] = line.mark
-                    try Files.append(lines: [10] + JSONEncoder().encode(line) + [10], to: file)
-                } catch { state.error = (error as? SystemError).map { WriteError(path: record, cause: $0) } ?? error }
+                    try journal.append(line)
+                } catch { state.error = error }
                 let count = state.marks.count
                 state.progress.show("\(count) of \(scripts.count) different scripts")
             }

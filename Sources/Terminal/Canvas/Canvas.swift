@@ -27,6 +27,12 @@ package struct Canvas: Hashable, Sendable {
 
     package func row(_ row: Int) -> ArraySlice<Cell> { cells[row * size.columns..<(row + 1) * size.columns] }
 
+    /// Returns the rows that differ from those of an earlier canvas; all rows if it is missing or has a different size.
+    package func changedRows(since earlier: Canvas?) -> [Int] {
+        guard let earlier, earlier.size == size else { return Array(0..<size.rows) }
+        return (0..<size.rows).filter { earlier.row($0) != row($0) }
+    }
+
     /// Returns a row in runs of equal style. A wide letter is never split.
     package func runs(ofRow row: Int) -> [(columns: Range<Int>, text: String, style: Style)] {
         var runs: [(columns: Range<Int>, text: String, style: Style)] = []
