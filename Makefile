@@ -51,6 +51,7 @@ build: $(BINARY) $(NODE_CLOCK) ## build the program, .build/release/raft-tui
 # The program is as old as the beginning of its build: what is edited meanwhile is newer.
 $(BINARY): Package.swift $(shell find Sources -type f -not -path 'Sources/Products/WebPage/*') | setup
 	@[ -e $@ ] || echo "The first build takes about 7 minutes on two cores, and needs the network."
+	@Sources/System/CTexts/generate.sh
 	@mkdir -p .build; touch .build/begun
 	@$(SWIFT) build $(RELEASE) --product raft-tui
 	@touch -r .build/begun $@
@@ -66,6 +67,7 @@ PAGE := raft-tui.html
 
 page: setup-page ## write raft-tui.html, the dashboard for any browser
 	@[ -d .build/checkouts/swift-collections ] || $(SWIFT) package resolve
+	@Sources/System/CTexts/generate.sh
 	@SWIFT=$(SWIFT) node Sources/Products/WebPage/build.mjs $(BUILTINS)
 
 # For targets that work with an older build, too: they start none if there is one.

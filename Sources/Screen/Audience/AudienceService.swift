@@ -115,7 +115,7 @@ private struct PageResponder: Responder {
     /// The page with the scene's style, and its further scripts.
     private static let text: ByteBuffer = {
         func file(_ name: String) -> String {
-            guard let text = text_of_file(name) else { preconditionFailure("CTexts.c lacks \(name)") }
+            guard let text = text_of_file(name) else { preconditionFailure("texts.inc lacks \(name)") }
             return String(cString: text)
         }
         let scripts = [

@@ -116,7 +116,7 @@ extension ScratchDirectory {
     /// Writes the files that replace the lab's network. Returns the path of the list for the option `-overlay`.
     func writeOverlay(of package: LabPackage) throws -> String {
         func text(_ name: String) -> String {
-            guard let text = text_of_file(name) else { preconditionFailure("CTexts.c lacks \(name)") }
+            guard let text = text_of_file(name) else { preconditionFailure("texts.inc lacks \(name)") }
             return String(cString: text)
         }
         let recorder = (text("recorder.go"), text("passage.go"), text("calls.go"))
