@@ -19,7 +19,7 @@ extension LiveCluster {
         let clients = try? loop.submit {
             let clients = ClientHost(
                 loop: loop, events: events, clock: clock, callNumbers: numbers, sessionSuffix: suffix,
-                patience: Client.patience, onlyNode: node)
+                callTimeout: Client.callTimeout, onlyNode: node)
             clients.setHosts([node: host])
             return NIOLoopBound(clients, eventLoop: loop)
         }.wait()

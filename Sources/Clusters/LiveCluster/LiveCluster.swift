@@ -43,7 +43,7 @@ package final class LiveCluster: RunningCluster {
         package var temporaryParent: String?
 
         /// The timeout of client calls. A call that times out has an unknown result.
-        package var patience = Client.patience
+        package var callTimeout = Client.callTimeout
 
         package init(
             nodes: Int? = nil, dataDirectory: String? = nil, basePort: Int? = nil, seed: UInt64 = 1, speed: Double = 1,
@@ -146,7 +146,7 @@ package final class LiveCluster: RunningCluster {
         clients = try clientLoop.submit {
             let host = ClientHost(
                 loop: clientLoop, events: events, clock: clock, callNumbers: callNumbers,
-                sessionSuffix: plan.sessionSuffix, patience: options.patience)
+                sessionSuffix: plan.sessionSuffix, callTimeout: options.callTimeout)
             return NIOLoopBound(host, eventLoop: clientLoop)
         }.wait()
         shareHosts()

@@ -9,13 +9,13 @@ package struct Counterexample: Sendable {
     package let steps: [Step]
 
     package struct Step: Sendable {
-        package let occurrence: Occurrence
+        package let kind: StepKind
         /// The events inside the node that took the step.
         package let events: [Event.Kind]
     }
 
     /// A kind of step in a small world.
-    package enum Occurrence: Hashable, Sendable {
+    package enum StepKind: Hashable, Sendable {
         /// A node's election timer expires.
         case electionTimeout(NodeID)
         /// A leader's heartbeats are due.
@@ -77,14 +77,14 @@ extension Counterexample.Step {
         world.carryOut(move, on: &server, command: command, into: &outcome)
         events = outcome.events.map { .node(before.id, $0.term, $0.event) }
         switch move.kind {
-        case .command: occurrence = .command(server.raft.log[server.raft.log.lastIndex], to: before.id)
-        case .write: occurrence = .write(before.id)
-        case .crash: occurrence = .crash(before.id)
-        case .snapshot: occurrence = .snapshot(before.id)
-        case .change: occurrence = .change(NodeID(move.change.member + 1), by: before.id)
-        case .delivery: occurrence = .delivery(world.messages[UInt32(move.operand)])
+        case .command: kind = .command(server.raft.log[server.raft.log.lastIndex], to: before.id)
+        case .write: kind = .write(before.id)
+        case .crash: kind = .crash(before.id)
+        case .snapshot: kind = .snapshot(before.id)
+        case .change: kind = .change(NodeID(move.change.member + 1), by: before.id)
+        case .delivery: kind = .delivery(world.messages[UInt32(move.operand)])
         case .deadline, nil:
-            occurrence = before.role.name == .leader ? .heartbeat(before.id) : .electionTimeout(before.id)
+            kind = before.role.name == .leader ? .heartbeat(before.id) : .electionTimeout(before.id)
         }
     }
 }

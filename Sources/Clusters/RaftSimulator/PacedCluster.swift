@@ -112,7 +112,7 @@ package final class PacedCluster: BranchingCluster {
     /// Always `nil`: the next event comes after ``delay``, and nothing else leads to one.
     package var eventDescriptor: Int32? { nil }
 
-    /// Nanoseconds of real time until the next occurrence is due; `nil` if there is none, or the clock is frozen.
+    /// Nanoseconds of real time until the next scheduled step is due; `nil` if there is none, or the clock is frozen.
     package var delay: Int64? {
         if !unreturned.isEmpty || cluster.hasEvents || cluster.hasWork { return 0 }
         return cluster.isFrozen ? nil : cluster.next.flatMap { clock.realDelay(until: $0) }

@@ -14,14 +14,14 @@ struct Schedule: Sendable {
     }
 
     private var heap = Heap<Entry>()
-    private var steps: [Occurrence?] = []
+    private var steps: [ScheduledStep?] = []
     private var free: [Int] = []
     private var count: UInt64 = 0
 
     /// When the next step is due; `nil` if there is none.
     var next: Instant? { heap.min?.at }
 
-    mutating func insert(_ step: Occurrence, at moment: Instant) {
+    mutating func insert(_ step: ScheduledStep, at moment: Instant) {
         let slot = free.popLast() ?? steps.count
         if slot == steps.count { steps.append(step) } else { steps[slot] = step }
         count += 1
@@ -29,7 +29,7 @@ struct Schedule: Sendable {
     }
 
     /// Removes and returns the next step.
-    mutating func removeNext() -> (at: Instant, step: Occurrence)? {
+    mutating func removeNext() -> (at: Instant, step: ScheduledStep)? {
         guard let entry = heap.popMin(), let step = steps[entry.slot].take() else { return nil }
         free.append(entry.slot)
         return (entry.at, step)

@@ -19,7 +19,7 @@ package final class SimulatedCluster: Cluster {
         package var latency: ClosedRange<Interval>
         package var settings: Settings
         /// How long clients wait before they give up, and a call's result is unknown.
-        package var patience = Client.patience
+        package var callTimeout = Client.callTimeout
 
         package init(
             nodes: Int = 5, seed: UInt64 = 1, speed: Double = 1, latency: ClosedRange<Interval> = .zero ... .zero,
@@ -52,7 +52,7 @@ package final class SimulatedCluster: Cluster {
         // The disks are in memory, and a snapshot frees only whole segments of a log.
         profile.segmentBytes = 128 << 10
         world = World(seed: options.seed, nodes: options.nodes, profile: profile, keepsEvents: true, isControlled: true)
-        world.patience = options.patience
+        world.callTimeout = options.callTimeout
         planner = CommandPlanner(
             nodes: world.nodes, settings: options.settings, speed: options.speed, latency: options.latency)
         layLinks()
@@ -157,7 +157,7 @@ extension SimulatedCluster {
 
     var isFrozen: Bool { world.isFrozen }
 
-    /// When the next scheduled occurrence is due; `nil` if there is none.
+    /// When the next scheduled step is due; `nil` if there is none.
     var next: Instant? { world.next }
 
     var lastSequence: UInt64 { world.lastSequence }

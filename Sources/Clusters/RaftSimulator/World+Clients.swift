@@ -23,8 +23,8 @@ struct SimulatedClient: Sendable {
     /// The only node that the client knows; `nil` if it knows all.
     var server: NodeID?
 
-    init(name: String, isAutomatic: Bool, patience: Interval = Client.patience) {
-        client = Client(name: name, session: name, patience: patience)
+    init(name: String, isAutomatic: Bool, callTimeout: Interval = Client.callTimeout) {
+        client = Client(name: name, session: name, callTimeout: callTimeout)
         self.isAutomatic = isAutomatic
         isBusy = !isAutomatic
     }
@@ -156,7 +156,7 @@ extension World {
 
     /// Receives a client's request at a node.
     mutating func receive(_ request: ClientRequest, at server: Int, from client: Int) {
-        let end = clients[client].server.map { _ in now + patience }
+        let end = clients[client].server.map { _ in now + callTimeout }
         servers[server].requests.append((request, Requester(client), end))
         if servers[server].requests.count == 1 { schedule(.requests(server: server), after: profile.gathering) }
     }

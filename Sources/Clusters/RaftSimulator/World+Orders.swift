@@ -38,7 +38,7 @@ extension World {
 
     mutating func client(named name: String) -> Int {
         if let index = clients.firstIndex(where: { $0.client.name == name }) { return index }
-        clients.append(SimulatedClient(name: name, isAutomatic: false, patience: patience))
+        clients.append(SimulatedClient(name: name, isAutomatic: false, callTimeout: callTimeout))
         return clients.count - 1
     }
 

@@ -7,7 +7,7 @@ import RaftReplica
 // Simulation while the clock is frozen.
 
 extension World {
-    /// Simulates the next occurrence that takes no cluster time, or, if there is none, the next ordered step. Returns
+    /// Simulates the next scheduled step that takes no cluster time, or, if there is none, the next ordered step. Returns
     /// false if neither is left.
     mutating func continueFrozen() -> Bool {
         if stepTimeless() { return true }
@@ -20,13 +20,13 @@ extension World {
         return true
     }
 
-    /// Simulates the next occurrence that takes no cluster time (``Occurrence/isTimeless``). Returns false if
+    /// Simulates the next scheduled step that takes no cluster time (``ScheduledStep/isTimeless``). Returns false if
     /// there is none.
     private mutating func stepTimeless() -> Bool {
         // Drop timers and the like. ``rescheduleAllWakes()`` schedules them again when the clock continues.
-        while let (_, occurrence) = queue.removeNext() {
-            guard occurrence.isTimeless else { continue }
-            simulate(occurrence)
+        while let (_, step) = queue.removeNext() {
+            guard step.isTimeless else { continue }
+            simulate(step)
             return true
         }
         return false

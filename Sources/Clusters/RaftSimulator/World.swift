@@ -10,7 +10,7 @@ import RaftStorage
 /// A simulated world: nodes with their disks and clocks, the network between them, and clients. The seed and the
 /// commands, if there are any, determine everything.
 ///
-/// It is a value, so a copy continues independently. Time jumps from one ``Occurrence`` to the next.
+/// It is a value, so a copy continues independently. Time jumps from one ``ScheduledStep`` to the next.
 package struct World: Sendable {
     package internal(set) var now = Instant.zero
     /// Checks Raft's properties.
@@ -53,7 +53,7 @@ package struct World: Sendable {
     /// Whether the world is controlled by commands: there are no random calls, faults or restarts.
     let isControlled: Bool
     /// How long clients that are controlled by commands wait before a call's result is unknown.
-    var patience = Client.patience
+    var callTimeout = Client.callTimeout
     var isFrozen = false
     /// The number of ordered steps that have not started; `nil` if none was ordered, or all have taken effect.
     var stepsLeft: Int?
@@ -169,18 +169,18 @@ package struct World: Sendable {
 
     // MARK: - Simulation
 
-    /// When the next scheduled occurrence is due; `nil` if there is none.
+    /// When the next scheduled step is due; `nil` if there is none.
     package var next: Instant? { queue.next }
 
-    /// Simulates the next occurrence.
+    /// Simulates the next scheduled step.
     package mutating func step() {
-        guard let (moment, occurrence) = queue.removeNext() else { return }
+        guard let (moment, step) = queue.removeNext() else { return }
         now = max(now, moment)
-        simulate(occurrence)
+        simulate(step)
     }
 
-    mutating func simulate(_ occurrence: Occurrence) {
-        switch occurrence {
+    mutating func simulate(_ step: ScheduledStep) {
+        switch step {
         case .delivery(let message, let number): deliver(message, number: number)
         case .notice(let notice, let server): handle(.notice(notice), on: server)
         case .read(let server, let run): finishReading(server, run: run)
@@ -205,9 +205,9 @@ package struct World: Sendable {
         }
     }
 
-    mutating func schedule(_ occurrence: Occurrence, after delay: Interval) { schedule(occurrence, at: now + delay) }
+    mutating func schedule(_ step: ScheduledStep, after delay: Interval) { schedule(step, at: now + delay) }
 
-    mutating func schedule(_ occurrence: Occurrence, at moment: Instant) { queue.insert(occurrence, at: moment) }
+    mutating func schedule(_ step: ScheduledStep, at moment: Instant) { queue.insert(step, at: moment) }
 
     // MARK: - Events
 

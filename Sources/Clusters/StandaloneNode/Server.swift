@@ -34,7 +34,7 @@ package final class Server: Sendable {
         package var isBreakable = false
         package var settings = Settings()
         /// The timeout of a client's request. Its outcome is unknown then, unless it certainly had no effect.
-        package var patience = Interval.seconds(3)
+        package var callTimeout = Interval.seconds(3)
 
         package init(id: NodeID, address: Address, peers: [NodeID: Address], dataDirectory: String) {
             self.id = id
@@ -45,7 +45,7 @@ package final class Server: Sendable {
     }
 
     /// How long a stopping node waits for its disk.
-    private static let diskPatience = TimeAmount.seconds(2)
+    private static let diskTimeout = TimeAmount.seconds(2)
 
     /// The default name of a cluster.
     package static let defaultCluster = "raft-tui"
@@ -90,7 +90,7 @@ package final class Server: Sendable {
             let clients = ClientHost(
                 loop: loop, events: events, clock: clock, callNumbers: CallNumbers(of: id),
                 sessionSuffix: ClientHost.randomSuffix,
-                patience: options.patience, onlyNode: id)
+                callTimeout: options.callTimeout, onlyNode: id)
             clients.setHosts([id: host])
             return NIOLoopBound(clients, eventLoop: loop)
         }.wait()
@@ -139,7 +139,7 @@ package final class Server: Sendable {
     }
 
     /// Stops the node for good. Everything that it has acknowledged is on its disk. If the disk hangs, returns after
-    /// ``diskPatience`` and leaves the node's threads behind. All calls are answered and the port is free even then.
+    /// ``diskTimeout`` and leaves the node's threads behind. All calls are answered and the port is free even then.
     package func stop() {
         guard !isStopped.exchange(true, ordering: .acquiringAndReleasing) else { return }
         endCalls()
@@ -147,7 +147,7 @@ package final class Server: Sendable {
         try? host.flatSubmit { $0.closePort() }.wait()
         let isDone = host.eventLoop.makePromise(of: Bool.self)
         host.order { $0.handle(.intervention(.stop(.kill))) }.whenComplete { _ in isDone.succeed(true) }
-        host.eventLoop.scheduleTask(in: Server.diskPatience) { isDone.succeed(false) }
+        host.eventLoop.scheduleTask(in: Server.diskTimeout) { isDone.succeed(false) }
         guard (try? isDone.futureResult.wait()) == true else { return }
         pump.stop()
         for group in groups[2...] { try? group.syncShutdownGracefully() }

@@ -11,9 +11,9 @@ struct CallAttempts: Sendable {
     let deadline: NIODeadline
 
     /// The time limit for all attempts together.
-    static let patience = TimeAmount.seconds(6)
+    static let timeout = TimeAmount.seconds(6)
     /// The time limit for one attempt. The node has a time limit of its own, which should expire first.
-    private static let onePatience = TimeAmount.seconds(4)
+    private static let attemptTimeout = TimeAmount.seconds(4)
 
     /// Sends the request to `addresses` in turn, and returns the first result.
     func send(to addresses: [NodeAddress]) -> EventLoopFuture<ClientResult> {
@@ -31,7 +31,7 @@ struct CallAttempts: Sendable {
             return client.loop.makeSucceededFuture(mayBeDone ? .unknown : last)
         }
         let others = addresses.dropFirst()
-        return client.ask(httpRequest, of: address, within: min(rest, CallAttempts.onePatience)).flatMap { answer in
+        return client.ask(httpRequest, of: address, within: min(rest, CallAttempts.attemptTimeout)).flatMap { answer in
             let result = ClientResult(answer, to: request)
             guard !result.isAnswer else { return client.loop.makeSucceededFuture(result) }
             // This node has done nothing: another one may succeed.

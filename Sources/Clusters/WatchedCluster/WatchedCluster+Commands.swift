@@ -98,7 +98,7 @@ extension WatchedCluster {
         emit(.called(begun), at: now)
         ownCalls.begin(begun, at: now)
         let attempts = CallAttempts(
-            client: client, request: call.request, httpRequest: httpRequest, deadline: .now() + CallAttempts.patience)
+            client: client, request: call.request, httpRequest: httpRequest, deadline: .now() + CallAttempts.timeout)
         attempts.send(to: targets).whenSuccess { [inbox] in inbox.put(.call(number, $0)) }
         return number
     }

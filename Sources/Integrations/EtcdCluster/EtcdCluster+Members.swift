@@ -126,10 +126,10 @@ extension EtcdCluster {
     /// Changes the membership through the running members; `nil` if none is running.
     ///
     /// - Parameter node: The member that changes. It isn't asked, because it may end before it responds.
-    private func membership(changing node: NodeID) -> Membership? {
+    private func membership(changing node: NodeID) -> MembershipChanger? {
         let members = candidates.filter { $0 != node }.map(plan.member)
         guard !members.isEmpty else { return nil }
-        return Membership(
+        return MembershipChanger(
             client: client, addresses: members.map(\.address),
             peers: members.map { NodeAddress(host: $0.address.host, port: $0.peerPort) }, pending: changes)
     }
@@ -162,7 +162,7 @@ extension EtcdCluster {
     /// Adds a member, starts its process, and makes it a voter when its log has caught up.
     ///
     /// - Parameter former: The ID of the member that it replaces, which is removed first.
-    private func join(_ node: NodeID, _ membership: Membership, replacing former: UInt64? = nil) {
+    private func join(_ node: NodeID, _ membership: MembershipChanger, replacing former: UInt64? = nil) {
         do throws(EtcdFailure) { try openProxies(of: [node]) } catch {
             finish(.joined(node, attempt: 0), hasFailed: true)
             return refuse("\(error)")

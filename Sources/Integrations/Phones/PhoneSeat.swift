@@ -21,10 +21,10 @@ struct PhoneSeat: Sendable {
     private var lastSeen: ContinuousClock.Instant?
 
     /// A phone that is silent for this long is away. It asks at least three times in this time.
-    static let patience = Duration.seconds(1)
+    static let timeout = Duration.seconds(1)
     private static let (inboxMax, inputsMax, outboxMax) = (1_000, 32, 1_000)
 
-    func isPresent(at now: ContinuousClock.Instant) -> Bool { lastSeen.map { now - $0 < PhoneSeat.patience } ?? false }
+    func isPresent(at now: ContinuousClock.Instant) -> Bool { lastSeen.map { now - $0 < PhoneSeat.timeout } ?? false }
 
     mutating func give(to browser: String?) {
         holder = browser
@@ -40,7 +40,7 @@ struct PhoneSeat: Sendable {
     mutating func start() -> Bool {
         stop(wipes: false)
         isRunning = true
-        return state.vows != nil
+        return state.hardState != nil
     }
 
     mutating func stop(wipes: Bool) {

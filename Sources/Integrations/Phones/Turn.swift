@@ -13,7 +13,7 @@ package struct Turn: Encodable, Sendable {
 /// A phone's request for its next turn, with the result of the last one.
 package struct TurnResult: Decodable, Sendable {
     struct Changes: Decodable, Sendable {
-        var vows: String
+        var hardState: String
         var memory: String
         /// The number of entries that stay, and those that follow them.
         var keep: Int
@@ -34,7 +34,7 @@ package struct TurnResult: Decodable, Sendable {
 /// A node's disk and memory.
 struct PhoneState: Encodable, Sendable {
     /// Its term and its vote; `nil` on a new disk.
-    var vows: String?
+    var hardState: String?
     var entries: [String] = []
     /// `nil` after a crash.
     var memory: String?
@@ -44,12 +44,12 @@ struct PhoneState: Encodable, Sendable {
 
     mutating func apply(_ changes: TurnResult.Changes) throws(SeatError) {
         guard (0...entries.count).contains(changes.keep), changes.keep + changes.entries.count <= PhoneState.entriesMax,
-            (changes.entries + [changes.vows]).allSatisfy({ $0.utf8.count <= PhoneState.lineBytesMax }),
+            (changes.entries + [changes.hardState]).allSatisfy({ $0.utf8.count <= PhoneState.lineBytesMax }),
             changes.memory.utf8.count <= PhoneState.memoryBytesMax,
             changes.messages.allSatisfy({ $0.utf8.count <= PhoneMessages.bytesMax })
         else { throw .beyondLimits }
         entries.replaceSubrange(changes.keep..., with: changes.entries)
-        (vows, memory) = (changes.vows, changes.memory)
+        (hardState, memory) = (changes.hardState, changes.memory)
     }
 }
 

@@ -18,8 +18,8 @@ class RaftNode {
   #saved
 
   /** Continues from what `takeChanges` has returned. Without `memory`, the node has crashed, or is new. */
-  constructor({vows, memory, entries}) {
-    this.vows = vows ? JSON.parse(vows) : {term: 0, vote: null}
+  constructor({hardState, memory, entries}) {
+    this.hardState = hardState ? JSON.parse(hardState) : {term: 0, vote: null}
     this.log = entries.map(entry => JSON.parse(entry))
     this.#saved = this.log.length
     this.memory = memory ? JSON.parse(memory) : {role: 'follower', leader: null, commit: 0, sent: 0, clients: {}}
@@ -30,7 +30,7 @@ class RaftNode {
     const keep = this.#saved, messages = this.outbox.splice(0).map(message => JSON.stringify(message))
     this.#saved = this.log.length
     const entries = this.log.slice(keep).map(entry => JSON.stringify(entry))
-    return {vows: JSON.stringify(this.vows), memory: JSON.stringify(this.memory), keep, entries, messages}
+    return {hardState: JSON.stringify(this.hardState), memory: JSON.stringify(this.memory), keep, entries, messages}
   }
 
   receive({src, body}) {
@@ -44,13 +44,13 @@ class RaftNode {
     if (body.type === 'wake') return memory.role === 'leader' || this.#restartTimer()
     if (body.type === 'timeout') return memory.role === 'leader' || this.#campaign()
     if (['read', 'write', 'cas'].includes(body.type)) return this.#request(src, body)
-    if (body.term > this.vows.term) {
-      this.vows = {term: body.term, vote: null}
+    if (body.term > this.hardState.term) {
+      this.hardState = {term: body.term, vote: null}
       this.#follow(null)
     }
     if (body.type === 'request_vote') this.#reply(src, body, {vote_granted: this.#vote(src, body)})
     else if (body.type === 'append_entries') this.#reply(src, body, this.#append(src, body))
-    else if (body.term < this.vows.term) return
+    else if (body.term < this.hardState.term) return
     else if (body.type === 'request_vote_ok' && body.vote_granted) this.#count(src)
     else if (body.type === 'append_entries_ok' && memory.role === 'leader') this.#advance(src, body)
   }
@@ -59,10 +59,10 @@ class RaftNode {
 
   #isMajority(count) { return 2 * count > this.memory.peers.length + 1 }
 
-  #send(dest, body) { this.outbox.push({dest, body: {...body, msg_id: ++this.memory.sent, term: this.vows.term}}) }
+  #send(dest, body) { this.outbox.push({dest, body: {...body, msg_id: ++this.memory.sent, term: this.hardState.term}}) }
 
   #reply(dest, request, body) {
-    this.outbox.push({dest, body: {type: `${request.type}_ok`, in_reply_to: request.msg_id, term: this.vows.term, ...body}})
+    this.outbox.push({dest, body: {type: `${request.type}_ok`, in_reply_to: request.msg_id, term: this.hardState.term, ...body}})
   }
 
   #restartTimer() { this.memory.timer = RaftNode.timeout * (1 + Math.random()) }
@@ -88,7 +88,7 @@ class RaftNode {
 
   #campaign() {
     const {memory, log} = this
-    this.vows = {term: this.vows.term + 1, vote: memory.id}
+    this.hardState = {term: this.hardState.term + 1, vote: memory.id}
     Object.assign(memory, {role: 'candidate', leader: null, votes: []})
     this.#restartTimer()
     for (const peer of memory.peers) {
@@ -100,8 +100,8 @@ class RaftNode {
   #vote(candidate, {term, last_log_term, last_log_index}) {
     const last = this.#termAt(this.log.length)
     const isUpToDate = last_log_term > last || last_log_term === last && last_log_index >= this.log.length
-    if (term < this.vows.term || (this.vows.vote ?? candidate) !== candidate || !isUpToDate) return false
-    this.vows.vote = candidate
+    if (term < this.hardState.term || (this.hardState.vote ?? candidate) !== candidate || !isUpToDate) return false
+    this.hardState.vote = candidate
     this.#restartTimer()
     return true
   }
@@ -112,7 +112,7 @@ class RaftNode {
     const each = value => Object.fromEntries(memory.peers.map(peer => [peer, value]))
     Object.assign(memory, {role: 'leader', leader: memory.id, next: each(log.length + 1), match: each(0)})
     // An entry of its own term commits all before it (§8).
-    if (log.length < RaftNode.entriesMax) log.push({term: this.vows.term})
+    if (log.length < RaftNode.entriesMax) log.push({term: this.hardState.term})
     this.#broadcast()
   }
 
@@ -133,7 +133,7 @@ class RaftNode {
 
   #append(leader, {term, prev_log_index: before, prev_log_term, entries, leader_commit}) {
     const {memory, log} = this
-    if (term < this.vows.term) return {success: false, match_index: 0}
+    if (term < this.hardState.term) return {success: false, match_index: 0}
     this.#follow(leader)
     this.#restartTimer()
     if (before > log.length) return {success: false, match_index: log.length}
@@ -160,7 +160,7 @@ class RaftNode {
     match[peer] = Math.max(match[peer], Math.min(match_index, log.length))
     next[peer] = Math.max(next[peer], match[peer] + 1)
     // Only an entry of the leader's own term is committed by counting its copies (§5.4.2).
-    for (let index = log.length; index > memory.commit && this.#termAt(index) === this.vows.term; index--) {
+    for (let index = log.length; index > memory.commit && this.#termAt(index) === this.hardState.term; index--) {
       if (this.#isMajority(1 + memory.peers.filter(other => match[other] >= index).length)) memory.commit = index
     }
     this.#apply()
@@ -176,7 +176,7 @@ class RaftNode {
     if (memory.role !== 'leader') return this.#refuse(name, id, 11, 'not the leader')
     if (log.length >= RaftNode.entriesMax) return this.#refuse(name, id, 10, 'the log is full: reset the cluster')
     if (new Blob([JSON.stringify(op)]).size > RaftNode.requestBytesMax) return this.#refuse(name, id, 12, 'too long for a phone')
-    memory.clients[log.push({term: this.vows.term, op})] = {name, id, term: this.vows.term, isRead: op.type === 'read'}
+    memory.clients[log.push({term: this.hardState.term, op})] = {name, id, term: this.hardState.term, isRead: op.type === 'read'}
     this.#broadcast()
   }
 

@@ -23,11 +23,11 @@ struct ProgramClients {
         var attempt = 0
         /// The last refusal, which lets the client ask again.
         var refusal: String?
-        var isPatient = false
-        var patience = ProgramClients.patience
+        var hasLongTimeout = false
+        var timeout = ProgramClients.timeout
 
         /// The moment at which the client gives up.
-        var end: Instant { began + (isPatient && due == nil ? ProgramClients.longPatience : patience) }
+        var end: Instant { began + (hasLongTimeout && due == nil ? ProgramClients.longTimeout : timeout) }
     }
 
     /// True if the nodes are phones. They show keys as text, and their elections take seconds.
@@ -41,13 +41,13 @@ struct ProgramClients {
     private var keys: [Int: Bytes] = [:]
 
     /// How long a client waits for its result.
-    private static let patience = Interval.seconds(5)
+    private static let timeout = Interval.seconds(5)
     /// Long enough for several elections of slow nodes.
-    private static let longPatience = Interval.seconds(120)
+    private static let longTimeout = Interval.seconds(120)
     private static let pause = Interval.milliseconds(100)
     private static let firstKey = 1_001
 
-    private static let phonesPatience = Interval.seconds(60)
+    private static let phonesTimeout = Interval.seconds(60)
 
     init(areForPhones: Bool = false) { self.areForPhones = areForPhones }
 
@@ -65,9 +65,9 @@ struct ProgramClients {
             return result(.error("the protocol of such nodes has only get, set and cas"), of: call)
         }
         lastID += 1
-        let isPatient = isInBackground && call.via != nil && !call.request.isRead
-        open[lastID] = Open(call: call, began: now, due: now, isPatient: isPatient)
-        if areForPhones { open[lastID]?.patience = ProgramClients.phonesPatience }
+        let hasLongTimeout = isInBackground && call.via != nil && !call.request.isRead
+        open[lastID] = Open(call: call, began: now, due: now, hasLongTimeout: hasLongTimeout)
+        if areForPhones { open[lastID]?.timeout = ProgramClients.phonesTimeout }
         return nil
     }
 
@@ -93,7 +93,7 @@ struct ProgramClients {
         open.filter { $0.value.end <= now }.sorted { $0.key < $1.key }.map { id, call in
             open[id] = nil
             let isRead = call.call.request.isRead
-            let refusal = call.refusal ?? "no answer in \(call.patience.nanoseconds / 1_000_000_000) s"
+            let refusal = call.refusal ?? "no answer in \(call.timeout.nanoseconds / 1_000_000_000) s"
             return result(isRead || call.due != nil ? .error(.other(refusal)) : .unknown, of: call.call)
         }
     }

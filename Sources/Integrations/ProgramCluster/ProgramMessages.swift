@@ -29,7 +29,7 @@ struct ProgramMessages {
     /// The types of clients' requests and their answers, which nodes may forward to each other.
     private static let clientTypes: Set = ["read", "write", "cas", "read_ok", "write_ok", "cas_ok"]
     /// After so many messages without a term, the program is taken to have none.
-    private static let patience: UInt64 = 50
+    private static let messagesBeforeWarning: UInt64 = 50
 
     /// - Parameter reader: What is known of the program's messages from an earlier cluster.
     init(reader: MessageReader = MessageReader()) { self.reader = reader.forNextCluster }
@@ -68,7 +68,8 @@ struct ProgramMessages {
             if MessageShape(body, named: name).hasTerm || reader.gaps[name] != nil { noteGap(in: name, on: &observer) }
         default: break
         }
-        if number == ProgramMessages.patience, observer.clusterState.nodes.allSatisfy({ $0.term == .zero }) {
+        if number == ProgramMessages.messagesBeforeWarning, observer.clusterState.nodes.allSatisfy({ $0.term == .zero })
+        {
             noteGap("\(name), which has no term", on: &observer)
         }
         let other = RecordedMessage(.other, named: name, from: node, to: peer, term: .zero)

@@ -23,7 +23,7 @@ struct Turns {
     fileprivate var busyCount = 0
 
     /// The real time after which a node that doesn't answer is ended.
-    fileprivate static let patienceSeconds: Int64 = 30
+    fileprivate static let timeoutSeconds: Int64 = 30
     /// After this many turns without a rest, each takes a millisecond, or a node could stop the time with messages to
     /// itself.
     fileprivate static let freeCount = 20
@@ -66,7 +66,7 @@ extension ProgramNetwork {
         guard turns?.awaited.isEmpty == false else { return loop.makeSucceededVoidFuture() }
         let end = loop.makePromise(of: Void.self)
         turns?.end = end
-        let limit = loop.assumeIsolated().scheduleTask(in: .seconds(Turns.patienceSeconds)) { [weak self] in
+        let limit = loop.assumeIsolated().scheduleTask(in: .seconds(Turns.timeoutSeconds)) { [weak self] in
             self?.act { self?.endSilentNodes() }
         }
         return end.futureResult.always { _ in limit.cancel() }
@@ -126,7 +126,7 @@ extension ProgramNetwork {
 
     private func endSilentNodes() {
         for node in nodes where turns?.awaited.contains(node) == true {
-            end(node, because: "hasn't answered a tick in \(Turns.patienceSeconds) s")
+            end(node, because: "hasn't answered a tick in \(Turns.timeoutSeconds) s")
         }
     }
 

@@ -60,7 +60,7 @@ final class PageSession {
     private static func cluster(nodes: Int?, seed: UInt64?, isLesson: Bool) -> PacedCluster {
         var options = SimulatedCluster.Options(latency: Conductor.latency)
         (options.nodes, options.seed) = (nodes ?? options.nodes, seed ?? options.seed)
-        if isLesson { options.patience = Conductor.patience }
+        if isLesson { options.callTimeout = Conductor.callTimeout }
         return PacedCluster(options)
     }
 

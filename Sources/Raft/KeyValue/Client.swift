@@ -18,14 +18,14 @@ package struct Client: Sendable {
     private var isSessionKnown = false
     private var lastWrite: (sequence: UInt64, session: String)?
 
-    private let patience: Interval
+    private let callTimeout: Interval
     private let saysWhenUndone: Bool
     private let isForOneWrite: Bool
 
     /// The default timeout of a call.
-    package static let patience = Interval.seconds(5)
+    package static let callTimeout = Interval.seconds(5)
     /// How long the client waits for a node's reply before it asks another node.
-    private static let attemptPatience = Interval.milliseconds(500)
+    private static let attemptTimeout = Interval.milliseconds(500)
     /// The delay before a retry if the last reply named no other node as the leader.
     private static let pause = Interval.milliseconds(20)
 
@@ -73,11 +73,11 @@ package struct Client: Sendable {
     /// - Parameter isForOneWrite: Whether the session is for a single write, which any client may send again. The
     ///   cluster rejects other writes in this session.
     package init(
-        name: String, session: String, patience: Interval = Client.patience, saysWhenUndone: Bool = false,
+        name: String, session: String, callTimeout: Interval = Client.callTimeout, saysWhenUndone: Bool = false,
         isForOneWrite: Bool = false
     ) {
         self.name = name
-        self.patience = patience
+        self.callTimeout = callTimeout
         self.saysWhenUndone = saysWhenUndone
         self.isForOneWrite = isForOneWrite
         self.session = session
@@ -96,7 +96,7 @@ package struct Client: Sendable {
     package mutating func begin(
         _ call: ClientCall, at now: Instant, nodes: [NodeID], nextID: () -> RequestID
     ) -> [Action] {
-        var open = Call(call: call, session: session, expires: now + patience, next: now)
+        var open = Call(call: call, session: session, expires: now + callTimeout, next: now)
         if case .write(let operation) = call.request {
             if isForOneWrite {
                 // The number is a hash of the write. So a repetition has the same number at every node, and a different
@@ -185,7 +185,7 @@ package struct Client: Sendable {
         open.request = id
         open.attempts += 1
         // A call that names its node (`via`) waits for that node until the call times out.
-        open.next = open.call.via == nil ? now + Client.attemptPatience : open.expires
+        open.next = open.call.via == nil ? now + Client.attemptTimeout : open.expires
         return .send(ClientRequest(id: id, kind: kind(of: open)), to: target)
     }
 

@@ -41,7 +41,7 @@ package final class ClientHost {
     /// together.
     private static let loadPause = TimeAmount.milliseconds(1)
 
-    private let patience: Interval
+    private let callTimeout: Interval
 
     private struct HostedClient {
         var client: Client
@@ -57,11 +57,11 @@ package final class ClientHost {
     /// - Parameter node: The only node that the clients know; `nil` if they know all.
     package init(
         loop: any EventLoop, events: EventQueue, clock: ClusterClock, callNumbers: CallNumbers, sessionSuffix: String,
-        patience: Interval, onlyNode node: NodeID? = nil
+        callTimeout: Interval, onlyNode node: NodeID? = nil
     ) {
         knowsOnlyOne = node != nil
         namePrefix = node.map { "\($0)-" } ?? ""
-        self.patience = patience
+        self.callTimeout = callTimeout
         self.loop = loop
         self.events = events
         self.clock = clock
@@ -70,7 +70,7 @@ package final class ClientHost {
     }
 
     private func newClient(_ name: String) -> Client {
-        Client(name: name, session: name + sessionSuffix, patience: patience)
+        Client(name: name, session: name + sessionSuffix, callTimeout: callTimeout)
     }
 
     package func setHosts(_ hosts: [NodeID: HostReference]) {
@@ -136,7 +136,7 @@ package final class ClientHost {
             // The write has a client of its own, because the session belongs to the key. This client has the free
             // client's name.
             let writer = Client(
-                name: client.name, session: "once:" + key, patience: patience, saysWhenUndone: true,
+                name: client.name, session: "once:" + key, callTimeout: callTimeout, saysWhenUndone: true,
                 isForOneWrite: true)
             clients[client.name] = HostedClient(client: writer, completion: completion, replaced: client)
         } else {
@@ -148,7 +148,7 @@ package final class ClientHost {
     private func newIdleClient() -> Client {
         clientCount += 1
         let name = namePrefix + String(clientCount)
-        return Client(name: name, session: name + sessionSuffix, patience: patience, saysWhenUndone: true)
+        return Client(name: name, session: name + sessionSuffix, callTimeout: callTimeout, saysWhenUndone: true)
     }
 
     private func finish(_ answer: ClientReturn) {
@@ -201,7 +201,7 @@ package final class ClientHost {
             return replies.deliver([Reply(id: request.id, result: .error("\(node) doesn't exist"))])
         }
         // The call ends at this time or earlier, because it began earlier.
-        let end = clock.now + patience
+        let end = clock.now + callTimeout
         host.execute { [replies, knowsOnlyOne] in
             $0.submit([request], to: replies, forwardingUntil: knowsOnlyOne ? end : nil)
         }

@@ -90,7 +90,7 @@ package final class Audience: Sendable {
     /// The maximum number of calls that wait for the cluster.
     private static let callsMax = 100
     private static let callPause = Duration.seconds(1)
-    private static let patience = Duration.seconds(10)
+    private static let replyTimeout = Duration.seconds(10)
 
     package let ownCluster: OwnCluster?
 
@@ -308,7 +308,7 @@ package final class Audience: Sendable {
         }
     }
 
-    /// Forwards a call to the lecturer's program, and waits for the result. After ``patience``, returns a sentence
+    /// Forwards a call to the lecturer's program, and waits for the result. After ``replyTimeout``, returns a sentence
     /// about the delay instead.
     func call(_ form: AudienceCall.Form, from seat: Room.Seat) async throws -> String {
         let id = try state.withLock { state in
@@ -326,7 +326,7 @@ package final class Audience: Sendable {
             return state.lastCall
         }
         let timeout = Task {
-            try await Task.sleep(for: Audience.patience)
+            try await Task.sleep(for: Audience.replyTimeout)
             answer(id, "no answer yet; a write may still be done")
         }
         defer { timeout.cancel() }

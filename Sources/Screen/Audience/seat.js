@@ -76,11 +76,11 @@ function showSeat(look, role, detail) {
   }
 }
 
-function showNode({vows, memory, log}, status) {
+function showNode({hardState, memory, log}, status) {
   const {role, leader, commit} = memory
   if (status !== 'running') showSeat(status, status.toUpperCase(), `The lecturer has ${status === 'down' ? 'stopped' : 'paused'} this node.`)
-  else if (role === 'follower') showSeat(role, leader ? `follows ${leader}` : 'no leader', `term ${vows.term}`)
-  else showSeat(role, role.toUpperCase(), `term ${vows.term}`)
+  else if (role === 'follower') showSeat(role, leader ? `follows ${leader}` : 'no leader', `term ${hardState.term}`)
+  else showSeat(role, role.toUpperCase(), `term ${hardState.term}`)
   const first = Math.max(0, log.length - 4), shown = JSON.stringify([first, commit, log.slice(first)])
   if ($('seatLog').dataset.shown === shown) return
   $('seatLog').dataset.shown = shown

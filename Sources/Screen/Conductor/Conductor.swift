@@ -14,7 +14,7 @@ package struct Conductor {
     /// The latency of links in a dashboard, at which messages can be seen.
     package static let latency = Interval.milliseconds(10) ... .milliseconds(30)
     /// The time that a client waits for its response in a lesson: a day, because the presenter may talk meanwhile.
-    package static let patience = Interval.seconds(86_400)
+    package static let callTimeout = Interval.seconds(86_400)
 
     package init(_ cluster: any RunningCluster) { self.cluster = cluster }
 

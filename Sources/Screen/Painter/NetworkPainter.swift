@@ -10,14 +10,14 @@ struct NetworkPainter {
     /// The place of each card.
     let cards: [NodeID: Rect]
     var canvas: Canvas
-    var room: Room
+    var room: FreeSpace
 
     init(_ picture: Picture, _ ring: Ring, _ options: Painter.Options) {
         self.picture = picture
         self.options = options
         wall = Wall(between: picture.sides, seated: picture.seats, on: ring)
         canvas = Canvas(ring.size)
-        room = Room(ring.size)
+        room = FreeSpace(ring.size)
         var cards: [NodeID: Rect] = [:]
         for (node, seat) in zip(picture.seats, ring.seats) {
             cards[node] = seat

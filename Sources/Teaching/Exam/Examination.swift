@@ -56,7 +56,7 @@ package struct Examination {
             // Its audit has ended early, and can't show what is misunderstood.
             calm = try ExamRun(ExamRun.calm, command, signals, pace: &pace)
         }
-        pace.slowness = max(pace.slowness, Patience.slowness(in: calm.trace))
+        pace.slowness = max(pace.slowness, ElectionSlowness.slowness(in: calm.trace))
         misread = calm.player.auditedState.audit.safety.misread
         noVotes =
             calm.asksForNoVotes
@@ -73,7 +73,7 @@ package struct Examination {
         var slowdown = 1.0
         while true {
             let before = pace
-            let text = Patience.text(question.text, times: pace.slowness)
+            let text = ElectionSlowness.text(question.text, times: pace.slowness)
             let run = try ExamRun(text, command, signals, pace: &pace, attempt: attempt, slowdown: slowdown)
             let outcome = judge(run, of: question.mistake)
             let lag = ExamLag(in: run.trace, slowness: pace.slowness)
@@ -95,7 +95,7 @@ package struct Examination {
         if run.reader.dialect.numbering.conflict == nil { pace.reader = run.reader }
         let outcome = ExamOutcome(of: run, mistake)
         guard outcome.verdict != .held else { return outcome }
-        pace.slowness = max(pace.slowness, Patience.slowness(in: run.trace))
+        pace.slowness = max(pace.slowness, ElectionSlowness.slowness(in: run.trace))
         if run.hasOwnClock { pace.keep() }
         if case .broken(let finding) = outcome, let reason = misread?[finding.rules] { return .unread(reason) }
         return outcome

@@ -139,7 +139,7 @@ struct LineParser {
     }
 
     /// A duration of at most a day, the longest that a script may wait.
-    mutating func patience(_ what: String) throws(ScriptError) -> Interval {
+    mutating func waitingTime(_ what: String) throws(ScriptError) -> Interval {
         let column = column
         let length = try duration(what)
         guard length <= .seconds(86_400) else { throw ScriptError("\(what) is at most a day", column: column) }

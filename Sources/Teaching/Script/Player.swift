@@ -303,9 +303,9 @@ package struct Player {
         case .sleep(let length):
             lines.append("\(statement.kind)")
             state = .sleeping(until: cluster.now + length)
-        case .wait(let condition, let patience):
+        case .wait(let condition, let timeout):
             let now = cluster.now
-            state = .waiting(condition, since: now, until: now + patience)
+            state = .waiting(condition, since: now, until: now + timeout)
             repeatElection(on: cluster)
         case .expect(let condition):
             let actual = condition.holds(for: auditedState) ? nil : condition.actual(for: auditedState)

@@ -54,7 +54,7 @@ package struct Statement: Hashable, Sendable {
     }
 
     /// The default time limit of `wait`.
-    package static let defaultPatience = Interval.seconds(10)
+    package static let defaultTimeout = Interval.seconds(10)
 }
 
 /// A parsed script.
@@ -252,8 +252,8 @@ extension LineParser {
         case .ask: try .ask(question())
         case .elect: try .ask(election())
         case .choose: try .ask(choiceOfCommands())
-        case .sleep: try .sleep(patience("a sleep"))
-        case .wait: try .wait(condition(), within: takes("within") ? patience("a time") : Statement.defaultPatience)
+        case .sleep: try .sleep(waitingTime("a sleep"))
+        case .wait: try .wait(condition(), within: takes("within") ? waitingTime("a time") : Statement.defaultTimeout)
         case .expect: try .expect(condition())
         case .forbid: try .forbid(forbiddenCommands())
         case .once: try .once(condition())
@@ -284,8 +284,8 @@ extension Statement.Kind: CustomStringConvertible {
         case .command(let command): command.description
         case .shorthand(let shorthand): shorthand.description
         case .sleep(let length): "sleep \(DurationText.text(of: length))"
-        case .wait(let condition, Statement.defaultPatience): "wait \(condition)"
-        case .wait(let condition, let patience): "wait \(condition) within \(DurationText.text(of: patience))"
+        case .wait(let condition, Statement.defaultTimeout): "wait \(condition)"
+        case .wait(let condition, let timeout): "wait \(condition) within \(DurationText.text(of: timeout))"
         case .expect(let condition): "expect \(condition)"
         case .forbid(let commands): "forbid " + commands.map { $0.description }.joined(separator: " ")
         case .once(let condition): "once \(condition)"

@@ -178,7 +178,7 @@ private struct TranscriptWriter {
     }
 
     private mutating func waitForLeader() {
-        let line = Statement.Kind.wait(.leader, within: Statement.defaultPatience).description
+        let line = Statement.Kind.wait(.leader, within: Statement.defaultTimeout).description
         if lines.last != line { lines.append(line) }
     }
 

@@ -189,7 +189,7 @@ package final class Terminal {
     }
 
     /// The meaning of a signal for the program.
-    package enum Occurrence: Hashable, Sendable {
+    package enum SignalEvent: Hashable, Sendable {
         /// The terminal's size may have changed: see ``Terminal/size``.
         case resized
         /// The user wants to suspend the program (Ctrl-Z): call ``Terminal/suspend()``.
@@ -199,7 +199,7 @@ package final class Terminal {
     }
 
     /// Returns the meaning of the signals since the last call.
-    package func takeOccurrences() -> [Occurrence] {
+    package func takeSignalEvents() -> [SignalEvent] {
         signals.takeSignals().compactMap { number in
             switch number {
             case SIGWINCH:

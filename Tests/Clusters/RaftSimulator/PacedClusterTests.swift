@@ -14,9 +14,9 @@ struct PacedClusterTests {
     private let cluster: PacedCluster = {
         var options = SimulatedCluster.Options(
             nodes: 3, seed: 7, speed: 100, latency: .milliseconds(5) ... .milliseconds(10))
-        // With the usual patience a call would time out if this process got no processor time for a twentieth of a
+        // With the usual callTimeout a call would time out if this process got no processor time for a twentieth of a
         // second.
-        options.patience = .seconds(1_000_000)
+        options.callTimeout = .seconds(1_000_000)
         return PacedCluster(options)
     }()
 

@@ -15,9 +15,9 @@ struct RestoringTests {
 
         mutating func perform(_ command: Command) throws { _ = try cluster.perform(command, given: clusterState) }
 
-        /// Advances the time until `isSo` returns true. Returns false if that takes longer than `patience`.
-        mutating func wait(within patience: Interval = .seconds(20), until isSo: (ClusterState) -> Bool) -> Bool {
-            let end = cluster.now + patience
+        /// Advances the time until `isSo` returns true. Returns false if that takes longer than `timeout`.
+        mutating func wait(within timeout: Interval = .seconds(20), until isSo: (ClusterState) -> Bool) -> Bool {
+            let end = cluster.now + timeout
             return cluster.run { events in
                 for event in events { clusterState.apply(event) }
                 if isSo(clusterState) { return .finished(true) }

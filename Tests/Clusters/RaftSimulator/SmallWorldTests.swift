@@ -130,8 +130,8 @@ struct SmallWorldTests {
         let example = try counterexample(bounds, without: .persistBeforeReply)
         try #require(example.steps.count == 4)
         let (n1, n2) = (NodeID(1), NodeID(2))
-        #expect(example.steps[..<3].map(\.occurrence) == [.electionTimeout(n1), .crash(n1), .electionTimeout(n2)])
-        guard case .delivery(let message) = example.steps[3].occurrence, case .voteRequest = message.body else {
+        #expect(example.steps[..<3].map(\.kind) == [.electionTimeout(n1), .crash(n1), .electionTimeout(n2)])
+        guard case .delivery(let message) = example.steps[3].kind, case .voteRequest = message.body else {
             return #expect(Bool(false), "the last step is no vote request")
         }
         #expect((message.from, message.to) == (n2, n1))

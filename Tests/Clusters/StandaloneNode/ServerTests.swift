@@ -208,7 +208,7 @@ struct ServerTests {
 
     @Test("a replacement for a lost node doesn't count towards majorities until it is added as a member")
     func replacement() async throws {
-        let trio = try Trio(patience: .seconds(2))
+        let trio = try Trio(callTimeout: .seconds(2))
         #expect(await trio.servers[0].servedNode.call(.write(.set(key: [1], value: [1])), once: nil) == .ok)
         let leader = try await trio.leader()
         let lost = try #require(trio.servers.first { $0.id != leader.id })
@@ -281,14 +281,14 @@ final class Trio {
     private(set) var servers: [Server] = []
 
     /// - Parameter isImpatient: Whether requests time out before a leader without a majority steps down.
-    init(in directory: String? = nil, patience: Interval = .seconds(20), isImpatient: Bool = false) throws {
+    init(in directory: String? = nil, callTimeout: Interval = .seconds(20), isImpatient: Bool = false) throws {
         data = try DataDirectory(path: directory)
         var ports: [NodeID: Address] = [:]
         for number in 1...3 { ports[NodeID(number)] = .loopback(port: FreePort.any()) }
         self.ports = ports
         for number in 1...3 {
             let server = try start(NodeID(number), in: data.path) { options in
-                options.patience = isImpatient ? .milliseconds(300) : patience
+                options.callTimeout = isImpatient ? .milliseconds(300) : callTimeout
                 if isImpatient { options.settings.timing.electionTimeout = .seconds(1) ... .milliseconds(1_500) }
             }
             servers.append(server)

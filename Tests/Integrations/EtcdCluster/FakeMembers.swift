@@ -35,7 +35,7 @@ final class FakeMembers: MemberTransport {
     func questions(to path: String) -> [Question] { state.withLock { $0.questions.filter { $0.path == path } } }
 
     func ask(
-        _ question: HTTPRequest, of member: NodeAddress, within patience: TimeAmount
+        _ question: HTTPRequest, of member: NodeAddress, within timeout: TimeAmount
     ) -> EventLoopFuture<HTTPResponse> {
         let answer = state.withLock { state in
             state.questions.append(

@@ -25,7 +25,7 @@ import Testing
         let (node, log) = (node, directory)
         try await loop.submit {
             let pulse = Pulse(loop: loop, processes: processes, tick: .milliseconds(100), clock: ClusterClock(rate: 1))
-            let client = EtcdClient(FakeMembers(loop: loop, .three), patience: .seconds(1))
+            let client = EtcdClient(FakeMembers(loop: loop, .three), timeout: .seconds(1))
             let watchers = MemberWatchers(loop: loop, client: client, directory: place, pulse: pulse, inbox: inbox)
             let member = MemberPlan(node: node, port: 1)
             try watchers.start(member, arguments: ["-c", "exec sleep 600"], log: place + "/n1.log")

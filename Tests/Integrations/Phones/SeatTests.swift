@@ -9,7 +9,8 @@ struct SeatTests {
 
     private func result(_ ticket: Int?, entries: [String] = ["a"], keep: Int = 0) -> TurnResult {
         TurnResult(
-            ticket: ticket, changes: .init(vows: "v", memory: "m", keep: keep, entries: entries, messages: ["out"]))
+            ticket: ticket, changes: .init(hardState: "v", memory: "m", keep: keep, entries: entries, messages: ["out"])
+        )
     }
 
     /// Returns a running seat whose phone has got turn 1, with one input.
@@ -51,7 +52,7 @@ struct SeatTests {
     @Test("a silent phone is away")
     func silence() throws {
         let seat = try seat()
-        #expect(seat.isPresent(at: start) && !seat.isPresent(at: start + PhoneSeat.patience))
+        #expect(seat.isPresent(at: start) && !seat.isPresent(at: start + PhoneSeat.timeout))
     }
 
     @Test("a state beyond the limits is refused whole")
@@ -62,7 +63,7 @@ struct SeatTests {
         ] {
             var seat = try seat()
             #expect(throws: SeatError.beyondLimits) { try seat.finish(with: bad, next: 2, at: start) }
-            #expect(seat.takeMessages().isEmpty && seat.state.vows == nil)
+            #expect(seat.takeMessages().isEmpty && seat.state.hardState == nil)
         }
     }
 

@@ -113,7 +113,7 @@ struct ProgramClientsTests {
     }
 
     @Test("a write in the background to a chosen node outlasts slow elections")
-    func patience() {
+    func timeout() {
         var clients = ProgramClients()
         let write = Request.write(.set(key: bytes("x"), value: bytes("7")))
         _ = clients.begin(

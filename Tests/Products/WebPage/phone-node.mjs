@@ -8,9 +8,9 @@ const node = new RaftNode(disk)
 
 function handle(message) {
   node.receive(message)
-  const { vows, keep, entries, messages } = node.takeChanges()
-  if (vows !== disk.vows || entries.length) {
-    writeFileSync(`${file}.new`, JSON.stringify(Object.assign(disk, { vows, entries: [...disk.entries.slice(0, keep), ...entries] })))
+  const { hardState, keep, entries, messages } = node.takeChanges()
+  if (hardState !== disk.hardState || entries.length) {
+    writeFileSync(`${file}.new`, JSON.stringify(Object.assign(disk, { hardState, entries: [...disk.entries.slice(0, keep), ...entries] })))
     renameSync(`${file}.new`, file)
   }
   for (const text of messages) console.log(JSON.stringify({ src: node.memory.id, ...JSON.parse(text) }))

@@ -121,7 +121,7 @@ struct ClientTests {
     }
 
     @Test("a call that times out after five seconds is unknown, not failed")
-    mutating func patience() throws {
+    mutating func callTimeout() throws {
         var actions = begin(set)
         var now = Instant.zero
         while result(actions) == nil {

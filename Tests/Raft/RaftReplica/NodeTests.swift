@@ -195,7 +195,7 @@ struct NodeTests {
         }
         #expect(marks.count > 4)
         #expect(zip(marks, marks.dropFirst()).allSatisfy { $1 - $0 >= .seconds(1) })
-        #expect(Client.patience < .seconds(Int64(StateMachine.generationTicksMin)))
+        #expect(Client.callTimeout < .seconds(Int64(StateMachine.generationTicksMin)))
     }
 
     @Test("without the rule of exactly-once writes, a repeated write is applied twice")

@@ -49,8 +49,10 @@ struct ExamTests {
     @Test("a script waits longer for slow nodes, and only its waits change")
     func patience() {
         let text = "wait leader within 60s\nsleep 5s\nwait role 1 follower within 10s"
-        #expect(Patience.text(text, times: 1) == text)
-        #expect(Patience.text(text, times: 2.5) == "wait leader within 150s\nsleep 5s\nwait role 1 follower within 25s")
+        #expect(ElectionSlowness.text(text, times: 1) == text)
+        #expect(
+            ElectionSlowness.text(text, times: 2.5)
+                == "wait leader within 150s\nsleep 5s\nwait role 1 follower within 25s")
     }
 
     @Test("each scenario can be read, and names a rule")

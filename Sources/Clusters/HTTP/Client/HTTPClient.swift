@@ -27,14 +27,14 @@ package struct HTTPClient: Sendable {
 
     /// Sends a request to a node, and returns the response.
     ///
-    /// - Parameter patience: The time limit for the whole exchange.
+    /// - Parameter timeout: The time limit for the whole exchange.
     /// - Returns: The response; fails with an ``HTTPClientError``.
     package func ask(
-        _ request: HTTPRequest, of address: NodeAddress, within patience: TimeAmount = .seconds(2)
+        _ request: HTTPRequest, of address: NodeAddress, within timeout: TimeAmount = .seconds(2)
     ) -> EventLoopFuture<HTTPResponse> {
         // Idle connections can be used only on their event loop.
         guard idle == nil || loop.inEventLoop else {
-            return loop.flatSubmit { ask(request, of: address, within: patience) }
+            return loop.flatSubmit { ask(request, of: address, within: timeout) }
         }
         let promise = loop.makePromise(of: HTTPResponse.self)
         if let connection = idle?.value[address]?.popLast() {
@@ -45,7 +45,7 @@ package struct HTTPClient: Sendable {
             connect(to: address) { [request] in HTTPConnection(of: self, to: address, first: request, promise) }
                 .whenFailure { promise.fail(HTTPClientError.unreachable(HTTPClientError.reason(of: $0))) }
         }
-        let alarm = loop.scheduleTask(in: patience) { promise.fail(HTTPClientError.silent) }
+        let alarm = loop.scheduleTask(in: timeout) { promise.fail(HTTPClientError.silent) }
         promise.futureResult.whenComplete { _ in alarm.cancel() }
         return promise.futureResult
     }

@@ -9,17 +9,17 @@ import RaftEvents
 struct EtcdClient: Sendable {
     let transport: any MemberTransport
     /// The time limit for a request. etcd's own is a little shorter.
-    private let patience: TimeAmount
+    private let timeout: TimeAmount
     /// The maximum number of attempts of an increment.
     private static let tries = 5
 
     init(loop: any EventLoop, timing: EtcdTiming) {
-        let patience = TimeAmount.nanoseconds(timing.requestTimeout.nanoseconds) + .seconds(1)
-        self.init(HTTPClient(loop: loop, reusesConnections: true), patience: patience)
+        let timeout = TimeAmount.nanoseconds(timing.requestTimeout.nanoseconds) + .seconds(1)
+        self.init(HTTPClient(loop: loop, reusesConnections: true), timeout: timeout)
     }
 
-    init(_ transport: any MemberTransport, patience: TimeAmount) {
-        (self.transport, self.patience) = (transport, patience)
+    init(_ transport: any MemberTransport, timeout: TimeAmount) {
+        (self.transport, self.timeout) = (transport, timeout)
     }
 
     var loop: any EventLoop { transport.loop }
@@ -60,7 +60,7 @@ struct EtcdClient: Sendable {
     /// Members that have just started don't listen yet. While none does, this asks them again, for as long as a
     /// request may take.
     func perform(_ request: Request, atFirstListeningOf members: [NodeAddress]) -> EventLoopFuture<EtcdResult> {
-        perform(request, atFirstListeningOf: members, until: loop.now + patience)
+        perform(request, atFirstListeningOf: members, until: loop.now + timeout)
     }
 
     private func perform(
@@ -134,7 +134,7 @@ struct EtcdClient: Sendable {
     func ask<Answer: Decodable & Sendable>(
         _ call: GatewayCall, of member: NodeAddress, as type: Answer.Type = GatewayAnswer.self
     ) -> EventLoopFuture<Answer> {
-        transport.ask(call.httpRequest, of: member, within: patience).flatMapThrowing { answer in
+        transport.ask(call.httpRequest, of: member, within: timeout).flatMapThrowing { answer in
             guard answer.status == 200 else { throw answer.refusal }
             return try JSONDecoder().decode(type, from: Data(answer.body))
         }

@@ -8,7 +8,7 @@ struct MemberSearch {
     let addresses: [MemberAddress]
 
     /// Sends requests to all addresses, and blocks until they have answered or timed out.
-    func find() throws(EtcdFailure) -> (roster: Roster, version: String) {
+    func find() throws(EtcdFailure) -> (roster: MemberList, version: String) {
         let isSecure = addresses.first?.isSecure == true
         guard addresses.allSatisfy({ $0.isSecure == isSecure }) else {
             throw EtcdFailure("the addresses mix http and https: use one of them for all")
@@ -28,7 +28,7 @@ struct MemberSearch {
             throw EtcdFailure("the addresses belong to different clusters: name members of one")
         }
         let given = Dictionary(found.map { ($0.status.id, $0.address) }) { first, _ in first }
-        var roster = Roster(given: given, isSecure: isSecure)
+        var roster = MemberList(given: given, isSecure: isSecure)
         try roster.update(try list(from: first.address))
         return (roster, first.status.version)
     }

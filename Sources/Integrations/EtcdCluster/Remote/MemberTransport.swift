@@ -8,7 +8,7 @@ protocol MemberTransport: Sendable {
 
     /// Sends a request to a member. Fails with an `HTTPClientError`.
     func ask(
-        _ request: HTTPRequest, of member: NodeAddress, within patience: TimeAmount
+        _ request: HTTPRequest, of member: NodeAddress, within timeout: TimeAmount
     ) -> EventLoopFuture<HTTPResponse>
 }
 

@@ -103,7 +103,7 @@ extension RunningEtcd {
         case .defragment(let reference):
             let address = try address(of: [try node(reference)])
             // A large database takes minutes.
-            let patient = EtcdClient(client.transport, patience: .minutes(10))
+            let patient = EtcdClient(client.transport, timeout: .minutes(10))
             return { patient.ask(GatewayCall(path: "maintenance/defragment", body: "{}"), of: address).map { _ in } }
         // `refusal(of:)` has rejected all other commands.
         default: throw RunningEtcd.readOnly

@@ -34,7 +34,7 @@ package final class RunningEtcd: ObservedEtcd {
     let inbox = FindingInbox()
     package let clock = ClusterClock(rate: 1)
     var observer = Observer()
-    var roster: Roster
+    var roster: MemberList
     /// The latest state of each node that was emitted.
     var states: [NodeID: NodeKeyframe] = [:]
     var reports: [NodeID: NodeReport] = [:]
@@ -57,7 +57,7 @@ package final class RunningEtcd: ObservedEtcd {
     private var isClosed = false
 
     /// The time limits for a status request and for a client's request. etcd's own limit is 7 s.
-    static let patience = (state: TimeAmount.seconds(2), request: TimeAmount.seconds(8))
+    static let timeout = (state: TimeAmount.seconds(2), request: TimeAmount.seconds(8))
 
     /// Finds the members. Blocks until the given addresses have answered or timed out.
     package convenience init(_ options: Options) throws(EtcdFailure) {
@@ -78,8 +78,8 @@ package final class RunningEtcd: ObservedEtcd {
         let loop = group.next()
         var transport = try makeTransport(loop)
         if let user = options.user { transport = UserTransport(user, over: transport) }
-        client = EtcdClient(transport, patience: RunningEtcd.patience.request)
-        let stateClient = EtcdClient(transport, patience: RunningEtcd.patience.state)
+        client = EtcdClient(transport, timeout: RunningEtcd.timeout.request)
+        let stateClient = EtcdClient(transport, timeout: RunningEtcd.timeout.state)
         let version: String
         (roster, version) = try MemberSearch(client: stateClient, addresses: options.addresses).find()
         untried = NodeSet(roster.members.keys)

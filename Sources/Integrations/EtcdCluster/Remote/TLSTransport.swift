@@ -64,7 +64,7 @@ final class TLSTransport: MemberTransport {
     }
 
     func ask(
-        _ request: HTTPRequest, of member: NodeAddress, within patience: TimeAmount
+        _ request: HTTPRequest, of member: NodeAddress, within timeout: TimeAmount
     ) -> EventLoopFuture<HTTPResponse> {
         threads.runIfActive(eventLoop: loop) { [self] in
             let connection = try idle.withLock { $0[member]?.popLast() } ?? open()
@@ -73,7 +73,7 @@ final class TLSTransport: MemberTransport {
             let answer = curl_ask(
                 connection.pointer, "https://\(member.authority)\(request.target)", header,
                 request.method == .POST ? request.body : nil, request.body.count,
-                Int(patience.nanoseconds / 1_000_000), TLSTransport.bodyMax, !request.isRepeatable)
+                Int(timeout.nanoseconds / 1_000_000), TLSTransport.bodyMax, !request.isRepeatable)
             guard answer.error == 0 else { throw TLSTransport.trouble(answer) }
             let body = UnsafeBufferPointer(start: answer.body, count: answer.length)
             return HTTPResponse(status: answer.status, body: Array(body))

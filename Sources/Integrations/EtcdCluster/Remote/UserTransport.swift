@@ -28,15 +28,15 @@ final class UserTransport: MemberTransport {
     var loop: any EventLoop { transport.loop }
 
     func ask(
-        _ request: HTTPRequest, of member: NodeAddress, within patience: TimeAmount
+        _ request: HTTPRequest, of member: NodeAddress, within timeout: TimeAmount
     ) -> EventLoopFuture<HTTPResponse> {
         // Only requests to the gateway need a user.
-        guard request.target.hasPrefix("/v3/") else { return transport.ask(request, of: member, within: patience) }
-        return ask(request, of: member, within: patience, isLast: false)
+        guard request.target.hasPrefix("/v3/") else { return transport.ask(request, of: member, within: timeout) }
+        return ask(request, of: member, within: timeout, isLast: false)
     }
 
     private func ask(
-        _ request: HTTPRequest, of member: NodeAddress, within patience: TimeAmount, isLast: Bool
+        _ request: HTTPRequest, of member: NodeAddress, within timeout: TimeAmount, isLast: Bool
     ) -> EventLoopFuture<HTTPResponse> {
         let current = currentToken(of: member)
         return current.flatMapError { [self] error in
@@ -45,10 +45,10 @@ final class UserTransport: MemberTransport {
         }.flatMap { [self] token in
             var request = request
             request.headers["Authorization"] = token
-            return transport.ask(request, of: member, within: patience).flatMap { [self, request] answer in
+            return transport.ask(request, of: member, within: timeout).flatMap { [self, request] answer in
                 guard !isLast, UserTransport.hasExpired(answer) else { return loop.makeSucceededFuture(answer) }
                 forget(current)
-                return ask(request, of: member, within: patience, isLast: true)
+                return ask(request, of: member, within: timeout, isLast: true)
             }
         }
     }

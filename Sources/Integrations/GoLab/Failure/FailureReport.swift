@@ -6,7 +6,7 @@ import RaftEvents
 struct FailureReport {
     private var moments: LastMoments
     private var servers: ServerStates
-    private var complaint: Complaint
+    private var complaint: FailureMessage
     /// The requests without an answer.
     private var requests: [UInt64: RecordedMessage] = [:]
     /// True once a message is missing or isn't understood. Then it isn't known what has never happened.
@@ -14,7 +14,7 @@ struct FailureReport {
 
     /// - Parameter reasons: The test's own words about its failure.
     init(nodes: Int, reasons: [String]) {
-        complaint = Complaint(reasons, nodes: nodes)
+        complaint = FailureMessage(reasons, nodes: nodes)
         moments = LastMoments(nodes: nodes)
         servers = ServerStates(nodes: nodes)
     }

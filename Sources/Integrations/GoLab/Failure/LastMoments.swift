@@ -31,7 +31,7 @@ struct LastMoments {
     private let size: Int
 
     /// Shorter silences are normal.
-    private static let patience = Interval.seconds(1)
+    private static let stallThreshold = Interval.seconds(1)
     /// Calls to a node that can't be reached take up to 7 s in some tests.
     private static let delayMax = Interval.seconds(8)
 
@@ -121,14 +121,14 @@ struct LastMoments {
     }
 
     private var leaderless: String? {
-        let isSilent = now - (leader?.at ?? .zero) > LastMoments.patience
+        let isSilent = now - (leader?.at ?? .zero) > LastMoments.stallThreshold
         let since = leader.map { "since \($0.node) at \($0.at.seconds), in term \($0.term)" } ?? "in this test"
         guard let last = elections.keys.max(), let began = elections.values.map(\.began).min() else {
             return isSilent ? "no node has sent a leader's message \(since)" : nil
         }
         // A leader that is cut off still sends. A follower that is cut off starts elections, which do no harm.
-        let hasMajority = agreed.values.count { now - $0 <= LastMoments.patience } >= size / 2
-        guard isSilent || !hasMajority && now - began > LastMoments.patience else { return nil }
+        let hasMajority = agreed.values.count { now - $0 <= LastMoments.stallThreshold } >= size / 2
+        guard isSilent || !hasMajority && now - began > LastMoments.stallThreshold else { return nil }
         let head = leader.flatMap { leader in
             isSilent
                 ? nil
@@ -143,7 +143,7 @@ struct LastMoments {
     }
 
     private var rejecting: String? {
-        let worst = rejections.filter { now - $0.value.since > LastMoments.patience && $0.value.count > 4 }
+        let worst = rejections.filter { now - $0.value.since > LastMoments.stallThreshold && $0.value.count > 4 }
             .max { $0.value.count < $1.value.count }
         guard let (node, rejected) = worst, let leader else { return nil }
         return "\(node) rejected the last \(rejected.count) messages of \(leader.node), which led term \(leader.term): "
@@ -151,7 +151,7 @@ struct LastMoments {
     }
 
     private var uncommitted: String? {
-        guard hasCommit, let waiting, let leader, now - waiting.since > LastMoments.patience else { return nil }
+        guard hasCommit, let waiting, let leader, now - waiting.since > LastMoments.stallThreshold else { return nil }
         return "\(leader.node) led term \(leader.term) and got entry \(waiting.entry) acknowledged by a majority at "
             + "\(waiting.since.seconds), but never declared it committed"
     }

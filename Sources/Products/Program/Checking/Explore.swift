@@ -118,7 +118,7 @@ extension Counterexample {
     fileprivate var story: [String] {
         var lines: [String] = []
         for (index, step) in steps.enumerated() {
-            lines.append(formatted("%3ld. ", [index + 1]) + step.occurrence.sentence)
+            lines.append(formatted("%3ld. ", [index + 1]) + step.kind.sentence)
             for event in step.events {
                 let explanation = Event(at: .zero, sequence: 0, kind: event).explanation
                 if explanation.weight > .background { lines.append("       \(explanation.line)") }
@@ -154,7 +154,7 @@ private func grouped(_ number: Int) -> String {
     return String(text.reversed())
 }
 
-extension Counterexample.Occurrence {
+extension Counterexample.StepKind {
     /// For example `n1's election timer expires`.
     fileprivate var sentence: String {
         switch self {

@@ -36,7 +36,7 @@ final class AudienceHost {
     /// The ports to try, in this order.
     private nonisolated static let ports = 8_080...8_089
     /// If no browser has opened the page after this time, the audience's devices probably can't reach this machine.
-    private static let patience = Duration.seconds(20)
+    private static let warningDelay = Duration.seconds(20)
     /// The time between two checks whether this machine has joined another network, in nanoseconds.
     private static let networkPause: Int64 = 2_000_000_000
     private static let voteTime = Duration.seconds(20)
@@ -161,7 +161,7 @@ final class AudienceHost {
         status.wasReached =
             status.wasReached
             || audience.addresses.contains { !$0.hasPrefix("127.") && !own.contains($0) && !own.contains("[\($0)]") }
-        status.isLonely = !status.wasReached && ContinuousClock.now - opened > AudienceHost.patience
+        status.isLonely = !status.wasReached && ContinuousClock.now - opened > AudienceHost.warningDelay
         guard status != shownStatus else { return nil }
         shownStatus = status
         return status

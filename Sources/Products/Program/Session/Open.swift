@@ -82,11 +82,11 @@ struct DashboardOptions: ParsableArguments {
         let nodes = request.nodes ?? (request.beginning == nil ? clusterOptions.nodes : LiveCluster.defaultSize)
         if simulated {
             var options = clusterOptions.simulated(nodes: nodes, latency: Conductor.latency)
-            if request.isForScript { options.patience = Conductor.patience }
+            if request.isForScript { options.callTimeout = Conductor.callTimeout }
             return PacedCluster(options)
         }
         var options = clusterOptions.live(nodes: nodes, latency: Conductor.latency)
-        if request.isForScript { options.patience = Conductor.patience }
+        if request.isForScript { options.callTimeout = Conductor.callTimeout }
         if let beginning = request.beginning { (options.dataDirectory, options.beginning) = (nil, beginning) }
         return try LiveCluster(options)
     }

@@ -90,7 +90,7 @@ final class PlainInterface: UserInterface {
     // MARK: - Input
 
     /// Returns a requested step of the lesson, or the effects of one line. The results are printed before the next one.
-    func takeInput(_ standardInput: Int16, in situation: Situation) throws -> [UserInput] {
+    func takeInput(_ standardInput: Int16, in situation: InputContext) throws -> [UserInput] {
         try signals.check()
         if standardInput != 0 { lines += input.takeLines() }
         var effects: [Effect] = []
@@ -126,7 +126,7 @@ final class PlainInterface: UserInterface {
 
     /// Whether the input has ended, and nothing more can come of it: all client calls have their responses, and the
     /// lesson has ended or waits for a line. While the clock is frozen, neither can change.
-    private func isDone(_ situation: Situation) -> Bool {
+    private func isDone(_ situation: InputContext) -> Bool {
         guard input.isAtEnd, lines.isEmpty, !situation.isStarting, situation.cluster.isSettled else { return false }
         let isPlaying = situation.presenter.map { !$0.isOver && !$0.isWaiting } ?? false
         // The calls of a `load` don't count, because it never ends by itself.

@@ -88,15 +88,15 @@ final class ScreenInterface: UserInterface {
         return [drawing, keys, terminal.delay, audience?.delay].compactMap { $0 }.min()
     }
 
-    func takeInput(_ standardInput: Int16, in situation: Situation) throws -> [UserInput] {
+    func takeInput(_ standardInput: Int16, in situation: InputContext) throws -> [UserInput] {
         var inputs: [UserInput] = []
         if let replay = situation.cluster as? Replay {
             if replay.isOver, !isTraceOver { inputs.append(.message(.done(Replay.end))) }
             isTraceOver = replay.isOver
         }
         if let status = updateAudience(of: situation.cluster) { inputs.append(.message(.audience(status))) }
-        for occurrence in terminal.takeOccurrences() {
-            switch occurrence {
+        for signalEvent in terminal.takeSignalEvents() {
+            switch signalEvent {
             case .resized: inputs.append(.message(.resized(terminal.size)))
             case .suspended: inputs.append(.suspension(suspend))
             case .ended(let signal): throw Interruption(signal: signal)

@@ -97,7 +97,7 @@ final class Session {
             try handleEvents()
             conductor.advance(given: interface.auditedState).forEach(update)
             try interface.show()
-            let situation = Situation(cluster: cluster, presenter: conductor.presenter, isStarting: isStarting)
+            let situation = InputContext(cluster: cluster, presenter: conductor.presenter, isStarting: isStarting)
             try interface.takeInput(standardInput, in: situation).forEach(handle)
             if isOver { break }
             standardInput = wait()

@@ -32,7 +32,7 @@ protocol UserInterface: AnyObject {
     /// Returns the input since the last call.
     ///
     /// - Parameter standardInput: What `poll` has reported about standard input.
-    func takeInput(_ standardInput: Int16, in situation: Situation) throws -> [UserInput]
+    func takeInput(_ standardInput: Int16, in situation: InputContext) throws -> [UserInput]
     /// Carries out an action that concerns only the screen.
     func carryOut(_ effect: ScreenEffect) throws
     func close()
@@ -48,7 +48,7 @@ enum UserInput {
 }
 
 /// The parts of a session on which the input depends.
-struct Situation {
+struct InputContext {
     let cluster: any RunningCluster
     let presenter: Presenter?
     /// True while the first nodes are starting.

@@ -21,7 +21,7 @@ struct Renaming {
         case .hint(let text): .hint(sentence(text, keys: keys))
         case .once(let condition): .once(self(condition))
         case .expect(let condition): .expect(self(condition))
-        case .wait(let condition, let patience): .wait(self(condition), within: patience)
+        case .wait(let condition, let timeout): .wait(self(condition), within: timeout)
         case .when(let condition, let command): .when(self(condition), self(command))
         case .command(let command): .command(self(command))
         case .shorthand(.heal(let node)): .shorthand(.heal(self(node)))

@@ -56,7 +56,7 @@ import Testing
             $0.answers[2]?["/v3/kv/range"] = (200, "{}")
             $0.answers[2]?["/v3/kv/txn"] = (200, #"{"succeeded":true}"#)
         }
-        let client = EtcdClient(members, patience: .hours(1))
+        let client = EtcdClient(members, timeout: .hours(1))
         let addresses = [1, 2].map { NodeAddress(host: "10.0.0.\($0)", port: $0) }
         let answer = client.perform(.write(operation), atFirstListeningOf: addresses)
         let path = operation == .set(key: [1], value: [2]) ? "/v3/kv/put" : "/v3/kv/range"

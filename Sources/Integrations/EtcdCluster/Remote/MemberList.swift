@@ -2,7 +2,7 @@ import HTTP
 import RaftCore
 
 /// The members of a running cluster, and their numbers on the screen.
-struct Roster: Sendable {
+struct MemberList: Sendable {
     struct Member: Hashable, Sendable {
         var id: UInt64
         var name: String
@@ -26,8 +26,8 @@ struct Roster: Sendable {
     /// Updates the members. The first members are numbered in the order of their names. Members that join later get the
     /// next free numbers.
     mutating func update(_ list: [EtcdMember]) throws(EtcdFailure) {
-        guard list.count <= Roster.membersMax else {
-            throw EtcdFailure("a dashboard shows at most \(Roster.membersMax) members, not \(list.count)")
+        guard list.count <= MemberList.membersMax else {
+            throw EtcdFailure("a dashboard shows at most \(MemberList.membersMax) members, not \(list.count)")
         }
         members = [:]
         for member in list.sorted(by: {
@@ -43,7 +43,7 @@ struct Roster: Sendable {
 
     /// Returns the lowest number that no member has had. If all were used, returns the number of a removed member.
     private mutating func freeNode(in list: [EtcdMember]) -> NodeID? {
-        let all = (1...Roster.membersMax).map { NodeID($0) }
+        let all = (1...MemberList.membersMax).map { NodeID($0) }
         if let node = all.first(where: { !nodes.values.contains($0) }) { return node }
         guard let former = nodes.first(where: { known in !list.contains { $0.id == known.key } }) else { return nil }
         nodes[former.key] = nil

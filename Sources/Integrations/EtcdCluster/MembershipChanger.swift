@@ -4,7 +4,7 @@ import RaftCore
 import Synchronization
 
 /// Changes the members of a running cluster one at a time, because etcd doesn't support more.
-struct Membership: Sendable {
+struct MembershipChanger: Sendable {
     let client: EtcdClient
     /// The members to ask, the leader first.
     let addresses: [NodeAddress]
@@ -16,7 +16,7 @@ struct Membership: Sendable {
     /// The delay before a retry.
     private static let pause = TimeAmount.milliseconds(300)
     /// The time limit for all retries.
-    private static let patience = TimeAmount.minutes(2)
+    private static let timeout = TimeAmount.minutes(2)
 
     /// Adds a member as a learner, and returns its ID. Waits up to two minutes until all ``peers`` list it: at its
     /// start, the new member asks one of them for the list of members, and exits if it isn't included.
@@ -45,7 +45,7 @@ struct Membership: Sendable {
 
     /// Completes when the member at `peer` lists the new member, or at the time limit.
     private func learn(
-        of new: MemberPlan, _ peer: NodeAddress, until end: NIODeadline = .now() + patience
+        of new: MemberPlan, _ peer: NodeAddress, until end: NIODeadline = .now() + timeout
     ) -> EventLoopFuture<Void> {
         let request = HTTPRequest(target: "/members")
         return HTTPClient(loop: client.loop).ask(request, of: peer).map { answer in
@@ -82,7 +82,7 @@ struct Membership: Sendable {
     /// is behind, and new members until all links have been up for five seconds. Both are retried, and so is a request
     /// to a member that is ending.
     private func attempt(
-        _ number: Int = 0, until end: NIODeadline = .now() + patience, retryingAfter other: String = "unhealthy",
+        _ number: Int = 0, until end: NIODeadline = .now() + timeout, retryingAfter other: String = "unhealthy",
         _ ask: @escaping @Sendable (NodeAddress) -> EventLoopFuture<[EtcdMember]>
     ) -> EventLoopFuture<[EtcdMember]> {
         guard !pending.hasEnded else {
@@ -96,7 +96,7 @@ struct Membership: Sendable {
             guard isEarly, .now() < end, !pending.hasEnded else {
                 return client.loop.makeFailedFuture(EtcdFailure("etcd refuses to change its members: \(reason)"))
             }
-            return client.loop.flatScheduleTask(in: Membership.pause) {
+            return client.loop.flatScheduleTask(in: MembershipChanger.pause) {
                 attempt(number + 1, until: end, retryingAfter: other, ask)
             }
             .futureResult

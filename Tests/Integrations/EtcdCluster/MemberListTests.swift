@@ -6,7 +6,7 @@ import Testing
 @testable import EtcdCluster
 
 @Suite("the members of a running cluster")
-struct RosterTests {
+struct MemberListTests {
     private func member(_ id: Int, _ name: String, _ urls: String..., isLearner: Bool = false) throws -> EtcdMember {
         let list = urls.map { "\"\($0)\"" }.joined(separator: ",")
         let text = #"{"ID":"\#(id)","name":"\#(name)","clientURLs":[\#(list)],"isLearner":\#(isLearner)}"#
@@ -15,7 +15,7 @@ struct RosterTests {
 
     @Test("members are numbered by their names, and keep their numbers when others come and go")
     func numbers() throws {
-        var roster = Roster(given: [:], isSecure: false)
+        var roster = MemberList(given: [:], isSecure: false)
         let (a, b, c) = (try member(9, "a"), try member(5, "b"), try member(7, "c", isLearner: true))
         try roster.update([c, b, a])
         #expect(roster.nodes == [9: NodeID(1), 5: NodeID(2), 7: NodeID(3)])
@@ -27,7 +27,7 @@ struct RosterTests {
 
     @Test("a tenth member gets the number of one that has left")
     func reuse() throws {
-        var roster = Roster(given: [:], isSecure: false)
+        var roster = MemberList(given: [:], isSecure: false)
         try roster.update((1...9).map { try member($0, "m\($0)") })
         try roster.update((2...10).map { try member($0, "m\($0)") })
         #expect(roster.nodes[10] == NodeID(1))
@@ -37,7 +37,7 @@ struct RosterTests {
     @Test("the given address is preferred, and the members of a cluster with HTTPS are only queried over HTTPS")
     func addresses() throws {
         let given = NodeAddress(host: "127.0.0.1", port: 1)
-        var roster = Roster(given: [1: given], isSecure: true)
+        var roster = MemberList(given: [1: given], isSecure: true)
         let list = [
             try member(1, "a", "https://10.0.0.1:2379"),
             try member(2, "b", "http://10.0.0.2:2379", "https://10.0.0.2:1"),

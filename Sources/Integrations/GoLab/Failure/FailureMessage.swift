@@ -3,7 +3,7 @@ import RaftCore
 import RaftEvents
 
 /// Connects a test's own words about its failure to the messages: the servers, the index and the command that it names.
-struct Complaint {
+struct FailureMessage {
     /// True if the test complains about an index.
     let isAboutIndices: Bool
     let isAboutSnapshots: Bool
@@ -43,12 +43,15 @@ struct Complaint {
         }
         size = nodes
         isAboutIndices = !mentions("index", "not an int").isEmpty
-        servers = Set(reasons.flatMap { Complaint.numbers(after: ["server"], in: $0) }).filter { $0 < nodes }.sorted()
+        servers = Set(reasons.flatMap { FailureMessage.numbers(after: ["server"], in: $0) }).filter { $0 < nodes }
+            .sorted()
         isAboutSnapshots = !mentions("snapshot", "Snapshot").isEmpty
         disordered = mentions("out of order").isEmpty ? nil : servers.first.map { NodeID($0 + 1) }
-        index = mentions("apply", "committed values").flatMap { Complaint.numbers(after: ["index", "order"], in: $0) }
-            .first.map { LogIndex(UInt64($0)) }
-        command = mentions("failed to reach agreement").flatMap { Complaint.numbers(after: ["one"], in: $0) }.first
+        index = mentions("apply", "committed values").flatMap {
+            FailureMessage.numbers(after: ["index", "order"], in: $0)
+        }
+        .first.map { LogIndex(UInt64($0)) }
+        command = mentions("failed to reach agreement").flatMap { FailureMessage.numbers(after: ["one"], in: $0) }.first
             .map(String.init)
     }
 
@@ -113,7 +116,7 @@ struct Complaint {
         guard let index else { return [] }
         return ["entry \(index), as each server has sent or acknowledged it:"]
             + (1...size).map { NodeID($0) }.map { node in
-                let texts = (versions[node] ?? []).suffix(Complaint.versionsMax).map { entry, moment in
+                let texts = (versions[node] ?? []).suffix(FailureMessage.versionsMax).map { entry, moment in
                     let text = entry.text.isEmpty ? "an empty command" : String(entry.text.prefix(24))
                     return "\(text) of term \(entry.term) at \(moment.seconds)"
                 }

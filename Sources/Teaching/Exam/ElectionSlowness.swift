@@ -2,7 +2,7 @@ import RaftCore
 import RaftEvents
 
 /// How long a scenario waits for nodes that take long to stand for election.
-enum Patience {
+enum ElectionSlowness {
     /// The nodes of most programs stand for election within this time, counted from the start of their process.
     private static let usual = Interval.seconds(3)
     private static let slownessMax = 20.0

@@ -5,7 +5,7 @@ import RaftReplica
 
 /// A scheduled step of a simulated world. `run` is the number of a node's run: what was scheduled in an earlier run is
 /// ignored.
-enum Occurrence: Sendable {
+enum ScheduledStep: Sendable {
     /// A message arrives.
     case delivery(Message, number: UInt64)
     /// A removal notice arrives.

@@ -1,7 +1,7 @@
 import Canvas
 
 /// The cells of the network that are still free for labels and messages.
-struct Room {
+struct FreeSpace {
     enum Use: UInt8 {
         case free
         /// A link's line, which a label may cover.
