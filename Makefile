@@ -93,7 +93,7 @@ cluster: build setup-demo $(SECRET) ## start three nodes in the background, with
 			sleep 0.05; \
 		done; \
 		$(call runs,$$id) || { tail -n 3 $(RUN)/node-$$id.log; \
-			echo "somebody else serves port 900$$id, so node $$id did not start: see above"; exit 1; }; \
+			echo "another process serves port 900$$id, so node $$id did not start: see above"; exit 1; }; \
 		echo "node $$id serves http://127.0.0.1:900$$id"; \
 	done
 	@$(BINARY) heal $(URLS) --secret-file $(SECRET)
@@ -113,7 +113,7 @@ $(SECRET):
 demo: setup-demo cluster ## write and read keys on three nodes, and kill their leader
 	@Tests/Clusters/StandaloneNode/EndToEnd/demo.sh
 
-status: $(BUILT) ## say of each of the three nodes what it is
+status: $(BUILT) ## show the state of the three nodes
 	@$(BINARY) status $(URLS) || true
 
 logs: ## show the logs of the three nodes, and follow them in a terminal

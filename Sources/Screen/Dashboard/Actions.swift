@@ -49,7 +49,7 @@ extension Model {
         var actions = [
             Button("=", "Write the next value of x at the leader"), Button("@", "Write it at \(node)"),
             Button(":", "Type a command: set x 1, get x, del x"),
-            Button("1-\(present.nodes.count)", "Select another node than \(node)", keys: ["Down"]),
+            Button("1-\(present.nodes.count)", "Select a node other than \(node)", keys: ["Down"]),
             Button("x", present[node]?.isRunning == false ? "Revive \(node)" : "Kill \(node)"),
             Button("|", "Partition: cut the leader off from the majority"),
         ]

@@ -124,7 +124,7 @@ extension KeyBinding {
             "C", in: .pages(areClosed: true),
             does: """
                 Show the checks behind the last decision, or close them. Left and Right go from one decision to the \
-                next, and a digit keeps to one node.
+                next, and a digit selects one node's decisions.
                 """,
             hint: { $0.lens?.isChecks == true ? nil : "checks" }
         ) { $0.toggle(.checks(nil)) },
@@ -179,7 +179,7 @@ extension KeyBinding {
             question: { $0.continuationQuestion }
         ) { $0.pageForward() },
         KeyBinding(
-            "Page Up", "p", does: "Go back to the step before, and to the cluster as it was then.",
+            "Page Up", "p", does: "Go back one step, and restore the cluster as it was then.",
             hint: { $0.lecture == nil ? nil : "back" }
         ) { $0.lecture == nil && $0.plan.origin == nil ? $0.scrollEvents(by: 10) : $0.turnBack() },
         KeyBinding(
@@ -199,10 +199,10 @@ extension KeyBinding {
             question: { $0.phonesQuestion }
         ) { $0.pressPhones() },
         KeyBinding(
-            "v", does: "Let the audience vote for 20 seconds more, or after that once again. At a question aloud: vote."
+            "v", does: "End the vote in 20 seconds, or start a second vote. At a spoken question, open a vote."
         ) { $0.pressVote() },
         KeyBinding(
-            "r r", does: "Take the step that is shown again, on a fresh cluster.", while: { $0.lecture != nil },
+            "r r", does: "Replay the current step on a fresh cluster.", while: { $0.lecture != nil },
             question: { _ in "press r again to take this step again, on a fresh cluster" }
         ) { $0.repeatStep() },
         KeyBinding(
@@ -218,7 +218,7 @@ extension KeyBinding {
 
     private static let screen = [
         KeyBinding("Tab", isForPanes: true, does: "Go to the next pane.") { $0.viewport.changeFocus(by: 1) },
-        KeyBinding("Shift-Tab", isForPanes: true, does: "Go to the pane before.") { $0.viewport.changeFocus(by: -1) },
+        KeyBinding("Shift-Tab", isForPanes: true, does: "Go to the previous pane.") { $0.viewport.changeFocus(by: -1) },
         KeyBinding("+", isForPanes: true, does: "Give the pane the whole screen, or shrink it again.") {
             $0.viewport.isZoomed.toggle()
         },
@@ -249,7 +249,7 @@ extension KeyBinding {
         },
         KeyBinding("y", in: .everywhere, does: "Copy the chosen line, or the last event.") { $0.copy() },
         KeyBinding("Y", in: .everywhere, does: "Copy the whole page.") { $0.copyPage() },
-        KeyBinding("m", in: .everywhere, does: "Let the mouse select text, or point again.") { $0.toggleMouse() },
+        KeyBinding("m", in: .everywhere, does: "Switch the mouse between selecting text and clicking.") { $0.toggleMouse() },
         KeyBinding("Ctrl-L", does: "Redraw the screen.") { $0.effects.append(.screen(.redraw)) },
     ]
 

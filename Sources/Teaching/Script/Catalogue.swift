@@ -173,7 +173,7 @@ extension CommandName {
         case .duplicate: ["duplicate LINK [COUNT] or duplicate #17": "Deliver messages twice."]
         case .freeze: ["freeze": "Stop the cluster's clock."]
         case .thaw: ["thaw": "Start the clock again."]
-        case .step: ["step [COUNT]": "While the clock stands: run until the next message or timer."]
+        case .step: ["step [COUNT]": "While the clock is frozen: run until the next message or timer."]
         case .speed:
             [
                 "speed 1/10": "Set the clock's rate, from 1/1000 to 4.", "slower": "Go to the next lower speed.",
@@ -214,7 +214,7 @@ extension PromptName {
         case .lesson: ["lesson [LESSON]": "Start a lesson, or list them."]
         case .faq: ["faq [WORDS]": "List the questions that learners keep asking. A number plays its answer."]
         case .next: ["next": "Go to the lesson's next step."]
-        case .previous: ["previous": "Go back by a step of the lesson."]
+        case .previous: ["previous": "Go back one step in the lesson."]
         case .hands: ["hands COUNT…": "Count a show of hands: a number for each choice of the question."]
         case .presenter:
             [
@@ -273,7 +273,7 @@ extension ScriptName {
                 "choose \"TEXT\" \"CHOICE\" \"COMMAND\" \"CHOICE\" \"COMMAND\"":
                     "Let the audience choose a command; without votes, the first. The screen counts lost writes."
             ]
-        case .sleep: ["sleep 500ms": "Wait so long, in the cluster's time."]
+        case .sleep: ["sleep 500ms": "Wait this long, in the cluster's time."]
         case .wait: ["wait CONDITION [within 10s]": "Wait until a condition is true, for 10 s unless given."]
         case .expect: ["expect CONDITION": "Fail unless a condition is true now."]
         case .when:
@@ -319,7 +319,7 @@ extension ConditionName {
                 "entry KEY = VALUE [on N]":
                     "The leader's log, or node N's, has an entry that writes this value, committed or not.",
                 "role any leader or log any = 1,2 or value KEY = VALUE on any":
-                    "With any in the place of N: true if it is true of at least one running node.",
+                    "With any instead of N: true if it is true of at least one running node.",
             ]
         case .message: ["message N>N": "A message is on its way from one node to another."]
         case .cut: ["cut N>N": "The link from one node to another is cut."]

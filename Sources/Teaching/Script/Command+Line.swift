@@ -10,7 +10,7 @@ extension Command {
         do throws(ScriptError) { kind = try Statement.Kind(parsing: line, nodes: nodes) } catch {
             throw CommandError(error.description)
         }
-        guard case .command(let command)? = kind else { throw CommandError("'\(line)' is no command") }
+        guard case .command(let command)? = kind else { throw CommandError("'\(line)' is not a command") }
         return command
     }
 }

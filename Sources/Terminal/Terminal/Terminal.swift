@@ -41,7 +41,7 @@ package final class Terminal {
     /// - Throws: ``Failure`` if standard input or output isn't a terminal.
     package static func require() throws(Failure) {
         guard isatty(STDIN_FILENO) == 1, isatty(STDOUT_FILENO) == 1 else {
-            throw Failure(description: "this is no terminal: start it in one, or use --plain")
+            throw Failure(description: "the dashboard needs a terminal: run it in one, or use --plain")
         }
     }
 

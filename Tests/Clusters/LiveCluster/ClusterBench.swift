@@ -78,7 +78,7 @@ final class ClusterBench {
 
     func begin(_ line: String) throws {
         guard case .command(let command)? = try Statement.Kind(parsing: line, nodes: nil) else {
-            throw CommandError("'\(line)' is no command")
+            throw CommandError("'\(line)' is not a command")
         }
         try cluster.perform(command, given: clusterState)
     }

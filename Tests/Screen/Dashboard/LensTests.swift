@@ -44,7 +44,7 @@ struct LensTests {
         #expect(stage.model.screenshot.text.contains("not to scale"))
     }
 
-    @Test("Left and Right go through the same decisions, and a digit keeps to one node")
+    @Test("Left and Right go through the same decisions, and a digit selects one node's decisions")
     func decisions() throws {
         var lesson = try PlayedLesson(try #require(Lesson(named: "stale-read")), rows: 24, columns: 80)
         _ = lesson.next()

@@ -56,7 +56,7 @@ package struct Dialect: Sendable {
         let shape = MessageShape(body, named: name)
         let values = Values(shape, form)
         guard values.areClear else {
-            return .unclear("has a term that is no number, or a yes that is neither Boolean nor a number")
+            return .unclear("has a term that isn't a number, or a yes that is neither a Boolean nor a number")
         }
         var message = ReadMessage(kind: kind, term: Term(clamping: values[.term] ?? 0))
         message.isPreVote = kind == .vote && shape.isNamedPreVote

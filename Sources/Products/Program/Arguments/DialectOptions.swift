@@ -16,6 +16,6 @@ struct DialectOption: ParsableArguments {
 struct DialectOptions: ParsableArguments {
     @OptionGroup var given: DialectOption
 
-    @Flag(help: "Print the meaning that each field of the nodes' messages is given.")
+    @Flag(help: "Print how each field of the nodes' messages is interpreted.")
     var printDialect = false
 }

@@ -10,10 +10,10 @@ import RaftSimulator
 /// `raft-tui explore`: tests the node by going through every state of a small cluster.
 struct Explore: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Go through every state of a small cluster, and check Raft's properties.",
+        abstract: "Explore every state of a small cluster, and check Raft's properties.",
         discussion: """
             Messages arrive in any order, late, twice or never. Election timers run out at any time. Nodes crash and \
-            restart. If a property is broken, a shortest way to it is printed. \
+            restart. If a property is broken, a shortest path to it is printed. \
             Exit status: 0 if nothing is broken, 1 if a property is, 64 for wrong arguments.
             """)
 
@@ -26,7 +26,7 @@ struct Explore: ParsableCommand {
     @Option(help: "How many commands clients send.")
     var commands = 2
 
-    @Option(help: "How many crashes there are.")
+    @Option(help: "The number of crashes.")
     var crashes = 1
 
     @Option(help: "How many snapshots nodes take.")
@@ -44,7 +44,7 @@ struct Explore: ParsableCommand {
     @Option(help: "Switch a safety rule off, to see what breaks. raft-tui rules lists them.")
     var without: [Rule] = []
 
-    @Option(help: "Give up after so many states.")
+    @Option(help: "Give up after this many states.")
     var statesMax = 50_000_000
 
     func validate() throws {

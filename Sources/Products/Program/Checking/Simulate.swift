@@ -27,7 +27,7 @@ struct Simulate: ParsableCommand {
     @Option(help: "The number of nodes, 1 to 9.")
     var nodes = 5
 
-    @Option(help: "How long there are faults, in simulated time.")
+    @Option(help: "How long faults are injected, in simulated time.")
     var duration = Interval.seconds(60)
 
     @Option(help: "Switch a safety rule off, to see what breaks. raft-tui rules lists them.")

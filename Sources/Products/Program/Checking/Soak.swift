@@ -16,7 +16,7 @@ struct Soak: ParsableCommand {
             cluster did not recover, 2 if it can't start, 64 usage, 130 interrupted.
             """)
 
-    @Option(help: "How long there are faults, in seconds.")
+    @Option(help: "How long faults are injected, in seconds.")
     var seconds = 60
 
     @Option(help: "The number of clients, 1 to 64.")

@@ -11,7 +11,7 @@ struct Etcd: ParsableCommand {
             Without an address, it starts etcd processes on this machine, each behind a proxy through which all its Raft \
             messages pass. Keys and commands are those of the usual dashboard. What follows -- is passed to every etcd process.
 
-            With an address, it shows a cluster that runs already. It changes nothing unless --write is given, and reads keys \
+            With an address, it shows a cluster that is already running. It changes nothing unless --write is given, and reads keys \
             only when a command asks for them.
             """)
 
@@ -59,7 +59,7 @@ extension RunningEtcd {
     static func source(_ options: Options) -> ClusterSource {
         { request in
             guard request.beginning == nil else {
-                throw Failure("no lessons on a cluster that runs already: run raft-tui lesson NAME --on etcd")
+                throw Failure("no lessons on a cluster that is already running: run raft-tui lesson NAME --on etcd")
             }
             return try RunningEtcd(options)
         }

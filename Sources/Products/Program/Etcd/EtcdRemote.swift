@@ -45,7 +45,7 @@ struct RemoteEtcdOptions: ParsableArguments {
             "--pace": local.pace != nil, "--": !flags.isEmpty,
         ]
         if addresses == nil, let option = RemoteEtcdOptions.first(of: remoteOptions) {
-            throw ValidationError("\(option) is for a cluster that runs already: name the address of a member.")
+            throw ValidationError("\(option) is for a cluster that is already running: name the address of a member.")
         }
         if addresses != nil, let option = RemoteEtcdOptions.first(of: localOptions) {
             throw ValidationError("\(option) is for a new cluster: leave it out, or the address.")

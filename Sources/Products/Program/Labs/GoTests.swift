@@ -14,7 +14,7 @@ struct GoTests: ParsableCommand {
         commandName: "go",
         abstract: "Run a Go lab's own tests, and check what its nodes say to each other.",
         discussion: """
-            Type raft-tui before the usual command, such as raft-tui go test -run 3A. The tests run as always. Then each test \
+            Type raft-tui before the usual command, such as raft-tui go test -run 3A. The tests run as usual. Then each test \
             gets a line: its messages broke none of Raft's rules, or which one, with a command that opens the run in the \
             dashboard. The lab needs the package labrpc, as in MIT's course 6.5840. Exit status: that of go test; 1 if \
             only a rule is broken.

@@ -47,7 +47,7 @@ struct NodeProcess: ParsableCommand {
 
     @Option(
         help: """
-            A file with a secret that all nodes have. Only who knows it can join the cluster or inject faults. Needed if \
+            A file with a secret that all nodes have. Only a process that knows it can join the cluster or inject faults. Needed if \
             other machines can connect. Reading and writing keys over HTTP doesn't need it.
             """, completion: .file())
     var secretFile: String?

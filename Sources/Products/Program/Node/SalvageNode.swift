@@ -59,7 +59,7 @@ struct SalvageNode: ParsableCommand {
                 + "and then the highest entry.",
             "- Acknowledged writes that \(node) hasn't received are lost.",
             "- All its entries become committed, also those whose clients got no answer.",
-            "- If a majority of the old cluster still has its disks, it goes on serving, with different values. "
+            "- If a majority of the old cluster still has its disks, it keeps serving, with different values. "
                 + "Stop those nodes first.",
         ] + repairs + [""]
     }

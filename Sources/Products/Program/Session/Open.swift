@@ -13,7 +13,7 @@ import Script
 /// `raft-tui` without a subcommand: opens the dashboard on new nodes.
 struct Open: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Open the dashboard on new nodes. raft-tui without a subcommand does this.")
+        abstract: "Open the dashboard on new nodes.")
 
     @OptionGroup var dashboard: DashboardOptions
 
@@ -36,7 +36,7 @@ struct DashboardOptions: ParsableArguments {
             "Serve each node's store over HTTP: the first node on this port of 127.0.0.1, the others on the next ones.")
     var http: Int?
 
-    @Flag(help: "Open --http to other machines. Everybody who can reach this one can then read and write all keys.")
+    @Flag(help: "Open --http to other machines. Anyone who can reach this machine can then read and write all keys.")
     var share = false
 
     @Flag(help: "Open a page for phones and laptops in the room: to follow, to vote, and to try things.")

@@ -19,7 +19,7 @@ struct ScreenOptions: ParsableArguments {
     @Option(help: "The colours (default: dark or light, like the terminal; mono if NO_COLOR is set).")
     var theme: Theme?
 
-    @Flag(help: "Use no screen: print a line for each event, and read commands from standard input.")
+    @Flag(help: "Run without a screen: print a line for each event, and read commands from standard input.")
     var plain = false
 
     func validate() throws {

@@ -30,7 +30,7 @@ struct Examine: ParsableCommand {
 
     @Option(
         help:
-            "Keep the results and the runs that prove them in this folder. The same call goes on where it was interrupted.",
+            "Keep the results and the runs that prove them in this folder. Repeat the command to resume an interrupted exam.",
         completion: .directory)
     var to: String?
 

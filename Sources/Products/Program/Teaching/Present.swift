@@ -7,7 +7,7 @@ import Script
 struct PresentLecture: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "lecture",
-        abstract: "Present several lessons, one after the other.",
+        abstract: "Present several lessons in a row.",
         discussion: """
             Page Down shows the next step, and after the end of a lesson the next lesson. Without names, raft-tui presents \
             \(Lesson.plan.count) lessons in 38 minutes: \(Lesson.plan.joined(separator: ", ")). With --on etcd, it \
