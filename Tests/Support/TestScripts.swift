@@ -2,7 +2,8 @@ import Foundation
 
 /// The scripts in `Tests/Teaching/Script/Scripts`.
 package enum TestScripts {
-    private static let directory = URL(filePath: #filePath).appending(path: "../../Teaching/Script/Scripts").standardized
+    private static let directory = URL(filePath: #filePath).appending(path: "../../Teaching/Script/Scripts")
+        .standardized
 
     package static let names: [String] = {
         let files = try? FileManager.default.contentsOfDirectory(atPath: directory.path)

@@ -249,7 +249,9 @@ extension KeyBinding {
         },
         KeyBinding("y", in: .everywhere, does: "Copy the chosen line, or the last event.") { $0.copy() },
         KeyBinding("Y", in: .everywhere, does: "Copy the whole page.") { $0.copyPage() },
-        KeyBinding("m", in: .everywhere, does: "Switch the mouse between selecting text and clicking.") { $0.toggleMouse() },
+        KeyBinding("m", in: .everywhere, does: "Switch the mouse between selecting text and clicking.") {
+            $0.toggleMouse()
+        },
         KeyBinding("Ctrl-L", does: "Redraw the screen.") { $0.effects.append(.screen(.redraw)) },
     ]
 

@@ -69,7 +69,8 @@ struct GraderTests {
 
     @Test("every task has a solution and a text")
     func tasks() throws {
-        let directory = URL(filePath: #filePath).appending(path: "../../../../Sources/Teaching/Script/Tasks").standardized
+        let directory = URL(filePath: #filePath).appending(path: "../../../../Sources/Teaching/Script/Tasks")
+            .standardized
         let files = try FileManager.default.contentsOfDirectory(atPath: directory.path)
         #expect(files.sorted() == HomeworkTask.names.map { "\($0).raft" }.sorted())
         #expect(Solution.all.map(\.task) == HomeworkTask.names)
