@@ -19,7 +19,7 @@ final class ClusterBench {
     /// All events so far.
     private(set) var events: [Event] = []
 
-    private struct Impatience: Error, CustomStringConvertible {
+    private struct TimedOut: Error, CustomStringConvertible {
         let description: String
     }
 
@@ -57,7 +57,7 @@ final class ClusterBench {
             if cluster.isSettled, isDone(clusterState) { return Array(events[first...]) }
             guard ContinuousClock.now < end else {
                 let nodes = clusterState.nodes.map { "\($0.id) \($0.standing.rawValue) \($0.failure ?? "")" }
-                throw Impatience(
+                throw TimedOut(
                     description: "settled: \(cluster.isSettled), \(nodes), after \(events.suffix(5).map(\.kind))")
             }
             if let live = cluster as? LiveCluster {

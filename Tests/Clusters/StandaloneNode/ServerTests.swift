@@ -64,7 +64,7 @@ struct ServerTests {
 
     @Test("without a majority, a write that the leader appended is unknown, and one without a leader is rejected")
     func noMajority() async throws {
-        let trio = try Trio(isImpatient: true)
+        let trio = try Trio(hasShortTimeout: true)
         while await trio.servers[0].servedNode.call(.write(.set(key: [1], value: [1])), once: nil) != .ok {}
         let leader = try await trio.leader()
         // Cut the links, because stopping the other nodes may take longer than the leader leads without them. The others
@@ -110,7 +110,7 @@ struct ServerTests {
 
     @Test("a node without links to the others serves local reads, but no writes")
     func cutOff() async throws {
-        let trio = try Trio(isImpatient: true)
+        let trio = try Trio(hasShortTimeout: true)
         while await trio.servers[0].servedNode.call(.write(.set(key: [1], value: [1])), once: nil) != .ok {}
         let leader = try await trio.leader()
         let alone = try #require(trio.servers.first { $0.id != leader.id })
@@ -129,7 +129,7 @@ struct ServerTests {
 
     @Test("a forwarded request whose answer was lost is removed once its client has given up")
     func lostAnswer() async throws {
-        let trio = try Trio(isImpatient: true)
+        let trio = try Trio(hasShortTimeout: true)
         while await trio.servers[0].servedNode.call(.write(.set(key: [1], value: [1])), once: nil) != .ok {}
         let leader = try await trio.leader()
         let follower = try #require(trio.servers.first { $0.id != leader.id })
@@ -227,7 +227,7 @@ struct ServerTests {
 
     @Test("a node rejects impossible commands, and commands for other nodes, with a reason")
     func faults() async throws {
-        let trio = try Trio(isImpatient: true)
+        let trio = try Trio(hasShortTimeout: true)
         while await trio.servers[0].servedNode.call(.write(.set(key: [1], value: [1])), once: nil) != .ok {}
         let leader = try await trio.leader()
         let (one, two) = (trio.servers[0].servedNode, trio.servers[1].servedNode)
@@ -280,16 +280,16 @@ final class Trio {
     private let ports: [NodeID: Address]
     private(set) var servers: [Server] = []
 
-    /// - Parameter isImpatient: Whether requests time out before a leader without a majority steps down.
-    init(in directory: String? = nil, callTimeout: Interval = .seconds(20), isImpatient: Bool = false) throws {
+    /// - Parameter hasShortTimeout: Whether requests time out before a leader without a majority steps down.
+    init(in directory: String? = nil, callTimeout: Interval = .seconds(20), hasShortTimeout: Bool = false) throws {
         data = try DataDirectory(path: directory)
         var ports: [NodeID: Address] = [:]
         for number in 1...3 { ports[NodeID(number)] = .loopback(port: FreePort.any()) }
         self.ports = ports
         for number in 1...3 {
             let server = try start(NodeID(number), in: data.path) { options in
-                options.callTimeout = isImpatient ? .milliseconds(300) : callTimeout
-                if isImpatient { options.settings.timing.electionTimeout = .seconds(1) ... .milliseconds(1_500) }
+                options.callTimeout = hasShortTimeout ? .milliseconds(300) : callTimeout
+                if hasShortTimeout { options.settings.timing.electionTimeout = .seconds(1) ... .milliseconds(1_500) }
             }
             servers.append(server)
         }

@@ -47,7 +47,7 @@ struct ExamTests {
     }
 
     @Test("a script waits longer for slow nodes, and only its waits change")
-    func patience() {
+    func slowNodes() {
         let text = "wait leader within 60s\nsleep 5s\nwait role 1 follower within 10s"
         #expect(ElectionSlowness.text(text, times: 1) == text)
         #expect(

@@ -202,7 +202,7 @@ extension Generator {
         case .wait:
             .wait(
                 chance(0.3) ? .and(condition(), condition()) : condition(),
-                within: chance(0.3) ? Statement.defaultPatience : duration())
+                within: chance(0.3) ? Statement.defaultTimeout : duration())
         case .expect: .expect(condition())
         case .when: .when(condition(), command(pick(CommandName.allCases)))
         case .tolerate: .tolerate(pick(Property.allCases))
