@@ -23,7 +23,7 @@ package struct ChosenTask: Sendable {
 
     /// The task and its variant as arguments of a command that can be pasted.
     package var arguments: String {
-        name + (variant.map { " --variant '\($0.word.replacing("'", with: #"'\''"#))'" } ?? "")
+        name.shellWord + (variant.map { " --variant \($0.word.shellQuoted)" } ?? "")
     }
 
     package func assess(_ student: Script) throws -> Assessment {

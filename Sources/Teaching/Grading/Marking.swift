@@ -27,6 +27,7 @@ struct Marking {
         let earlier = Dictionary(lines.map { ($0.script, $0.mark) }) { $1 }
         let rest = scripts.subtracting(earlier.keys).sorted()
         guard !rest.isEmpty else { return (earlier, earlier.count) }
+        try journal.create()
         let state = Mutex((marks: earlier, progress: ProgressLine(), error: (any Error)?.none))
         Parallel.forEach(in: 0...UInt64(rest.count - 1)) { [task] number in
             let script = rest[Int(number)]

@@ -16,10 +16,18 @@ package struct ResultJournal<Record: Codable>: Sendable {
         }
     }
 
-    /// Appends a record on a line of its own. Calls must not overlap.
-    package func append(_ record: Record) throws {
+    /// Creates the file, so that a run fails before its work if it can't keep the results.
+    package func create() throws { close(try openForAppending()) }
+
+    private func openForAppending() throws -> Int32 {
         let file = open(path, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
         guard file >= 0 else { throw WriteError(path: path) }
+        return file
+    }
+
+    /// Appends a record on a line of its own. Calls must not overlap.
+    package func append(_ record: Record) throws {
+        let file = try openForAppending()
         defer { close(file) }
         let newline = UInt8(ascii: "\n")
         var last: UInt8 = 0

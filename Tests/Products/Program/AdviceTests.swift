@@ -143,7 +143,7 @@ struct AdviceTests {
         nodes.kill(1)
         let before = try Program.run(["log", disk]).output
         let preview = try Program.run(["salvage", disk]).output
-        for warning in ["are lost", "become committed", "goes on serving", "Nothing was changed"] {
+        for warning in ["are lost", "become committed", "keeps serving", "Nothing was changed"] {
             #expect(preview.contains(warning))
         }
         #expect(try Program.run(["log", disk]).output == before)

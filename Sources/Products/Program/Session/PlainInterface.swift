@@ -114,7 +114,7 @@ final class PlainInterface: UserInterface {
 
     private func enter(_ line: String?) -> [Effect] {
         guard let line else {
-            Console.print(Plain.error("this line is not valid UTF-8"))
+            Console.print(Plain.error("this line is longer than 4 MiB, or isn't valid UTF-8"))
             return []
         }
         let (answers, effects) = plain.enter(line)

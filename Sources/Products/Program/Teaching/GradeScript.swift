@@ -69,7 +69,7 @@ struct GradeScript: ParsableCommand {
         if let seed = assessment.failedSeed, file != "-" {
             let size = (student.nodes ?? task.script.nodes).map { "--nodes \($0) " } ?? ""
             lines[lines.count - 1] +=
-                " To see each command's result: raft-tui run --simulated --seed \(seed) \(size)\(file)"
+                " To see each command's result: raft-tui run --simulated --seed \(seed) \(size)\(file.shellWord)"
         }
         Console.print(lines)
         if !assessment.isPassed { throw ExitCode(1) }
