@@ -16,7 +16,7 @@ await test('the file stays under 3 MB', () => assert(statSync('raft-tui.html').s
 const program = await newProgram()
 for (const file of [...scripts, ...lessons]) {
   await test(`${file} prints what the native program prints`, () => {
-    for (const seed of ['1', '2']) {
+    for (const seed of process.env.THOROUGH ? ['1', '2'] : ['1']) {
       const lines = program.ask(`run ${seed}`, readFileSync(file, 'utf8'))
       assert.equal(`${lines.error ?? lines.join('\n')}\n`, native('run', '--simulated', '--seed', seed, file))
     }

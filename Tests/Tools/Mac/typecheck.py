@@ -180,7 +180,8 @@ def main():
                 report(f"{name} with the whole Foundation", check(files, options, with_foundation, place))
         # No test builds the benchmarks.
         for file in sorted(ROOT.glob("Tests/Benchmarks/*/main.swift")) if not chosen else []:
-            report(f"the benchmark {file.parent.name}", check([file], all_modules["Program"][1], str, place, True))
+            files = sorted(file.parent.glob("*.swift"))
+            report(f"the benchmark {file.parent.name}", check(files, all_modules["Program"][1], str, place, True))
         report("names", unavailable([file for files, _ in all_modules.values() for file in files]))
     # Zig has no curses.h, and the compiler embeds CTexts' files from the package's directory.
     for file in sorted(ROOT.glob("Sources/System/C[SNT]*/*.c")):
