@@ -1,9 +1,10 @@
-import Shell
+import ClusterControl
 import KeyValue
 import OutsideView
 import RaftAudit
 import RaftCore
 import RaftEvents
+import RaftSimulator
 import Script
 import Testing
 
@@ -68,6 +69,22 @@ struct ExamOutcomeTests {
         #expect(try verdict(in: "two-crashes", isSilent: true) == .suspected)
         observer.emit(.dropped(count: 1))
         #expect(try verdict(in: "two-crashes", isSilent: true) == .notReached)
+    }
+
+    @Test(
+        "a scenario hasn't held if one of its faults was refused, unless that was an election at the leader",
+        arguments: [("revive 2", ExamResult.Verdict.notReached), ("timeout 1", .held)])
+    func refused(line: String, expected: ExamResult.Verdict) throws {
+        let text = "hold-timer 2 3\nwait leader 1\n\(line)"
+        var player = Player(try Script(parsing: text, nodes: 3))
+        let cluster = SimulatedCluster(.init(nodes: 3))
+        let outcome = cluster.run { events in
+            player.handle(events)
+            return player.advance(on: cluster)
+        }
+        #expect(player.omissions.count == 1)
+        let run = ExamRun(text: text, outcome: outcome, player: player, trace: [], hasOwnClock: false)
+        #expect(ExamOutcome(of: run, Mistake(named: "late-term")).verdict == expected)
     }
 
     @Test("a finding names its own rules, or else its property")

@@ -15,7 +15,7 @@ struct ExamTests {
         ExamResult(program: command.text, name: question.name, title: "", verdict: verdict, version: command.version)
     }
 
-    @Test("an exam goes on where it was interrupted, and examines a changed program again")
+    @Test("an exam resumes where it was interrupted, and examines a changed program again")
     func folder() throws {
         let directory = try TemporaryDirectory()
         let (path, program) = (directory.path + "/results", directory.path + "/node")
