@@ -28,7 +28,7 @@ package struct LogCollection {
     /// The number of processes that get streams of their own. A crash loop has one for each start.
     private static let processesMax = 500
 
-    /// What the beginning of a file shows about all its lines.
+    /// A file's format, detected from its beginning.
     private struct FileForm {
         let name: String
         let path: String

@@ -2,7 +2,7 @@ import RaftAudit
 import RaftCore
 import Script
 
-/// What has happened in a scenario. The verdict and its words follow from it.
+/// The outcome of a scenario, which determines the verdict and its text.
 enum ExamOutcome {
     case held
     case broken(Finding)

@@ -27,7 +27,11 @@ enum Spreadsheet {
     /// Returns the rows that aren't empty, with their cells as they are.
     static func verbatimRows(in text: String) -> [[String]] {
         let divider = divider(in: text)
-        var (rows, row, cell, isQuoted, before) = ([[String]](), [String](), "", false, Character?.none)
+        var rows: [[String]] = []
+        var row: [String] = []
+        var cell = ""
+        var isQuoted = false
+        var before: Character?
         var quotesLeft = text.count { $0 == "\"" }
         for letter in text + "\n" {
             defer { before = letter }

@@ -94,7 +94,7 @@ package struct Diagnosis: Sendable {
             + (missingLog(for: election, fits).map { [.check(.log(of: $0))] } ?? [])
     }
 
-    /// Returns the old leader if its log may tell more, and wasn't given.
+    /// Returns the old leader if its log wasn't given and could show the cause.
     func missingLog(for election: Election, _ fits: [Fit]) -> String? {
         guard fits.count != 1, logs.timelines.allSatisfy(\.hasID) else { return nil }
         return election.oldLeader.flatMap { logs[$0] == nil ? $0 : nil }

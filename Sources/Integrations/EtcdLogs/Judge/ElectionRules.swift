@@ -223,7 +223,7 @@ struct ElectionRules {
                 own.filter { $0.event == .notice(.buffers) })
     }
 
-    /// The other members can't tell these apart, because all look like silence.
+    /// These causes are indistinguishable to the other members, which only observe silence.
     private var silence: [Fit] {
         let timeouts = failures { !$0.isAnswered }
         let network = fit(.network, "the network lost the messages of @", .network, .possible, timeouts)

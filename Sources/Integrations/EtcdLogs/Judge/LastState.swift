@@ -1,4 +1,4 @@
-/// What the members have written last. It says nothing about the time after their lines.
+/// The members' last logged state. It may have changed since.
 struct LastState: Sendable {
     /// A member that others last failed to reach.
     struct Unreached: Sendable {

@@ -38,7 +38,7 @@ struct OtherLines {
         }
     }
 
-    /// Returns what lines that are told together have in common; `nil` for a line that is told alone.
+    /// Returns the key by which similar lines are grouped; `nil` for a line that is reported alone.
     private static func key(of line: LogLine) -> [EtcdEvent?]? {
         let writer = line.writer.map { EtcdEvent.reached(peer: $0) }
         switch line.event {
@@ -64,7 +64,7 @@ struct OtherLines {
         }
     }
 
-    /// Returns at most `count` statements about lines that a report hasn't told yet, and the number of the others.
+    /// Returns at most `count` statements about lines that aren't in the report yet, and the number of the others.
     func statements(besides told: [LogLine], count: Int) -> (statements: [ReportStatement], rest: Int) {
         let new = items.filter { item in
             !told.contains {

@@ -8,7 +8,7 @@ enum ReportStatement: Sendable {
     case check(CheckCommand)
 }
 
-/// What follows from lines by Raft's own rules.
+/// A conclusion from log lines and Raft's rules.
 enum Consequence: Sendable {
     /// The election with the highest term in these logs, whatever the clocks say (paper, §5.1).
     case latest(Election)
@@ -31,7 +31,7 @@ struct Fit: Sendable {
     var member: String?
     /// The explanation, in which `@` is that member.
     let text: String
-    /// The command that tells it from the others.
+    /// The command that distinguishes this explanation from the others.
     let check: CheckCommand
     /// The lines that support it. Without any, it only isn't contradicted.
     var lines: [LogLine] = []

@@ -59,7 +59,9 @@ struct MessagePlace {
 
     /// Returns `nil` if the words are part of another program's sentence.
     init?(_ pattern: Pattern, at place: Int, in line: LineBytes) {
-        var (start, member, brackets) = (pattern.hasLead ? place + 1 : place, String?.none, "")
+        var start = pattern.hasLead ? place + 1 : place
+        var member: String?
+        var brackets = ""
         if pattern.kind == .service {
             while start > 0, line[start - 1] != UInt8(ascii: " "), line[start - 1] != UInt8(ascii: "\"") { start -= 1 }
             member = line[start..<place].text
@@ -85,7 +87,10 @@ struct MessagePlace {
         }
         // Kubernetes goes on after "Observed a panic: ".
         guard line.isBeginning(start), pattern.kind != .runtime || !line.hasWord(before: start) else { return nil }
-        (self.pattern, self.start, self.member, self.brackets) = (pattern, start, member, brackets)
+        self.pattern = pattern
+        self.start = start
+        self.member = member
+        self.brackets = brackets
         rest = place + pattern.words.utf8.count
         end =
             pattern.kind == .level

@@ -56,7 +56,7 @@ package struct Numbering: Equatable, Sendable {
     }
 }
 
-/// What the messages so far show of a program's ``Numbering``. Their order matters only for commit indices.
+/// The evidence for a program's ``Numbering``. The order of messages matters only for commit indices.
 struct NumberingEvidence: Sendable {
     /// The lowest index that a field has had without a term, and the lowest with one.
     private struct Lowest {
@@ -70,7 +70,7 @@ struct NumberingEvidence: Sendable {
     private var emptyInHeartbeats: Int?
     /// The highest index of an entry of term 0 that was sent.
     private var placeholder: Int?
-    /// True if a leader of term 0 has sent entries, which can't be told from placeholders.
+    /// True if a leader of term 0 has sent entries, which are indistinguishable from placeholders.
     private var hasEntriesOfTermZero = false
     private var lowestCommit: Int?
     /// The last entry that a leader of the present cluster has sent or named.
@@ -96,7 +96,7 @@ struct NumberingEvidence: Sendable {
         if let last = request.last { lastSent.raise(to: last.index) }
         if let previous = request.previous { add(previous, of: request) }
         if request.previous == nil, !request.entries.isEmpty { lastSent.raise(to: request.entries.count) }
-        // Where entries come without a commit index, it was left out because it is 0.
+        // A request with entries omits its commit index only if that is 0.
         guard let commit = request.commit ?? (request.entries.isEmpty ? nil : 0) else { return }
         lowestCommit.lower(to: commit)
         if let lastSent { commitLead.raise(to: commit - lastSent) }

@@ -15,7 +15,9 @@ struct GradescopeEntry {
 
     /// Returns the entries by the names of their folders. Tests and earlier versions have names and times, too.
     static func all(in text: String) -> [String: GradescopeEntry] {
-        var (entries, folder, section) = ([String: GradescopeEntry](), "", "")
+        var entries: [String: GradescopeEntry] = [:]
+        var folder = ""
+        var section = ""
         for line in text.split(whereSeparator: \.isNewline) {
             let indent = line.prefix { $0 == " " || $0 == "-" }.count
             let field = line.dropFirst(indent).drop { $0 == ":" }
