@@ -1,3 +1,4 @@
+import Essentials
 import Platform
 
 /// The command line that starts a node. No shell interprets it.
@@ -36,7 +37,7 @@ package struct ProgramCommand: Hashable, Sendable {
     package var name: String { words.last { $0.contains("/") || $0.contains(".") }?.fileName ?? words[0].fileName }
 
     /// The command as one word for a shell.
-    package var quoted: String { "'" + text.replacing("'", with: "'\\''") + "'" }
+    package var quoted: String { text.shellQuoted }
 
     private static func words(of text: String) -> [String]? {
         var (words, word, quote): ([String], String?, Character?) = ([], nil, nil)

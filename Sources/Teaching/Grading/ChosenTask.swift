@@ -1,3 +1,4 @@
+import Essentials
 import Shell
 import RaftSimulator
 import Script
