@@ -189,7 +189,7 @@ LONG_TESTS = "long=Tests/Tools/processes.py --jobs 2 --filter '$(MORE)' -- $(TES
 	$(if $(NODE_CLOCK),"mac=nice -n 10 Tests/Tools/Mac/typecheck.py $(APPLE)")
 PAGE_TESTS = "page=nice -n 10 node Tests/Products/WebPage/program.mjs $(BINARY)" \
 	"browser=node Tests/Products/WebPage/browser.mjs $(BINARY) && node Tests/Products/WebPage/audience.mjs $(BINARY)" \
-	"hosts=node Tests/Products/WebPage/hosts.mjs $(BINARY) && xvfb-run -a node Tests/Products/WebPage/webkit.mjs" \
+	"hosts=node Tests/Products/WebPage/hosts.mjs $(BINARY) && xvfb-run -a -s -noreset node Tests/Products/WebPage/webkit.mjs" \
 	"phones=node Tests/Products/WebPage/phones.mjs $(BINARY)"
 # A release builds its page once, and tests that one on each kind of machine.
 TESTED_PAGE := $(if $(PAGE_IS_BUILT),setup-page,page)

@@ -1,6 +1,9 @@
 // Plays a lesson's first question in WebKit, Safari's engine, and opens the page as Lockdown Mode does.
 //
-// usage: xvfb-run -a node Tests/Products/WebPage/webkit.mjs [PICTURE]
+// usage: xvfb-run -a -s -noreset node Tests/Products/WebPage/webkit.mjs [PICTURE]
+//
+// Without -noreset, the X server resets when one test's browser ends, and can refuse that of the next test. The driver
+// then never answers.
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -32,7 +35,8 @@ async function freePort() {
 const inWebKit = (name, variables, body) => test(name, async () => {
   const HOME = mkdtempSync(`${tmpdir()}/raft-tui-webkit-`), port = await freePort()
   const env = { ...process.env, HOME, NO_AT_BRIDGE: '1', DBUS_SESSION_BUS_ADDRESS: 'disabled:', ...variables }
-  const driver = spawn('WebKitWebDriver', [`--port=${port}`], { stdio: 'ignore', detached: true, env }), ended = once(driver, 'exit')
+  const driver = spawn('WebKitWebDriver', [`--port=${port}`], { stdio: ['ignore', 'ignore', 'inherit'], detached: true, env })
+  const ended = once(driver, 'exit')
   async function call(path, body) {
     const { value } = await (await fetch(`http://127.0.0.1:${port}/${path}`, body && { method: 'POST', body: JSON.stringify(body) })).json()
     assert(!value?.error, value?.message)
