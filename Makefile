@@ -7,7 +7,14 @@ BINARY := .build/release/raft-tui
 # The clock of nodes that run another program. Only Linux has it.
 NODE_CLOCK := $(if $(filter Linux,$(shell uname)),.build/libraft-tui-clock.so)
 # One build for the program and its tests. It is optimized, because simulated worlds need that.
-RELEASE := -c release $(PLAIN) -debug-info-format none
+RELEASE = -c release $(PLAIN) -debug-info-format none $(UNVERIFIED)
+# The compiler checks its own intermediate code, which changes nothing in the program. Not every version may have the
+# option that saves this time.
+UNVERIFIED = $(shell $(SWIFT) -frontend -disable-llvm-verify -version >/dev/null 2>&1 && \
+	echo -Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify)
+# On Linux, the compiler is faster with large pages of memory.
+LARGE_PAGES := GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864
+BUILD = $(LARGE_PAGES) $(SWIFT) build $(RELEASE) --product
 # Warnings are errors in the checkout of a contributor: whoever has used one of these targets. It stays so until make
 # clean, because a change means a new build.
 STRICT := .build/strict
@@ -53,7 +60,7 @@ $(BINARY): Package.swift $(shell find Sources -type f -not -path 'Sources/Produc
 	@[ -e $@ ] || echo "The first build takes about 7 minutes on two cores, and needs the network."
 	@Sources/System/CTexts/generate.sh
 	@mkdir -p .build; touch .build/begun
-	@$(SWIFT) build $(RELEASE) --product raft-tui
+	@$(BUILD) raft-tui
 	@touch -r .build/begun $@
 
 $(NODE_CLOCK): $(wildcard Sources/System/CNodeClock/preload*) Sources/System/CNodeClock/include/NodeClock.h
@@ -68,7 +75,7 @@ PAGE := raft-tui.html
 page: setup-page ## write raft-tui.html, the dashboard for any browser
 	@[ -d .build/checkouts/swift-collections ] || $(SWIFT) package resolve
 	@Sources/System/CTexts/generate.sh
-	@SWIFT=$(SWIFT) node Sources/Products/WebPage/build.mjs $(BUILTINS)
+	@$(LARGE_PAGES) SWIFT=$(SWIFT) node Sources/Products/WebPage/build.mjs $(BUILTINS)
 
 # For targets that work with an older build, too: they start none if there is one.
 BUILT = $(if $(wildcard $(BINARY)),,build)
@@ -214,7 +221,7 @@ goldens: build-tests ## update the expected screens, and the tables in the guide
 	@UPDATE_GOLDENS=1 Tests/Integrations/EtcdLogs/EndToEnd/run.sh $(BINARY) | tail -n 1
 
 build-tests: build setup-test
-	@$(SWIFT) build $(RELEASE) --product raft-tuiPackageTests
+	@$(BUILD) raft-tuiPackageTests
 
 install: $(BUILT) $(NODE_CLOCK) ## install the program, its manual page and completions, below PREFIX=/usr/local
 	@install -d $(PLACE)/bin; install -m 755 -s $(BINARY) $(PLACE)/bin/raft-tui
@@ -270,7 +277,7 @@ check-format: ## check the format of the code
 
 bench: build ## measure the start, a failover, writes, what the dashboard costs, and the audit
 	@for name in linearizability looking-back compaction; do \
-		$(SWIFT) build $(RELEASE) --product $$name-benchmark || exit 1; \
+		$(BUILD) $$name-benchmark || exit 1; \
 	done
 	@python3 Tests/Benchmarks/launch.py
 	@python3 Tests/Benchmarks/failover.py
