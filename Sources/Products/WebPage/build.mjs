@@ -76,6 +76,13 @@ const swiftOptions = [
   ...cOptions.flatMap(option => ['-Xcc', option]),
 ]
 const strictness = process.env.RAFT_TUI_STRICT === '1' ? ['-Werror'] : []
+// With less inlining into long functions, and without passes over loops, the build takes a quarter less time. The program is
+// 5 % smaller, and up to 5 % slower. These options are internal, so a compiler gets only those that it knows.
+const lessWork = [
+  '-sil-inline-overall-caller-block-limit=40', '-enable-loop-arc=false',
+  '-sil-disable-pass=loop-invariant-code-motion,bcopts,cowarray-opt',
+].map(option => ['-Xllvm', option])
+  .filter(words => spawnSync(`${toolchain}/bin/swiftc`, ['-frontend', '-parse', ...words, '-'], { input: '' }).status === 0).flat()
 const objects = [], interfaces = []
 for (const target of modules) {
   const { name, root } = target, folder = `${root}/${target.path ?? `Sources/${name}`}`
@@ -93,7 +100,7 @@ for (const target of modules) {
   const words = [...swiftOptions, ...optionsOf(target), '-module-name', name, ...files]
     .concat(root === '.' ? ['-package-name', 'raft_tui'] : ['-package-name', 'collections', '-suppress-warnings'])
   const inputs = [...files, ...interfaces]
-  if (name === 'WebPage') objects.push(make(`${name}.o`, inputs, 'swiftc', ['-c', '-Osize', ...words]))
+  if (name === 'WebPage') objects.push(make(`${name}.o`, inputs, 'swiftc', ['-c', '-Osize', ...lessWork, ...words]))
   else interfaces.push(make(`${name}.swiftmodule`, inputs, 'swiftc', ['-emit-module', '-Onone', ...words]))
 }
 
