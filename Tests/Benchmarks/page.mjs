@@ -25,7 +25,7 @@ async function framesPerSecond(tab) {
   return Math.round(frames / seconds)
 }
 
-for (const device of [{ width: 1280, height: 800 }, { width: 390, height: 760, isTouch: true }]) {
+for (const device of [{ width: 1280, height: 800 }, { width: 390, height: 760, isTouch: true, density: 3 }]) {
   const starts = []
   let tab
   while (starts.length < 5) {

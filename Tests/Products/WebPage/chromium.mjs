@@ -34,15 +34,15 @@ export function startChromium() {
   })
   return {
     call,
-    /** Opens a tab on a device: `{width, height, isTouch}`. With `isAlone`, it has cookies of its own. */
-    async open(url, { width, height, isTouch = false, isAlone = false }) {
+    /** Opens a tab on a device with `density` pixels a point. With `isAlone`, it has cookies of its own. */
+    async open(url, { width, height, isTouch = false, density = isTouch ? 2 : 1, isAlone = false }) {
       const context = isAlone ? await call('Target.createBrowserContext') : {}
       const { targetId } = await call('Target.createTarget', { url: 'about:blank', ...context })
       const { sessionId } = await call('Target.attachToTarget', { targetId, flatten: true })
       const tab = new Tab((method, params) => call(method, params, sessionId), () => call('Target.closeTarget', { targetId }), isTouch)
       listeners.set(sessionId, message => tab.note(message))
       for (const domain of ['Runtime', 'Log', 'Network', 'Page']) await tab.call(`${domain}.enable`)
-      await tab.call('Emulation.setDeviceMetricsOverride', { width, height, deviceScaleFactor: isTouch ? 3 : 1, mobile: isTouch })
+      await tab.call('Emulation.setDeviceMetricsOverride', { width, height, deviceScaleFactor: density, mobile: isTouch })
       await tab.call('Emulation.setTouchEmulationEnabled', { enabled: isTouch })
       await tab.prefer('dark')
       await tab.call('Page.navigate', { url })

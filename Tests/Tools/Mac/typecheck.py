@@ -10,10 +10,12 @@ usage: typecheck.py HEADERS [MODULE...]    after make build-tests; HEADERS is a 
 """
 
 import json
+import os
 import re
 import subprocess
 import sys
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
@@ -173,15 +175,19 @@ def main():
         place = Path(directory)
         darwin = make_darwin(headers, place)
         all_modules = modules()
+        checks = {}
         for name, (files, options) in all_modules.items():
             if not chosen or name in chosen:
-                found = check(files, options + ["-I", place], partial(with_darwin, darwin=darwin), place, name == "Platform")
-                report(f"{name} with Apple's headers", found)
-                report(f"{name} with the whole Foundation", check(files, options, with_foundation, place))
+                checks[f"{name} with Apple's headers"] = partial(
+                    check, files, options + ["-I", place], partial(with_darwin, darwin=darwin), place, name == "Platform")
+                checks[f"{name} with the whole Foundation"] = partial(check, files, options, with_foundation, place)
         # No test builds the benchmarks.
         for file in sorted(ROOT.glob("Tests/Benchmarks/*/main.swift")) if not chosen else []:
             files = sorted(file.parent.glob("*.swift"))
-            report(f"the benchmark {file.parent.name}", check(files, all_modules["Program"][1], str, place, True))
+            checks[f"the benchmark {file.parent.name}"] = partial(check, files, all_modules["Program"][1], str, place, True)
+        with ThreadPoolExecutor(os.cpu_count()) as pool:
+            for name, found in zip(checks, pool.map(lambda run: run(), checks.values())):
+                report(name, found)
         report("names", unavailable([file for files, _ in all_modules.values() for file in files]))
     # Zig has no curses.h, and the compiler embeds CTexts' files from the package's directory.
     for file in sorted(ROOT.glob("Sources/System/C[SNT]*/*.c")):
