@@ -23,10 +23,11 @@ struct WatchInTmux {
         #expect(screen.contains("safe ?") && screen.contains("linearizable ?"))
         let leader = try #require(screen.firstMatch(of: #/leader n(\d)/#)?.1.first?.wholeNumberValue)
         nodes.kill(leader)
-        let next = try tmux.wait("another leader") { screen in
+        try tmux.wait("another leader") { screen in
             screen.firstMatch(of: #/leader n(\d)/#).map { $0.1.first?.wholeNumberValue != leader } ?? false
         }
-        #expect(next.contains("✕ down"))
+        // The end of the old leader's events can arrive after those of the election.
+        try tmux.wait("the killed node") { $0.contains("✕ down") }
         try tmux.type(":get x")
         try tmux.press("Enter", until: "get x → ok 17")
         try nodes.start(leader)
