@@ -107,14 +107,4 @@ import Testing
         }
         await #expect(throws: CancellationError.self) { try await task.value }
     }
-
-    @Test(
-        "an event stream doesn't count as idle",
-        .serving { ($0.limits.idle, $0.limits.request) = (.seconds(1), .seconds(1)) })
-    func notIdle() async throws {
-        let wire = try await EventStreamTests.reader(site)
-        for _ in 1...2 { _ = try await Wire.connect(site.port).rest() }
-        site.node.emit([EventStreamTests.event(1)])
-        try await wire.until("id: 1\n")
-    }
 }

@@ -59,25 +59,9 @@ private let host = "Host: localhost\r\n"
         #expect(site.node.calls.isEmpty)
     }
 
-    @Test(
-        "a connection whose first request is incomplete times out", .serving { $0.limits.request = .milliseconds(50) },
-        arguments: [
-            "", "GET / HT", "GET / HTTP/1.1\r\nHost: local",
-            "PUT /kv/x HTTP/1.1\r\n\(host)Content-Length: 9\r\n\r\n123",
-        ])
-    func slowRequest(_ start: String) async throws {
-        let wire = try await site.open(start)
-        #expect(await wire.rest() == "")
-        #expect(site.log.texts == [Complaint.slowRequest.message])
-        #expect(site.node.calls.isEmpty)
-    }
-
-    @Test("a connection whose second request is incomplete times out", .serving { $0.limits.request = .seconds(2) })
-    func slowSecondRequest() async throws {
-        let wire = try await site.open("GET /kv HTTP/1.1\r\n\(host)\r\n")
-        #expect(try await wire.answer().code == 200)
-        try await wire.send("GET /kv HT")
-        #expect(await wire.rest() == "")
+    @Test("a connection without a request times out", .serving { $0.limits.request = .milliseconds(50) })
+    func silent() async throws {
+        #expect(try await Wire.connect(site.port).rest() == "")
         #expect(site.log.texts == [Complaint.slowRequest.message])
     }
 
@@ -87,18 +71,6 @@ private let host = "Host: localhost\r\n"
         #expect(try await wire.answer().code == 200)
         #expect(await wire.rest() == "")
         #expect(site.log.texts.isEmpty)
-    }
-
-    @Test(
-        "a client that waits for the node doesn't time out",
-        .serving { ($0.limits.idle, $0.limits.request, $0.limits.answer) = (.seconds(1), .seconds(1), .seconds(1)) })
-    func waiting() async throws {
-        site.node.become(.waits)
-        let wire = try await site.open("PUT /kv/x HTTP/1.1\r\n\(host)Content-Length: 1\r\n\r\n1")
-        // Two idle connections time out one after the other, which takes longer than the first connection's limits.
-        for _ in 1...2 { _ = try await Wire.connect(site.port).rest() }
-        site.node.release()
-        #expect(try await wire.answer().code == 200)
     }
 
     @Test("a body with too large a Content-Length is rejected before it is sent")

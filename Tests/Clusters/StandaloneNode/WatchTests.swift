@@ -141,7 +141,7 @@ struct WatchTests {
         let trio = try Trio()
         let services = try await Service.all(of: trio, token: nil)
         _ = try await trio.leader()
-        let found = await Survey.answers(of: [services[0].address])
+        let found = await Survey.answers(of: [services[0].address], within: .seconds(60))
         #expect { try WatchedCluster([services[0].address], found: found, token: nil) } throws: {
             "\($0)".contains("n1, n2, n3")
         }
@@ -193,7 +193,9 @@ private struct Service {
 extension [Service] {
     /// The nodes' answers about their state.
     fileprivate func found() async -> [(address: NodeAddress, finding: Survey.Finding)] {
-        zip(map(\.address), await Survey.answers(of: map(\.address))).map { (address: $0, finding: $1) }
+        zip(map(\.address), await Survey.answers(of: map(\.address), within: .seconds(60))).map {
+            (address: $0, finding: $1)
+        }
     }
 }
 
@@ -206,7 +208,7 @@ private final class Watcher {
     init(_ services: [Service], token: String?) async throws {
         let addresses = services.map(\.address)
         // The nodes answer on the threads that run the tests, so this must not block.
-        let found = await Survey.answers(of: addresses)
+        let found = await Survey.answers(of: addresses, within: .seconds(60))
         cluster = try WatchedCluster(addresses, found: found, token: token)
     }
 

@@ -24,7 +24,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
     private var hasReadPart = false
     /// Number of requests whose response isn't complete.
     private var unanswered = 0
-    private var idleSince = NIODeadline.now()
+    private var idleSince = NIODeadline.distantPast
     private var stuckSince: NIODeadline?
     /// Whether the response is an event stream, which has no end of its own.
     private var isStream = false
@@ -38,11 +38,15 @@ final class ConnectionGuard: ChannelDuplexHandler {
     private var lingersSince: NIODeadline?
 
     init(_ guards: ServerGuards, dates: DateLine, idleness: Idleness, decoder: RequestDecoder) {
-        (self.guards, self.dates, self.idleness, self.decoder) = (guards, dates, idleness, decoder)
+        self.guards = guards
+        self.dates = dates
+        self.idleness = idleness
+        self.decoder = decoder
     }
 
     func handlerAdded(context: ChannelHandlerContext) {
-        requestSince = .now()
+        requestSince = context.eventLoop.now
+        idleSince = context.eventLoop.now
         schedule(context)
     }
 
@@ -76,7 +80,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
             return
         }
         decoder.begin(head)
-        requestSince = requestSince ?? .now()
+        requestSince = requestSince ?? context.eventLoop.now
         bodyBytes = 0
         unanswered += 1
         isOldClient = head.version == .http1_0
@@ -105,7 +109,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
     }
 
     func channelReadComplete(context: ChannelHandlerContext) {
-        if !hasReadPart, unanswered == 0, requestSince == nil { requestSince = .now() }
+        if !hasReadPart, unanswered == 0, requestSince == nil { requestSince = context.eventLoop.now }
         hasReadPart = false
         context.fireChannelReadComplete()
         // The next handlers don't read any more, and dropped input must still be read.
@@ -174,7 +178,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
         unanswered -= 1
         isStream = false
         guard unanswered == 0 else { return }
-        idleSince = .now()
+        idleSince = context.eventLoop.now
         guard isLast else { return }
         context.flush()
         close(context: context, mode: .output, promise: nil)
@@ -195,14 +199,14 @@ final class ConnectionGuard: ChannelDuplexHandler {
     /// bytes at once would lose the response that is on its way.
     private func linger(_ context: ChannelHandlerContext) {
         discards = true
-        lingersSince = .now()
+        lingersSince = context.eventLoop.now
         timer?.cancel()
         schedule(context)
         context.read()
     }
 
     func channelWritabilityChanged(context: ChannelHandlerContext) {
-        stuckSince = context.channel.isWritable ? nil : .now()
+        stuckSince = context.channel.isWritable ? nil : context.eventLoop.now
         context.fireChannelWritabilityChanged()
     }
 
@@ -222,13 +226,13 @@ final class ConnectionGuard: ChannelDuplexHandler {
     /// rescheduled: it fires at least as often as the shortest limit.
     private func schedule(_ context: ChannelHandlerContext) {
         let latest =
-            NIODeadline.now() + TimeAmount(min(guards.limits.request, guards.limits.answer, guards.limits.idle))
+            context.eventLoop.now + TimeAmount(min(guards.limits.request, guards.limits.answer, guards.limits.idle))
         let next = min(deadline?.at ?? latest, latest)
         timer = context.eventLoop.assumeIsolated().scheduleTask(deadline: next) { self.checkDeadline(context) }
     }
 
     private func checkDeadline(_ context: ChannelHandlerContext) {
-        guard let deadline, deadline.at <= .now() else { return schedule(context) }
+        guard let deadline, deadline.at <= context.eventLoop.now else { return schedule(context) }
         if let complaint = deadline.complaint { guards.clientErrors.note(complaint) }
         // Ignore the decoder's error about the request that this close cuts off.
         discards = true

@@ -29,18 +29,18 @@ package enum Survey {
 
     /// Requests the status at all `addresses`. Blocks until each has answered or timed out.
     package static func ask(_ addresses: [NodeAddress]) -> [Finding] {
-        (try? begin(addresses).wait()) ?? []
+        (try? begin(addresses, within: .seconds(2)).wait()) ?? []
     }
 
     /// Like ``ask(_:)``, without blocking a thread.
-    package static func answers(of addresses: [NodeAddress]) async -> [Finding] {
-        (try? await begin(addresses).get()) ?? []
+    package static func answers(of addresses: [NodeAddress], within timeout: Duration) async -> [Finding] {
+        (try? await begin(addresses, within: TimeAmount(timeout)).get()) ?? []
     }
 
-    private static func begin(_ addresses: [NodeAddress]) -> EventLoopFuture<[Finding]> {
+    private static func begin(_ addresses: [NodeAddress], within timeout: TimeAmount) -> EventLoopFuture<[Finding]> {
         let client = HTTPClient(loop: MultiThreadedEventLoopGroup.singleton.next())
         let findings = addresses.map { address in
-            client.ask(HTTPRequest(target: "/status"), of: address).map { Survey.finding(in: $0) }
+            client.ask(HTTPRequest(target: "/status"), of: address, within: timeout).map { Survey.finding(in: $0) }
                 .recover { .down("\($0)") }
         }
         return EventLoopFuture.whenAllSucceed(findings, on: client.loop)
