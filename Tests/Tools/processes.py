@@ -33,8 +33,10 @@ def run(command, start, tests, skipped):
     """Runs the tests whose names begin with `start`. Returns whether they passed, and their output."""
     waiting, has_passed, output = set(tests), True, ""
     while waiting:
-        status, text, begun, ended, is_clean = run_once(command, start, skipped, is_alone=len(tests) == 1)
+        status, text, begun, ended, kinds = run_once(command, start, skipped, is_alone=len(tests) == 1)
         begun, ended = begun & waiting, ended & waiting
+        has_ended = "runEnded" in kinds
+        is_clean = has_ended and "issueRecorded" not in kinds
         output += text
         has_passed = has_passed and status == 0 and is_clean and ended == waiting
         end = f"signal {-status}" if status < 0 else f"status {status}"
@@ -42,14 +44,16 @@ def run(command, start, tests, skipped):
         lost = begun - ended if begun else waiting
         for test in sorted(lost):
             output += f'\n✘ Test "{test}" failed after its process had ended with {end}.\n'
+        if not lost and (status not in (0, 1) or not has_ended):
+            output += f'\n✘ Test "{start}" failed after a test was over: its process ended with {end}.\n'
         waiting -= begun | lost
         skipped = skipped + ["^" + re.escape(test) for test in begun]
     return has_passed, output
 
 
 def run_once(command, start, skipped, is_alone):
-    """Returns the exit status and the output of one process, the tests that have begun and ended in it, and whether it
-    has reached its end without an issue."""
+    """Returns the exit status and the output of one process, the tests that have begun and ended in it, and the kinds
+    of its events."""
     with tempfile.NamedTemporaryFile("r") as events, tempfile.TemporaryFile("w+", errors="replace") as output:
         words = command + ["--filter", "^" + re.escape(start)]
         words += ["--event-stream-output-path", events.name, "--event-stream-version", "0"]
@@ -63,9 +67,8 @@ def run_once(command, start, skipped, is_alone):
             if event.get("kind") in seen:
                 # The name ends with the place in the source. The list has that only where two names are equal.
                 seen[event["kind"]].update([event["testID"], event["testID"].rpartition("/")[0]])
-        is_clean = "runEnded" in kinds and "issueRecorded" not in kinds
         output.seek(0)
-        return status, output.read(), seen["testStarted"], seen["testEnded"], is_clean
+        return status, output.read(), seen["testStarted"], seen["testEnded"], kinds
 
 
 def main():

@@ -14,12 +14,14 @@ failed_line='^✘ Test ("|[A-Za-z]+\().* failed after |^NOT FOUND|^FAILED: '
 names=() processes=()
 # Each part is a process group of its own, which ends with this script.
 set -m
-trap 'for process in "${processes[@]}"; do kill -- "-$process" 2>/dev/null; done; exit 130' HUP INT TERM
+trap 'for process in "${processes[@]}"; do kill -- "-$process" 2>/dev/null; done; exit 130' HUP INT QUIT TERM
 for part in "$@"; do
     names+=("${part%%=*}")
     bash -c "${part#*=}" >"$logs/${part%%=*}.log" 2>&1 </dev/null &
     processes+=($!)
 done
+# With job control, Ctrl-C would reach only the command that runs at that moment.
+set +m
 echo "running: ${names[*]}"
 
 count() { grep -aEc "$1" "$log"; }
@@ -43,11 +45,12 @@ for index in "${!names[@]}"; do
     [ -t 1 ] && printf '\r'
     echo "$name: $good passed, $bad failed, $(time_text)"
     passed=$((passed + good)) failed=$((failed + bad))
-    [ "$result" -eq 0 ] && continue
+    [ "$bad" -eq 0 ] && continue
     status=1
     # Leave out the lines about what started or passed, which are several where an argument has several.
     awk '/^(◇|✔) / { skips = 1 } !skips && NF; / (started|passed after .*)\.$/ { skips = 0 }' "$log" | tail -n 200
-    [ "$(count "$failed_line")" -gt 0 ] || echo "it ended with status $result"
+    # The names come last, because the end of a long output may lack some.
+    grep -aE "$failed_line" "$log" || echo "it ended with status $result"
     echo "the whole output is in $log"
 done
 echo "total: $passed passed, $failed failed"

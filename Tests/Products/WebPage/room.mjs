@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { setTimeout } from 'node:timers/promises'
+import { whenInterrupted } from './test.mjs'
 
 export const phone = { width: 390, height: 760, isTouch: true, isAlone: true }
 
@@ -9,6 +10,7 @@ export async function openRoom(command, [columns, rows] = [100, 36]) {
   const socket = `raft-tui-room-${process.pid}-${Date.now()}`
   const tmux = (...words) => execFileSync('tmux', ['-u', '-L', socket, '-f', '/dev/null', ...words], { encoding: 'utf8' })
   tmux('new-session', '-d', '-x', `${columns}`, '-y', `${rows}`, 'env', 'LC_ALL=C.UTF-8', 'XDG_STATE_HOME=/dev/null', ...command)
+  const cancel = whenInterrupted(() => tmux('kill-server'))
   const room = {
     screen: () => tmux('capture-pane', '-p'),
     press: (...keys) => tmux('send-keys', ...keys),
@@ -24,7 +26,10 @@ export async function openRoom(command, [columns, rows] = [100, 36]) {
         assert(Date.now() < end, `waited in vain for ${pattern}\n${screen}`)
       }
     },
-    close: () => tmux('kill-server'),
+    close() {
+      cancel()
+      tmux('kill-server')
+    },
   }
   if (command.some(word => ['--audience', '--phones'].includes(word))) {
     room.address = `http://127.0.0.1:${(await room.sees(/:(808\d)/))[1]}/`

@@ -12,7 +12,7 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { setTimeout } from 'node:timers/promises'
 import { pageAddress } from './chromium.mjs'
-import { test } from './test.mjs'
+import { test, whenInterrupted } from './test.mjs'
 
 /** Returns a function's value as soon as it is true. WebDriver has no signal to wait for. */
 async function until(what, value) {
@@ -37,6 +37,7 @@ const inWebKit = (name, variables, body) => test(name, async () => {
   const env = { ...process.env, HOME, NO_AT_BRIDGE: '1', DBUS_SESSION_BUS_ADDRESS: 'disabled:', ...variables }
   const driver = spawn('WebKitWebDriver', [`--port=${port}`], { stdio: ['ignore', 'ignore', 'inherit'], detached: true, env })
   const ended = once(driver, 'exit')
+  const kill = () => process.kill(-driver.pid, 'SIGKILL'), cancel = whenInterrupted(kill)
   async function call(path, body) {
     const { value } = await (await fetch(`http://127.0.0.1:${port}/${path}`, body && { method: 'POST', body: JSON.stringify(body) })).json()
     assert(!value?.error, value?.message)
@@ -57,7 +58,8 @@ const inWebKit = (name, variables, body) => test(name, async () => {
       savePicture: async path => writeFileSync(path, await call(`${session}/screenshot`), 'base64'),
     })
   } finally {
-    process.kill(-driver.pid, 'SIGKILL')
+    cancel()
+    kill()
     await ended
     rmSync(HOME, { recursive: true, force: true, maxRetries: 20 })
   }

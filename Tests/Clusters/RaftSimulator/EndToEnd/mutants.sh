@@ -26,7 +26,8 @@ row() { # NAME OPTION...
         echo "NOT FOUND: no violation without $name in seeds $seeds" >&2
         status=1
     else
-        read -r seed property < <(sed -n 's/^seed \([0-9]*\): \(n[0-9]*[^:]*\|[a-z-]*\)\(:\| \).*/\1 \2/p' <<<"$found")
+        read -r seed property < <(sed -n 's/^seed \([0-9]*\): \(n[0-9]*[^:]*\|[a-z-]*\)\(:\| \).*/\1 \2/p' <<<"$found") ||
+            { echo "FAILED: the simulator ended without a verdict on $name" >&2; status=1; return; }
         echo "| \`$name\` | $property | $seed |"
         [ "$1" = --without ] || return 0
         "$program" simulate --seed "$seed" --trace "$trace" "$@" >/dev/null || true
@@ -40,7 +41,8 @@ kept=$!
 
 echo "| without | broken | first seed |"
 echo "| --- | --- | --- |"
-for rule in $("$program" rules | cut -d ' ' -f 1); do row "$rule" --without "$rule"; done
+rules=$("$program" rules | cut -d ' ' -f 1)
+for rule in $rules; do row "$rule" --without "$rule"; done
 for fault in lying-sync forgotten-vote; do row "$fault" --sabotage "$fault"; done
 # These need only the accident at the end of a seed.
 for fault in no-founding unmarked-sectors restored-copy lost-notices; do row "$fault" --sabotage "$fault" --duration 1s; done
