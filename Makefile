@@ -28,11 +28,14 @@ ROOT := $(if $(filter 0,$(shell id -u)),,sudo)
 
 # Where make install puts the program, and what belongs to it.
 PREFIX := /usr/local
-PLACE = $(DESTDIR)$(PREFIX)
+# Its spaces are escaped, because quotes would keep the shell from expanding a ~.
+PLACE = $(subst $() ,\ ,$(DESTDIR)$(PREFIX))
 ZSH := zsh/site-functions
 PAGES = man/man1/raft-tui.1 bash-completion/completions/raft-tui $(ZSH)/_raft-tui fish/vendor_completions.d/raft-tui.fish
 
 .DEFAULT_GOAL := help
+# The compiler uses all cores by itself, and package managers run only one at a time.
+.NOTPARALLEL:
 # Three nodes in processes of their own: where their disks, logs and process numbers are, and where they serve HTTP.
 RUN := .run
 IDS := 1 2 3
@@ -75,7 +78,7 @@ PAGE := raft-tui.html
 page: setup-page ## write raft-tui.html, the dashboard for any browser
 	@[ -d .build/checkouts/swift-collections ] || $(SWIFT) package resolve
 	@Sources/System/CTexts/generate.sh
-	@$(LARGE_PAGES) SWIFT=$(SWIFT) node Sources/Products/WebPage/build.mjs $(BUILTINS)
+	@$(LARGE_PAGES) SWIFT='$(SWIFT)' node Sources/Products/WebPage/build.mjs $(BUILTINS)
 
 # For targets that work with an older build, too: they start none if there is one.
 BUILT = $(if $(wildcard $(BINARY)),,build)
@@ -217,8 +220,8 @@ test-page: build setup-test setup-browser setup-webkit $(TESTED_PAGE) ## test ra
 	@Tests/Tools/run.sh $(PAGE_TESTS)
 
 goldens: build-tests ## update the expected screens, and the tables in the guides: check the difference
-	@UPDATE_GOLDENS=1 $(TEST) --filter 'DashboardTests|DocumentationTests' | tail -n 1
-	@UPDATE_GOLDENS=1 Tests/Integrations/EtcdLogs/EndToEnd/run.sh $(BINARY) | tail -n 1
+	@UPDATE_GOLDENS=1 Tests/Tools/run.sh "screens=$(TEST) --filter 'DashboardTests|DocumentationTests'" \
+		"logs=Tests/Integrations/EtcdLogs/EndToEnd/run.sh $(BINARY)"
 
 build-tests: build setup-test
 	@$(BUILD) raft-tuiPackageTests
@@ -227,19 +230,20 @@ install: $(BUILT) $(NODE_CLOCK) ## install the program, its manual page and comp
 	@install -d $(PLACE)/bin; install -m 755 -s $(BINARY) $(PLACE)/bin/raft-tui
 	@$(if $(NODE_CLOCK),install -D -m 644 $(NODE_CLOCK) $(PLACE)/lib/raft-tui/$(notdir $(NODE_CLOCK)))
 	@[ ! -e $(PAGE) ] || { install -d $(PLACE)/share/raft-tui; install -m 644 $(PAGE) $(PLACE)/share/raft-tui; }
-	@umask 022; install -d $(dir $(addprefix $(PLACE)/share/,$(PAGES)))
+	@umask 022; for folder in $(dir $(PAGES)); do install -d $(PLACE)/share/$$folder; done
 	@umask 022; $(BINARY) help --man > $(PLACE)/share/$(word 1,$(PAGES))
 	@umask 022; $(BINARY) --generate-completion-script bash > $(PLACE)/share/$(word 2,$(PAGES))
 	@umask 022; $(BINARY) --generate-completion-script zsh > $(PLACE)/share/$(word 3,$(PAGES))
 	@umask 022; $(BINARY) --generate-completion-script fish > $(PLACE)/share/$(word 4,$(PAGES))
 	@for page in $(PAGES); do \
-		[ -s $(PLACE)/share/$$page ] || { echo "can't write $(PLACE)/share/$$page: free some disk space"; exit 1; }; \
+		[ -s $(PLACE)/share/$$page ] || { echo "can't write" $(PLACE)/share/$$page": free some disk space"; exit 1; }; \
 	done
-	@echo "installed $(PLACE)/bin/raft-tui"
+	@echo installed $(PLACE)/bin/raft-tui
 
 uninstall: ## remove what make install has installed
-	@rm -rf $(PLACE)/bin/raft-tui $(PLACE)/lib/raft-tui $(PLACE)/share/raft-tui $(addprefix $(PLACE)/share/,$(PAGES))
-	@echo "removed $(PLACE)/bin/raft-tui"
+	@rm -rf $(PLACE)/bin/raft-tui $(PLACE)/lib/raft-tui $(PLACE)/share/raft-tui
+	@for page in $(PAGES); do rm -f $(PLACE)/share/$$page; done
+	@echo removed $(PLACE)/bin/raft-tui
 
 DIST := .build/dist
 # Libraries that other machines may lack. The linker reads a text file in the place of one as a script: here it names the
@@ -252,14 +256,14 @@ dist: setup-dist ## make a .tar.gz and a .deb in .build/dist, for machines witho
 		[ -n "$$files" ] || { echo "can't find lib$${names%% *}.a: install the static library"; exit 1; }; \
 		echo "GROUP($$(echo $$files))" > $(STATIC)/lib$${names%% *}.so; \
 	done
-	@RAFT_TUI_LIBRARIES=$(CURDIR)/$(STATIC) $(MAKE) --no-print-directory build
+	@RAFT_TUI_LIBRARIES="$(CURDIR)/$(STATIC)" $(MAKE) --no-print-directory build
 	@$(MAKE) --no-print-directory install DESTDIR=$(DIST)/deb PREFIX=/usr ZSH=zsh/vendor-completions >/dev/null
 	@set -e; cd $(DIST); \
 	version=$$(deb/usr/bin/raft-tui --version | cut -d ' ' -f 2); machine=$$(uname -m); \
 	name=raft-tui-$$version-linux-$$machine; \
 	libc=$$(objdump -T deb/usr/bin/raft-tui | sed -n 's/.*GLIBC_\([0-9.]*\).*/\1/p' | sort -V | tail -n 1); \
 	cp -r deb/usr $$name; tar -czf $$name.tar.gz --owner=0 --group=0 $$name; rm -r $$name; \
-	install -D -m 644 $(CURDIR)/LICENSE deb/usr/share/doc/raft-tui/copyright; \
+	install -D -m 644 "$(CURDIR)/LICENSE" deb/usr/share/doc/raft-tui/copyright; \
 	gzip -9n deb/usr/share/man/man1/raft-tui.1; install -d deb/DEBIAN; \
 	printf '%s\n' 'Package: raft-tui' "Version: $$version" "Architecture: $$(dpkg --print-architecture)" \
 		'Maintainer: the raft-tui project <raft-tui@example.org>' "Depends: libc6 (>= $$libc), libgcc-s1, libstdc++6" \

@@ -21,7 +21,8 @@ const pageOnly = {
 }
 
 const read = path => readFileSync(path, 'utf8')
-const ask = (...words) => JSON.parse(execFileSync(process.env.SWIFT ?? 'swift', words))
+const [swift, ...swiftWords] = (process.env.SWIFT ?? 'swift').split(' ')
+const ask = (...words) => JSON.parse(execFileSync(swift, [...swiftWords, ...words]))
 const filesIn = path =>
   statSync(path).isDirectory() ? readdirSync(path).sort().flatMap(name => filesIn(`${path}/${name}`)) : [path]
 

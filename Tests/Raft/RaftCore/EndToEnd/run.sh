@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
 # Whether another package can depend on this one by URL and version, and use the library as its page says.
 #
-# usage: run.sh [SWIFT]
+# usage: run.sh [SWIFT...]
 set -euo pipefail
-swift=${1:-swift}
 root=$(cd "${0%/*}/../../../.." && pwd)
 directory=$(mktemp -d)
 trap 'rm -rf "$directory"' EXIT
@@ -26,6 +25,6 @@ page="$directory/raft-tui/assets/docs/library.md"
 sed -n '/^```swift$/,/^```$/p' "$page" | grep -v '^```' >Sources/counter/main.swift
 # Each module in one compiler run, without an index and debug information, because the build is used once.
 once=(--quiet --disable-index-store -debug-info-format none -Xswiftc -wmo -Xswiftc -num-threads -Xswiftc 1)
-"$swift" run "${once[@]}" counter | tee counters
+"${@:-swift}" run "${once[@]}" counter | tee counters
 diff counters <(awk '/^It prints:$/ { found = 1 } found && /^```$/ { fence++; next } found && fence == 1' "$page")
 echo "ok: the example of RaftCore prints what its page says"
