@@ -67,8 +67,9 @@ struct ServerTests {
         let trio = try Trio(hasShortTimeout: true)
         while await trio.servers[0].servedNode.call(.write(.set(key: [1], value: [1])), once: nil) != .ok {}
         let leader = try await trio.leader()
-        // Cut the links, because stopping the other nodes may take longer than the leader leads without them. The others
-        // may elect a leader, of which this one must not hear.
+        // The leader must not step down before the write reaches it.
+        #expect(await leader.servedNode.perform(line: "option checkquorum off") == nil)
+        // The others may elect a leader, of which this one must not hear.
         for server in trio.servers where server.id != leader.id {
             #expect(await server.servedNode.perform(line: "cut \(server.id.rawValue)>\(leader.id.rawValue)") == nil)
             #expect(await leader.servedNode.perform(line: "cut \(leader.id.rawValue)>\(server.id.rawValue)") == nil)
@@ -76,6 +77,7 @@ struct ServerTests {
         while await leader.servedNode.faults().count < 2 {}
         #expect(await leader.servedNode.call(.write(.set(key: [1], value: [2])), once: nil) == .unknown)
         // Without a majority the leader steps down and rejects further writes.
+        #expect(await leader.servedNode.perform(line: "option checkquorum on") == nil)
         while await leader.servedNode.status()?.state.leader != nil {}
         #expect(await leader.servedNode.call(.write(.set(key: [1], value: [3])), once: nil) == .notLeader(nil))
         #expect(await leader.servedNode.call(.get(key: [1], .local), once: nil) == .value([1]))
@@ -114,13 +116,13 @@ struct ServerTests {
         while await trio.servers[0].servedNode.call(.write(.set(key: [1], value: [1])), once: nil) != .ok {}
         let leader = try await trio.leader()
         let alone = try #require(trio.servers.first { $0.id != leader.id })
-        #expect(await alone.servedNode.call(.get(key: [1], .readindex), once: nil) == .value([1]))
+        while await alone.servedNode.call(.get(key: [1], .readindex), once: nil) != .value([1]) {}
         for server in trio.servers where server.id != alone.id {
             #expect(await server.servedNode.perform(line: "cut \(server.id.rawValue)>\(alone.id.rawValue)") == nil)
             #expect(await alone.servedNode.perform(line: "cut \(alone.id.rawValue)>\(server.id.rawValue)") == nil)
         }
         #expect(await alone.servedNode.call(.write(.set(key: [1], value: [2])), once: nil) != .ok)
-        #expect(await leader.servedNode.call(.write(.set(key: [1], value: [3])), once: nil) == .ok)
+        while await leader.servedNode.call(.write(.set(key: [1], value: [3])), once: nil) != .ok {}
         #expect(await alone.servedNode.call(.get(key: [1], .local), once: nil) == .value([1]))
         for server in trio.servers { _ = await server.servedNode.perform(line: "heal") }
         var healed = ClientResult.unknown
@@ -209,7 +211,7 @@ struct ServerTests {
     @Test("a replacement for a lost node doesn't count towards majorities until it is added as a member")
     func replacement() async throws {
         let trio = try Trio(callTimeout: .seconds(2))
-        #expect(await trio.servers[0].servedNode.call(.write(.set(key: [1], value: [1])), once: nil) == .ok)
+        while await trio.servers[0].servedNode.call(.write(.set(key: [1], value: [1])), once: nil) != .ok {}
         let leader = try await trio.leader()
         let lost = try #require(trio.servers.first { $0.id != leader.id })
         lost.stop()

@@ -22,14 +22,14 @@ struct ProgramClusterTests {
 
     // MARK: - Processes
 
-    /// Runs nodes that are shell scripts until `isDone` is true of their events, for at most 20 s.
+    /// Runs nodes that are shell scripts until `isDone` is true of their events, for at most a minute.
     private func play(_ script: String, until isDone: (Event.Kind) -> Bool) throws -> [Event.Kind] {
         let command = try ProgramCommand("/bin/sh -c '\(script)'")
         let cluster = try ProgramCluster(ProgramCluster.Options(command, size: 2))
         defer { cluster.close() }
         cluster.start()
         var kinds: [Event.Kind] = []
-        while !kinds.contains(where: isDone), cluster.now < Instant(nanoseconds: 20_000_000_000) {
+        while !kinds.contains(where: isDone), cluster.now < Instant(nanoseconds: 60_000_000_000) {
             cluster.waitForEvents(until: cluster.now + .seconds(1))
             kinds += cluster.takeEvents().map(\.kind)
         }

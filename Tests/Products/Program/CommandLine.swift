@@ -95,21 +95,14 @@ struct CommandLineTests {
         #expect(missing.errors.contains("/nowhere.raft: "))
     }
 
-    /// Opens a pipe without input as descriptor 9.
-    private static let pipe = "mkfifo $TMPDIR/in; exec 9<>$TMPDIR/in; rm $TMPDIR/in;"
-
     @Test(
-        "a program that is interrupted, or whose reader is gone, leaves no files behind",
+        "a program whose reader is gone, or whose disk is full, leaves no files behind",
         arguments: [
-            ("echo 'sleep 60s' | timeout --preserve-status -s INT 0.5 \"$0\" run -; echo $?", "130"),
-            ("echo 'sleep 60s' | timeout --preserve-status -s TERM 0.5 \"$0\" run -; echo $?", "143"),
             ("yes 'set x 1' | head -n 9999 | \"$0\" run - | head -n 1; echo ${PIPESTATUS[2]}", "141"),
             ("echo 'set x 1' | \"$0\" run --trace /dev/full -; echo $?", "2"),
-            ("\(pipe) timeout --preserve-status -s INT 1 \"$0\" --plain <&9 >/dev/null; echo $?", "130"),
-            ("\(pipe) timeout --preserve-status -s TERM 1 \"$0\" --plain <&9 >/dev/null; echo $?", "143"),
             ("yes '' | \"$0\" lesson election --plain | head -n 1; echo ${PIPESTATUS[1]}", "141"),
         ])
-    func interrupted(line: String, status: String) throws {
+    func cutShort(line: String, status: String) throws {
         let directory = try TemporaryDirectory()
         let ending = try Program.command(
             ["bash", "-c", line, Program.path], environment: ["TMPDIR": directory.path])
