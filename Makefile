@@ -60,7 +60,8 @@ build: $(BINARY) $(NODE_CLOCK) ## build the program, .build/release/raft-tui
 
 # The program is as old as the beginning of its build: what is edited meanwhile is newer.
 $(BINARY): Package.swift $(shell find Sources -type f -not -path 'Sources/Products/WebPage/*') | setup
-	@[ -e $@ ] || echo "The first build takes about 7 minutes on two cores, and needs the network."
+	@[ -d .build/checkouts/swift-nio ] || { echo "fetching Swift packages from the network ..."; $(SWIFT) package resolve; }
+	@[ -e $@ ] || echo "The first build takes about 7 minutes on two cores. The counter's total grows as it goes."
 	@Sources/System/CTexts/generate.sh
 	@mkdir -p .build; touch .build/begun
 	@$(BUILD) raft-tui
@@ -185,6 +186,7 @@ TEST_PROGRAM = $(if $(NODE_CLOCK),.build/release/raft-tuiPackageTests.xctest --t
 VALUE_TESTS = Tests/Tools/processes.py --jobs 2 --by-module --filter '$(VALUES)' -- $(TEST_PROGRAM)
 
 test: build-tests ## run the tests
+	@echo "The tests take about 4 minutes on two cores. The longest ones start first."
 	@Tests/Tools/run.sh "processes=Tests/Tools/processes.py --jobs 4 --skip '$(VALUES)|$(MORE)' -- $(TEST_PROGRAM)" \
 		"values=$(VALUE_TESTS)" "simulations=Tests/Clusters/RaftSimulator/EndToEnd/all.sh $(BINARY)" \
 		"nodes=Tests/Integrations/ProgramCluster/EndToEnd/run.sh $(BINARY)" "logs=Tests/Integrations/EtcdLogs/EndToEnd/run.sh $(BINARY)"
@@ -224,6 +226,7 @@ goldens: build-tests ## update the expected screens, and the tables in the guide
 		"logs=Tests/Integrations/EtcdLogs/EndToEnd/run.sh $(BINARY)"
 
 build-tests: build setup-test
+	@[ -e .build/release/raft-tuiPackageTests.xctest ] || echo "Building the tests takes about 3 minutes on two cores."
 	@$(BUILD) raft-tuiPackageTests
 
 install: $(BUILT) $(NODE_CLOCK) ## install the program, its manual page and completions, below PREFIX=/usr/local

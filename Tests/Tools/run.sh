@@ -11,13 +11,21 @@ mkdir -p "$logs"
 passed_line='^✔ Test ("|[A-Za-z]+\()|^\| `|, all (safe|passed);|^ok: '
 failed_line='^✘ Test ("|[A-Za-z]+\().* failed after |^NOT FOUND|^FAILED: '
 
+# run_part NAME COMMAND: runs a part, and notes the second in which it ends.
+run_part() {
+    bash -c "$2"
+    local status=$?
+    echo $SECONDS >"$logs/$1.seconds"
+    return $status
+}
+
 names=() processes=()
 # Each part is a process group of its own, which ends with this script.
 set -m
 trap 'for process in "${processes[@]}"; do kill -- "-$process" 2>/dev/null; done; exit 130' HUP INT QUIT TERM
 for part in "$@"; do
     names+=("${part%%=*}")
-    bash -c "${part#*=}" >"$logs/${part%%=*}.log" 2>&1 </dev/null &
+    run_part "${part%%=*}" "${part#*=}" >"$logs/${part%%=*}.log" 2>&1 </dev/null &
     processes+=($!)
 done
 # With job control, Ctrl-C would reach only the command that runs at that moment.
@@ -25,13 +33,13 @@ set +m
 echo "running: ${names[*]}"
 
 count() { grep -aEc "$1" "$log"; }
-time_text() { printf '%d min %02d s' $((SECONDS / 60)) $((SECONDS % 60)); }
+time_text() { printf '%d min %02d s' $(($1 / 60)) $(($1 % 60)); }
 
 passed=0 failed=0 status=0
 for index in "${!names[@]}"; do
     name=${names[index]} log=$logs/${names[index]}.log result=0
     while [ -t 1 ] && kill -0 "${processes[index]}" 2>/dev/null; do
-        printf '\r%s: %d passed, %s ' "$name" "$(count "$passed_line")" "$(time_text)"
+        printf '\r%s: %d passed, %s ' "$name" "$(count "$passed_line")" "$(time_text $SECONDS)"
         sleep 1
     done
     wait "${processes[index]}" || result=$?
@@ -43,7 +51,7 @@ for index in "${!names[@]}"; do
     [ "$result" -ne 0 ] || [ "$good" -gt 0 ] || good=1
     [ "$result" -eq 0 ] || [ "$bad" -gt 0 ] || bad=1
     [ -t 1 ] && printf '\r'
-    echo "$name: $good passed, $bad failed, $(time_text)"
+    echo "$name: $good passed, $bad failed, $(time_text "$(cat "$logs/$name.seconds" || echo $SECONDS)")"
     passed=$((passed + good)) failed=$((failed + bad))
     [ "$bad" -eq 0 ] && continue
     status=1
