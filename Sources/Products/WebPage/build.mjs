@@ -78,7 +78,7 @@ const swiftOptions = [
 ]
 const strictness = process.env.RAFT_TUI_STRICT === '1' ? ['-Werror'] : []
 // With less inlining into long functions, and without passes over loops, the build takes a quarter less time. The program is
-// 5 % smaller, and up to 5 % slower. These options are internal, so a compiler gets only those that it knows.
+// 5 % smaller, and about 4 % slower. These options are internal, so a compiler gets only those that it knows.
 const lessWork = [
   '-sil-inline-overall-caller-block-limit=40', '-enable-loop-arc=false',
   '-sil-disable-pass=loop-invariant-code-motion,bcopts,cowarray-opt',
