@@ -18,8 +18,8 @@ BUILD = $(LARGE_PAGES) $(SWIFT) build $(RELEASE) --product
 # Warnings are errors in the checkout of a contributor: whoever has used one of these targets. It stays so until make
 # clean, because a change means a new build.
 STRICT := .build/strict
-CONTRIBUTING := $(filter check check-format format goldens test-more,$(MAKECMDGOALS))
-ifneq ($(wildcard $(STRICT))$(if $(CONTRIBUTING),$(shell mkdir -p .build; touch $(STRICT); echo yes)),)
+CONTRIBUTING := check check-format format goldens test-more
+ifneq ($(wildcard $(STRICT))$(filter $(CONTRIBUTING),$(MAKECMDGOALS)),)
 export RAFT_TUI_STRICT := 1
 endif
 # Where Debian puts the sources of Go packages.
@@ -191,7 +191,7 @@ test: build-tests ## run the tests
 		"values=$(VALUE_TESTS)" "simulations=Tests/Clusters/RaftSimulator/EndToEnd/all.sh $(BINARY)" \
 		"nodes=Tests/Integrations/ProgramCluster/EndToEnd/run.sh $(BINARY)" "logs=Tests/Integrations/EtcdLogs/EndToEnd/run.sh $(BINARY)"
 
-check: build-tests ## run the quick tests: everything without sockets and terminals
+check: $(STRICT) build-tests ## run the quick tests: everything without sockets and terminals
 	@Tests/Tools/run.sh "values=$(VALUE_TESTS)"
 
 LONG_TESTS = "long=Tests/Tools/processes.py --jobs 2 --filter '$(MORE)' -- $(TEST_PROGRAM)" \
@@ -206,7 +206,7 @@ PAGE_TESTS = "page=nice -n 10 node Tests/Products/WebPage/program.mjs $(BINARY)"
 # A release builds its page once, and tests that one on each kind of machine.
 TESTED_PAGE := $(if $(PAGE_IS_BUILT),setup-page,page)
 
-test-more: build-tests setup-more $(TESTED_PAGE) ## run what `make test` leaves out: the long tests, and those of the page
+test-more: $(STRICT) build-tests setup-more $(TESTED_PAGE) ## run what `make test` leaves out: the long tests, and those of the page
 	@Tests/Tools/run.sh $(LONG_TESTS) $(PAGE_TESTS)
 
 test-long: build-tests setup-etcd setup-languages $(ETCD_3_5) $(APPLE) ## run the long tests, with etcd and Go
@@ -221,9 +221,12 @@ test-mac: build-tests $(APPLE) ## check on Linux that the code compiles with App
 test-page: build setup-test setup-browser setup-webkit $(TESTED_PAGE) ## test raft-tui.html in node, Chromium and WebKit
 	@Tests/Tools/run.sh $(PAGE_TESTS)
 
-goldens: build-tests ## update the expected screens, and the tables in the guides: check the difference
+goldens: $(STRICT) build-tests ## update the expected screens, and the tables in the guides: check the difference
 	@UPDATE_GOLDENS=1 Tests/Tools/run.sh "screens=$(TEST) --filter 'DashboardTests|DocumentationTests'" \
 		"logs=Tests/Integrations/EtcdLogs/EndToEnd/run.sh $(BINARY)"
+
+$(STRICT):
+	@mkdir -p $(@D); touch $@
 
 build-tests: build setup-test
 	@[ -e .build/release/raft-tuiPackageTests.xctest ] || echo "Building the tests takes about 3 minutes on two cores."
@@ -276,10 +279,10 @@ dist: setup-dist ## make a .tar.gz and a .deb in .build/dist, for machines witho
 	dpkg-deb --root-owner-group --build deb . >/dev/null; rm -r deb; \
 	echo "these need glibc $$libc or later, and libstdc++ 6:"; ls -sh1 *.tar.gz *.deb
 
-format: ## format the code
+format: $(STRICT) ## format the code
 	@$(SWIFT) format --in-place --recursive Sources Tests Package.swift
 
-check-format: ## check the format of the code
+check-format: $(STRICT) ## check the format of the code
 	@$(SWIFT) format lint --recursive --strict Sources Tests Package.swift
 
 bench: build ## measure the start, a failover, writes, what the dashboard costs, and the audit
