@@ -50,6 +50,17 @@ struct LessonsOnBoth {
         }
     }
 
+    @Test("a lesson passes if its player is late, as on a busy machine", arguments: lessons)
+    func late(lesson: Lesson) throws {
+        let script = try lesson.script()
+        for seed in Effort.rounds(2, thorough: 20) {
+            let cluster = SimulatedCluster(.init(nodes: script.nodes ?? LiveCluster.defaultSize, seed: seed))
+            var random = Generator(seed: seed)
+            let performance = Performance(of: script, on: cluster) { .milliseconds(random.below(3) == 0 ? 0 : 20) }
+            check(lesson, performance, " with a late player, seed \(seed)")
+        }
+    }
+
     /// Checks that the lesson passes, that no command in it is rejected, and that everything it waits for happens.
     private func check(_ lesson: Lesson, _ performance: Performance, _ circumstances: String = "") {
         performance.check(lesson.name + circumstances)

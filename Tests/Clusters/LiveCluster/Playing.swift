@@ -1,5 +1,6 @@
 import ClusterControl
 import Explanations
+import RaftCore
 import RaftEvents
 import Script
 import Testing
@@ -12,10 +13,21 @@ struct Performance {
     var lines: [String]
 
     /// Plays `script` on `cluster`.
-    init(of script: Script, on cluster: any Cluster) {
+    ///
+    /// - Parameter delay: Returns how long the cluster goes on before the player sees the next events.
+    init(of script: Script, on cluster: any Cluster, lateBy delay: () -> Interval = { .zero }) {
         var player = Player(script)
         var (all, output) = ([Event](), [String]())
-        outcome = cluster.run { events in
+        outcome = cluster.run { first in
+            var events = first
+            let end = cluster.now + delay()
+            // Watched nodes wait for the player.
+            while cluster.now < end, player.clusterState.rate > 0, !events.contains(where: \.stopsClock),
+                !cluster.isWatched
+            {
+                cluster.waitForEvents(until: end)
+                events += cluster.takeEvents()
+            }
             all += events
             player.handle(events)
             let step = player.advance(on: cluster)
@@ -49,4 +61,8 @@ struct Performance {
             }
         }
     }
+}
+
+extension Event {
+    fileprivate var stopsClock: Bool { if case .clock(rate: 0) = kind { true } else { false } }
 }
