@@ -101,7 +101,7 @@ extension LiveCluster {
         stepping = nil
         stopAll(.wipe)
         dropJoined()
-        clock = ClusterClock(rate: planner.isFrozen ? 0 : planner.speed, from: clock.now)
+        clock = clock.changed(toRate: planner.isFrozen ? 0 : planner.speed)
         events.emit(beginning, at: clock.now)
         for (index, clients) in allClients.enumerated() {
             clients.eventLoop.execute { [clock] in

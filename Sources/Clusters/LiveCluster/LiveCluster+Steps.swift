@@ -52,7 +52,7 @@ extension LiveCluster {
     ///
     /// - Returns: A query for what is active after that.
     private func move(to moment: Instant, for due: Due?) -> ActivityQuery {
-        clock = ClusterClock(rate: 0, from: max(clock.now, moment))
+        clock = clock.moved(to: max(clock.now, moment))
         if let due { events.emit([.stepped(due.event)], at: clock.now) }
         var adoptions = hosts.values.map { $0.order { [clock] in $0.adopt(clock) } }
         adoptions.append(clients.eventLoop.submit { [clients, clock] in clients.value.adopt(clock) })

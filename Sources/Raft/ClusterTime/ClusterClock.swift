@@ -75,10 +75,15 @@ package struct ClusterClock: Sendable {
         ClusterClock(rate: rate, from: now, source: source)
     }
 
+    /// Returns a clock with the same rate and source that continues from `moment`.
+    package func moved(to moment: Instant) -> ClusterClock {
+        ClusterClock(rate: rate, from: moment, source: source)
+    }
+
     /// Returns the nanoseconds of real time until `moment`, at most a year: zero if it is past, `nil` if the clock is
-    /// frozen.
+    /// frozen, or won't get there by itself because it is simulated.
     package func realDelay(until moment: Instant) -> Int64? {
-        guard rate > 0 else { return nil }
+        guard rate > 0, source != .simulation || moment <= now else { return nil }
         let delay = (Double((moment - now).nanoseconds) / rate).rounded(.up)
         return Int64(min(max(0, delay), ClusterClock.year))
     }

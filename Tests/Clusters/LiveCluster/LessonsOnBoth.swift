@@ -24,7 +24,7 @@ struct LessonsOnBoth {
     @Test("a lesson passes on real nodes", arguments: lessons)
     func live(lesson: Lesson) throws {
         let script = try lesson.script()
-        let cluster = try LiveCluster(.init(nodes: script.nodes))
+        let cluster = try LockstepCluster(nodes: script.nodes)
         defer { cluster.close() }
         check(lesson, Performance(of: script, on: cluster))
     }

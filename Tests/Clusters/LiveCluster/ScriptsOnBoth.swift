@@ -4,7 +4,7 @@ import RaftSimulator
 import Script
 import Testing
 
-/// The test scripts, played on real nodes (TCP on 127.0.0.1, files, threads and real time) and in simulated worlds.
+/// The test scripts, played on real nodes (TCP on 127.0.0.1, files and threads) and in simulated worlds.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct ScriptsOnBoth {
     @Test("there are scripts to play")
@@ -13,7 +13,7 @@ struct ScriptsOnBoth {
     @Test("a script passes on real nodes", arguments: TestScripts.names)
     func live(name: String) throws {
         let script = try script(named: name)
-        let cluster = try LiveCluster(.init(nodes: script.nodes))
+        let cluster = try LockstepCluster(nodes: script.nodes)
         defer { cluster.close() }
         Performance(of: script, on: cluster).check(name)
     }
