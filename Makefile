@@ -194,7 +194,8 @@ test: build-tests ## run the tests
 check: $(STRICT) build-tests ## run the quick tests: everything without sockets and terminals
 	@Tests/Tools/run.sh "values=$(VALUE_TESTS)"
 
-LONG_TESTS = "long=Tests/Tools/processes.py --jobs 2 --filter '$(MORE)' -- $(TEST_PROGRAM)" \
+# `long` runs one suite at a time, because the large transfers would stall the disks of etcd's members.
+LONG_TESTS = "long=Tests/Tools/processes.py --jobs 1 --filter '$(MORE)' -- $(TEST_PROGRAM)" \
 	"etcd=Tests/Integrations/EtcdCluster/EndToEnd/all.sh $(BINARY) $$(command -v etcd) $(ETCD_3_5)" "go=Tests/Integrations/GoLab/EndToEnd/run.sh $(BINARY)" \
 	"exams=Tests/Integrations/ProgramCluster/EndToEnd/run.sh $(BINARY) exams" "package=nice -n 10 Tests/Raft/RaftCore/EndToEnd/run.sh $(SWIFT)" \
 	"worlds=nice -n 10 Tests/Clusters/RaftSimulator/EndToEnd/small-worlds.sh $(BINARY) largest" \

@@ -9,7 +9,9 @@ struct EtcdLessons {
     @Test("a lesson on etcd can be presented by remote control in a small terminal", arguments: Lesson.onEtcd)
     func presented(lesson: Lesson) throws {
         let tmux = try Tmux(columns: 80, rows: 24)
-        try tmux.shell("\(Program.path) lesson \(lesson.name) --on etcd")
+        // etcd's clock can't be simulated. Where a lesson needs its timers, they are slow enough for a busy machine.
+        let holdsTimers = lesson.text.contains("hold-timer")
+        try tmux.shell("\(Program.path) lesson \(lesson.name) --on etcd \(holdsTimers ? "" : "--speed 0.04")")
         #expect(try LessonsInTmux().present(tmux) >= (try lesson.script()).slideCount)
     }
 
