@@ -14,6 +14,8 @@ final class EtcdDirectory: Sendable {
     private let scratch: ScratchDirectory?
     /// The cluster as it was when the directory was opened.
     let plan: EtcdPlan
+    /// Keeps other clusters away from the plan's ports.
+    private let ports: Ports
     /// The members whose data is missing, while other members still have data.
     let lost: NodeSet
     /// The lock that keeps out a second dashboard. A temporary directory needs none.
@@ -27,8 +29,8 @@ final class EtcdDirectory: Sendable {
     ///
     /// - Parameters:
     ///   - size: The number of members; `nil` for as many as the directory has, or 3 in a new one.
-    ///   - ports: The range in which a new cluster gets its ports.
-    init(path: String?, size: Int?, ports: Range<Int> = Ports.defaultRange) throws(EtcdFailure) {
+    ///   - range: The range in which a new cluster gets its ports.
+    init(path: String?, size: Int?, range: Range<Int> = Ports.defaultRange) throws(EtcdFailure) {
         if let path {
             (self.path, scratch) = (path, nil)
             let disk: DirectoryDisk
@@ -40,7 +42,13 @@ final class EtcdDirectory: Sendable {
                 throw EtcdFailure(error.description)
             }
             self.disk = Mutex(disk)
-            plan = try names.isEmpty ? EtcdPlan(size: size, ports: ports) : EtcdDirectory.keptPlan(in: path, size: size)
+            if names.isEmpty {
+                ports = try Ports.free(in: range)
+                plan = try EtcdPlan(size: size, ports: ports)
+            } else {
+                plan = try EtcdDirectory.keptPlan(in: path, size: size)
+                ports = try EtcdDirectory.reservePorts(of: plan, in: path)
+            }
             let new = plan.members.filter { !names.contains("\($0)") }
             lost = new.count < plan.members.count ? NodeSet(new) : []
             try EtcdDirectory.checkRoom(for: new.count, in: path)
@@ -48,6 +56,7 @@ final class EtcdDirectory: Sendable {
         } else {
             disk = Mutex(nil)
             lost = []
+            ports = try Ports.free(in: range)
             plan = try EtcdPlan(size: size, ports: ports)
             try EtcdDirectory.checkRoom(for: plan.members.count, in: "/var/tmp")
             let made: ScratchDirectory
@@ -75,13 +84,21 @@ final class EtcdDirectory: Sendable {
         if let size, size != plan.members.count {
             throw EtcdFailure("\(path) has a cluster of \(plan.members.count) members, not \(size): choose another")
         }
+        return plan
+    }
+
+    /// Reserves the ports that are stored in the members' data.
+    private static func reservePorts(of plan: EtcdPlan, in path: String) throws(EtcdFailure) -> Ports {
+        guard let ports = Ports(from: plan.port) else {
+            throw EtcdFailure("another cluster has the ports from \(plan.port) on, which \(path) needs: end it first")
+        }
         for node in plan.members {
             let taken = plan.member(node).ports.first { !Ports.isFree($0) }
             if let taken {
                 throw EtcdFailure("port \(taken) is in use, but \(node) in \(path) needs it: free the port")
             }
         }
-        return plan
+        return ports
     }
 
     private static func checkRoom(for members: Int, in path: String) throws(EtcdFailure) {

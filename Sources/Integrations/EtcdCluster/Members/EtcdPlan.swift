@@ -13,17 +13,16 @@ struct EtcdPlan: Hashable, Sendable, Codable {
     /// All nodes that a cluster can have. Each has its own ports.
     static let nodes = (1...9).map { NodeID($0) }
 
-    /// A new cluster on free ports.
+    /// A new cluster.
     ///
     /// - Parameter size: The number of members; `nil` for 3.
-    init(size: Int?, ports: Range<Int>) throws(EtcdFailure) {
+    init(size: Int?, ports: Ports) throws(EtcdFailure) {
         let size = size ?? 3
         guard 1...EtcdPlan.nodes.count ~= size else {
             throw EtcdFailure("an etcd cluster has 1 to 9 members, not \(size)")
         }
-        guard let port = Ports.free(in: ports) else { throw EtcdFailure("no free ports from \(ports.lowerBound) on") }
-        self.init(
-            port: port, token: "raft-tui-\(UInt32.random(in: 0...(.max)))", members: Array(EtcdPlan.nodes[..<size]))
+        let token = "raft-tui-\(UInt32.random(in: 0...(.max)))"
+        self.init(port: ports.first, token: token, members: Array(EtcdPlan.nodes[..<size]))
     }
 
     init(port: Int, token: String, members: [NodeID]) {

@@ -73,6 +73,18 @@ import Testing
         #expect(throws: EtcdFailure.self) { try self.open() }
     }
 
+    @Test("no other cluster gets a cluster's ports, even while none of its members runs") func reserved() throws {
+        let other = try TemporaryDirectory()
+        let first = try open()
+        let range = first.plan.port..<first.plan.port + 100
+        let new = #expect(throws: EtcdFailure.self) { try EtcdDirectory(path: other.path, size: nil, range: range) }
+        #expect(new?.description == "no free ports from \(first.plan.port) on")
+        try FileManager.default.copyItem(atPath: path + "/cluster.json", toPath: other.path + "/cluster.json")
+        let kept = #expect(throws: EtcdFailure.self) { try EtcdDirectory(path: other.path, size: nil) }
+        #expect(kept?.description.hasPrefix("another cluster has the ports from \(first.plan.port) on") == true)
+        withExtendedLifetime(first) {}
+    }
+
     @Test("the error for a port in use names the port") func takenPort() throws {
         let port = try open().plan.member(NodeID(2)).advertisedPort
         let other = try TestSocket.listener(port: port)
