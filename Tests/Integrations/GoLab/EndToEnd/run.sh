@@ -29,13 +29,13 @@ expect() {
 }
 
 expect "a lab without a mistake" 0 "TestElection: no rule broken.*the test passed" "$binary" go test -run 'Election|Three'
-expect "the tests' own output" 0 "ok  	lab/raft" "$binary" go test -run Election
+expect "the tests' own output" 0 "ok  	lab/raft" "$binary" go test -run 'TwoCandidates|OldLog'
 expect "a failed test keeps its status and its trace" 1 "raft-tui replay .*/TestThatFails.jsonl" \
     "$binary" go test -run Fails
 export MISTAKE=two-votes
-expect "two votes in a term, which the test doesn't notice" 1 "TestElection: BROKEN" "$binary" go test -run Election
-expect "the rule that was broken" 1 "A node votes once per term" "$binary" go test -run Election
-expect "the kept trace is a trace" 1 "^promise  BROKEN" "$binary" check "$(ls "$TMPDIR"/raft-tui-go-*/TestElection.jsonl | tail -n 1)"
+expect "two votes in a term, which the test doesn't notice" 1 "TestTwoCandidates: BROKEN" "$binary" go test -run Two
+expect "the rule that was broken" 1 "A node votes once per term" "$binary" go test -run Two
+expect "the kept trace is a trace" 1 "^promise  BROKEN" "$binary" check "$(ls "$TMPDIR"/raft-tui-go-*/TestTwoCandidates.jsonl | tail -n 1)"
 MISTAKE=older-log expect "a vote for an older log" 1 "doesn't vote for a candidate with an older log" \
     "$binary" go test -run OldLog
 MISTAKE=early-commit expect "a commit without copies" 1 "no follower had acknowledged it" "$binary" go test -run OldLog
@@ -52,7 +52,7 @@ cd "$copy/raft"
 expect "a lab that can't be built" "[12]" "failed before any test started" "$binary" go test -run Election
 cp "$lab/raft/raft.go" "$copy/raft/raft.go"
 cp "$lab/../../../Released/7f972f3/labrpc.go" "$copy/labrpc/labrpc.go"
-MISTAKE=two-votes expect "a network without processReq" 1 "TestElection: BROKEN" "$binary" go test -run Election
+MISTAKE=two-votes expect "a network without processReq" 1 "TestTwoCandidates: BROKEN" "$binary" go test -run Two
 cp "$lab/labrpc/labrpc.go" "$copy/labrpc/labrpc.go"
 sed -i 's/^package labrpc/package wire/' "$copy/labrpc/labrpc.go"
 sed -i 's/labrpc\./wire./g' "$copy"/raft/*.go

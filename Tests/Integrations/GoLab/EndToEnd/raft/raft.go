@@ -46,10 +46,13 @@ type AppendEntriesReply struct {
 	Success bool
 }
 
-func Make(peers []*labrpc.ClientEnd, me int) *Raft {
+// Make starts a node. One with held timers sends requests only when it is told to.
+func Make(peers []*labrpc.ClientEnd, me int, isHeld bool) *Raft {
 	rf := &Raft{peers: peers, me: me, votedFor: -1}
 	rf.restartTimer()
-	go rf.run()
+	if !isHeld {
+		go rf.run()
+	}
 	return rf
 }
 
@@ -68,6 +71,22 @@ func (rf *Raft) Submit(command int) {
 	}
 }
 
+// Replicate sends the leader's log to the others, and waits for all replies.
+func (rf *Raft) Replicate() {
+	rf.mutex.Lock()
+	replies := rf.sendHeartbeats()
+	rf.mutex.Unlock()
+	replies.Wait()
+}
+
+// Campaign starts an election, and waits for all replies.
+func (rf *Raft) Campaign() {
+	rf.mutex.Lock()
+	replies := rf.campaign()
+	rf.mutex.Unlock()
+	replies.Wait()
+}
+
 func (rf *Raft) Kill() {
 	rf.mutex.Lock()
 	defer rf.mutex.Unlock()
@@ -75,12 +94,7 @@ func (rf *Raft) Kill() {
 }
 
 func (rf *Raft) restartTimer() {
-	spread := 300
-	if os.Getenv("MISTAKE") == "two-votes" {
-		// Several candidates in nearly every term.
-		spread = 5
-	}
-	rf.deadline = time.Now().Add(time.Duration(150+rand.Intn(spread)) * time.Millisecond)
+	rf.deadline = time.Now().Add(time.Duration(150+rand.Intn(300)) * time.Millisecond)
 }
 
 func (rf *Raft) lastTerm() int {
@@ -163,11 +177,14 @@ func (rf *Raft) countCopies() {
 	}
 }
 
-func (rf *Raft) sendHeartbeats() {
+func (rf *Raft) sendHeartbeats() *sync.WaitGroup {
 	rf.countCopies()
+	replies := &sync.WaitGroup{}
 	for peer := range rf.peers {
 		if peer != rf.me {
+			replies.Add(1)
 			go func(peer int, args AppendEntriesArgs) {
+				defer replies.Done()
 				var reply AppendEntriesReply
 				if rf.peers[peer].Call("Raft.AppendEntries", &args, &reply) {
 					rf.mutex.Lock()
@@ -180,15 +197,19 @@ func (rf *Raft) sendHeartbeats() {
 			}(peer, AppendEntriesArgs{Term: rf.term, LeaderId: rf.me, Entries: rf.log, LeaderCommit: rf.commit})
 		}
 	}
+	return replies
 }
 
-func (rf *Raft) campaign() {
+func (rf *Raft) campaign() *sync.WaitGroup {
 	rf.term, rf.votedFor = rf.term+1, rf.me
 	rf.restartTimer()
 	votes := 1
+	replies := &sync.WaitGroup{}
 	for peer := range rf.peers {
 		if peer != rf.me {
+			replies.Add(1)
 			go func(peer int, args RequestVoteArgs) {
+				defer replies.Done()
 				var reply RequestVoteReply
 				if !rf.peers[peer].Call("Raft.RequestVote", &args, &reply) {
 					return
@@ -205,4 +226,5 @@ func (rf *Raft) campaign() {
 			}(peer, RequestVoteArgs{rf.term, rf.me, len(rf.log), rf.lastTerm()})
 		}
 	}
+	return replies
 }

@@ -16,7 +16,7 @@ type cluster struct {
 
 func end(from int, to int) string { return fmt.Sprintf("end-%d-%d", from, to) }
 
-func start(t *testing.T, count int) *cluster {
+func start(t *testing.T, count int, holdsTimers bool) *cluster {
 	c := &cluster{labrpc.MakeNetwork(), make([]*Raft, count), map[int]bool{}}
 	for node := range c.nodes {
 		ends := make([]*labrpc.ClientEnd, count)
@@ -25,7 +25,7 @@ func start(t *testing.T, count int) *cluster {
 			c.network.Connect(end(node, peer), peer)
 			c.network.Enable(end(node, peer), true)
 		}
-		c.nodes[node] = Make(ends, node)
+		c.nodes[node] = Make(ends, node, holdsTimers)
 		c.network.AddServer(node, labrpc.MakeServer(c.nodes[node]))
 	}
 	t.Cleanup(func() {
@@ -56,7 +56,7 @@ func (c *cluster) leaders() (leaders []int) {
 
 // Gives the leader an entry, and removes it again and again.
 func elect(t *testing.T, count int) {
-	c := start(t, count)
+	c := start(t, count, false)
 	for round := 0; round < 6; round++ {
 		time.Sleep(500 * time.Millisecond)
 		for _, leader := range c.leaders() {
@@ -70,20 +70,29 @@ func elect(t *testing.T, count int) {
 func TestElection(t *testing.T)     { elect(t, 5) }
 func TestThreeServers(t *testing.T) { elect(t, 3) }
 
-// A follower misses an entry, and then the leader is gone.
+// The next two tests hold the timers, so that a mistake shows on a machine of any speed.
+
+// Two candidates that can't hear each other ask the third node in the same term.
+func TestTwoCandidates(t *testing.T) {
+	c := start(t, 3, true)
+	c.connect(1, false)
+	c.nodes[0].Campaign()
+	c.connect(0, false)
+	c.connect(1, true)
+	c.nodes[1].Campaign()
+}
+
+// A follower misses an entry, and campaigns when the leader is gone.
 func TestOldLog(t *testing.T) {
-	c := start(t, 3)
-	time.Sleep(500 * time.Millisecond)
-	for _, leader := range c.leaders() {
-		fmt.Println("the leader is server", leader)
-		follower := (leader + 1) % 3
-		c.connect(follower, false)
-		c.nodes[leader].Submit(1)
-		time.Sleep(500 * time.Millisecond)
-		c.connect(leader, false)
-		c.connect(follower, true)
-	}
-	time.Sleep(time.Second)
+	c := start(t, 3, true)
+	c.nodes[0].Campaign()
+	c.nodes[0].Replicate()
+	c.connect(1, false)
+	c.nodes[0].Submit(1)
+	c.nodes[0].Replicate()
+	c.connect(0, false)
+	c.connect(1, true)
+	c.nodes[1].Campaign()
 }
 
 func TestThatFails(t *testing.T) {
