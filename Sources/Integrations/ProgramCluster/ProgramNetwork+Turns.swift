@@ -45,11 +45,11 @@ extension ProgramNetwork {
             guard let next = (alarms + [moment, deadline]).compactMap({ $0 }).min() else {
                 return loop.makeSucceededFuture(false)
             }
-            clock = .simulated(rate: clock.rate, at: max(next, clock.now))
+            clock = clock.moved(to: max(next, clock.now))
             turns?.busyCount = 0
             act(continueWork)
         } else if turns?.busyCount == Turns.freeCount {
-            clock = .simulated(rate: clock.rate, at: clock.now + .milliseconds(1))
+            clock = clock.moved(to: clock.now + .milliseconds(1))
             act(continueWork)
         } else {
             turns?.busyCount += 1
