@@ -178,7 +178,7 @@ $(APPLE):
 # Whatever needs no socket, no terminal and no other process.
 VALUES := BasicsTests|ByteCoding|Canvas|DashboardTests|KeyValueTests|ClusterControl|Explanations|RaftAudit|RaftCore|RaftReplica|RaftSimulator|RaftStorage|RaftEvents|ScriptTests|EtcdLogsTests|GoLabTests|OutsideViewTests|PhonesTests|PictureTests|ScratchTests
 # What takes minutes, or needs more than the program and tmux.
-MORE := EtcdLessons|TransferTests
+MORE := EtcdLessons|ProgramTests.TransferTests
 
 # The tests of the last build, without those of Apple's older library. Only on Linux are they a program.
 TEST = $(SWIFT) test $(RELEASE) --skip-build --disable-xctest

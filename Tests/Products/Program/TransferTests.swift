@@ -58,7 +58,8 @@ struct TransferTests {
 
     @Test("a new node receives a store of 45 MB, even if the leader is killed and the next one has another file")
     func leaderDies() throws {
-        let output = try play("cmp -s n1/snapshot n2/snapshot && echo same; kill -9 ${pids[$leader]}")
+        let output = try play(
+            "cmp -s n1/snapshot n2/snapshot && echo same; until_so find_leader; kill -9 ${pids[$leader]}")
         #expect(output == values, "\(output)")
     }
 }

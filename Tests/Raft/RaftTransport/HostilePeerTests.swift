@@ -88,16 +88,18 @@ struct HostilePeerTests {
         let entry = Entry(term: Term(1), payload: .command([UInt8](repeating: 7, count: 1 << 20)))
         let append = AppendEntries(previous: .zero, entries: [entry], commit: .zero, round: .zero)
         let message = Message(from: n1, incarnation: .first, to: n2, term: Term(1), body: .append(append))
-        var (sent, last) = (0, ContinuousClock.now)
-        while sent < 200, .now - last < .seconds(1) {
+        var sent = 0
+        var fullSince: ContinuousClock.Instant?
+        // The system goes on taking bytes for a while after the queue was full for the first time.
+        while sent < 200, .now - (fullSince ?? .now) < .seconds(1) {
             let outcome = try one.on { endpoint in
                 defer { endpoint.flush() }
                 return endpoint.send(message, number: 1, wantsHandled: false)
             }
             switch outcome {
-            case .sent: (sent, last) = (sent + 1, .now)
-            case .unreachable: last = .now
-            case .full: break
+            case .sent: (sent, fullSince) = (sent + 1, nil)
+            case .unreachable: fullSince = nil
+            case .full: fullSince = fullSince ?? .now
             }
         }
         #expect(sent < 60, "some sixteen megabytes, and what the system keeps")
