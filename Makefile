@@ -194,16 +194,19 @@ test: build-tests ## run the tests
 check: $(STRICT) build-tests ## run the quick tests: everything without sockets and terminals
 	@Tests/Tools/run.sh "values=$(VALUE_TESTS)"
 
-# `long` runs one suite at a time, because the large transfers would stall the disks of etcd's members.
-LONG_TESTS = "long=Tests/Tools/processes.py --jobs 1 --filter '$(MORE)' -- $(TEST_PROGRAM)" \
-	"etcd=Tests/Integrations/EtcdCluster/EndToEnd/all.sh $(BINARY) $$(command -v etcd) $(ETCD_3_5)" "go=Tests/Integrations/GoLab/EndToEnd/run.sh $(BINARY)" \
-	"exams=Tests/Integrations/ProgramCluster/EndToEnd/run.sh $(BINARY) exams" "package=nice -n 10 Tests/Raft/RaftCore/EndToEnd/run.sh $(SWIFT)" \
+# Parts in real time take turns, so that two cores keep up with their timers. Those that only compute get the time that is
+# left. `long` runs one suite at a time, and after `etcd`: its large transfers would stall the disks of etcd's members.
+LONG_TESTS = "etcd=Tests/Integrations/EtcdCluster/EndToEnd/all.sh $(BINARY) $$(command -v etcd) $(ETCD_3_5)" \
+	then "long=Tests/Tools/processes.py --jobs 1 --filter '$(MORE)' -- $(TEST_PROGRAM)" \
+	"go=nice -n 10 Tests/Integrations/GoLab/EndToEnd/run.sh $(BINARY)" \
+	"exams=nice -n 5 Tests/Integrations/ProgramCluster/EndToEnd/run.sh $(BINARY) exams" \
+	"package=nice -n 10 Tests/Raft/RaftCore/EndToEnd/run.sh $(SWIFT)" \
 	"worlds=nice -n 10 Tests/Clusters/RaftSimulator/EndToEnd/small-worlds.sh $(BINARY) largest" \
 	$(if $(NODE_CLOCK),"mac=nice -n 10 Tests/Tools/Mac/typecheck.py $(APPLE)")
 PAGE_TESTS = "page=nice -n 10 node Tests/Products/WebPage/program.mjs $(BINARY)" \
 	"browser=node Tests/Products/WebPage/browser.mjs $(BINARY) && node Tests/Products/WebPage/audience.mjs $(BINARY)" \
-	"hosts=node Tests/Products/WebPage/hosts.mjs $(BINARY) && xvfb-run -a -s -noreset node Tests/Products/WebPage/webkit.mjs" \
-	"phones=node Tests/Products/WebPage/phones.mjs $(BINARY)"
+	then "phones=node Tests/Products/WebPage/phones.mjs $(BINARY)" \
+	then "hosts=node Tests/Products/WebPage/hosts.mjs $(BINARY) && xvfb-run -a -s -noreset node Tests/Products/WebPage/webkit.mjs"
 # A release builds its page once, and tests that one on each kind of machine.
 TESTED_PAGE := $(if $(PAGE_IS_BUILT),setup-page,page)
 

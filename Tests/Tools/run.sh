@@ -2,7 +2,9 @@
 # Runs the parts of the tests at the same time, because many tests wait. Prints a line when a part ends, what has failed
 # in it, and at the end the counts of all parts. The whole output of each part is in .build/logs.
 #
-# usage: run.sh NAME=COMMAND...
+# usage: run.sh [then] NAME=COMMAND...
+#
+# A part after the word `then` starts when the one before it has ended, even if that has failed.
 set -uo pipefail
 logs=.build/logs
 mkdir -p "$logs"
@@ -11,22 +13,25 @@ mkdir -p "$logs"
 passed_line='^✔ Test ("|[A-Za-z]+\()|^\| `|, all (safe|passed);|^ok: '
 failed_line='^✘ Test ("|[A-Za-z]+\().* failed after |^NOT FOUND|^FAILED: '
 
-# run_part NAME COMMAND: runs a part, and notes the second in which it ends.
+# run_part NAME COMMAND [EARLIER]: runs a part when an earlier one has ended, and notes the second in which it ends.
 run_part() {
+    while [ -n "$3" ] && [ ! -e "$logs/$3.seconds" ]; do sleep 1; done
     bash -c "$2"
     local status=$?
     echo $SECONDS >"$logs/$1.seconds"
     return $status
 }
 
-names=() processes=()
+names=() processes=() name= earlier=
 # Each part is a process group of its own, which ends with this script.
 set -m
 trap 'for process in "${processes[@]}"; do kill -- "-$process" 2>/dev/null; done; exit 130' HUP INT QUIT TERM
 for part in "$@"; do
-    names+=("${part%%=*}")
-    run_part "${part%%=*}" "${part#*=}" >"$logs/${part%%=*}.log" 2>&1 </dev/null &
-    processes+=($!)
+    [ "$part" != then ] || { earlier=$name; continue; }
+    name=${part%%=*}
+    rm -f "$logs/$name.seconds"
+    run_part "$name" "${part#*=}" "$earlier" >"$logs/$name.log" 2>&1 </dev/null &
+    names+=("$name") processes+=($!) earlier=
 done
 # With job control, Ctrl-C would reach only the command that runs at that moment.
 set +m
