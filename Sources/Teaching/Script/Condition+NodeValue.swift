@@ -73,7 +73,8 @@ extension Condition.NodeValue {
         let not = isEqual ? "" : "not "
         return switch self {
         case .log(let terms): "the terms in the log of \(node) are \(not)\(Condition.text(of: terms))"
-        case .vote(let candidate?): "\(node) has \(not)voted for \(candidate)"
+        case .vote(let candidate?):
+            "\(node) has \(not)voted for \(candidate.description == node ? "itself" : candidate.description)"
         case .vote(nil): "\(node) has \(isEqual ? "not " : "")voted"
         case .members(let voters):
             "the voters of \(node) are \(not)\(voters.map { $0.description }.joined(separator: ", "))"
