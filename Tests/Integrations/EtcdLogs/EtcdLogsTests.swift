@@ -126,6 +126,13 @@ struct EtcdLogsTests {
         }
     }
 
+    @Test("a message that would begin inside the one before it is left out")
+    func overlap() {
+        let damaged = "2026-01-02T03:04:09Z slow fdatasync \(Self.ids[3]) [term\t] became leader at term 9"
+        let lines = Self.election.filter { $0.member == 2 }.map { Self.write($0, as: .zap) }
+        #expect(diagnose(["n2.log": lines + [damaged]]).state.latest?.term == 8)
+    }
+
     @Test("lines that are cut, mixed or damaged are handled", arguments: Effort.rounds(10, thorough: 300))
     func damage(seed: UInt64) {
         let written = Form.allCases.flatMap { form in (Self.election + Self.slowDisk).map { Self.write($0, as: form) } }

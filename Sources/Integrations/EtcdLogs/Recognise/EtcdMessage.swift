@@ -23,6 +23,8 @@ struct EtcdMessage {
                     continue
                 }
                 guard let message = MessagePlace(pattern, at: place, in: line) else { continue }
+                // In a damaged line, the ID or the name before a pattern can be part of the message before.
+                guard message.start >= found.last?.end ?? 0 else { continue }
                 // An error quotes other messages. A new message has a time or an object of its own.
                 if let last = found.last?.end,
                     line[last..<message.start].place(of: "{") == nil || line.isError(at: message.start),
