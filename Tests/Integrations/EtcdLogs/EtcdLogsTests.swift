@@ -133,7 +133,7 @@ struct EtcdLogsTests {
         #expect(diagnose(["n2.log": lines + [damaged]]).state.latest?.term == 8)
     }
 
-    @Test("lines that are cut, mixed or damaged are handled", arguments: Effort.rounds(10, thorough: 300))
+    @Test("lines that are cut, mixed or damaged are handled", arguments: Effort.rounds(100, thorough: 2_000))
     func damage(seed: UInt64) {
         let written = Form.allCases.flatMap { form in (Self.election + Self.slowDisk).map { Self.write($0, as: form) } }
         let lines = (written + Pattern.all.map { "Jan 02 03:04:05 \($0.example)" }).map { Array($0.utf8) }
