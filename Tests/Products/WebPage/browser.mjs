@@ -60,6 +60,8 @@ await on(laptop, '', 'a mouse alone begins, writes, kills, revives, partitions, 
   await tab.tapButton('Heal')
   await tab.until("!document.querySelector('.wall')")
   await tab.tapButton('Freeze')
+  // For a moment after the network is cut, the timeline ignores presses: they could be the rest of a double click.
+  await tab.until("$('freeze').textContent === 'Run' && !$('moment').style.pointerEvents")
   const { x, y } = await tab.placeOf("$('moment')")
   for (const [type, shift] of [['mousePressed', 0], ['mouseMoved', -500], ['mouseReleased', -500]]) {
     await tab.call('Input.dispatchMouseEvent', { type, x: x + shift, y, button: 'left', buttons: 1, clickCount: 1 })
