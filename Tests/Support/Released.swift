@@ -6,7 +6,9 @@ package struct Released: Sendable, CustomStringConvertible {
     package let description: String
 
     package static let first = Released(description: "c260ec8")
-    package static let all = [first, Released(description: "7f972f3"), Released(description: "eaea8c3")]
+    /// The version with samples of frames, dialect files and a lesson.
+    package static let fourth = Released(description: "2b6967e")
+    package static let all = [first, Released(description: "7f972f3"), Released(description: "eaea8c3"), fourth]
 
     /// The versions that have links, homework, folders of results and a list of the fields of `why --json`.
     package static let withHomework = Array(all.dropFirst(2))

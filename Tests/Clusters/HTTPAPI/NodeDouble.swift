@@ -118,7 +118,8 @@ final class NodeDouble: ServedNode {
                 peers: [], store: [], storeCount: state.machine.store.count)
             keyframe.halted = state.halted
             return ServedStatus(
-                term: Term(3), state: keyframe, leaderAddress: state.leaderAddress, counters: counters)
+                term: Term(3), state: keyframe, leaderAddress: state.leaderAddress,
+                founding: Founding(rawValue: 0x55), counters: counters)
         }
     }
 

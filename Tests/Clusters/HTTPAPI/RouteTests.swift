@@ -159,6 +159,7 @@ import Testing
                   "applied": 39,
                   "commit": 40,
                   "faults": ["cut 1>2"],
+                  "founding": "2a",
                   "keys": 0,
                   "last": 42,
                   "leader": 1,

@@ -59,6 +59,11 @@ import Testing
         #expect(ending.output.contains("get x → ok 2\n"))
     }
 
+    @Test("a copy of a released version's lesson still passes", arguments: [[], ["--paper"]] as [[String]])
+    func lesson(options: [String]) throws {
+        try Program.run(["run", "--simulated", "\(Released.fourth.directory)/split-vote.raft"] + options)
+    }
+
     @Test("every subcommand and option of a released version is still there", arguments: Released.all)
     func options(version: Released) throws {
         let options = try version.lines("options").map { $0.split(separator: " ").map(String.init) }

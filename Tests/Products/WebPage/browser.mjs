@@ -9,6 +9,7 @@ import { test } from './test.mjs'
 
 const laptop = { width: 1280, height: 720 }, phone = { width: 390, height: 760, isTouch: true }
 const linkTo = script => execFileSync(process.argv[2], ['link', '-', '--page', ''], { input: script, encoding: 'utf8' }).trim()
+const storedBy = (version, name) => Object.entries(JSON.parse(readFileSync(`Tests/Released/${version}/${name}.json`, 'utf8')))
 const browser = startChromium()
 
 const on = (device, link, name, body) => test(name, async () => {
@@ -292,10 +293,22 @@ await on(laptop, execFileSync(process.argv[2], ['link', 'two-down', '--variant',
 
 await on(laptop, '', 'homework that a released version stored in the browser opens with its task', async tab => {
   await tab.sees(/★ LEADER/)
-  for (const [key, script] of Object.entries(JSON.parse(readFileSync('Tests/Released/eaea8c3/homework.json', 'utf8')))) {
+  for (const [key, script] of ['eaea8c3', '2b6967e'].flatMap(version => storedBy(version, 'homework'))) {
     await tab.evaluate(`localStorage.setItem(...${JSON.stringify([key, script])}), visit('${key.split(' ')[1]}')`)
     await tab.until(`$('workText').value === ${JSON.stringify(script)}`)
   }
+})
+
+await on(laptop, '', 'lessons that were finished in a released version are still finished', async tab => {
+  await tab.sees(/★ LEADER/)
+  for (const item of storedBy('2b6967e', 'progress')) await tab.evaluate(`localStorage.setItem(...${JSON.stringify(item)})`)
+  await tab.evaluate('window.isOld = true')
+  await tab.call('Page.navigate', { url: pageAddress })
+  await tab.until('!window.isOld')
+  await tab.tapButton('Learn Raft')
+  await tab.sees(/2 of \d+ finished/)
+  assert.deepEqual(await tab.evaluate('controls.lessons.filter(lesson => lesson.isFinished).map(lesson => lesson.name)'), ['basics', 'election'])
+  await tab.evaluate('localStorage.clear()')
 })
 
 await on(phone, `#v1&script=${'IyMj'.repeat(6000)}`, 'a script that is too large is refused with the limit', async tab => {
