@@ -134,6 +134,7 @@ extension OptionChange: CustomStringConvertible {
         case .checkQuorum(let isOn): "checkquorum \(OnOff.text(of: isOn))"
         case .noop(let isOn): "noop \(OnOff.text(of: isOn))"
         case .lease(let isOn): "lease \(OnOff.text(of: isOn))"
+        case .stayCandidate(let isOn): "stay-candidate \(OnOff.text(of: isOn))"
         case .electionTimeout(let range): "election-timeout \(DurationText.text(of: range))"
         case .heartbeat(let interval): "heartbeat \(DurationText.text(of: interval))"
         case .snapshotEvery(let count): "snapshot-every \(count.map { "\($0)" } ?? "off")"

@@ -121,6 +121,8 @@ package enum OptionChange: Hashable, Sendable {
     case noop(Bool)
     /// A leader answers reads from its lease, without a round trip (thesis §6.4.1).
     case lease(Bool)
+    /// A candidate that a majority has refused stays a candidate (paper, Figure 4).
+    case stayCandidate(Bool)
     /// How long a follower waits for a leader before it starts an election.
     case electionTimeout(ClosedRange<Interval>)
     /// The interval between a leader's heartbeats.
@@ -130,6 +132,11 @@ package enum OptionChange: Hashable, Sendable {
     /// The number of entries that stay in the log although the snapshot covers them.
     case snapshotTrailing(Int)
 
+    /// Returns the changes that lead to the paper's Raft, or back to that of production systems.
+    package static func paperMode(_ isOn: Bool) -> [OptionChange] {
+        [.preVote(!isOn), .checkQuorum(!isOn), .stayCandidate(isOn)]
+    }
+
     /// Applies the change to `settings`.
     package func apply(to settings: inout Settings) {
         switch self {
@@ -137,11 +144,21 @@ package enum OptionChange: Hashable, Sendable {
         case .checkQuorum(let isOn): settings.options.checkQuorum = isOn
         case .noop(let isOn): settings.options.noop = isOn
         case .lease(let isOn): settings.options.lease = isOn
+        case .stayCandidate(let isOn): settings.options.staysCandidate = isOn
         case .electionTimeout(let range): settings.timing.electionTimeout = range
         case .heartbeat(let interval): settings.timing.heartbeat = interval
         case .snapshotEvery(let count): settings.compaction.every = count
         case .snapshotTrailing(let count): settings.compaction.trailing = count
         }
+    }
+}
+
+extension Settings {
+    /// Raft as in the paper, without what production systems add.
+    package static var paper: Settings {
+        var settings = Settings()
+        for change in OptionChange.paperMode(true) { change.apply(to: &settings) }
+        return settings
     }
 }
 

@@ -4,13 +4,12 @@ import RaftEvents
 // Undoes the faults and changes of settings that a lesson leaves behind.
 
 extension CommandPlanner {
-    /// The commands that undo every present fault, end the load, and restore the settings that the cluster was started
-    /// with.
+    /// The commands that undo every present fault, end the load, and return to ``restoredSettings``.
     ///
     /// They don't start nodes that are down, and don't undo changes of members or of the clock. The screen shows these,
     /// with the keys that undo them.
     package var restoringCommands: [Command] {
-        var commands = SettingsChanged(firstSettings).commands(changing: SettingsChanged(settings))
+        var commands = SettingsChanged(restoredSettings).commands(changing: SettingsChanged(settings))
         if load != nil { commands.append(.load(nil)) }
         commands += nodes.filter { disks[$0, default: .ok] != .ok }.map { .disk(.node($0), .ok) }
         let links = allLinks.map(link)
@@ -39,7 +38,7 @@ extension SettingsChanged {
     package func commands(changing former: SettingsChanged) -> [Command] {
         let switches: [(name: String, change: (Bool) -> OptionChange)] = [
             ("prevote", OptionChange.preVote), ("checkquorum", OptionChange.checkQuorum), ("noop", OptionChange.noop),
-            ("lease", OptionChange.lease),
+            ("lease", OptionChange.lease), ("stay-candidate", OptionChange.stayCandidate),
         ]
         var changes: [OptionChange] = []
         for (name, change) in switches where options.contains(name) != former.options.contains(name) {

@@ -13,8 +13,8 @@ package struct CommandPlanner: Sendable {
     private let firstNodes: [NodeID]
     /// The nodes' present settings.
     package private(set) var settings: Settings
-    /// The settings that the cluster was started with. A reset doesn't change this value.
-    private(set) var firstSettings: Settings
+    /// The settings after a lesson: by default those that the cluster was started with. A reset doesn't change them.
+    package var restoredSettings: Settings
     /// The clock's rate while it isn't frozen.
     package private(set) var speed: Double
     package private(set) var isFrozen = false
@@ -72,7 +72,7 @@ package struct CommandPlanner: Sendable {
         self.nodes = nodes
         firstNodes = nodes
         self.settings = settings
-        firstSettings = settings
+        restoredSettings = settings
         self.speed = speed
         untouchedLatency = latency
     }
@@ -173,7 +173,7 @@ package struct CommandPlanner: Sendable {
 
     private mutating func reset() -> [Order] {
         var fresh = CommandPlanner(nodes: firstNodes, settings: settings, speed: speed, latency: untouchedLatency)
-        fresh.firstSettings = firstSettings
+        fresh.restoredSettings = restoredSettings
         fresh.isFrozen = isFrozen
         self = fresh
         for node in nodes { standing[node] = .up }

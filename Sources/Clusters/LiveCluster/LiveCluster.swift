@@ -32,6 +32,8 @@ package final class LiveCluster: RunningCluster {
         /// The latency of every link.
         package var latency: ClosedRange<Interval>
         package var settings: Settings
+        /// The settings after a lesson, if they differ from those at the start.
+        package var restoredSettings: Settings?
         /// The number and the time of the first event. A cluster that replaces another one continues the other's
         /// numbers and time.
         package var beginning: (sequence: UInt64, at: Instant) = (1, .zero)
@@ -124,6 +126,7 @@ package final class LiveCluster: RunningCluster {
         events = EventQueue(first: options.beginning.sequence)
         planner = CommandPlanner(
             nodes: nodes, settings: options.settings, speed: options.speed, latency: options.latency)
+        planner.restoredSettings = options.restoredSettings ?? options.settings
         clock = ClusterClock(rate: options.speed, from: options.beginning.at)
         servers = MultiThreadedEventLoopGroup(numberOfThreads: nodes.count + 1)
         disks = MultiThreadedEventLoopGroup(numberOfThreads: nodes.count)

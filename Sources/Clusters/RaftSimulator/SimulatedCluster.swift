@@ -18,6 +18,8 @@ package final class SimulatedCluster: Cluster {
         /// The latency of every link, in addition to the network's own short delay.
         package var latency: ClosedRange<Interval>
         package var settings: Settings
+        /// The settings after a lesson, if they differ from those at the start.
+        package var restoredSettings: Settings?
         /// How long clients wait before they give up, and a call's result is unknown.
         package var callTimeout = Client.callTimeout
 
@@ -55,6 +57,7 @@ package final class SimulatedCluster: Cluster {
         world.callTimeout = options.callTimeout
         planner = CommandPlanner(
             nodes: world.nodes, settings: options.settings, speed: options.speed, latency: options.latency)
+        planner.restoredSettings = options.restoredSettings ?? options.settings
         layLinks()
     }
 

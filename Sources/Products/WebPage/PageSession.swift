@@ -60,7 +60,9 @@ final class PageSession {
     private static func cluster(nodes: Int?, seed: UInt64?, isLesson: Bool) -> PacedCluster {
         var options = SimulatedCluster.Options(latency: Conductor.latency)
         (options.nodes, options.seed) = (nodes ?? options.nodes, seed ?? options.seed)
-        if isLesson { options.callTimeout = Conductor.callTimeout }
+        // Free play always has the Raft that the lessons teach. A script begins with the defaults, as it does everywhere.
+        if isLesson { options.callTimeout = Conductor.callTimeout } else { options.settings = .paper }
+        options.restoredSettings = .paper
         return PacedCluster(options)
     }
 

@@ -163,7 +163,11 @@ extension Raft {
             ballot.count(response, from: message.from)
             role = .candidate(ballot)
             emitVoteCounted(of: response, by: message.from, ballot)
-            if isElected { becomeLeader(electedBy: ballot.granted) } else { stepDownIfLost(ballot) }
+            if isElected {
+                becomeLeader(electedBy: ballot.granted)
+            } else if !settings.options.staysCandidate {
+                stepDownIfLost(ballot)
+            }
         default: break
         }
     }

@@ -8,7 +8,7 @@ public struct Settings: Hashable, Sendable {
     public var limits = Limits()
     public var compaction = Compaction()
 
-    /// The paper's timing, every option except leases, and every rule.
+    /// The paper's timing, the default ``Options``, and every rule.
     public init() {}
 }
 
@@ -53,6 +53,10 @@ public struct Options: Hashable, Sendable {
     /// (``Timing/driftMax``). It must also be changed on all nodes together, because a restarted node must know whether
     /// it may have locked its vote.
     public var lease = false
+
+    /// A candidate that a majority has refused stays a candidate until its timer expires, or it hears of a leader or a
+    /// later term (paper §5.2, Figure 4). Otherwise it becomes a follower at once, as in etcd.
+    public var staysCandidate = false
 
     /// Every extension except leases.
     public init() {}

@@ -187,7 +187,7 @@ package struct SettingsChanged: Hashable, Sendable, Codable {
         let options = settings.options
         self.options = [
             options.preVote ? "prevote" : nil, options.checkQuorum ? "checkquorum" : nil, options.noop ? "noop" : nil,
-            options.lease ? SettingsChanged.lease : nil,
+            options.lease ? SettingsChanged.lease : nil, options.staysCandidate ? "stay-candidate" : nil,
         ].compactMap { $0 }
         rulesOff = settings.rules.broken.map { $0.name }
         snapshotEvery = settings.compaction.every

@@ -154,7 +154,7 @@ extension KeyBinding {
         ) { $0.open(.options) },
         KeyBinding(
             "M", needs: .options,
-            does: "Switch PreVote and CheckQuorum off, as in the paper, or on. Without them, a cut-off leader stays.",
+            does: "Switch to the paper's Raft, or back: no PreVote, no CheckQuorum, and refused candidates stay.",
             hint: { $0.isLive ? $0.modeHint : nil }
         ) { $0.switchMode() },
     ]

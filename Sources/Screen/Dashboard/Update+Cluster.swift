@@ -50,14 +50,13 @@ extension Model {
         lecture == nil && limits[.options] == nil && present.settings?.options.contains("checkquorum") == true
     }
 
-    /// Switches PreVote and CheckQuorum on or off together. Production systems add them to the paper's Raft.
+    /// Switches between the paper's Raft and that of production systems.
     mutating func switchMode() {
         let isOn = present.settings?.mode == .paper
         let advice =
             present.groups.count > 1 ? ": a new partition leaves two leaders" : ": a cut-off leader stays leader"
         notice = Notice("PreVote and CheckQuorum are " + (isOn ? "on" : "off" + advice))
-        perform(.option(.preVote(isOn)))
-        perform(.option(.checkQuorum(isOn)))
+        for change in OptionChange.paperMode(!isOn) { perform(.option(change)) }
     }
 
     // MARK: - Writes

@@ -184,6 +184,8 @@ extension CommandName {
             [
                 "option prevote|checkquorum|noop|lease on|off":
                     "Switch an extension of the protocol. All are on, except lease.",
+                "option stay-candidate on|off":
+                    "Keep a refused candidate a candidate, as in the paper's Figure 4. Off by default.",
                 "option election-timeout 150ms..300ms":
                     "Set how long a node waits for its leader before it starts an election.",
                 "option heartbeat 50ms": "Set how often a leader sends heartbeats.",

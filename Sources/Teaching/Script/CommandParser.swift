@@ -194,6 +194,7 @@ extension LineParser {
         case .checkquorum: return .checkQuorum(try onOff())
         case .noop: return .noop(try onOff())
         case .lease: return .lease(try onOff())
+        case .stayCandidate: return .stayCandidate(try onOff())
         case .electionTimeout: return .electionTimeout(try timer("an election timeout"))
         case .heartbeat:
             let column = column
@@ -360,6 +361,7 @@ extension LineParser {
 /// The name of an option of the protocol.
 enum OptionName: String, CaseIterable {
     case prevote, checkquorum, noop, lease
+    case stayCandidate = "stay-candidate"
     case electionTimeout = "election-timeout"
     case heartbeat
     case snapshotEvery = "snapshot-every"

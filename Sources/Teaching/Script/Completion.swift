@@ -80,7 +80,7 @@ package struct Completion: Hashable, Sendable {
         guard words.count > 1 else { return OptionName.allCases.map({ $0.rawValue }) }
         guard words.count == 2, let name = OptionName(rawValue: words[1]) else { return [] }
         return switch name {
-        case .prevote, .checkquorum, .noop, .lease: ["on", "off"]
+        case .prevote, .checkquorum, .noop, .lease, .stayCandidate: ["on", "off"]
         case .electionTimeout: ["150ms..300ms"]
         case .heartbeat: ["50ms"]
         case .snapshotEvery: ["off", "10", "10000"]

@@ -124,6 +124,7 @@ extension Generator {
         case .checkquorum: .checkQuorum(chance(0.5))
         case .noop: .noop(chance(0.5))
         case .lease: .lease(chance(0.5))
+        case .stayCandidate: .stayCandidate(chance(0.5))
         case .electionTimeout: .electionTimeout(short...long)
         case .heartbeat: .heartbeat(short)
         case .snapshotEvery: .snapshotEvery(chance(0.3) ? nil : one)

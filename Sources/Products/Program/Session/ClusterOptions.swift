@@ -38,7 +38,8 @@ struct ClusterOptions: ParsableArguments {
 
     @OptionGroup var dialect: DialectOption
 
-    /// The protocol's settings at the start.
+    /// The protocol's settings at the start of a script. Scripts may rely on refused candidates giving up, so only their
+    /// own `option stay-candidate` changes that.
     private var settings: Settings {
         var settings = Settings()
         if paper { (settings.options.preVote, settings.options.checkQuorum) = (false, false) }

@@ -61,6 +61,7 @@ struct DashboardOptions: ParsableArguments {
             }
         var options = Session.Options(open: source, screen: screen, trace: trace, lecture: lecture, firstStep: step)
         options.dataDirectory = clusterOptions.dataDir
+        options.isPaperMode = clusterOptions.paper
         if on == .raft {
             // Without `--speed`, the clock starts at full speed, and slows down once a leader is elected.
             options.speed = clusterOptions.speed?.rate ?? 1
@@ -72,6 +73,9 @@ struct DashboardOptions: ParsableArguments {
         try Session.run(options)
     }
 
+    /// The protocol's settings while no script plays.
+    private var freeSettings: Settings { clusterOptions.paper ? .paper : Settings() }
+
     /// Opens a cluster of this program's own nodes, as a ``ClusterSource``.
     private func openCluster(_ request: ClusterRequest) throws -> any RunningCluster {
         if simulated, trace.path != nil, request.beginning != nil {
@@ -82,11 +86,17 @@ struct DashboardOptions: ParsableArguments {
         let nodes = request.nodes ?? (request.beginning == nil ? clusterOptions.nodes : LiveCluster.defaultSize)
         if simulated {
             var options = clusterOptions.simulated(nodes: nodes, latency: Conductor.latency)
-            if request.isForScript { options.callTimeout = Conductor.callTimeout }
+            if request.isForScript {
+                options.callTimeout = Conductor.callTimeout
+            } else {
+                options.settings = freeSettings
+            }
+            options.restoredSettings = freeSettings
             return PacedCluster(options)
         }
         var options = clusterOptions.live(nodes: nodes, latency: Conductor.latency)
-        if request.isForScript { options.callTimeout = Conductor.callTimeout }
+        if request.isForScript { options.callTimeout = Conductor.callTimeout } else { options.settings = freeSettings }
+        options.restoredSettings = freeSettings
         if let beginning = request.beginning { (options.dataDirectory, options.beginning) = (nil, beginning) }
         return try LiveCluster(options)
     }

@@ -53,6 +53,8 @@ extension Session {
         var slowsTo: Double?
         /// The directory in which the nodes' disks outlast the session.
         var dataDirectory: String?
+        /// True if the user has asked for the paper's Raft.
+        var isPaperMode = false
         /// A sentence to show at the start.
         var warning: String?
         /// The nodes' HTTP servers.

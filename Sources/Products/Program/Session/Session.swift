@@ -30,6 +30,7 @@ final class Session {
     private let engine: Engine
     private let seats: PhoneSeats
     private let wantsPhones: Bool
+    private let isPaperMode: Bool
     /// The number of devices that show the audience's page.
     private var devices = 0
     /// The name of the lesson that is presented.
@@ -80,6 +81,7 @@ final class Session {
         conductor = Conductor(cluster)
         self.interface = interface
         self.trace = trace
+        isPaperMode = options.isPaperMode
         (open, engine, seats, wantsPhones) = (options.open, Engine(of: cluster), options.seats, options.wantsPhones)
         scripts = Dictionary(options.lecture.map { ($0.name, $0.script) }) { first, _ in first }
         httpServers = options.http.map { HTTPServers($0, of: cluster as? LiveCluster) }
@@ -279,6 +281,9 @@ final class Session {
     private func endLesson() {
         lesson = nil
         conductor.endLesson()
+        // A script runs without this option, and the settings of one without slides aren't restored after it.
+        guard isPaperMode, cluster.hasStarted, present.settings?.mode == .paper else { return }
+        _ = isDone(.option(.stayCandidate(true)))
     }
 
     private func present(_ script: Script, named name: String, from step: Int) {

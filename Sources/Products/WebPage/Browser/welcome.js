@@ -24,11 +24,7 @@ function chooseWay(way) {
   way()
 }
 $('learn').onclick = () => chooseWay(learn)
-$('play').onclick = () => chooseWay(() => {
-  // A fresh cluster as the lessons teach it, without PreVote and CheckQuorum. Esc clears the notice about that.
-  press('M', 'r', 'r', 'Esc')
-  focusScreen()
-})
+$('play').onclick = () => chooseWay(focusScreen)
 
 /** Replaces the plain page by the dashboard. */
 function endLoading() {
