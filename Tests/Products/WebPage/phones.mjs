@@ -77,7 +77,7 @@ await test("the lecturer's phone gets notes and Page Down after its code is type
   const [own, other] = tabs
   room.command('lesson who-may-lead')
   // The lesson changes the height of all that stands above the button, and a finger would miss it meanwhile.
-  await own.until("$('seat').hidden && $('takeSeat').hidden && /1 of 8[^]*set x blue at n1 → ok/.test($('scene').textContent) && document.querySelectorAll('.disc').length === 5")
+  await own.until("$('seat').hidden && $('takeSeat').hidden && /1 of 8[^]*set x owl at n1 → ok/.test($('scene').textContent) && document.querySelectorAll('.disc').length === 5")
   await own.tapButton('I am the lecturer')
   assert.equal(await status(own, '/lectern'), 409)
   room.command(`presenter ${(await own.until("$('lecternCode').textContent.match(/\\d{6}/)"))[0]}`)

@@ -141,7 +141,7 @@ struct LensTests {
 
     /// What the view must show at each step of a lesson that calls one up.
     private static let lessons: [String: [[String]]] = [
-        "split-brain": [["set x blue", "red: STALE"]],
+        "split-brain": [["set x owl", "cat: STALE"]],
         "zombie-leader": [["n1 believes that it leads term 1.", "n2? silent"]],
         "stale-read": [["n1 believes that it leads term 1.", "n3? silent"], ["set x new", "→ ok", "old: STALE"]],
         "who-may-lead": [
@@ -149,7 +149,7 @@ struct LensTests {
             ["SKIPPED  Is n4's log at least"],
         ],
         "figure-8": [
-            ["yes    Does a majority store entry 2?", "NO     Is entry 2 from my own term (term 4)?", "x←green"],
+            ["yes    Does a majority store entry 2?", "NO     Is entry 2 from my own term (term 4)?", "x←dog"],
             ["n1 commits entry 3, and with it"], ["NO     Is n5's log at least"],
             ["SKIPPED  Is entry 2 from my own term"],
         ],

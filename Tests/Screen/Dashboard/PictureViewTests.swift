@@ -104,7 +104,7 @@ struct PictureViewTests {
     func stale() throws {
         var played = try PlayedLesson(try #require(Lesson(named: "split-brain")), rows: 24, columns: 120)
         while played.next() != nil {}
-        #expect(played.model.picture.calls.suffix(2).map(\.outcome) == [.stale("red"), .answered("blue")])
+        #expect(played.model.picture.calls.suffix(2).map(\.outcome) == [.stale("cat"), .answered("owl")])
     }
 
     @Test("the end of a lesson names the nodes that stay down")

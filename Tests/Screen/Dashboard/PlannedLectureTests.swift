@@ -78,7 +78,7 @@ struct PlannedLectureTests {
         while played.next() != nil {
             let screen = played.model.view().text
             for word in ["quorum", "linearizable", "copies 1/1"] { #expect(!screen.contains(word), "\(screen)") }
-            #expect(screen.contains("x←red") && screen.contains("┫"), "\(screen)")
+            #expect(screen.contains("x←cat") && screen.contains("┫"), "\(screen)")
         }
     }
 }

@@ -33,7 +33,7 @@ struct SceneTests {
     func secrets() throws {
         var played = try question()
         let open = text(of: played.model.scene)
-        #expect(open.contains("only x = blue") && open.contains("3 of 5"))
+        #expect(open.contains("only x = owl") && open.contains("3 of 5"))
         #expect(!open.contains("\"isRight\":true") && !open.contains("majority") && played.model.scene.claims.isEmpty)
         _ = played.next()
         #expect(played.model.scene.step?.choices.map(\.isRight) == [false, false, false, true])
@@ -44,7 +44,7 @@ struct SceneTests {
         var played = try PlayedLesson(try #require(Lesson(named: "split-brain")), rows: 24, columns: 80)
         _ = played.next()
         let first = text(of: played.model.audienceScene)
-        for words in ["n1 leads, and x is red", "★ LEADER", "x←red"] { #expect(first.contains(words)) }
+        for words in ["n1 leads, and x = cat", "★ LEADER", "x←cat"] { #expect(first.contains(words)) }
         #expect(try question().model.audienceScene.step == nil)
     }
 

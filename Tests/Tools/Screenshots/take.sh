@@ -90,7 +90,7 @@ type_line "screenshot $PWD/assets/lesson.svg"
 wait_for 'screenshot saved to'
 
 # A lesson on a projector: two leaders, and the clients of both.
-present 80 24 'x = blue is committed' minority --step 4
+present 80 24 'x = owl is committed' minority --step 4
 type_line "screenshot $PWD/assets/projector.svg"
 wait_for 'screenshot saved to'
 
