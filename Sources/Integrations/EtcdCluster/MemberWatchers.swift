@@ -207,7 +207,9 @@ final class MemberWatchers {
                 return own.watchStoreAgain(node, asked.life)
             }
             let keys = answer.kvs ?? []
-            own.put(keys.map { StoreChange(key: $0.key, value: $0.value) }, of: node)
+            let count = Int(clamping: answer.count?.value ?? 0)
+            let storeCount = count > keys.count ? count : nil
+            own.put(keys.map { StoreChange(key: $0.key, value: $0.value, storeCount: storeCount) }, of: node)
             own.watched[node]?.revision = answer.header?.revision ?? 0
             own.watchStore(of: node)
         }

@@ -51,7 +51,9 @@ package struct Store: Hashable, Sendable {
     }
 
     /// All keys with their values, in no particular order.
-    var pairs: some Sequence<(key: Bytes, value: Bytes)> { values.lazy.map { (key: $0.key.bytes, value: $0.value) } }
+    package var pairs: some Sequence<(key: Bytes, value: Bytes)> {
+        values.lazy.map { (key: $0.key.bytes, value: $0.value) }
+    }
 
     /// Applies `operation` and returns its result.
     package mutating func apply(_ operation: Operation) -> Outcome {

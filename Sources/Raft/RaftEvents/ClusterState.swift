@@ -111,8 +111,10 @@ package struct ClusterState: Sendable {
         case .node(let node, let term, let event):
             if event.isOutOfSight { forgetFlights(of: node) }
             let moment = isForeign && event.restartsElectionTimer ? now : nil
-            change(node) {
-                $0.apply(event, term: term)
+            let hidesStores = isDerived || isOnlyAsked
+            change(node) { [isForeign] in
+                $0.apply(event, term: term, isForeign: isForeign)
+                if hidesStores { $0.store = .unknown }
                 if let moment { $0.silentSince = moment }
             }
         case .sent(let sent): add(sent, at: event.at)

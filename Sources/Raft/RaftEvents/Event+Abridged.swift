@@ -41,6 +41,7 @@ extension Event.Kind {
     fileprivate var weight: Int {
         switch self {
         case .node(_, _, .raft(.appended(let appended))): appended.entries.weight
+        case .node(_, _, .started(let started)): started.entries?.weight ?? 0
         case .node(_, _, .applied(let applied)): (applied.key?.count ?? 0) + (applied.value?.count ?? 0)
         case .node(_, _, .state(let state)):
             state.store.reduce(0) { $0 + $1.key.count + $1.value.count } + 32 * state.log.count
@@ -65,7 +66,11 @@ extension NodeEvent {
         case .applied(var applied):
             (applied.key, applied.value) = (applied.key?.abridged, applied.value?.abridged)
             return .applied(applied)
+        case .started(var started):
+            started.entries = started.entries?.map { $0.abridged }
+            return .started(started)
         case .state(var state):
+            state.wholeStore = nil
             state.store = state.store.map { NodeKeyframe.Pair(key: $0.key.abridged, value: $0.value.abridged) }
             return .state(state)
         default: return self

@@ -10,8 +10,9 @@ extension Event.Kind {
             (1...63).contains(began.nodes) && (began.running?.count ?? 0) <= 63 && began.settings.hasValidTimes
         case .settings(let settings): settings.hasValidTimes
         case .node(_, _, .started(let started)): started.log.hasValidCounts
-        case .node(_, _, .state(let state)): state.log.hasValidCounts
-        case .node(_, _, .applied(let applied)): applied.revision ?? 0 <= NumberBound.max
+        case .node(_, _, .state(let state)): state.log.hasValidCounts && (0...1 << 30).contains(state.storeCount)
+        case .node(_, _, .applied(let applied)):
+            applied.revision ?? 0 <= NumberBound.max && (0...1 << 30).contains(applied.storeCount ?? 0)
         case .sent(let sent):
             [sent.message.size, sent.message.offset, sent.message.count, sent.message.received]
                 .allSatisfy { (0...1 << 40).contains($0 ?? 0) }

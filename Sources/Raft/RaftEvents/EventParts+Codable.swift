@@ -64,8 +64,10 @@ struct AppliedForm: Codable {
     var sequence: UInt64?
     var duplicate: Bool?
     var revision: UInt64?
+    var storeCount: Int?
 
     init(_ applied: Applied) {
+        storeCount = applied.storeCount
         revision = applied.revision
         index = applied.index
         key = applied.key.map(ByteText.text(of:))
@@ -75,9 +77,11 @@ struct AppliedForm: Codable {
     }
 
     func decoded() throws -> Applied {
-        Applied(
+        var applied = Applied(
             index: index, key: try key.map { try bytes($0, "key") }, value: try value.map { try bytes($0, "value") },
             client: client, sequence: sequence, isDuplicate: duplicate ?? false, revision: revision)
+        applied.storeCount = storeCount
+        return applied
     }
 }
 

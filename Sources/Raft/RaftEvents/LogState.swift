@@ -13,7 +13,7 @@ package struct LogState: Hashable, Sendable {
     private var firstKnown = LogIndex(1)
 
     /// The number of latest entries whose content is stored, at least.
-    private static let knownMax = 512
+    package static let knownMax = 512
 
     package init() {}
 
@@ -56,6 +56,13 @@ package struct LogState: Hashable, Sendable {
 
     /// The terms of all entries after ``base``, in order.
     package var terms: [Term] { runs.flatMap { repeatElement($0.term, count: $0.count) } }
+
+    /// Adds the content of the last entries.
+    mutating func learn(last entries: [ObservedEntry]) {
+        guard entries.count <= base.index.distance(to: last) else { return }
+        known = known.dropLast(entries.count) + entries.map { Optional($0) }
+        firstKnown = LogIndex(last.rawValue + 1 - UInt64(known.count))
+    }
 
     package mutating func append(_ entries: [ObservedEntry], from first: LogIndex) {
         truncate(from: first)

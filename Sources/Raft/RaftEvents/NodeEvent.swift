@@ -80,6 +80,8 @@ package struct NodeStarted: Hashable, Sendable, Codable {
     package var port: Int?
     /// True if the node is only known to be reachable again, and may have run all the time; otherwise `nil`.
     package var isSeenAgain: Bool?
+    /// The last entries of the log; `nil` if it is empty, or if they are unknown.
+    package var entries: [ObservedEntry]?
 
     package init(
         incarnation: Incarnation, vote: NodeID?, log: [TermRun], base: LogPosition? = nil,
@@ -180,6 +182,8 @@ package struct Applied: Hashable, Sendable {
     package var isDuplicate: Bool
     /// The store's revision after the change; `nil` for stores that don't count revisions.
     package var revision: UInt64?
+    /// The number of keys in the store, if an observer has just read only some of them; otherwise `nil`.
+    package var storeCount: Int?
 
     package init(
         index: LogIndex, key: Bytes? = nil, value: Bytes? = nil, client: String? = nil, sequence: UInt64? = nil,
@@ -225,10 +229,17 @@ package struct NodeKeyframe: Hashable, Sendable, Codable {
     package var store: [Pair]
     /// The number of keys in its store.
     package var storeCount: Int
+    /// The store itself, if ``store`` has only a part of it. It shares the node's memory, and never leaves the process.
+    package var wholeStore: Store?
     /// The broken invariant that has halted it, in a sentence; `nil` while it works. c260ec8 doesn't write it.
     package var halted: String?
     /// The reason why it takes no part in the cluster; `nil` if it does, as far as it knows.
     package var excluded: Exclusion?
+
+    private enum CodingKeys: CodingKey {
+        case incarnation, role, vote, leader, commit, applied, durable, log, base, snapshot, members, timer, peers
+        case store, storeCount, halted, excluded
+    }
 
     package struct Pair: Hashable, Sendable {
         package var key: Bytes

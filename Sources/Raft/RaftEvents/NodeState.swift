@@ -65,12 +65,10 @@ package struct NodeState: Hashable, Sendable {
     package private(set) var readRound: ReadRoundStep?
     /// The replication progress of each follower; empty unless the node leads.
     package private(set) var peers: [NodeID: Progressed] = [:]
-    /// The known keys of its store.
-    package private(set) var store = StoreState()
+    /// What is known of its store.
+    package internal(set) var store = StoreState()
     /// Its own report on what isn't part of Raft; `nil` for this program's own nodes.
     package private(set) var report: NodeReport?
-    /// The number of keys in its store, of which ``store`` may contain only some.
-    package private(set) var storeCount = 0
 
     /// A node without known state.
     init(id: NodeID, term: Term = .zero, isStarting: Bool = false) {
@@ -99,11 +97,16 @@ package struct NodeState: Hashable, Sendable {
     /// removed and added again (thesis §4.1).
     package var hasForgottenVotes: Bool { members?.incarnation(of: id).map { $0 != incarnation } ?? false }
 
-    mutating func apply(_ event: NodeEvent, term: Term) {
+    /// - Parameter isForeign: True if the node runs another program. Its store is then observed apart from its log.
+    mutating func apply(_ event: NodeEvent, term: Term, isForeign: Bool) {
         self.term = term
+        defer { if isUnseen { store = .unknown } }
+        if !isForeign, changesStoreUnseen(event) { store = .unknown }
         switch event {
         case .raft(let observation): apply(observation)
-        case .started(let started): start(started)
+        case .started(let started):
+            start(started)
+            if !isForeign, snapshot != nil { store = .unknown }
         case .stopped(let stopped): stop(stopped)
         case .unwiped: restoreDisk()
         case .paused: isPaused = true
@@ -125,6 +128,15 @@ package struct NodeState: Hashable, Sendable {
         }
     }
 
+    /// Whether an event shows that the store has changed without events. The next full state has its content.
+    private func changesStoreUnseen(_ event: NodeEvent) -> Bool {
+        switch event {
+        case .applied(let next): next.index > applied.next
+        case .raft(.snapshotInstalled): true
+        default: false
+        }
+    }
+
     private mutating func start(_ started: NodeStarted) {
         let before = self
         self = NodeState(id: id, term: term)
@@ -134,6 +146,7 @@ package struct NodeState: Hashable, Sendable {
         port = started.port
         vote = started.vote
         log = LogState(runs: started.log, after: started.base ?? .zero, knowing: before.log)
+        if let entries = started.entries { log.learn(last: entries) }
         durable = log.last
         snapshot = started.snapshot
         members = started.members
@@ -207,8 +220,6 @@ package struct NodeState: Hashable, Sendable {
         log = LogState(runs: [], after: installed.last, knowing: LogState())
         (commit, applied, durable, snapshot) = (installed.last.index, installed.last.index, .zero, installed.last)
         incoming = nil
-        // The next full state contains the content of the store.
-        (store, storeCount) = (StoreState(), 0)
     }
 
     private mutating func apply(_ step: SnapshotStep) {
@@ -234,15 +245,12 @@ package struct NodeState: Hashable, Sendable {
     private mutating func apply(_ applied: Applied) {
         self.applied = applied.index
         guard let key = applied.key else { return }
-        let (had, isWholeStore) = (store[key] != nil, storeCount == store.count)
         store[key] = applied.value
-        if had, applied.value == nil { storeCount -= 1 }
-        // If only part of the store is known, the key may already exist in the rest.
-        if !had, applied.value != nil, isWholeStore { storeCount += 1 }
-        storeCount = max(store.count, storeCount)
+        if let count = applied.storeCount { store.setCount(count) }
     }
 
     private mutating func adopt(_ state: NodeKeyframe) {
+        store.adopt(state, isCurrent: applied == state.applied)
         halted = state.halted
         exclusion = state.excluded
         (isRunning, isStarting) = (true, false)
@@ -253,8 +261,6 @@ package struct NodeState: Hashable, Sendable {
         members = state.members ?? members
         peers = [:]
         for peer in state.peers { peers[peer.peer] = peer }
-        store = StoreState(state.store)
-        storeCount = state.storeCount
         // The events that confirmed the round may have been dropped.
         readRound = nil
         if role != .leader { lease = nil }

@@ -22,6 +22,7 @@ extension Node {
             base: raft.log.reportedBase, snapshot: raft.snapshot?.last, members: raft.configuration,
             timer: raft.electionTimer, peers: peers,
             store: keys.map { .init(key: $0, value: store[$0] ?? []) }, storeCount: store.count)
+        if keys.count < store.count { state.wholeStore = store }
         state.halted = raft.violation?.description
         return state
     }
@@ -47,6 +48,23 @@ extension TermRun {
 }
 
 extension Log {
+    /// The total weight of ``reportedEntries`` in bytes, at most.
+    private static let reportedWeightMax = 64 << 10
+
+    /// The last entries as events report them; `nil` if there are none.
+    var reportedEntries: [ObservedEntry]? {
+        var entries: [ObservedEntry] = []
+        var index = lastIndex
+        var weight = 0
+        while index >= firstIndex, entries.count < LogState.knownMax {
+            weight += self[index].payload.weight
+            guard weight <= Log.reportedWeightMax else { break }
+            entries.append(ObservedEntry(self[index]))
+            index = index.previous
+        }
+        return entries.isEmpty ? nil : entries.reversed()
+    }
+
     /// ``Log/base`` as events report it: `nil` while no entries were removed.
     package var reportedBase: LogPosition? { base == .zero ? nil : base }
 }

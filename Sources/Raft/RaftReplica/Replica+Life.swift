@@ -54,12 +54,12 @@ extension Replica {
         descent = Descent(recovered.founding, raft)
         firstMembers = found.configuration.voters
         let repairs = recovered.repairs.map { $0.sentence }
-        emit(
-            .started(
-                NodeStarted(
-                    incarnation: found.incarnation, vote: recovered.hardState.vote, log: TermRun.runs(of: raft.log),
-                    base: raft.log.reportedBase, snapshot: raft.snapshot?.last, members: raft.configuration,
-                    repairs: repairs, port: port)))
+        var started = NodeStarted(
+            incarnation: found.incarnation, vote: recovered.hardState.vote, log: TermRun.runs(of: raft.log),
+            base: raft.log.reportedBase, snapshot: raft.snapshot?.last, members: raft.configuration,
+            repairs: repairs, port: port)
+        if isObserved { started.entries = raft.log.reportedEntries }
+        emit(.started(started))
         // The store's contents come from the snapshot, and are in no earlier event of this run.
         if raft.snapshot != nil { emitState() }
         if isObserved, let timer = raft.electionTimer { emit(.raft(.timerSet(timer))) }

@@ -1,6 +1,7 @@
 import Canvas
 import Explanations
 import KeyValue
+import Picture
 import RaftCore
 import RaftEvents
 
@@ -69,11 +70,12 @@ extension Model {
             return canvas
         }
         let leader = clusterState.leader
+        let differing = clusterState.differingKeys(limit: 8)
         for (offset, node) in visibleNodes(rows: canvas.inside.rows).enumerated() {
             let row = 1 + offset
             let (sign, _, style) = symbols.appearance(of: node)
             canvas.write("\(node.id) \(sign)", row: row, column: 1, style: style)
-            drawStore(of: node, leader, row: row, on: &canvas)
+            drawStore(of: node, leader, differing: differing, row: row, on: &canvas)
         }
         return canvas
     }
@@ -88,8 +90,10 @@ extension Model {
         }
     }
 
-    /// Draws a node's store. Differences from the leader's store are highlighted.
-    private func drawStore(of node: NodeState, _ leader: NodeState?, row: Int, on canvas: inout Canvas) {
+    /// Draws a node's store. Differences from the leader's store are highlighted. In a short row, they come first.
+    private func drawStore(
+        of node: NodeState, _ leader: NodeState?, differing: [Bytes], row: Int, on canvas: inout Canvas
+    ) {
         let edge = canvas.size.columns - 1
         guard node.isRunning else {
             let text =
@@ -97,15 +101,18 @@ extension Model {
             canvas.write(text, row: row, column: 7, style: .faint, limit: edge - 7)
             return
         }
-        let keys = node.store.keys(limit: NodeKeyframe.storeMax)
+        var keys = node.store.keys(limit: NodeKeyframe.storeMax)
+        if keys.reduce(6, { $0 + 1 + Glyph.width(of: pair($1, in: node.store)) }) > edge {
+            keys = differing.filter { node.store[$0] != nil } + keys.filter { !differing.contains($0) }
+        }
         var text: StyledText = keys.map { key in
-            let isSame = leader.map { $0.store[key] == node.store[key] } ?? true
+            let isSame = leader?.store.differs(from: node.store, in: key) != true
             return ((key == keys[0] ? "" : " ") + pair(key, in: node.store), isSame ? .plain : .plain.bold)
         }
-        if keys.isEmpty {
+        if clusterState.isOnlyAsked || node.store.isEmpty {
             text = [(clusterState.isOnlyAsked ? "not shown: keys lists its keys" : "empty", .faint)]
-        } else if node.storeCount > keys.count {
-            text.append((" \(node.storeCount) keys", .faint))
+        } else if node.store.count > keys.count || !node.store.isWhole {
+            text.insert((node.store.size + (keys.isEmpty ? "" : ": "), .faint), at: 0)
         }
         canvas.write(text, row: row, column: 7, limit: edge - 7, cutMark: symbols.ellipsis)
     }

@@ -48,7 +48,7 @@ extension Model {
     // MARK: - The values
 
     package var timeDiagram: TimeDiagram? {
-        chronicle.history?.diagram(upTo: shownIndex, clusterState, now: now, staleReads: staleReads)
+        chronicle.history?.diagram(upTo: shownIndex, clusterState, now: now, staleReads: staleReads.map { $0.call })
     }
 
     package var viewpoint: Viewpoint? {

@@ -85,6 +85,7 @@ extension Model {
         (chronicle, past, openCall) = (Chronicle(), nil, nil)
         for event in events { chronicle.fold(event, isInLesson: lecture != nil) }
         presentNow = present.now
+        staleReads = staleReads.filter { $0.sequence <= present.sequence }
         if present.rate > 0 { speed = present.rate }
         reportedFindings = audit.findings.count
         notice = Notice("new branch from this event")

@@ -25,8 +25,8 @@ package struct Model: Sendable {
     package internal(set) var chronicle = Chronicle()
     /// The number of the audit's findings that were already reported to the user.
     var reportedFindings = 0
-    /// The numbers of the latest reads that have returned old values.
-    var staleReads: [UInt64] = []
+    /// The first and the latest reads that have returned old values, each with the number of its answer's event.
+    var staleReads: [(call: UInt64, sequence: UInt64)] = []
     /// The timeline index of the first skip of a rule, until the user has opened the checks.
     var unseenSkip: Int?
     /// The earlier moment that the screen shows; `nil` while it shows the present.

@@ -156,25 +156,26 @@ extension Model {
         return [(gauge.filled, style), (gauge.empty, .faint)]
     }
 
-    /// The stores in one line. Nodes with equal stores are grouped.
+    /// The stores in one line. Nodes whose stores look the same are grouped.
     var storesText: StyledText {
-        var groups: [(nodes: [NodeID], store: StoreState)] = []
+        let differing = clusterState.differingKeys(limit: 8)
+        var groups: [(nodes: [NodeID], text: String)] = []
         for node in clusterState.nodes where node.isRunning {
-            if let index = groups.firstIndex(where: { $0.store == node.store }) {
+            let store = node.store
+            let keys = differing.filter { store[$0] != nil } + store.keys(limit: 12).filter { !differing.contains($0) }
+            var pairs = keys.map { pair($0, in: store) }
+            if store.count > keys.count || !store.isWhole { pairs.append(store.count > 0 ? "(\(store.size))" : "?") }
+            let text = store.isEmpty ? "empty" : pairs.joined(separator: " ")
+            if let index = groups.firstIndex(where: { $0.text == text }) {
                 groups[index].nodes.append(node.id)
             } else {
-                groups.append(([node.id], node.store))
+                groups.append(([node.id], text))
             }
         }
-        return groups.flatMap { nodes, store -> StyledText in
+        return groups.flatMap { nodes, text -> StyledText in
             let names = nodes.map { String($0.rawValue) }.joined(separator: ",")
-            let limit = 12
-            var pairs = store.keys(limit: limit).map { pair($0, in: store) }
-            if store.count > limit { pairs.append("\(symbols.ellipsis)\(store.count - limit) more") }
-            // Messages don't show the stores of another program's nodes.
-            let nothing = clusterState.isDerived ? "?" : "empty"
             let gap = nodes == groups.first?.nodes ? "" : "  "
-            return [("\(gap)n\(names) ", .faint), (pairs.isEmpty ? nothing : pairs.joined(separator: " "), .plain)]
+            return [("\(gap)n\(names) ", .faint), (text, .plain)]
         }
     }
 

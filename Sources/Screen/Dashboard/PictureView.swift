@@ -25,7 +25,7 @@ extension Model {
         context.isStill = clusterState.rate == 0 || past != nil || display.isWriting
         context.keepsSecrets = isAsking
         context.findings = audit.findings.filter(isShown)
-        context.staleReads = staleReads
+        context.staleReads = staleReads.map { $0.call }
         context.removalsSince = lecture.flatMap { $0.isSilent || $0.isDisturbed ? nil : $0.indexOfChanges }
         context.storyEnd = lecture?.indexBeforeQuestion ?? .max
         context.plannedSide = plannedSide

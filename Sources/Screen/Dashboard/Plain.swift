@@ -117,9 +117,7 @@ package struct Plain: Sendable {
         case .nodes(let count):
             clusterState.hasData
                 ? ([Plain.error("a new cluster deletes all data: run reset first")], []) : ([], [.newCluster(count)])
-        case .expect(let condition):
-            condition.holds(for: auditedState)
-                ? (["yes: \(condition)"], []) : (["no: \(condition.actual(for: auditedState))"], [])
+        case .expect(let condition): ([condition.answer(for: auditedState)], [])
         case .say(let sentence): (["» \(sentence)"], [])
         case .lesson(let name?): ([], [.lesson(name, step: Lesson.firstStep(of: name))])
         case .lesson(nil): (lessons.map { "\($0.name)  \($0.title)" }, [])

@@ -139,6 +139,7 @@ extension Model {
         case (true, false): return "NOT SAFE"
         case (false, true): return "\(safe) NOT LINEARIZABLE"
         case (false, false) where isStale: return "\(safe) STALE READ"
+        case (false, false) where wasStale: return "\(safe) a read was stale"
         // A lesson shows a word from the step on that needs it.
         case (false, false) where lecture?.hasSaid("linearizab") != false: return "\(safe) \(linearizable)"
         case (false, false): return lecture?.hasSaid("promis", "safe", "rule", "commit") != false ? safe : ""
@@ -147,6 +148,9 @@ extension Model {
 
     /// Whether the last read returned an old value. Always false while the screen shows an earlier moment.
     private var isStale: Bool { past == nil && audit.clients.isLastReadStale }
+
+    /// Whether any read had returned an old value by the moment on the screen.
+    private var wasStale: Bool { staleReads.first.map { $0.sequence <= clusterState.sequence } ?? false }
 
     /// Whether any of `findings` existed at the moment on the screen.
     private func wasFound(_ findings: [Finding]) -> Bool { findings.contains(where: isShown) }

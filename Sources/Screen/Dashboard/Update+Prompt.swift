@@ -108,9 +108,7 @@ extension Model {
         case .log: open(.entries)
         case .nodes(let count): resize(to: count)
         case .expect(let condition):
-            let holds = condition.holds(for: auditedState)
-            notice = Notice(
-                holds ? "yes: \(condition)" : "no: \(condition.actual(for: auditedState))", isTrouble: !holds)
+            notice = Notice(condition.answer(for: auditedState), isTrouble: !condition.holds(for: auditedState))
         case .say(let sentence):
             chronicle.log.add("» \(sentence)", at: presentNow, weight: .important)
             if !display.showsDetails { notice = Notice("» \(sentence)") }

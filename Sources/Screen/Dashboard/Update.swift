@@ -68,10 +68,7 @@ extension Model {
             }
             if lecture?.isRestoring == false { plan.story.apply(event) }
         }
-        if events.contains(where: { $0.isAnswerToUser }), let read = audit.clients.staleRead, !staleReads.contains(read)
-        {
-            staleReads = staleReads.suffix(7) + [read]
-        }
+        noteStaleRead(among: events)
         if audit.findings.count > reportedFindings { return reportFindings() }
         reportedFindings = audit.findings.count
         viewport.selectExisting(among: clusterState.nodes)
@@ -79,6 +76,14 @@ extension Model {
         // The first leader is elected. Slow down, so that events can be followed by eye.
         (slowsTo, speed) = (nil, slower)
         effects.append(.perform(.speed(slower)))
+    }
+
+    private mutating func noteStaleRead(among events: [Event]) {
+        guard let last = events.last(where: { $0.answeredCall != nil }), let read = audit.clients.staleRead,
+            !staleReads.contains(where: { $0.call == read })
+        else { return }
+        if staleReads.count > 8 { staleReads.remove(at: 1) }
+        staleReads.append((read, (events.first { $0.answeredCall == read } ?? last).sequence))
     }
 
     /// Reports new violations. Freezes the cluster if possible, so that they can be examined.
@@ -139,8 +144,8 @@ extension Model {
 }
 
 extension Event {
-    /// True if a call has ended that isn't part of a load.
-    fileprivate var isAnswerToUser: Bool {
-        if case .returned(let answer) = kind { Load.number(of: answer.client) == nil } else { false }
+    /// The number of the call that has ended; `nil` for other events, and for the calls of a load.
+    fileprivate var answeredCall: UInt64? {
+        if case .returned(let answer) = kind, Load.number(of: answer.client) == nil { answer.call } else { nil }
     }
 }

@@ -25,7 +25,7 @@ struct LogPainter {
         let remarks = width >= 100 ? 20 : width >= 60 ? (isRemoving ? 15 : 10) : isRemoving ? 6 : width >= 34 ? 3 : 0
         // The stores get more than their share while the logs are short.
         let spare = width - commitWidth - remarks - LogColumns.fullWidth(of: logs, isStacked: rowHeight > 1)
-        let longest = logs.rows.compactMap { $0.store }.map { $0.pairs.joined(separator: " ").width }.max() ?? 0
+        let longest = logs.rows.compactMap { $0.store?.words.first?.width }.max() ?? 0
         let storeWidth = width < 34 ? 0 : min(max(longest, 5), max(7, width / 5, min(spare, width / 3)))
         stores = area.columns.suffix(storeWidth)
         commits = area.columns.dropLast(storeWidth).suffix(commitWidth)
@@ -109,10 +109,7 @@ struct LogPainter {
     /// Returns as many whole pairs as fit, and a mark if there are more.
     private func storeText(of log: Picture.Row) -> String {
         guard let store = log.store else { return log.commit == nil && !log.isUnknown ? "–" : "?" }
-        let forms = (0..<store.pairs.count).reversed().map { last in
-            store.pairs[...last].joined(separator: " ") + (last + 1 < store.count ? " …" : "")
-        }
-        guard store.count > 1 else { return store.pairs.first?.cut(to: stores.count) ?? "" }
-        return forms.fitting(stores.count) ?? "\(store.count) keys".cut(to: stores.count)
+        let forms = store.words
+        return forms.fitting(stores.count) ?? forms.last?.cut(to: stores.count) ?? ""
     }
 }

@@ -71,13 +71,6 @@ extension Picture {
         package let isAtFault: Bool
     }
 
-    package struct Store: Hashable, Sendable {
-        /// The first keys with their values: `x=1`.
-        package let pairs: [String]
-        /// The number of all keys.
-        package let count: Int
-    }
-
     /// A remark after the end of a log.
     package enum Remark: Hashable, Sendable {
         /// The node has just removed entries. The words name one of them.
@@ -106,13 +99,12 @@ extension Picture {
 extension ClusterView {
     /// The number of latest entries that the table has.
     private static let latestMax: UInt64 = 32
-    private static let pairsMax = 8
 
     var logs: Picture.Logs {
         let columns = columns
-        // Equal entries are decoded once.
-        var words: [LogPosition: String] = [:]
-        let rows = state.nodes.map { row(of: $0, columns, remark: remark(on: $0), &words) }
+        let contents = contents(of: state.nodes, in: columns)
+        let differing = state.differingKeys(limit: ClusterView.pairsMax)
+        let rows = state.nodes.map { row(of: $0, columns, contents, differing: differing, remark: remark(on: $0)) }
         return Picture.Logs(columns: columns, rows: rows, committed: recent.committed(in: state))
     }
 
@@ -124,17 +116,35 @@ extension ClusterView {
             let isCommit = raw == node.commit.rawValue
             return Picture.Column(index: LogIndex(raw), importance: raw == last ? .highest : isCommit ? .high : .low)
         }
-        var words: [LogPosition: String] = [:]
-        let row = row(of: node, columns, remark: node.standing == .leader ? remark(on: node) : nil, &words)
+        let remark = node.standing == .leader ? remark(on: node) : nil
+        let row = row(of: node, columns, contents(of: [node], in: columns), differing: [], remark: remark)
         return Picture.Logs(columns: columns, rows: [row], committed: node.commit)
     }
 
+    private typealias Contents = [LogPosition: (words: String, isCommand: Bool)]
+
+    /// Returns the content of each entry that any of the nodes has revealed. Entries with the same index and term are
+    /// equal (paper §5.3).
+    private func contents(of nodes: [NodeState], in columns: [Picture.Column]) -> Contents {
+        var contents: Contents = [:]
+        for node in nodes {
+            for column in columns {
+                guard let entry = node.log.entry(at: column.index) else { continue }
+                let position = LogPosition(term: entry.term, index: column.index)
+                if contents[position] == nil { contents[position] = (entry.words, entry.isCommand) }
+            }
+        }
+        return contents
+    }
+
     private func row(
-        of node: NodeState, _ columns: [Picture.Column], remark: Picture.Remark?, _ words: inout [LogPosition: String]
+        of node: NodeState, _ columns: [Picture.Column], _ contents: Contents, differing: [Bytes],
+        remark: Picture.Remark?
     ) -> Picture.Row {
         Picture.Row(
-            node: node.id, cells: columns.map { cell(of: node, at: $0.index, &words) }, last: node.log.last,
-            snapshot: node.snapshot?.index, commit: node.isRunning ? node.commit : nil, store: store(of: node),
+            node: node.id, cells: columns.map { cell(of: node, at: $0.index, contents) }, last: node.log.last,
+            snapshot: node.snapshot?.index, commit: node.isRunning ? node.commit : nil,
+            store: store(of: node, differing: differing),
             isUnknown: node.isUnseen, remark: remark)
     }
 
@@ -160,26 +170,17 @@ extension ClusterView {
         }
     }
 
-    private func cell(of node: NodeState, at index: LogIndex, _ words: inout [LogPosition: String]) -> Picture.Cell {
+    private func cell(of node: NodeState, at index: LogIndex, _ contents: Contents) -> Picture.Cell {
         guard index <= node.log.last else { return .empty }
         guard let term = node.log.term(at: index) else { return node.snapshot == nil ? .unknown : .compacted }
-        let position = LogPosition(term: term, index: index)
-        let entry = node.log.entry(at: index)
+        var content = contents[LogPosition(term: term, index: index)]
         // With a broken property, two entries at the same position may differ.
-        if let entry, words[position] == nil || !context.findings.isEmpty { words[position] = entry.words }
+        if !context.findings.isEmpty { content = node.log.entry(at: index).map { ($0.words, $0.isCommand) } }
         return .entry(
             Picture.Entry(
-                term: term, words: entry == nil ? "?" : words[position] ?? "?", isCommand: entry?.isCommand ?? false,
+                term: term, words: content?.words ?? "?", isCommand: content?.isCommand ?? false,
                 isCommitted: node.isRunning && index <= node.commit,
                 isAtFault: context.findings.contains { $0.entry == index && $0.nodes.contains(node.id) }))
-    }
-
-    private func store(of node: NodeState) -> Picture.Store? {
-        guard node.isRunning, !state.isDerived, !state.isOnlyAsked else { return nil }
-        let pairs = node.store.keys(limit: ClusterView.pairsMax).map { key in
-            "\(Word.shown(key.abridged))=\(Word.shown((node.store[key] ?? []).abridged))"
-        }
-        return Picture.Store(pairs: pairs, count: node.storeCount)
     }
 
     private func remark(on node: NodeState) -> Picture.Remark? {

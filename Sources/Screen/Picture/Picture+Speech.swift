@@ -31,7 +31,7 @@ extension Picture {
             return "\(column.index): \(entry.words) of term \(entry.term)" + (entry.isCommitted ? ", committed" : "")
         }
         let parts = (row.snapshot.map { ["snapshot up to \($0)"] } ?? []) + entries.suffix(8)
-        let store = row.store.map { $0.pairs.isEmpty ? "" : ". Store: " + $0.pairs.joined(separator: " ") } ?? ""
+        let store = row.store?.words.first.map { $0.isEmpty ? "" : ". Store: " + $0 } ?? ""
         return "Log of \(row.node): " + (parts.isEmpty ? "empty" : parts.joined(separator: "; ")) + store
     }
 

@@ -18,7 +18,8 @@ extension JSON {
                 "isDown": JSON(card.role == .down && card.fact != .wiped), "isUnknown": JSON(row.isUnknown),
                 "cells": JSON(list: row.cells.map { JSON($0) }),
                 "remark": row.remark.map { JSON(strings: $0.words) },
-                "store": row.store.map { JSON(fields: ["pairs": JSON(strings: $0.pairs), "count": JSON($0.count)]) },
+                "store": row.store.map { JSON(strings: $0.words) },
+                "commit": JSON(row.commit.map { "\($0)" } ?? (row.isUnknown ? "?" : "–")),
             ])
         }
         self.init(fields: ["columns": JSON(list: columns), "rows": JSON(list: rows)])

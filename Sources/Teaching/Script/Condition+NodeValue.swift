@@ -83,20 +83,31 @@ extension Condition.NodeValue {
 }
 
 extension Condition.Store {
-    /// Whether the node has this value for the key.
-    func has(_ key: Bytes, _ value: Bytes, on node: NodeState) -> Bool {
+    /// Whether the node has this value for the key; `nil` if that is unknown.
+    func has(_ key: Bytes, _ value: Bytes, on node: NodeState) -> Bool? {
         switch self {
-        case .value: node.store[key] == value
+        case .value:
+            // Other processes abridge long keys and values in their events.
+            if let found = node.store[key] ?? node.store[key.abridged] {
+                found == value || found == value.abridged
+            } else {
+                node.store.knows(key) ? false : nil
+            }
         case .entry: node.log.writes(value, to: key)
         }
     }
 
     func actual(of key: Bytes, _ value: Bytes, on node: NodeState) -> String {
+        guard let isThere = has(key, value, on: node) else {
+            return self == .value
+                ? "unknown: \(node.id) hasn't reported \(Word.quoted(key)); get reads it"
+                : "unknown: \(node.id) hasn't reported the content of all its entries"
+        }
         switch self {
         case .value:
             return "\(Word.quoted(key)) on \(node.id) is \(node.store[key].map { Word.quoted($0) } ?? "missing")"
         case .entry:
-            let verb = node.log.writes(value, to: key) ? "has" : "doesn't have"
+            let verb = isThere ? "has" : "doesn't have"
             return "the log of \(node.id) \(verb) \(Word.quoted(key)) = \(Word.quoted(value))"
         }
     }

@@ -66,17 +66,19 @@ extension NodeState {
 }
 
 extension LogState {
-    /// Whether an entry sets `key` to `value`. Of older entries, only the terms are known.
-    func writes(_ value: Bytes, to key: Bytes) -> Bool {
+    /// Whether an entry sets `key` to `value`; `nil` if only an entry with unknown content could.
+    func writes(_ value: Bytes, to key: Bytes) -> Bool? {
         // The entries of etcd and of the user's own nodes are known only by texts like these.
         let texts = ["put", "set"].map {
             ObservedEntry.Content.text("\($0) \(Word.quoted(key)) \(Word.quoted(value))")
         }
+        let operation = Operation.set(key: key, value: value)
+        let operations: [Operation?] = [operation, operation.abridged]
         var index = last
         while let entry = entry(at: index) {
-            if entry.command?.operation == .set(key: key, value: value) || texts.contains(entry.content) { return true }
+            if operations.contains(entry.command?.operation) || texts.contains(entry.content) { return true }
             index = index.previous
         }
-        return false
+        return index > base.index ? nil : false
     }
 }

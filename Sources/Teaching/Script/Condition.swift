@@ -76,7 +76,7 @@ extension Condition {
     /// Whether the condition is known to be true now.
     package func holds(for auditedState: AuditedState) -> Bool { truth(for: auditedState) == true }
 
-    /// Evaluates the condition. Returns `nil` if the audit is undecided: neither the condition nor its negation holds.
+    /// Evaluates the condition. Returns `nil` if the events don't decide it: neither the condition nor its negation holds.
     package func truth(for auditedState: AuditedState) -> Bool? {
         let clusterState = auditedState.clusterState
         switch self {
@@ -90,7 +90,8 @@ extension Condition {
         case .node(let subject, let isEqual, let value):
             return subject.holds(in: clusterState, isEqual, value.isTrue)
         case .key(let key, let isEqual, let value, let store, let subject):
-            return Condition.nodes(subject, in: clusterState).contains { store.has(key, value, on: $0) == isEqual }
+            let answers = Condition.nodes(subject, in: clusterState).map { store.has(key, value, on: $0) }
+            return answers.contains(isEqual) ? true : answers.contains(nil) ? nil : false
         case .message(let link):
             return clusterState.inFlight.all.contains {
                 $0.sent.message.from == link.from && $0.sent.message.to == link.to
@@ -128,6 +129,12 @@ extension Condition {
             let second = other.truth(for: auditedState)
             return first == true || second == false ? second : nil
         }
+    }
+
+    /// Returns the answer to `expect` at a prompt.
+    package func answer(for auditedState: AuditedState) -> String {
+        guard let isTrue = truth(for: auditedState) else { return actual(for: auditedState) }
+        return isTrue ? "yes: \(self)" : "no: \(actual(for: auditedState))"
     }
 
     /// Whether only clients' results can change the condition, so it needn't be evaluated after other events.

@@ -121,7 +121,7 @@ if isChosen("snapshot") {
         }
         let end = taken ?? cluster.now
         let during = load.answers.filter { $0.at <= end }
-        let keys = load.clusterState.leader?.storeCount ?? 0
+        let keys = load.clusterState.leader?.store.count ?? 0
         print(
             "snapshot \(round): \(keys) keys on three servers in \(Int((end - start).nanoseconds / 1_000_000)) ms;",
             "writes p50 \(during.percentile(0.5)) µs, p99 \(during.percentile(0.99)) µs meanwhile;",

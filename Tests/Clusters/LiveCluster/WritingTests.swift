@@ -51,7 +51,7 @@ struct WritingTests {
             #expect(first?.kind.stateOf == node, "the first that \(node) tells is its state")
         }
         #expect(before.distance(to: bench.clusterState.leader?.commit ?? .zero) >= 100)
-        #expect(1...4 ~= bench.clusterState.leader?.storeCount ?? 0)
+        #expect(1...4 ~= bench.clusterState.leader?.store.count ?? 0)
     }
 
     @Test("a follower whose disk is stuck still answers its leader")

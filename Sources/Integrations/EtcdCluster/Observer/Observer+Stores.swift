@@ -12,6 +12,8 @@ struct StoreChange: Hashable, Sendable {
     var key: Bytes
     /// The new value; `nil` for a deleted key.
     var value: Bytes?
+    /// The number of keys in the store, if only some of the existing ones were read.
+    var storeCount: Int?
 }
 
 extension Observer {
@@ -19,8 +21,9 @@ extension Observer {
         guard let known = clusterState[node], known.isRunning else { return }
         let index = change.revision.flatMap { _ in entry(of: change, on: node) } ?? known.applied
         members[node, default: MemberNotes()].appliedWrite = index
-        let applied = Applied(
+        var applied = Applied(
             index: max(index, known.applied), key: change.key, value: change.value, revision: change.revision)
+        applied.storeCount = change.storeCount
         emit(.node(node, term(of: node), .applied(applied)))
         if let foreign = writes.see(change) { emit(.foreignWrite(foreign)) }
     }

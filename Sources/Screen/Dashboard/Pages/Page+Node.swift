@@ -98,9 +98,10 @@ extension Model {
 
     private func storeLines(_ node: NodeState) -> [Page.Line] {
         guard node.isRunning, !clusterState.isOnlyAsked, !clusterState.isDerived else { return [] }
-        let count = max(node.store.count, node.storeCount)
-        return [.heading("State machine: \(count.of("key", "keys"))")]
-            + node.store.keys(limit: NodeKeyframe.storeMax).map {
+        let keys = node.store.keys(limit: NodeKeyframe.storeMax)
+        let part = keys.count < node.store.count ? ", of which \(keys.count) are shown" : ""
+        return [.heading("State machine: \(node.store.size)\(part)")]
+            + keys.map {
                 let isForeign = clusterState.foreignKeys.contains($0)
                 return .fact(
                     Word.shown($0),

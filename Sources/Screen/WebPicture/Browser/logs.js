@@ -1,7 +1,9 @@
 // The logs as a table, the clients' calls, and the story.
 
-/** The widths of the table's parts in em: a node's name, the store with the remark, and a box with only a term. */
-const logWidths = { name: 2.6, tail: 5.5, narrow: 1.6 }
+/** The widths of the table's parts in em: a node's name, its remark, commit index and store, and a box with only a term. */
+const logWidths = { name: 2.6, remark: 4.6, shortRemark: 2.6, commit: 3, store: 4.4, narrow: 1.6 }
+/** The letters of small text in one em. */
+const lettersPerEm = 2
 const entryLettersMax = 11
 
 /**
@@ -26,19 +28,26 @@ function fittingColumns({ columns, rows }, room, isCompact) {
 
 /** Returns the table for a width in em. */
 function logTable(logs, width, isCompact) {
-  const { columns, rows } = logs, hasStore = rows.some(row => row.store?.count), hasTail = hasStore || rows.some(row => row.remark)
-  const shown = fittingColumns(logs, width - logWidths.name - (hasTail ? logWidths.tail : 0), isCompact)
-  const tail = Math.max(0, shown.reduce((rest, column) => rest - column.width, width - logWidths.name))
+  const { columns, rows } = logs, storeLetters = Math.max(0, ...rows.map(row => row.store?.[0].length ?? 0))
+  const leastRemark = width < 28 ? logWidths.shortRemark : logWidths.remark, leastStore = storeLetters && logWidths.store
+  const room = width - logWidths.name - leastRemark - logWidths.commit - leastStore
+  const shown = fittingColumns(logs, room, isCompact)
+  // The stores get the room that the boxes leave, and the remarks get a little of what is left then.
+  const spare = Math.max(0, shown.reduce((rest, column) => rest - column.width, room))
+  const forRemark = Math.max(0, Math.min(3, spare, spare + leastStore - 1 - storeLetters / lettersPerEm))
+  const remark = leastRemark + forRemark, store = leastStore + spare - forRemark
   const indexAt = order => Number(columns[shown[order]?.place]?.index ?? 0)
   const head = (width, classes, text) => Object.assign(htmlOf('th', classes, text), { style: `width: ${width}em` })
   const heads = shown.map(({ width, isNarrow }, order) =>
     head(width, classesOf('', { narrow: isNarrow, gap: indexAt(order) > indexAt(order - 1) + 1 }), htmlOf('span', '', indexAt(order))))
   const table = htmlOf('table', 'logs',
-    htmlOf('tr', '', htmlOf('th', '', 'log'), ...heads, head(tail, 'tail', hasStore ? 'store' : columns.length ? '' : 'All logs are empty.')),
+    htmlOf('tr', '', htmlOf('th', '', 'log'), ...heads, head(remark, 'tail', columns.length ? '' : htmlOf('span', '', 'all empty')),
+      head(logWidths.commit, 'commit', htmlOf('span', '', 'commit')), head(store, 'tail store', storeLetters > 0 && htmlOf('span', '', 'store'))),
     ...rows.map(row => htmlOf('tr', classesOf('', { faulty: row.isFaulty, down: row.isDown, unknown: row.isUnknown }),
       Object.assign(htmlOf('th', '', (row.isLeader ? '★' : '') + row.node), { scope: 'row' }),
       ...shown.map(({ place, isNarrow }) => htmlOf('td', '', logBox(row.cells[place], isNarrow))),
-      logTail(row, tail * 1.7))))
+      logRemark(row, remark * lettersPerEm + 1), htmlOf('td', 'commit', htmlOf('span', '', row.commit)),
+      htmlOf('td', 'tail store', row.store && htmlOf('span', '', wordsWithin(row.store, store * lettersPerEm))))))
   table.setAttribute('aria-label', 'The log of each node')
   return table
 }
@@ -53,10 +62,9 @@ function logBox(cell, isNarrow) {
   return box
 }
 
-function logTail({ store, remark, isDown }, letters) {
-  if (isDown) return htmlOf('td', 'tail', htmlOf('span', '', wordsWithin(['down: the log is on its disk', 'on its disk', ''], letters)))
-  const more = store && store.count > store.pairs.length ? ' …' : ''
-  return htmlOf('td', 'tail', remark && htmlOf('b', '', wordsWithin(remark, letters)), store && htmlOf('span', '', store.pairs.join(' ') + more))
+function logRemark({ remark, isDown }, letters) {
+  if (isDown) return htmlOf('td', 'tail', htmlOf('span', '', wordsWithin(['on its disk', 'on disk', ''], letters)))
+  return htmlOf('td', 'tail', remark && htmlOf('b', '', wordsWithin(remark, letters)))
 }
 
 /** Returns the latest call, those that wait, and as many other late ones as there is room for. */
