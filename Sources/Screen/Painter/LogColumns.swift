@@ -24,13 +24,12 @@ struct LogColumns {
     private static let gapWidth = 2
     private static let wordsMax = 14
 
-    /// - Parameter isStacked: Whether an entry's term is above its words, and not before them.
-    init(_ logs: Picture.Logs, in columns: Range<Int>, isStacked: Bool) {
-        let widths = logs.columns.indices.map { LogColumns.widths(of: $0, in: logs, isStacked: isStacked) }
+    init(_ logs: Picture.Logs, in columns: Range<Int>) {
+        let widths = logs.columns.indices.map { LogColumns.widths(of: $0, in: logs) }
         var chosen = LogColumns.choose(from: logs, widths, room: columns.count)
         // Boxes grow with the window.
         let spare = columns.count - LogColumns.total(of: chosen, logs)
-        let growth = min(isStacked ? max(4, columns.count / 40 * 2) : 2, spare / max(6, chosen.count) / 2 * 2)
+        let growth = min(max(2, columns.count / 60 * 2), spare / max(6, chosen.count) / 2 * 2)
         for (column, width) in chosen { chosen[column] = width + growth }
         var start = columns.lowerBound
         var next = LogIndex(1)
@@ -50,8 +49,8 @@ struct LogColumns {
     }
 
     /// Returns the width that all columns need with their words.
-    static func fullWidth(of logs: Picture.Logs, isStacked: Bool) -> Int {
-        logs.columns.indices.reduce(gapWidth) { $0 + widths(of: $1, in: logs, isStacked: isStacked).full }
+    static func fullWidth(of logs: Picture.Logs) -> Int {
+        logs.columns.indices.reduce(gapWidth) { $0 + widths(of: $1, in: logs).full }
     }
 
     /// The widths of a column: with its words, with shortened words, and with terms only.
@@ -62,7 +61,7 @@ struct LogColumns {
         var hasCommand = false
     }
 
-    private static func widths(of column: Int, in logs: Picture.Logs, isStacked: Bool) -> Widths {
+    private static func widths(of column: Int, in logs: Picture.Logs) -> Widths {
         var widths = Widths()
         var (term, words) = (2, 0)
         for row in logs.rows {
@@ -78,8 +77,8 @@ struct LogColumns {
             }
         }
         widths.narrow = max(term + 2, "\(logs.columns[column].index)".count + 1)
-        widths.full = max(widths.full, widths.narrow, (isStacked ? words + 2 : term + 1 + words) + 2)
-        widths.cut = min(widths.full, max(widths.narrow + 1, isStacked ? 7 : term + 8))
+        widths.full = max(widths.full, widths.narrow, term + 1 + words + 2)
+        widths.cut = min(widths.full, max(widths.narrow + 1, term + 8))
         widths.hasCommand = widths.hasCommand || words == 0
         return widths
     }

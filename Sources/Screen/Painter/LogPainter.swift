@@ -14,6 +14,9 @@ struct LogPainter {
     /// The number of free columns between a commit index and the store.
     private let gap: Int
 
+    /// The number of columns by which the room for the boxes grows.
+    private static let step = 24
+
     init(_ logs: Picture.Logs, in area: Rect, rowHeight: Int, isASCII: Bool) {
         self.logs = logs
         box = BoxPainter(height: rowHeight, isASCII: isASCII)
@@ -24,13 +27,16 @@ struct LogPainter {
         let isRemoving = logs.rows.contains { if case .removed = $0.remark { true } else { false } }
         let remarks = width >= 100 ? 20 : width >= 60 ? (isRemoving ? 15 : 10) : isRemoving ? 6 : width >= 34 ? 3 : 0
         // The stores get more than their share while the logs are short.
-        let spare = width - commitWidth - remarks - LogColumns.fullWidth(of: logs, isStacked: rowHeight > 1)
+        let spare = width - commitWidth - remarks - LogColumns.fullWidth(of: logs)
         let longest = logs.rows.compactMap { $0.store?.words.first?.width }.max() ?? 0
         let storeWidth = width < 34 ? 0 : min(max(longest, 5), max(7, width / 5, min(spare, width / 3)))
-        stores = area.columns.suffix(storeWidth)
-        commits = area.columns.dropLast(storeWidth).suffix(commitWidth)
-        boxes = area.columns.dropLast(storeWidth + commitWidth)
-        slots = LogColumns(logs, in: boxes.dropLast(remarks), isStacked: rowHeight > 1).slots
+        slots = LogColumns(logs, in: area.columns.dropLast(storeWidth + commitWidth + remarks)).slots
+        // The commit indices and the stores follow the logs in large steps, so that they stay near and seldom move.
+        let used = (slots.last?.columns.upperBound ?? area.column) - area.column
+        let reserved = (max(1, used) + LogPainter.step - 1) / LogPainter.step * LogPainter.step
+        boxes = area.columns.dropLast(storeWidth + commitWidth).prefix(reserved + remarks)
+        commits = area.columns.dropFirst(boxes.count).prefix(commitWidth)
+        stores = area.columns.dropFirst(boxes.count + commitWidth).prefix(storeWidth)
     }
 
     /// Draws the indices. A bar runs through those that are committed in the cluster.
@@ -59,7 +65,6 @@ struct LogPainter {
     }
 
     func draw(_ log: Picture.Row, at row: Int, on canvas: inout Canvas) {
-        let middle = row + box.height / 2
         let own = slots.filter { $0.first <= log.last }
         let end = own.last?.columns.upperBound ?? boxes.lowerBound
         var compacted: Range<Int>?
@@ -67,8 +72,8 @@ struct LogPainter {
             switch slot.column.map({ log.cells[$0] }) {
             case .compacted?: compacted = boxes.lowerBound..<slot.columns.upperBound
             case .entry(let entry)?: draw(entry, in: slot, isRunning: log.commit != nil, row: row, on: &canvas)
-            case .unknown?: canvas.write("?".centred(in: slot.width), row: middle, column: slot.start, style: .faint)
-            case .empty?, nil: canvas.write("…", row: middle, column: slot.start, style: .faint)
+            case .unknown?: canvas.write("?".centred(in: slot.width), row: row, column: slot.start, style: .faint)
+            case .empty?, nil: canvas.write("…", row: row, column: slot.start, style: .faint)
             }
         }
         if let compacted {
@@ -76,12 +81,18 @@ struct LogPainter {
             let name = names.fitting(compacted.count - 2) ?? ""
             box.draw("", name, .filled, .grey, at: Rect(row: row, columns: compacted), on: &canvas)
         }
-        if let remark = log.remark { draw(remark, row: middle, from: end, on: &canvas) }
+        // Dots lead the eye from a log to its commit index.
+        if box.height > 1, !commits.isEmpty {
+            for column in stride(from: commits.lowerBound, to: end, by: -2) {
+                canvas.write("·", row: row, column: column, style: Style(.shade))
+            }
+        }
+        if let remark = log.remark { draw(remark, row: row, from: end, on: &canvas) }
         if !commits.isEmpty {
             let commit = log.commit.map { "\($0)" } ?? (log.isUnknown ? "?" : "–")
-            canvas.writeRight(commit, row: middle, before: commits.upperBound - gap)
+            canvas.writeRight(commit, row: row, before: commits.upperBound - gap)
         }
-        canvas.write(storeText(of: log), row: middle, column: stores.lowerBound, limit: stores.count)
+        canvas.write(storeText(of: log), row: row, column: stores.lowerBound, limit: stores.count)
     }
 
     private func draw(
@@ -91,7 +102,7 @@ struct LogPainter {
         let ink = entry.isAtFault ? .red : Ink(entry.term)
         let words = slot.hasWords ? entry.words : ""
         box.draw("t\(entry.term)", words, look, ink, at: Rect(row: row, columns: slot.columns), on: &canvas)
-        if entry.isAtFault { canvas.write("!", row: row + box.height / 2, column: slot.start, style: .fault.reversed) }
+        if entry.isAtFault { canvas.write("!", row: row, column: slot.start, style: .fault.reversed) }
     }
 
     private func draw(_ remark: Picture.Remark, row: Int, from start: Int, on canvas: inout Canvas) {

@@ -24,12 +24,11 @@ struct LogTablePainter {
         canvas.write("log", row: area.row, column: 1, style: .faint)
         table.drawHeading(row: area.row, on: &canvas)
         for (offset, card) in cards.enumerated() {
-            let row = area.row + 1 + offset * rowHeight
-            let middle = row + rowHeight / 2
+            let row = area.row + 1 + offset * rowHeight + (rowHeight - 1) / 2
             let sign = card.role == .leader || card.role.isFault ? String(card.role.words[0].prefix(1)) : ""
             let name = names.size.columns < 7 ? "\(card.id)\(sign)" : "\(card.id) \(sign)"
-            if card.id == options.selected { canvas.write("›", row: middle, column: 0, style: .faint) }
-            canvas.write(name, row: middle, column: 1, style: card.role.isFault ? .fault : .plain.bold)
+            if card.id == options.selected { canvas.write("›", row: row, column: 0, style: .faint) }
+            canvas.write(name, row: row, column: 1, style: card.role.isFault ? .fault : .plain.bold)
             table.draw(logs.rows[offset], at: row, on: &canvas)
         }
     }

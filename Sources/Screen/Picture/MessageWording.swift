@@ -19,7 +19,8 @@ struct MessageWording {
         switch message.kind {
         case .voteRequest: .words([message.isPreVote == true ? "pre-vote?" : "vote?"])
         case .voteResponse: .words([message.isGranted.map { $0 ? "yes" : "no" } ?? "answer"])
-        case .append: message.isHeartbeat ? .heartbeat : .words(entryWords)
+        case .append where !message.isHeartbeat: .words(entryWords)
+        case .append: isForRead(at: sender) ? .words(MessageWording.readQuestion) : .heartbeat
         case .appendResponse: message.isRejection ? .words(["no"]) : acknowledgement
         case .snapshot: message.isHeartbeat ? .heartbeat : .words(["snapshot"])
         case .snapshotResponse: .acknowledgement
@@ -36,7 +37,8 @@ struct MessageWording {
     var diagramWords: [String] {
         switch content {
         case .heartbeat: ["heartbeat", "beat"]
-        case .acknowledgement: [message.match.map { "got \($0)" } ?? "ok"]
+        case .acknowledgement: [message.match.map { "got \(sender?.log.entry(at: $0)?.name ?? "\($0)")" } ?? "ok"]
+        case .words where message.isHeartbeat: ["heartbeat", "beat"]
         case .words(let words) where message.entries?.count != 1: words
         // The commands of labs are bare numbers.
         case .words(let words) where Int64(words[0]) != nil && message.previous != nil: [message.entryRange.inWords]
@@ -66,11 +68,21 @@ struct MessageWording {
         return ["\(last.words) +\(entries.count - 1) more", count]
     }
 
-    /// An answer has words if it reports entries that the leader doesn't know the follower to have.
+    /// The words of a heartbeat that confirms a read (thesis §6.4).
+    static let readQuestion: [String] = ["do I still lead?", "lead?"]
+
+    /// Whether the message belongs to the round of confirmation that a leader's reads wait for.
+    private func isForRead(at leader: NodeState?) -> Bool {
+        guard let leader, let open = leader.readRound, leader.term == message.term else { return false }
+        let follower = leader.id == message.from ? message.to : message.from
+        return message.round ?? .zero >= open.round && !open.confirmedBy.contains(follower)
+    }
+
+    /// An answer has words if it confirms a read, or reports entries that the leader doesn't know the follower to have.
     private var acknowledgement: Picture.Content {
         guard let match = message.match, let leader = receiver, leader.role == .leader, leader.term == message.term,
             match > leader.peers[message.from]?.match ?? .zero
-        else { return .acknowledgement }
+        else { return isForRead(at: receiver) ? .words(["yes"]) : .acknowledgement }
         let entry = leader.log.entry(at: match).map { ["got \($0.words)"] } ?? []
         return .words(entry + ["got \(match)"])
     }
@@ -82,6 +94,9 @@ extension LogPosition {
 }
 
 extension ObservedEntry {
+    /// ``words``, unless they could be taken for an index: the commands of labs are bare numbers.
+    fileprivate var name: String? { Int64(words) == nil ? words : nil }
+
     /// The entry's content in a box or a message: `x←3`, `no-op`.
     var words: String {
         let text = abridged.shorthand

@@ -12,7 +12,7 @@ LIGHT = {"paper": "#ffffff", "ink": "#1a1a1a"}
 # The left, top, right and bottom edge of a block, as shares of its cell.
 BLOCKS = {
     "█": (0, 0, 1, 1), "▀": (0, 0, 1, .5), "▄": (0, .5, 1, 1), "▌": (0, 0, .5, 1), "▐": (.5, 0, 1, 1),
-    "▘": (0, 0, .5, .5), "▝": (.5, 0, 1, .5),
+    "▘": (0, 0, .5, .5), "▝": (.5, 0, 1, .5), "▖": (0, .5, .5, 1), "▗": (.5, .5, 1, 1),
 }
 # The thickness of the lines to the left, top, right and bottom of a cell's centre.
 LINES = {

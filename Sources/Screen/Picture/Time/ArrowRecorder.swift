@@ -59,12 +59,12 @@ struct ArrowRecorder: Sendable {
 
     mutating func forget(before first: Int) { arrows.removeFirst(arrows.prefix { $0.start.index < first }.count) }
 
-    mutating func apply(_ event: Event, at moment: TimeDiagram.Moment) {
+    mutating func apply(_ event: Event, at moment: TimeDiagram.Moment, given state: ClusterState) {
         switch event.kind {
         case .began:
             links = [:]
             underway = [:]
-        case .sent(let sent): send(sent, at: moment)
+        case .sent(let sent): send(sent, by: state[sent.message.from], at: moment)
         case .delivered(let delivered): end(delivered.number, isLost: false, at: moment)
         case .lost(let lost): end(lost.number, isLost: true, at: moment)
         case .node(let node, let term, .raft(let report)): note(report, of: node, in: term, at: moment)
@@ -86,10 +86,10 @@ struct ArrowRecorder: Sendable {
         }
     }
 
-    private mutating func send(_ sent: MessageSent, at moment: TimeDiagram.Moment) {
+    private mutating func send(_ sent: MessageSent, by sender: NodeState?, at moment: TimeDiagram.Moment) {
         let message = sent.message
         var link = self[message.from, message.to]
-        var words = MessageWording(message).diagramWords
+        var words = MessageWording(message, sender: sender).diagramWords
         var isShown = false
         if message.isRejection, let reason = link.refusal {
             words = ["no: \(reason)"]
@@ -104,7 +104,7 @@ struct ArrowRecorder: Sendable {
             link.match = LogPosition(term: message.term, index: match)
             isShown = true
         } else if let round = link.round, message.round ?? .zero >= round {
-            words = message.isFromLeader ? ["do I still lead?", "lead?"] : ["yes"]
+            words = message.isFromLeader ? MessageWording.readQuestion : ["yes"]
             link.round = nil
             isShown = true
         }

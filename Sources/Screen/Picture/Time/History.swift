@@ -57,7 +57,7 @@ package struct History: Sendable {
     }
 
     private mutating func apply(_ event: Event, at moment: TimeDiagram.Moment) {
-        arrows.apply(event, at: moment)
+        arrows.apply(event, at: moment, given: state)
         switch event.kind {
         case .sent(let sent):
             guard state.isForeign, arrows.isShown(sent.number) else { break }
