@@ -99,6 +99,8 @@ struct CauseSearch {
         case .called(let call) where Load.number(of: call.client) != nil:
             nearest { if case .load = events[$0].kind { true } else { false } }
         case .called(let call): nearestCommand { $0.asks(call) }
+        case .attempted(let attempt):
+            nearest { if case .called(let call) = events[$0].kind { call.call == attempt.call } else { false } }
         case .returned(let answer): cause(of: answer)
         case .violation: events.isEmpty ? nil : events.count - 1
         case .foreignWrite, .command, .printed, .dropped: nil

@@ -89,6 +89,10 @@ extension Event.Kind {
                 load.map { "load on: \($0.clients.of("client", "clients")), \($0.rate) writes/s" } ?? "load off", nil,
                 .important)
         case .called(let call): call.explanation
+        case .attempted(let attempt):
+            Explanation(
+                "\(attempt.client) asks \(attempt.to)"
+                    + (attempt.redirectedBy.map { ", to which \($0) has sent it" } ?? ""), nil, .background)
         case .returned(let answer):
             Explanation("\(answer.client): \(answer.result)", nil, answer.result.isOK ? .normal : .important)
         case .foreignWrite(let write):

@@ -83,7 +83,8 @@ struct SafetyAudit: Sendable {
             check(event, of: node, in: term)
         case .sent(let sent): if sent.copyOf == nil { checkSent(sent.message) }
         case .dropped: for index in servers.indices { servers[index].isLogKnown = false }
-        case .delivered, .lost, .link, .clock, .stepped, .settings, .load, .called, .returned, .foreignWrite, .command,
+        case .delivered, .lost, .link, .clock, .stepped, .settings, .load, .called, .attempted, .returned,
+            .foreignWrite, .command,
             .violation, .printed:
             break
         }

@@ -94,7 +94,7 @@ struct WireAudit: Sendable {
         case .delivered(let delivered): answers?.deliver(delivered, sequence: sequence)
         case .link: answers?.seeArrivals()
         case .printed(let line): withdrawals.read(line)
-        case .began, .node, .clock, .stepped, .settings, .load, .called, .returned,
+        case .began, .node, .clock, .stepped, .settings, .load, .called, .attempted, .returned,
             .foreignWrite, .command, .violation:
             break
         }

@@ -121,6 +121,9 @@ extension World {
         for action in actions {
             switch action {
             case .send(let request, let node):
+                if !clients[index].isAutomatic, let attempt = clients[index].client.attempt(of: request.id) {
+                    emit(.attempted(attempt))
+                }
                 guard areFaultsOver || !random.chance(profile.loss) else { continue }
                 schedule(
                     .request(request, server: Int(node.rawValue) - 1, client: index),

@@ -49,6 +49,8 @@ package struct Client: Sendable {
         /// call: it is for the same write under the same number, or for a read that began after the call.
         var earlier: [RequestID] = []
         var target: NodeID?
+        /// The last redirect: the node that has refused, and the leader that it has named.
+        var redirect: (from: NodeID?, to: NodeID)?
         /// The last node that was asked in rotation, not because of a redirect. The rotation must go on even if two
         /// nodes redirect to each other, or to one that is long gone.
         var turn: NodeID?
@@ -133,6 +135,7 @@ package struct Client: Sendable {
             // The node knows the leader: ask the leader at once. Before every fourth retry, pause, in case two nodes
             // redirect to each other.
             preferred = leader
+            open.redirect = (open.target, leader)
             let isPaced = open.attempts > 0 && open.attempts % 4 == 0
             open.next = isPaced ? now + Client.pause : now
         } else {
@@ -178,6 +181,15 @@ package struct Client: Sendable {
 
     // MARK: - Attempts
 
+    /// Returns the event for a request that was just sent; `nil` if its call names the node, or belongs to a load.
+    package func attempt(of request: RequestID) -> ClientAttempt? {
+        guard Load.number(of: name) == nil, let open = calls.first(where: { $0.request == request }),
+            open.call.via == nil, let target = open.target
+        else { return nil }
+        let origin = open.redirect?.to == target ? open.redirect?.from : nil
+        return ClientAttempt(client: name, call: open.call.call, to: target, redirectedBy: origin)
+    }
+
     private mutating func ask(_ open: inout Call, at now: Instant, nodes: [NodeID], id: RequestID) -> Action {
         let target = open.call.via ?? preferred.flatMap { nodes.contains($0) ? $0 : nil } ?? nodes.first ?? NodeID(1)
         if let request = open.request { open.earlier.append(request) }
@@ -193,6 +205,7 @@ package struct Client: Sendable {
     private mutating func takeTurn(_ open: inout Call, _ nodes: [NodeID]) {
         open.turn = successor(of: open.turn, in: nodes)
         preferred = open.turn
+        open.redirect = nil
     }
 
     private func kind(of open: Call) -> ClientRequest.Kind {

@@ -20,6 +20,22 @@ package struct ClientCall: Hashable, Sendable {
     }
 }
 
+/// A client that looks for the leader by itself sends its request to a node (paper §8).
+package struct ClientAttempt: Hashable, Sendable, Codable {
+    package var client: String
+    package var call: UInt64
+    package var to: NodeID
+    /// The node that has just named ``to`` as the leader; `nil` if none has.
+    package var redirectedBy: NodeID?
+
+    package init(client: String, call: UInt64, to: NodeID, redirectedBy: NodeID? = nil) {
+        self.client = client
+        self.call = call
+        self.to = to
+        self.redirectedBy = redirectedBy
+    }
+}
+
 /// A client receives the result of a call.
 package struct ClientReturn: Hashable, Sendable {
     package var client: String

@@ -130,7 +130,7 @@ package struct ClusterState: Sendable {
         case .returned(let answer): close(answer)
         case .foreignWrite(let write):
             if foreignKeys.count < ClusterState.foreignKeysMax { foreignKeys.insert(write.key) }
-        case .stepped, .command, .violation, .printed: break
+        case .attempted, .stepped, .command, .violation, .printed: break
         case .dropped(let count, _):
             // The arrival of the messages in flight may be among the dropped events.
             droppedEvents += count

@@ -32,7 +32,8 @@ extension Event.Kind {
         case .foreignWrite(var write):
             write.key = write.key.abridged
             return .foreignWrite(write)
-        case .began, .delivered, .lost, .link, .clock, .stepped, .settings, .load, .command, .violation, .printed,
+        case .began, .attempted, .delivered, .lost, .link, .clock, .stepped, .settings, .load, .command, .violation,
+            .printed,
             .dropped:
             return self
         }

@@ -78,6 +78,7 @@ extension Event.Kind {
         case lost = "message-lost"
         case stepped = "step"
         case called = "client-call"
+        case attempted = "client-attempt"
         case returned = "client-return"
         case foreignWrite = "foreign-write"
     }
@@ -95,6 +96,7 @@ extension Event.Kind {
         case .settings(let settings): EventForm(Name.settings, settings)
         case .load(let load): EventForm(Name.load, load ?? Load(rate: 0, clients: 0))
         case .called(let call): EventForm(Name.called, CallForm(call), RequestForm(call.request))
+        case .attempted(let attempt): EventForm(Name.attempted, attempt)
         case .returned(let answer): EventForm(Name.returned, ReturnForm(answer), ResultForm(answer.result))
         case .foreignWrite(let write):
             EventForm(Name.foreignWrite, ["key": ByteText.text(of: write.key)], ["revision": write.revision])
@@ -126,6 +128,7 @@ extension Event.Kind {
         case .called:
             let request = try RequestForm(from: decoder).request()
             self = .called(try CallForm(from: decoder).decoded(with: request))
+        case .attempted: self = .attempted(try decoder.payload())
         case .returned:
             let result = try ResultForm(from: decoder).decoded()
             self = .returned(try ReturnForm(from: decoder).decoded(with: result))

@@ -39,6 +39,8 @@ package struct Event: Hashable, Sendable {
         case load(Load?)
         /// A client sent a request.
         case called(ClientCall)
+        /// A client chose a node for its request. Only the clients of commands report this.
+        case attempted(ClientAttempt)
         /// A client received its result.
         case returned(ClientReturn)
         /// A client that isn't observed changed a key.
@@ -58,7 +60,7 @@ package struct Event: Hashable, Sendable {
     /// never are.
     package var isDroppable: Bool {
         switch kind {
-        case .sent, .delivered, .lost: true
+        case .sent, .delivered, .lost, .attempted: true
         case .node(_, _, let event): event.isDroppable
         case .began, .link, .clock, .stepped, .settings, .load, .called, .returned, .foreignWrite, .command,
             .violation, .printed, .dropped:

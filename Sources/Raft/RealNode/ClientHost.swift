@@ -197,6 +197,11 @@ package final class ClientHost {
 
     private func send(_ request: ClientRequest, to node: NodeID, for name: String) {
         owners[request.id] = name
+        if isObserved, let hosted = clients[name], hosted.completion == nil,
+            let attempt = hosted.client.attempt(of: request.id)
+        {
+            events.emit([.attempted(attempt)], at: clock.now)
+        }
         guard let host = hosts[node] else {
             return replies.deliver([Reply(id: request.id, result: .error("\(node) doesn't exist"))])
         }

@@ -38,6 +38,7 @@ struct NetworkPainter {
         drawCards()
         if options.glide == nil {
             drawCutMarks()
+            drawClients()
             drawSideLabels()
             drawMissedTerms()
             drawLegend()

@@ -15,6 +15,23 @@ extension Picture {
         package var words: String { request + (node.map { " at \($0)" } ?? "") }
     }
 
+    /// A client at the node that it asks.
+    package struct Client: Hashable, Sendable {
+        package let node: NodeID
+        /// The request as it is typed: `set x 1`.
+        package let request: String
+        package let outcome: Outcome
+
+        /// The outcome in several lengths, the longest first.
+        package var words: [String] {
+            switch outcome {
+            case .waiting: ["waits …"]
+            case .answered(let text), .failed(let text): ["→ \(text)"]
+            case .stale(let text): ["→ \(text): STALE", "STALE"]
+            }
+        }
+    }
+
     package enum Outcome: Hashable, Sendable {
         case waiting
         /// The store has answered: `ok`, `ok 5`, `not found`.
@@ -28,6 +45,26 @@ extension Picture {
 
 extension ClusterView {
     var calls: [Picture.Call] { recent.calls.records.map { call($0) } }
+
+    /// The clients that wait, or have just got their result: at each node the latest, and that of all nodes first.
+    var clients: [Picture.Client] {
+        let removed = state.nodes.compactMap { recentRemoval(by: $0.id)?.position }
+        let overwritten = removed.compactMap { recent.calls.record(of: $0) }
+        let current = recent.calls.records.filter { $0.result == nil || context.now - $0.at < heartbeat * 10 }
+        var clients: [Picture.Client] = []
+        for record in (overwritten + current).reversed() {
+            guard let node = record.node else { continue }
+            let call = call(record)
+            var outcomes = [(node, record.result?.shortFailure ?? call.outcome)]
+            if record.result == nil, context.now - record.at < heartbeat * 2, let origin = record.redirectedBy {
+                outcomes.append((origin, .failed("no: ask \(node)")))
+            }
+            for (node, outcome) in outcomes where !clients.contains(where: { $0.node == node }) {
+                clients.append(Picture.Client(node: node, request: call.request, outcome: outcome))
+            }
+        }
+        return clients
+    }
 
     private func call(_ record: RecentCalls.Record) -> Picture.Call {
         let outcome: Picture.Outcome =
@@ -44,6 +81,15 @@ extension ClientResult {
     /// The result in plain words, with the leader that the node has named.
     package var wordsWithLeader: String {
         if case .notLeader(let leader?) = self { "not the leader: ask \(leader)" } else { words }
+    }
+
+    /// The usual failures in words that fit beside a card.
+    fileprivate var shortFailure: Picture.Outcome? {
+        switch self {
+        case .notLeader(let leader): .failed(leader.map { "no: ask \($0)" } ?? "not leader")
+        case .unknown: .failed("no answer")
+        default: nil
+        }
     }
 
     var outcome: Picture.Outcome { isAnswer ? .answered(words) : .failed(words) }

@@ -185,7 +185,7 @@ extension ClusterView {
 
     private func remark(on node: NodeState) -> Picture.Remark? {
         if let removal = recentRemoval(by: node.id) {
-            return .removed(removal.entry?.words ?? "1 entry", term: removal.term, count: removal.count)
+            return .removed(removal.entry?.words ?? "1 entry", term: removal.position.term, count: removal.count)
         }
         if let incoming = node.incoming {
             return .receivesSnapshot(Int(Int64(incoming.received) * 100 / Int64(max(1, incoming.size))))

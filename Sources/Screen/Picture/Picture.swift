@@ -23,6 +23,8 @@ package struct Picture: Sendable {
     package let logs: Logs
     /// The clients' latest calls, the oldest first.
     package let calls: [Call]
+    /// The clients beside the cards, the latest first.
+    package let clients: [Client]
     /// The sentence that says what is going on, in parts. The most important one is first.
     package let claims: [Claim]
     /// The turning points so far, the oldest first.
@@ -62,6 +64,7 @@ package struct Picture: Sendable {
         showsMessages = !state.isOnlyAsked
         logs = view.logs
         calls = view.calls
+        clients = view.clients
         claims = isPreview ? [.preview] : context.keepsSecrets ? [] : view.claims
         story = recent.story.lines.filter { $0.index <= context.storyEnd }
     }

@@ -9,16 +9,31 @@ struct RecentCalls: Sendable {
         let call: ClientCall
         /// The node that has answered the call, or else the last one that is known to work on it.
         var node: NodeID?
-        /// The entry in which ``node`` has appended the write.
-        var entry: LogPosition?
+        /// The node that has sent the client to ``node``.
+        var redirectedBy: NodeID?
+        /// The entries in which leaders have appended the write, the latest last.
+        var entries: [LogPosition] = []
+        /// The time of the result; while the call is open, of its beginning.
+        var at: Instant
         /// `nil` while the call is open.
         var result: ClientResult?
+
+        var entry: LogPosition? { entries.last }
     }
 
     /// The calls, the oldest first.
     private(set) var records: [Record] = []
 
+    /// Older writes whose entries may still be overwritten, the oldest first.
+    private var doubtful: [Record] = []
+
     private static let recordsMax = 8
+    private static let doubtfulMax = 32
+
+    /// Returns the call that has led to an entry.
+    func record(of entry: LogPosition) -> Record? {
+        records.last { $0.entries.contains(entry) } ?? doubtful.last { $0.entries.contains(entry) }
+    }
 
     subscript(call: UInt64) -> Record? { records.last { $0.call.call == call } }
 
@@ -27,12 +42,20 @@ struct RecentCalls: Sendable {
         switch event.kind {
         case .called(let call) where Load.number(of: call.client) == nil:
             if records.count >= RecentCalls.recordsMax {
-                records.remove(at: records.firstIndex { $0.result != nil } ?? 0)
+                let old = records.remove(at: records.firstIndex { $0.result != nil } ?? 0)
+                if let result = old.result, old.entries.count > (result.isAnswer ? 1 : 0) {
+                    doubtful = doubtful.suffix(RecentCalls.doubtfulMax - 1) + [old]
+                }
             }
-            records.append(Record(call: call, node: call.via))
+            records.append(Record(call: call, node: call.via, at: event.at))
+        case .attempted(let attempt):
+            guard let index = records.lastIndex(where: { $0.call.call == attempt.call }) else { return }
+            records[index].node = attempt.to
+            records[index].redirectedBy = attempt.redirectedBy
         case .returned(let answer):
             guard let index = records.lastIndex(where: { $0.call.call == answer.call }) else { return }
             records[index].result = answer.result
+            records[index].at = event.at
             records[index].node = answer.node ?? records[index].node
         case .node(let node, _, .raft(.appended(let appended))):
             guard records.contains(where: { $0.result == nil }), state[node]?.role == .leader else { return }
@@ -51,7 +74,7 @@ struct RecentCalls: Sendable {
             }
             guard let index else { continue }
             records[index].node = leader
-            records[index].entry = position
+            records[index].entries = records[index].entries.suffix(7) + [position]
         }
     }
 }

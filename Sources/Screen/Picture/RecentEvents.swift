@@ -8,7 +8,8 @@ package struct RecentEvents: Sendable {
         let count: Int
         /// The last removed entry with a command, or else the last one; `nil` if its content is unknown.
         let entry: ObservedEntry?
-        let term: Term
+        /// The position of that entry.
+        let position: LogPosition
         let at: Instant
         /// The timeline index of the event.
         let index: Int
@@ -57,9 +58,11 @@ package struct RecentEvents: Sendable {
             forgottenCommit = max(forgottenCommit, state[id]?.commit ?? .zero)
             refusedVotes[id] = nil
         case .raft(.truncated(let truncated)):
-            let entry = state[id].flatMap { truncated.mostTelling(in: $0.log) }
+            let log = state[id]?.log ?? LogState()
+            let telling = truncated.mostTelling(in: log)
+            let position = LogPosition(term: log.term(at: telling) ?? truncated.had, index: telling)
             removals[id] = Removal(
-                count: truncated.count, entry: entry, term: entry?.term ?? truncated.had, at: event.at, index: index)
+                count: truncated.count, entry: log.entry(at: telling), position: position, at: event.at, index: index)
         case .raft(.skipped(let skipped)) where rules.firstSkips[skipped.rule]?.index == index:
             story.add(skipped, of: id, index: index)
         case .raft(.roleChanged(let change)) where change.role == .leader: lastLeader = (id, term)
@@ -77,13 +80,13 @@ extension Truncated {
 
     var count: Int { first <= last ? first.distance(to: last) + 1 : 0 }
 
-    /// Returns the last removed entry with a command, or else the last one. `log` still has them.
-    func mostTelling(in log: LogState) -> ObservedEntry? {
+    /// Returns the index of the last removed entry with a command, or else of the last one. `log` still has them.
+    func mostTelling(in log: LogState) -> LogIndex {
         var index = last
         while index >= first, let entry = log.entry(at: index) {
-            if entry.isCommand { return entry }
+            if entry.isCommand { return index }
             index = index.previous
         }
-        return log.entry(at: last)
+        return last
     }
 }

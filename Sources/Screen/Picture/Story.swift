@@ -77,7 +77,7 @@ struct Story: Sendable {
             guard state[node]?.role == .leader else { return nil }
             return ("\(node) steps down", section(of: change.reason), .plain)
         case .raft(.truncated(let truncated)):
-            let entry = truncated.count == 1 ? state[node].flatMap { truncated.mostTelling(in: $0.log) } : nil
+            let entry = truncated.count == 1 ? state[node]?.log.entry(at: truncated.last) : nil
             return ("\(node) removes \(entry?.words ?? truncated.count.of("entry", "entries"))", "§5.3", .plain)
         case .raft(.snapshotInstalled): return ("\(node) installs a snapshot", "§7", .plain)
         case .raft(.halted): return ("\(node) halts", nil, .fault)

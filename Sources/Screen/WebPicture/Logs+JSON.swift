@@ -42,16 +42,29 @@ extension JSON {
 
     init(_ calls: [Picture.Call], note: String, isAlarming: Bool) {
         let list = calls.map { call in
-            let (look, answer) =
+            let answer =
                 switch call.outcome {
-                case .waiting: ("waiting", "waits")
-                case .answered(let answer): ("answered", "→ \(answer)")
-                case .stale(let answer): ("stale", "→ \(answer): STALE")
-                case .failed(let reason): ("failed", "→ \(reason)")
+                case .waiting: "waits"
+                case .answered(let text), .failed(let text): "→ \(text)"
+                case .stale(let text): "→ \(text): STALE"
                 }
-            return JSON(fields: ["request": JSON(call.words), "look": JSON(look), "answer": JSON(answer)])
+            return JSON(fields: [
+                "request": JSON(call.words), "look": JSON(lookOf: call.outcome), "answer": JSON(answer),
+            ])
         }
         self.init(fields: ["calls": JSON(list: list), "note": JSON(note), "isAlarming": JSON(isAlarming)])
+    }
+
+    /// The class of a call's outcome in `scene.css`.
+    init(lookOf outcome: Picture.Outcome) {
+        let name =
+            switch outcome {
+            case .waiting: "waiting"
+            case .answered: "answered"
+            case .stale: "stale"
+            case .failed: "failed"
+            }
+        self.init(name)
     }
 
     init(_ story: [Picture.StoryLine]) {

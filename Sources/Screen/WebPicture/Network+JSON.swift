@@ -17,10 +17,16 @@ extension JSON {
                 "isInUse": JSON(link.isInUse),
             ])
         }
+        let clients = picture.clients.map { client in
+            JSON(fields: [
+                "node": JSON(client.node), "request": JSON(client.request), "look": JSON(lookOf: client.outcome),
+                "answer": JSON(strings: client.words),
+            ])
+        }
         self.init(fields: [
             "nodes": JSON(list: picture.cards.map { JSON($0) }), "seats": JSON(list: picture.seats.map { JSON($0) }),
             "sides": JSON(list: sides), "isPreview": JSON(picture.isPreview), "links": JSON(list: links),
-            "selected": selected.map { JSON($0) },
+            "selected": selected.map { JSON($0) }, "clients": JSON(list: clients),
         ])
     }
 

@@ -7,9 +7,10 @@ class NetworkView {
   #motion = new MotionView(this.element)
   #actions
   #ring
-  /** The size, seats and sides for which the ring was laid out, and the links that are drawn on it. */
+  /** The size, seats and sides for which the ring was laid out, and the links and labels that are drawn on it. */
   #layout = ''
   #links = ''
+  #shownLabels = ''
 
   constructor(actions) {
     this.#actions = actions
@@ -27,6 +28,9 @@ class NetworkView {
       this.#motion.clearMessages()
     }
     const links = JSON.stringify([layout, network.links, network.sides, network.isPreview])
+    const labels = JSON.stringify([layout, network.sides, network.clients])
+    if (labels !== this.#shownLabels) this.#showLabels(network)
+    this.#shownLabels = labels
     if (links !== this.#links) this.#showLinks(network)
     this.#links = links
     for (const [name, node] of this.#nodes) {
@@ -55,14 +59,26 @@ class NetworkView {
     node.element.style.setProperty('--shift', `clamp(${-place.x}px, -50%, ${this.#ring.width - place.x}px - 100%)`)
   }
 
-  #showLinks({ links, sides, isPreview }) {
+  #showLinks({ links, isPreview }) {
     const ring = this.#ring, walls = ring.walls.map(points => points.map(({ x, y }) => `${x},${y}`).join(' '))
     this.#lines.replaceChildren(
       ...links.map(link => this.#link(link)),
       ...walls.map(points => this.#clickable(
         svgOf('g', { class: classesOf('wall', { preview: isPreview }) }, svgOf('polyline', { points }), svgOf('polyline', { points, class: 'reach' })),
         event => this.#actions.wall(event))))
-    this.#labels.replaceChildren(...ring.labelPlaces(sides).map(({ x, y }, index) => {
+  }
+
+  /** Shows the clients at their nodes, and the label of each side. */
+  #showLabels({ sides, clients }) {
+    const ring = this.#ring, present = clients.filter(({ node }) => ring.places.has(node)), places = ring.clientPlaces(present)
+    const tags = present.map(({ request, look, answer }, index) => {
+      const { x, y } = places[index]
+      const tag = htmlOf('p', `client ${look}`, htmlOf('small', '', 'client'), htmlOf('span', '', request), htmlOf('b', '', wordsWithin(answer, 13)))
+      // A screen reader has the list of calls.
+      tag.setAttribute('aria-hidden', true)
+      return Object.assign(tag, { style: `left: ${x}px; top: ${y}px` })
+    })
+    this.#labels.replaceChildren(...tags, ...ring.labelPlaces(sides, places).map(({ x, y }, index) => {
       const { nodes, share, verdict, isStuck } = sides[index]
       const label = htmlOf('p', classesOf('side', { stuck: isStuck }),
         htmlOf('span', 'unseen', `The side of ${nodes.join(', ')}: `), htmlOf('b', '', share), ' ', verdict)

@@ -69,19 +69,61 @@ class Ring {
     return shares.length ? Math.min(...shares) : undefined
   }
 
-  /** Returns the middle of each side's label: on that side of the walls, clear of the nodes and their captions, and near them. */
-  labelPlaces(sides) {
-    const { width, height, em, radius } = this, half = { x: 2.9 * em, y: 1.25 * em }, steps = [...Array(13).keys()].map(step => step / 12)
-    const taken = [...this.places.values()].flatMap(({ x, y, isUpper }) => [
+  /**
+   * A rectangle by its middle, and half its width and height.
+   * @typedef {{ x: number, y: number, halfX: number, halfY: number }} Area
+   */
+
+  /** @returns {Area[]} The areas of the nodes and of their captions. */
+  #nodeAreas() {
+    const { em, radius } = this
+    return [...this.places.values()].flatMap(({ x, y, isUpper }) => [
       { x, y, halfX: radius + 7, halfY: radius + 7 },
       { x, y: y + (isUpper ? -1 : 1) * (radius + 8 + this.captionLines * em / 2), halfX: 4 * em, halfY: this.captionLines * em / 2 },
     ])
+  }
+
+  /**
+   * Returns the square pixels in which an area covers others.
+   * @param {Area} area
+   * @param {Area[]} others
+   */
+  #overlap({ x, y, halfX, halfY }, others) {
+    return others.reduce((sum, other) =>
+      sum + Math.max(0, halfX + other.halfX - Math.abs(x - other.x)) * Math.max(0, halfY + other.halfY - Math.abs(y - other.y)), 0)
+  }
+
+  /**
+   * Returns the area of each client's tag: at its node, on that side of the walls, and outside the ring if there is room.
+   * @param {{ node: string }[]} clients
+   * @returns {Area[]}
+   */
+  clientPlaces(clients) {
+    const { width, height, em, radius } = this, halfX = 2.8 * em, halfY = 1.4 * em, taken = this.#nodeAreas()
+    const within = (value, margin, length) => Math.max(margin, Math.min(length - margin, value))
+    return clients.map(({ node }) => {
+      const own = this.places.get(node)
+      const areas = [[-1, 0], [1, 0], ...[-1, -.5, 0, .5, 1].flatMap(across => [[across, -1], [across, 1]])].map(([across, down]) => ({
+        x: within(own.x + across * (down ? halfX : radius + 8 + halfX), halfX, width),
+        y: within(own.y + down * (radius + 8 + halfY), halfY, height), halfX, halfY,
+      }))
+      const cost = area => this.#overlap(area, taken) + (this.shareAtWall([own, area]) === undefined ? 0 : 8 * em * em)
+        - Math.hypot(area.x - this.centre.x, area.y - this.centre.y)
+      const best = areas.reduce((one, other) => cost(other) < cost(one) ? other : one)
+      taken.push(best)
+      return best
+    })
+  }
+
+  /** Returns the middle of each side's label: on that side of the walls, clear of nodes, captions and `tags`, and near its nodes. */
+  labelPlaces(sides, tags) {
+    const { width, height, em } = this, half = { x: 2.9 * em, y: 1.25 * em }, steps = [...Array(13).keys()].map(step => step / 12)
+    const taken = [...this.#nodeAreas(), ...tags]
     const places = steps.flatMap(across => steps.map(down => ({ x: half.x + across * (width - 2 * half.x), y: half.y + down * (height - 2 * half.y) })))
     return sides.map(({ nodes }) => {
       const own = nodes.map(name => this.places.get(name))
       const cost = ({ x, y }) => {
-        const overlap = taken.reduce((sum, other) =>
-          sum + Math.max(0, half.x + other.halfX - Math.abs(x - other.x)) * Math.max(0, half.y + other.halfY - Math.abs(y - other.y)), 0)
+        const overlap = this.#overlap({ x, y, halfX: half.x, halfY: half.y }, taken)
         const corners = [[-1, -1], [-1, 1], [1, -1], [1, 1]].map(([across, down]) => ({ x: x + across * half.x, y: y + down * half.y }))
         const outside = corners.filter(corner => this.shareAtWall([own[0], corner]) !== undefined).length
         // Links run inside the ring.
