@@ -93,6 +93,10 @@ package protocol RunningCluster: Cluster {
 
     /// Returns why commands failed after ``Cluster/perform(_:given:)`` had accepted them. Each error is returned once.
     func takeRefusals() -> [CommandError]
+
+    /// Divides the clock's rate by this number, until the next call. Slow motion belongs to the viewer, so no event
+    /// reports it, and traces and saved scripts don't have it.
+    func slowDown(by divisor: Int)
 }
 
 extension RunningCluster {
@@ -103,6 +107,9 @@ extension RunningCluster {
         let delays = [delay, moment.flatMap(clock.realDelay)].compactMap { $0 }
         RealTime.wait(forReadable: [eventDescriptor ?? -1, descriptor], nanoseconds: delays.min())
     }
+
+    /// By default there is no slow motion, because other programs have clocks of their own.
+    package func slowDown(by divisor: Int) {}
 
     /// By default, every accepted command is carried out.
     package func takeRefusals() -> [CommandError] { [] }

@@ -65,6 +65,9 @@ package struct CommandPlanner: Sendable {
         let inverse: LinkChange
     }
 
+    /// Seconds of cluster time per real second; zero while frozen.
+    package var rate: Double { isFrozen ? 0 : speed }
+
     var firstCount: Int { firstNodes.count }
 
     /// Creates a planner for nodes that have not started yet.
@@ -185,7 +188,7 @@ package struct CommandPlanner: Sendable {
             throw isFrozen ? .alreadyFrozen : CommandError("the clock is already running")
         }
         isFrozen = freezes
-        return [.clock(rate: isFrozen ? 0 : speed)]
+        return [.clock(rate: rate)]
     }
 
     private mutating func setSpeed(_ rate: Double) throws(CommandError) -> [Order] {

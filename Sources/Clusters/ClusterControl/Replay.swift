@@ -13,6 +13,7 @@ package final class Replay: RunningCluster {
     /// The clock of the replay, which stops at the end of the trace.
     package private(set) var clock = ClusterClock(rate: 0)
     private var speed: Double
+    private var slowdown = 1.0
     /// Events about the replay's own clock, to be emitted next.
     private var clockEvents: [Event] = []
 
@@ -89,6 +90,11 @@ package final class Replay: RunningCluster {
         return nil
     }
 
+    package func slowDown(by divisor: Int) {
+        slowdown = Double(divisor)
+        if !clock.isFrozen { clock = clock.changed(toRate: speed / slowdown) }
+    }
+
     private static let past = CommandError(
         "a replay can't be changed: Space continues it, Right and Page Down go ahead")
 
@@ -120,13 +126,13 @@ package final class Replay: RunningCluster {
     }
 
     private func changeClock(_ rate: Double) {
-        clock = clock.changed(toRate: rate)
+        clock = clock.changed(toRate: rate / slowdown)
         emitClock()
     }
 
     private func emitClock() {
         let last = max(index, target)
         let sequence = last > 0 ? events[last - 1].sequence : 0
-        clockEvents.append(Event(at: now, sequence: sequence, kind: .clock(rate: clock.rate)))
+        clockEvents.append(Event(at: now, sequence: sequence, kind: .clock(rate: clock.isFrozen ? 0 : speed)))
     }
 }

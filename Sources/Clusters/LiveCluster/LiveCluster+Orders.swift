@@ -54,7 +54,11 @@ extension LiveCluster {
         switch order {
         case .node(let node, let intervention): self.order(node) { $0.handle(.intervention(intervention)) }
         case .create(let node): create(node)
-        case .clock(let rate): setClock(clock.changed(toRate: rate))
+        case .clock(let rate):
+            stepping = nil
+            clock = clock.changed(toRate: rate / slowdown)
+            events.emit([.clock(rate: rate)], at: clock.now)
+            share(clock)
         case .step(let count): beginSteps(count)
         case .settings(let settings):
             events.emit([.settings(SettingsChanged(settings))], at: clock.now)
@@ -74,10 +78,14 @@ extension LiveCluster {
         if let host = hosts[node] { track(host.order(body)) }
     }
 
-    private func setClock(_ clock: ClusterClock) {
-        self.clock = clock
-        stepping = nil
-        events.emit([.clock(rate: clock.rate)], at: clock.now)
+    package func slowDown(by divisor: Int) {
+        slowdown = Double(divisor)
+        guard !clock.isFrozen else { return }
+        clock = clock.changed(toRate: planner.rate / slowdown)
+        share(clock)
+    }
+
+    private func share(_ clock: ClusterClock) {
         for node in nodes { order(node) { $0.adopt(clock) } }
         for clients in allClients { clients.eventLoop.execute { clients.value.adopt(clock) } }
     }
@@ -101,7 +109,7 @@ extension LiveCluster {
         stepping = nil
         stopAll(.wipe)
         dropJoined()
-        clock = clock.changed(toRate: planner.isFrozen ? 0 : planner.speed)
+        clock = clock.changed(toRate: planner.rate / slowdown)
         events.emit(beginning, at: clock.now)
         for (index, clients) in allClients.enumerated() {
             clients.eventLoop.execute { [clock] in

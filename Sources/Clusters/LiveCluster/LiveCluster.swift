@@ -101,6 +101,8 @@ package final class LiveCluster: RunningCluster {
     /// The state that all commands so far lead to. The nodes follow with a delay.
     var planner: CommandPlanner
     package internal(set) var clock: ClusterClock
+    /// The number by which slow motion divides the rate.
+    var slowdown = 1.0
     package internal(set) var hasStarted = false
     let callNumbers = CallNumbers()
     /// The nodes that have emitted a failure since they last started.
@@ -215,7 +217,7 @@ package final class LiveCluster: RunningCluster {
     /// The first events of the cluster's trace.
     var beginning: [Event.Kind] {
         let began = ClusterBegan(nodes: nodes.count, seed: seed, settings: planner.settings)
-        return [.began(began), .clock(rate: clock.rate)] + planner.untouchedLinks.map { .link($0) }
+        return [.began(began), .clock(rate: planner.rate)] + planner.untouchedLinks.map { .link($0) }
     }
 
     /// Turns event emission on or off on all nodes. Turning it on first emits the complete state of each.

@@ -10,6 +10,7 @@ package final class PacedCluster: BranchingCluster {
     private var cluster: SimulatedCluster
     /// The clock that the simulation follows.
     package private(set) var clock: ClusterClock
+    private var slowdown = 1.0
     /// The saved states, the latest last.
     private var checkpoints: [Checkpoint] = []
     /// The number of the last event that was returned.
@@ -68,7 +69,7 @@ package final class PacedCluster: BranchingCluster {
         if !cluster.isFrozen { cluster.pass(to: clock.now) }
         let begin = cluster.lastSequence
         let call = try cluster.perform(command, given: clusterState)
-        clock = ClusterClock(rate: cluster.rate, from: cluster.now)
+        clock = ClusterClock(rate: cluster.rate / slowdown, from: cluster.now)
         saveCheckpoint(since: begin)
         return call
     }
@@ -116,6 +117,11 @@ package final class PacedCluster: BranchingCluster {
     package var delay: Int64? {
         if !unreturned.isEmpty || cluster.hasEvents || cluster.hasWork { return 0 }
         return cluster.isFrozen ? nil : cluster.next.flatMap { clock.realDelay(until: $0) }
+    }
+
+    package func slowDown(by divisor: Int) {
+        slowdown = Double(divisor)
+        clock = ClusterClock(rate: cluster.rate / slowdown, from: now)
     }
 
     /// Does nothing: a simulation holds no resources.
@@ -180,7 +186,7 @@ package final class PacedCluster: BranchingCluster {
         while cluster.lastSequence < sequence, cluster.step() {}
         unreturned = cluster.takeEvents().filter { $0.sequence > sequence }
         isWatched = false
-        clock = ClusterClock(rate: cluster.rate, from: cluster.now)
+        clock = ClusterClock(rate: cluster.rate / slowdown, from: cluster.now)
         lastReturned = sequence
     }
 }

@@ -156,7 +156,7 @@ extension SimulatedCluster {
     func copy() -> SimulatedCluster { SimulatedCluster(world: world, planner: planner, hasStarted: hasStarted) }
 
     /// Seconds of cluster time per real second; zero while frozen.
-    var rate: Double { planner.isFrozen ? 0 : planner.speed }
+    var rate: Double { planner.rate }
 
     var isFrozen: Bool { world.isFrozen }
 

@@ -65,7 +65,7 @@ final class NodeReader {
         switch step {
         case .opened: inbox.put(.stream(source, .reached))
         case .received(let records):
-            var events: [News] = []
+            var events: [ProcessNews] = []
             for record in records {
                 guard let event = try? decoder.decode(Event.self, from: Data(record.data)) else {
                     return leave(.refused("unknown events: use the same version of raft-tui everywhere"))

@@ -17,7 +17,7 @@ extension Model {
             let list = questions.map { JSON(fields: ["name": JSON($0.answer.name), "text": JSON($0.text)]) }
             return JSON(fields: ["list": JSON(list: list), "chosen": JSON(chosen)])
         }
-        let clock = JSON(fields: ["buttons": JSON(buttons: clockButtons), "speed": JSON(RateText.text(of: speed))])
+        let clock = JSON(fields: ["buttons": JSON(buttons: clockButtons), "speed": JSON(speedText)])
         let status = JSON(fields: [
             "text": JSON(notice.text.isEmpty ? advice : notice.text), "isTrouble": JSON(notice.isTrouble),
             "isAdvice": JSON(notice.text.isEmpty),

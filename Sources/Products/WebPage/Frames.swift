@@ -27,6 +27,9 @@ struct Frames {
         isStale = true
     }
 
+    /// Notes that the screen has changed without a message.
+    mutating func noteChange() { isStale = true }
+
     /// Makes the next frame open the dialog for links.
     mutating func requestLink() {
         wantsLink = true

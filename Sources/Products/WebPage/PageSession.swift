@@ -32,6 +32,7 @@ final class PageSession {
         cluster = PageSession.cluster(nodes: script?.nodes, seed: link.seed, isLesson: false)
         conductor = Conductor(cluster)
         model = Model(size: size, isASCII: false, speed: 1, slowsTo: Performance.defaultPace, limits: cluster.limits)
+        model.hasAutomaticPace = true
         model.display.mouse = .on
         model.display.hasButtons = true
         update(.planned(LecturePlan(among: Lesson.forStudents, finished: finished)))
@@ -87,7 +88,10 @@ final class PageSession {
         guard workbench == nil else { return keys }
         update(.events(conductor.takeEvents(after: model.auditedState), now: cluster.now))
         for message in conductor.advance(given: model.auditedState) { update(message) }
-        return [keys, conductor.delay(at: model.present.rate)].compactMap { $0 }.min()
+        if model.keepPace(at: RealTime.now) { frames.noteChange() }
+        conductor.slowdown = model.slowdown
+        let subtitle = model.paceDeadline.map { max(0, $0 - RealTime.now) }
+        return [keys, subtitle, conductor.delay(at: model.present.rate)].compactMap { $0 }.min()
     }
 
     /// Moves the cards that change their seats. In a scene, the browser does that.
@@ -96,7 +100,7 @@ final class PageSession {
         let wasMoving = model.isMoving
         model.animate(at: RealTime.now)
         // The last frame of a glide has the cards at their seats.
-        if wasMoving, !model.isMoving { frames.note(.resized(model.size)) }
+        if wasMoving, !model.isMoving { frames.noteChange() }
     }
 
     func update(_ message: DashboardMessage) {

@@ -10,6 +10,10 @@ import Script
 package struct Conductor {
     package private(set) var cluster: any RunningCluster
     package private(set) var presenter: Presenter?
+    /// The number by which slow motion divides the clock's rate.
+    package var slowdown: Int = 1 {
+        didSet { if slowdown != oldValue { cluster.slowDown(by: slowdown) } }
+    }
 
     /// The latency of links in a dashboard, at which messages can be seen.
     package static let latency = Interval.milliseconds(10) ... .milliseconds(30)
@@ -20,7 +24,7 @@ package struct Conductor {
 
     /// Nanoseconds until the cluster or the lesson is due, at this rate of the clock; `nil` if neither will be.
     package func delay(at rate: Double) -> Int64? {
-        [cluster.delay, presenter?.delay(at: cluster.now, rate: rate)].compactMap { $0 }.min()
+        [cluster.delay, presenter?.delay(at: cluster.now, rate: rate / Double(slowdown))].compactMap { $0 }.min()
     }
 
     /// Returns the cluster's new events, after passing them to the lesson.
@@ -58,6 +62,7 @@ package struct Conductor {
     package mutating func replace(by fresh: any RunningCluster) {
         cluster.close()
         cluster = fresh
+        slowdown = 1
     }
 
     /// Starts a script on the cluster, which must be new.

@@ -10,8 +10,7 @@ package struct Presenter {
     /// The lesson's name, or the name of the script's file.
     let name: String
     private var player: Player
-    private var reportedSlides: [Slide] = []
-    private var reportedWork: String?
+    private var reported = LectureProgress(slides: [], work: nil, ending: nil)
     /// Whether the script has ended.
     package private(set) var isOver = false
     /// The cluster time at which the script continues even without an event.
@@ -90,10 +89,10 @@ package struct Presenter {
             }
             ending = Presenter.ending(of: outcome)
         }
-        let slides = player.performance?.slides ?? []
-        guard slides != reportedSlides || player.work != reportedWork || isOver else { return messages }
-        (reportedSlides, reportedWork) = (slides, player.work)
-        messages.append(.progress(LectureProgress(slides: slides, work: player.work, ending: ending)))
+        var progress = LectureProgress(slides: player.performance?.slides ?? [], work: player.work, ending: ending)
+        progress.allowsSlowMotion = player.allowsSlowMotion
+        if progress != reported { messages.append(.progress(progress)) }
+        reported = progress
         return messages
     }
 

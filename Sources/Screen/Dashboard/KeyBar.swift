@@ -128,7 +128,7 @@ extension Model {
 
     /// Returns the button at a cell of the screen.
     func button(row: Int, column: Int) -> Button? {
-        if row == 0 { return column >= size.columns - Glyph.width(of: pace.text) ? paceButton : nil }
+        if row == 0 { return column >= size.columns - Glyph.width(of: clockStatus.text) ? paceButton : nil }
         guard !display.hasButtons else { return nil }
         let buttons = row == size.rows - 1 ? placedBar : row == size.rows - 2 ? placedUpperBar : []
         return buttons.first { $0.columns.contains(column) }?.button

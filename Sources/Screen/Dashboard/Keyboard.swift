@@ -109,6 +109,7 @@ extension Model {
         input(&self)
         updateLens()
         adaptEffectsToLesson()
+        noteCommands(among: effects)
         effects = earlier + effects
     }
 

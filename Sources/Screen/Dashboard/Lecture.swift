@@ -34,6 +34,7 @@ package struct Lecture: Sendable {
     /// while it waits for the presenter.
     private(set) var work: String?
     private(set) var ending: Notice?
+    private(set) var allowsSlowMotion = false
     /// Whether the presenter has let the clock run since the latest step.
     var wasThawed = false
     /// Whether a command has changed the cluster since the latest step. The script can't continue from such a state.
@@ -137,6 +138,7 @@ package struct Lecture: Sendable {
     /// - Parameter follows: Whether the screen goes to the new slide.
     mutating func apply(_ progress: LectureProgress, follows: Bool, index: Int) -> Bool {
         (work, ending) = (progress.work, progress.ending)
+        allowsSlowMotion = progress.allowsSlowMotion
         let count = slides.count
         for (number, slide) in progress.slides.enumerated() {
             if number < count { slides[number].slide = slide } else { slides.append((slide, index)) }
@@ -187,13 +189,15 @@ extension Slide {
 }
 
 /// The progress of a lesson's script.
-package struct LectureProgress: Sendable {
+package struct LectureProgress: Equatable, Sendable {
     /// The slides that the audience has seen.
     package var slides: [Slide]
     /// The condition or client's response that the lesson waits for, in words; empty if it waits for neither. `nil`
     /// while it waits for the presenter.
     package var work: String?
     package var ending: Notice?
+    /// False while the script or the presenter decides the clock's rate alone.
+    package var allowsSlowMotion: Bool = false
 
     package init(slides: [Slide], work: String?, ending: Notice?) {
         self.slides = slides

@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Picture
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -85,6 +86,7 @@ extension Model {
         (chronicle, past, openCall) = (Chronicle(), nil, nil)
         for event in events { chronicle.fold(event, isInLesson: lecture != nil) }
         presentNow = present.now
+        pace = Pace()
         staleReads = staleReads.filter { $0.sequence <= present.sequence }
         if present.rate > 0 { speed = present.rate }
         reportedFindings = audit.findings.count

@@ -80,6 +80,9 @@ package struct Model: Sendable {
     package internal(set) var speed: Double
     /// The clock rate to switch to when the first leader is elected.
     package var slowsTo: Double?
+    /// False if the user has fixed the rate. Lessons have slow motion anyway.
+    package var hasAutomaticPace: Bool = false
+    var pace = Pace()
 
     /// - Parameter history: The lines that were typed in earlier sessions, the latest last.
     package init(

@@ -29,6 +29,7 @@ extension Model {
         context.removalsSince = lecture.flatMap { $0.isSilent || $0.isDisturbed ? nil : $0.indexOfChanges }
         context.storyEnd = lecture?.indexBeforeQuestion ?? .max
         context.plannedSide = plannedSide
+        context.subtitle = subtitle
         return Picture(clusterState, shownRecent, context)
     }
 

@@ -15,8 +15,8 @@ extension Model {
 
     /// Draws the first line: the leader with its term and commit index, the audit's verdict, and the clock's rate.
     func drawStatus(on canvas: inout Canvas) {
-        let pace = pace
-        let room = size.columns - Glyph.width(of: pace.text)
+        let clock = clockStatus
+        let room = size.columns - Glyph.width(of: clock.text)
         let items = statusItems
         for rank in stride(from: 5, through: -1, by: -1) {
             let separator: StyledText = [(rank < 0 ? "  " : " \(symbols.separator) ", .faint)]
@@ -26,18 +26,17 @@ extension Model {
             canvas.write(text, row: 0, column: 1, limit: room - 2, cutMark: "…")
             break
         }
-        canvas.writeRight(pace.text, row: 0, before: size.columns, style: pace.style)
+        canvas.writeRight(clock.text, row: 0, before: size.columns, style: clock.style)
     }
 
     /// The clock's state. It stands out while the clock is frozen or the screen shows an earlier moment.
-    var pace: (text: String, style: Style) {
+    var clockStatus: (text: String, style: Style) {
         let isShort = size.columns < 60
         if past != nil {
             return (isShort ? " PAST " : " PAST \(now.clockText) \(symbols.separator) End: now ", .plain.bold.reversed)
         }
         guard clusterState.rate == 0 else {
-            let rate = "\(isReplay ? "REPLAY" : "LIVE") \(RateText.text(of: clusterState.rate))× "
-            return (display.isWriting ? "END OF YOUR SCRIPT " : rate, .plain)
+            return (display.isWriting ? "END OF YOUR SCRIPT " : rateText + " ", .plain)
         }
         // In a lesson, the clock is frozen while the presenter speaks. That needs no warning.
         if lecture?.isPresenting == true { return (isShort ? "Page Down " : "n or Page Down ", .plain) }
@@ -139,7 +138,7 @@ extension Model {
         case (true, false): return "NOT SAFE"
         case (false, true): return "\(safe) NOT LINEARIZABLE"
         case (false, false) where isStale: return "\(safe) STALE READ"
-        case (false, false) where wasStale: return "\(safe) a read was stale"
+        case (false, false) where wasStale: return "\(safe) had stale read"
         // A lesson shows a word from the step on that needs it.
         case (false, false) where lecture?.hasSaid("linearizab") != false: return "\(safe) \(linearizable)"
         case (false, false): return lecture?.hasSaid("promis", "safe", "rule", "commit") != false ? safe : ""

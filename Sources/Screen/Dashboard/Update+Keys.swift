@@ -54,6 +54,7 @@ extension Model {
 
     /// Carries out a line whose command depends on the cluster's state.
     mutating func order(_ shorthand: Shorthand) {
+        if shorthand == .automaticPace { return resumeAutomaticPace() }
         do { order(try shorthand.command(in: clusterState, speed: speed)) } catch { reject(error.description) }
     }
 

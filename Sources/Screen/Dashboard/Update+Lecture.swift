@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import Explanations
+import Picture
 import RaftEvents
 import Script
 
@@ -11,13 +12,13 @@ import Script
 extension Model {
     /// Starts a lesson on a fresh cluster, and discards earlier events.
     mutating func begin(_ script: Script, named name: String, from step: Int) {
-        let kept = (plan, audience, whatIf, speedWithoutPhones, keyboard)
+        let kept = (plan, audience, whatIf, speedWithoutPhones, keyboard, hasAutomaticPace)
         // A pasted line may follow the command that has started the lesson.
         let waiting: Mode? = if case .prompt(let prompt) = mode, prompt.isPasted { mode } else { nil }
         self = Model(
             size: size, isASCII: isASCII, history: history, speed: slowsTo ?? speed, isReplay: isReplay, limits: limits,
             display: display, frameBytes: frameBytes)
-        (plan, audience, whatIf, speedWithoutPhones, keyboard) = kept
+        (plan, audience, whatIf, speedWithoutPhones, keyboard, hasAutomaticPace) = kept
         keyboard.forgetScreen()
         self.plan.begin(name)
         if let waiting { mode = waiting }
@@ -33,6 +34,8 @@ extension Model {
         let follows = past == nil
         let index = max(chronicle.timeline.startIndex, chronicle.timeline.endIndex - 1)
         let before = lecture.slides.last?.slide
+        // The news of a step is old when the next one begins.
+        if lecture.work == nil, progress.work != nil { pace.clearSubtitles() }
         let isNew = lecture.apply(progress, follows: follows, index: index)
         self.lecture = lecture
         if let slide = lecture.slides.last?.slide, slide != before, !lecture.isRestoring { record(slide, in: lecture) }

@@ -99,7 +99,9 @@ extension Model {
     private mutating func carryOut(_ line: PromptLine) {
         notice = Notice("")
         switch line {
-        case .command(let command): order(command)
+        case .command(let command):
+            if case .speed = command, !isInLesson { hasAutomaticPace = false }
+            order(command)
         case .shorthand(let shorthand): order(shorthand)
         case .status(nil): notice = Notice(clusterState.summary)
         case .status(let node?):

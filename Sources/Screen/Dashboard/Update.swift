@@ -60,6 +60,7 @@ extension Model {
         for event in events {
             // A replay has returned to the start of the trace: discard what was derived from its events.
             if isReplay, case .began = event.kind { (chronicle, past) = (chronicle.restarted, nil) }
+            pace.apply(event, before: present, chronicle.recent)
             chronicle.fold(event, isInLesson: lecture != nil)
             note(event)
             if lecture?.promises != nil {
@@ -75,6 +76,8 @@ extension Model {
         guard let slower = slowsTo, lecture == nil, present.leader != nil else { return }
         // The first leader is elected. Slow down, so that events can be followed by eye.
         (slowsTo, speed) = (nil, slower)
+        // The first election is over, so slow motion would only delay the start.
+        pace = Pace()
         effects.append(.perform(.speed(slower)))
     }
 

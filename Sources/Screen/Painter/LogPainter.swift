@@ -34,7 +34,7 @@ struct LogPainter {
         // The commit indices and the stores follow the logs in large steps, so that they stay near and seldom move.
         let used = (slots.last?.columns.upperBound ?? area.column) - area.column
         let reserved = (max(1, used) + LogPainter.step - 1) / LogPainter.step * LogPainter.step
-        boxes = area.columns.dropLast(storeWidth + commitWidth).prefix(reserved + remarks)
+        boxes = area.columns.dropLast(storeWidth + commitWidth).prefix(width < 60 ? width : reserved + remarks)
         commits = area.columns.dropFirst(boxes.count).prefix(commitWidth)
         stores = area.columns.dropFirst(boxes.count + commitWidth).prefix(storeWidth)
     }

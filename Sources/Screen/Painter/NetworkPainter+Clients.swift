@@ -4,27 +4,28 @@ import Picture
 // Each client as a tag at the card of the node that it asks.
 
 extension NetworkPainter {
-    /// The least and the greatest width of a tag of two rows. It doesn't depend on the answer, so the tag stays in place.
-    private static let tagWidths = 14...24
+    private static let tagWidthMax = 26
 
     mutating func drawClients() {
         for client in picture.clients {
             guard let card = cards[client.node] else { continue }
-            let title = " client: \(client.request) "
-            let least = NetworkPainter.tagWidths.lowerBound
-            let widest = min(max(title.width, least), NetworkPainter.tagWidths.upperBound)
-            let sizes = [Size(rows: 2, columns: widest), Size(rows: 2, columns: least), Size(rows: 1, columns: 22)]
-            let places = sizes.enumerated().compactMap { rank, size in
-                place(for: size, at: card).map { (rect: $0.rect, cost: $0.cost + 6 * Double(rank)) }
+            // The lines above the answer, the best form first. No size depends on the answer, so a tag stays in place.
+            let title = "client: \(client.request)"
+            let forms: [(lines: [String], width: Int)] = [
+                ([title], min(title.width + 2, NetworkPainter.tagWidthMax)), (["client", client.request], 11),
+                ([client.request], 11), ([], 20),
+            ]
+            let places = forms.enumerated().compactMap { rank, form in
+                tagPlace(for: Size(rows: form.lines.count + 1, columns: form.width), at: card).map {
+                    (lines: form.lines, rect: $0.rect, cost: $0.cost + 2 * Double(rank * rank))
+                }
             }
-            guard var place = places.min(by: { $0.cost < $1.cost })?.rect else { continue }
-            let width = place.size.columns
-            if place.size.rows > 1 {
-                let text = [title, "client \(client.request)"].fitting(width) ?? client.request
-                write(text.centred(in: width), at: place.takeTop(1), style: .plain.reversed)
-            } else {
-                write(" client ", at: place.takeLeft(8), style: .plain.reversed)
+            guard let best = places.min(by: { $0.cost < $1.cost }) else { continue }
+            var place = best.rect
+            for line in best.lines {
+                write(line.centred(in: best.rect.size.columns), at: place.takeTop(1), style: .plain.reversed)
             }
+            if best.lines.isEmpty { write(" client ", at: place.takeLeft(8), style: .plain.reversed) }
             let answer = client.words.fitting(place.size.columns) ?? client.words[0]
             write(answer.centred(in: place.size.columns), at: place, style: style(of: client.outcome))
         }
@@ -39,7 +40,7 @@ extension NetworkPainter {
     }
 
     /// Returns the best free place that touches a card: on its side of the wall, away from other cards and from links.
-    private func place(for size: Size, at card: Rect) -> (rect: Rect, cost: Double)? {
+    private func tagPlace(for size: Size, at card: Rect) -> (rect: Rect, cost: Double)? {
         let own = wall.side(row: card.centre.row, column: card.centre.column)
         let beside = [card.column - size.columns - 1, card.columns.upperBound + 1].flatMap { column in
             (card.row - size.rows + 1..<card.rows.upperBound).map { Rect(row: $0, column: column, size: size) }
@@ -55,7 +56,9 @@ extension NetworkPainter {
         return places.map { rect in
             let lines = rect.rows.reduce(0) { sum, row in sum + rect.columns.count { room[row, $0] == .line } }
             let touched = cards.values.count { rect.gap(to: $0).rows <= 0 && rect.gap(to: $0).columns <= 1 }
-            let distance = rect.centre.distance(to: card.centre)
+            // Messages cross the middle, also where a wall leaves no line.
+            let middle = Rect(row: 0, column: 0, size: room.size).centre
+            let distance = rect.centre.distance(to: card.centre) - rect.centre.distance(to: middle)
             return (rect: rect, cost: Double(3 * lines + 12 * touched) + distance / 4)
         }.min { $0.cost < $1.cost }
     }

@@ -38,8 +38,8 @@ struct NetworkPainter {
         drawCards()
         if options.glide == nil {
             drawCutMarks()
-            drawClients()
             drawSideLabels()
+            drawClients()
             drawMissedTerms()
             drawLegend()
             // They would seem to pass through the wall.

@@ -51,6 +51,8 @@ extension Picture {
         case preview
         /// These voters don't answer, but the others are a majority.
         case absent(NodeSet, working: Int, of: Int)
+        /// Something that has just happened.
+        case news(News)
     }
 
     package enum StepDownReason: Hashable, Sendable {
@@ -58,6 +60,16 @@ extension Picture {
         /// No majority answered for an election timeout (thesis §6.2).
         case majorityLost
         case removed
+
+        /// - Parameter term: The node's term afterwards.
+        init?(_ reason: RoleChange.Reason, term: Term) {
+            switch reason {
+            case .majorityLost: self = .majorityLost
+            case .laterTerm: self = .laterTerm(term)
+            case .removed: self = .removed
+            default: return nil
+            }
+        }
     }
 }
 
@@ -98,6 +110,7 @@ extension Picture.Claim {
 
     package var text: String {
         switch self {
+        case .news(let news): return news.text
         case .violation(let evidence): return "Broken: \(evidence)."
         case .staleRead(let call): return "Stale read: \(call.words) missed a write that was acknowledged before."
         case .halted(let node): return "\(node) has halted: it found a broken invariant."

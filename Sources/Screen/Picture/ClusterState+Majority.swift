@@ -36,6 +36,11 @@ extension ClusterState {
         }
     }
 
+    /// Whether a node can exchange messages with a majority.
+    func hasMajority(around node: NodeID) -> Bool {
+        members.isMajority(NodeSet(workingNodes.filter { isOpen(between: node, and: $0) }))
+    }
+
     private func isOpen(between one: NodeID, and other: NodeID) -> Bool {
         !link(from: one, to: other).isCut && !link(from: other, to: one).isCut
     }

@@ -83,8 +83,7 @@ struct MessageWording {
         guard let match = message.match, let leader = receiver, leader.role == .leader, leader.term == message.term,
             match > leader.peers[message.from]?.match ?? .zero
         else { return isForRead(at: receiver) ? .words(["yes"]) : .acknowledgement }
-        let entry = leader.log.entry(at: match).map { ["got \($0.words)"] } ?? []
-        return .words(entry + ["got \(match)"])
+        return .words(leader.log.entry(at: match).map { ["got \($0.words)", "got it"] } ?? ["got \(match)"])
     }
 }
 

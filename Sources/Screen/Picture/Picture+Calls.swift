@@ -26,7 +26,7 @@ extension Picture {
         package var words: [String] {
             switch outcome {
             case .waiting: ["waits …"]
-            case .answered(let text), .failed(let text): ["→ \(text)"]
+            case .answered(let text), .failed(let text): ["→ \(text)", text]
             case .stale(let text): ["→ \(text): STALE", "STALE"]
             }
         }

@@ -60,12 +60,7 @@ extension ClusterView {
         guard let step = recent.stepDown, let node = state[step.node], node.isRunning, node.role != .leader,
             context.now - step.at < heartbeat * 8 || recent.lastLeader?.node == step.node
         else { return nil }
-        return switch step.change.reason {
-        case .majorityLost: .steppedDown(step.node, .majorityLost)
-        case .laterTerm: .steppedDown(step.node, .laterTerm(step.term))
-        case .removed: .steppedDown(step.node, .removed)
-        default: nil
-        }
+        return Picture.StepDownReason(step.change.reason, term: step.term).map { .steppedDown(step.node, $0) }
     }
 
     /// The candidates of the latest term that has any.

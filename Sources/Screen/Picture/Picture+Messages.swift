@@ -92,12 +92,12 @@ extension ClusterView {
     }
 
     /// A cut link loses a message at once. It is shown on its way for half of the link's usual delay.
-    private func timeToWall(on link: LinkState) -> Interval {
+    func timeToWall(on link: LinkState) -> Interval {
         Interval(nanoseconds: (link.latencyMin + link.latencyMax).nanoseconds / 4)
     }
 
     /// Returns `nil` if the message should have arrived long ago, or if its link has no delay.
-    private func progress(of flight: ClusterState.InFlight) -> Picture.Progress? {
+    func progress(of flight: ClusterState.InFlight) -> Picture.Progress? {
         guard let due = flight.sent.due else {
             let link = state.link(from: flight.sent.message.from, to: flight.sent.message.to)
             return link.isHeld ? .held : context.isStill ? .travelling(0) : nil
@@ -108,7 +108,7 @@ extension ClusterView {
     }
 
     /// Returns `nil` if the loss is too long ago.
-    private func progress(of loss: Traffic.Loss) -> Picture.Progress? {
+    func progress(of loss: Traffic.Loss) -> Picture.Progress? {
         let shownFor = loss.isRoutine ? Interval(nanoseconds: heartbeat.nanoseconds * 3 / 5) : heartbeat * 2
         guard context.now - loss.at < shownFor else { return nil }
         let link = state.link(from: loss.link.from, to: loss.link.to)

@@ -48,6 +48,8 @@ package struct Picture: Sendable {
         package var storyEnd = Int.max
         /// The nodes that a planned partition cuts off.
         package var plannedSide: NodeSet?
+        /// The sentence of a moving picture; `nil` for a still one, which has time for several claims.
+        package var subtitle: Claim?
 
         package init(now: Instant) { self.now = now }
     }
@@ -65,7 +67,7 @@ package struct Picture: Sendable {
         logs = view.logs
         calls = view.calls
         clients = view.clients
-        claims = isPreview ? [.preview] : context.keepsSecrets ? [] : view.claims
+        claims = isPreview ? [.preview] : context.keepsSecrets ? [] : context.subtitle.map { [$0] } ?? view.claims
         story = recent.story.lines.filter { $0.index <= context.storyEnd }
     }
 }

@@ -80,7 +80,7 @@ struct RecentCalls: Sendable {
 }
 
 extension ObservedEntry {
-    fileprivate func contains(_ request: Request) -> Bool {
+    func contains(_ request: Request) -> Bool {
         guard case .write(let operation) = request else { return false }
         return command?.operation == operation || isWrite(of: request)
     }

@@ -176,7 +176,9 @@ extension CommandName {
         case .step: ["step [COUNT]": "While the clock is frozen: run until the next message or timer."]
         case .speed:
             [
-                "speed 1/10": "Set the clock's rate, from 1/1000 to 4.", "slower": "Go to the next lower speed.",
+                "speed 1/10": "Fix the clock's rate, from 1/1000 to 4.",
+                "speed auto": "Let the clock slow down while something happens, and run at 1/10 in between.",
+                "slower": "Go to the next lower speed.",
                 "faster": "Go to the next higher speed.",
             ]
         case .rule: ["rule RULE on|off": "Keep or break a safety rule. raft-tui rules lists them."]

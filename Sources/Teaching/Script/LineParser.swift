@@ -189,7 +189,8 @@ struct LineParser {
         let parts = token.text.split(separator: "/", omittingEmptySubsequences: false)
         let numbers = parts.compactMap { Double($0) }
         guard (1...2).contains(parts.count), numbers.count == parts.count, numbers.last != 0 else {
-            throw ScriptError("a speed is a number like 1/10, 0.5 or 2, not '\(token.text)'", column: token.column)
+            throw ScriptError(
+                "a speed is auto, or a number like 1/10, 0.5 or 2, not '\(token.text)'", column: token.column)
         }
         let rate = numbers.count == 2 ? numbers[0] / numbers[1] : numbers[0]
         guard Command.speeds.contains(rate) else {

@@ -14,7 +14,6 @@ extension Player {
             return
         }
         guard !answer() else { return }
-        performance?.beginStep()
         state = .ready
     }
 
@@ -36,7 +35,7 @@ extension Player {
     /// Sets the clock's rate for this moment, unless the script has frozen the clock.
     mutating func direct(_ cluster: any Cluster) {
         guard let performance, !hasFrozenClock, cluster.hasStarted, cluster.isSettled,
-            let rate = rate(at: cluster.now), rate != performance.orderedRate
+            let rate, rate != performance.orderedRate
         else { return }
         // These commands throw if the clock is in this state already.
         if rate == 0 {
@@ -50,16 +49,13 @@ extension Player {
         self.performance?.orderedRate = rate
     }
 
-    private func rate(at now: Instant) -> Double? {
+    private var rate: Double? {
         if case .presenting = state { return performance?.pace == nil ? nil : 0 }
-        return performance?.rate(at: now, isSilent: script.slideCount == 0)
+        return performance?.rate(isSilent: script.slideCount == 0)
     }
 
-    /// Shortens a wait if the clock's rate must change before its end.
-    func orClockChange(_ step: Step, at now: Instant) -> Step {
-        guard case .waiting(let moment) = step, let performance, performance.closeUntil > now else { return step }
-        return .waiting(until: min(moment ?? performance.closeUntil, performance.closeUntil))
-    }
+    /// False while the script or the presenter decides the clock's rate alone.
+    package var allowsSlowMotion: Bool { performance?.allowsSlowMotion(isSilent: script.slideCount == 0) ?? false }
 
     // MARK: - Elections
 

@@ -175,7 +175,7 @@ package struct Player {
             if cluster.isWatched, armed.isEmpty, cluster.isSettled { cluster.isWatched = false }
             fire(on: cluster)
             direct(cluster)
-            if let step = advanceOnce(on: cluster) { return orClockChange(step, at: cluster.now) }
+            if let step = advanceOnce(on: cluster) { return step }
         }
     }
 
@@ -317,6 +317,9 @@ package struct Player {
             expectations += 1
             lines.append("\(statement.kind) → yes")
         case .command(let command): begin(command, on: cluster)
+        case .shorthand(.automaticPace):
+            performance?.wantedSpeed = nil
+            lines.append("\(statement.kind)")
         case .shorthand(let shorthand):
             let speed = performance?.pace == nil ? speed : performance?.wantedSpeed ?? Performance.defaultPace
             do throws(CommandError) {

@@ -12,7 +12,8 @@ package enum Shorthand: Hashable, Sendable {
     case heal(NodeReference)
     case slower
     case faster
-
+    /// Lets the screen set the clock's rate.
+    case automaticPace
     /// The speeds of `slower` and `faster`. Each is about three times the previous one.
     private static let speeds = [0.001, 1.0 / 300, 0.01, 1.0 / 30, 0.1, 1.0 / 3, 1, 2, 4]
 
@@ -34,6 +35,7 @@ package enum Shorthand: Hashable, Sendable {
             }
             return state.partition(cuttingOff: state.minority(around: first))
         case .heal(let reference): return try Shorthand.healing(reference, in: state)
+        case .automaticPace: throw CommandError("speed auto needs a screen: give a rate, such as speed 1/10")
         case .slower:
             guard let rate = Shorthand.speeds.last(where: { $0 < speed * 0.99 }) else {
                 throw CommandError("this is the lowest speed")
@@ -65,7 +67,7 @@ package enum Shorthand: Hashable, Sendable {
         case .all(let action): Command.nodes(action, []).name
         case .partition: .partition
         case .heal: .heal
-        case .slower, .faster: .speed
+        case .slower, .faster, .automaticPace: .speed
         }
     }
 }
@@ -78,6 +80,7 @@ extension Shorthand: CustomStringConvertible {
         case .heal(let node): "heal \(node)"
         case .slower: "slower"
         case .faster: "faster"
+        case .automaticPace: "speed auto"
         }
     }
 }
@@ -90,6 +93,7 @@ extension LineParser {
         switch name {
         case "slower": return .slower
         case "faster": return .faster
+        case "speed": return takes("auto") ? .automaticPace : nil
         case "partition" where next == nil: return .partition
         case "heal" where wordsLeft == 1 && next?.isNode == true: return .heal(try nodeReference())
         default:

@@ -1,4 +1,5 @@
 import ClusterControl
+import ClusterTime
 import RaftCore
 import RaftEvents
 import Testing
@@ -12,6 +13,15 @@ struct ReplayTests {
     /// The numbers of the trace's events that are emitted now.
     private func told() -> [UInt64] {
         replay.takeEvents().filter { if case .load = $0.kind { true } else { false } }.map(\.sequence)
+    }
+
+    @Test("slow motion divides the clock's rate, and events report the rate without it")
+    func slowMotion() throws {
+        replay.slowDown(by: 4)
+        for command in [Command.speed(0.01), .thaw] { _ = try replay.perform(command, given: ClusterState()) }
+        #expect(replay.clock.rate == 0.0025 && replay.takeEvents().last?.kind == .clock(rate: 0.01))
+        replay.slowDown(by: 1)
+        #expect(replay.clock.rate == 0.01)
     }
 
     @Test("a replay can step through a trace by one or more events, go to its end and start again")

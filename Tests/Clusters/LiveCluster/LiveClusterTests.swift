@@ -1,5 +1,5 @@
-import TestSupport
 import ClusterControl
+import ClusterTime
 import Foundation
 import KeyValue
 import NIOCore
@@ -9,6 +9,7 @@ import RaftReplica
 import RaftStorage
 import RealNode
 import Script
+import TestSupport
 import Testing
 
 @testable import LiveCluster
@@ -156,6 +157,17 @@ struct LiveClusterTests {
         try bench.begin("undo")
         try bench.follow { !$0.link(from: NodeID(1), to: NodeID(3)).isCut }
         #expect(throws: CommandError.self) { try bench.begin("undo") }
+    }
+
+    @Test("slow motion divides the clock's rate, outlasts a freeze and a reset, and is in no event")
+    func slowMotion() throws {
+        let bench = try ClusterBench(.init(nodes: 1))
+        let cluster = try #require(bench.cluster as? LiveCluster)
+        cluster.slowDown(by: 4)
+        #expect(cluster.clock.rate == 0.25)
+        for line in ["freeze", "speed 2", "thaw", "reset"] { try bench.begin(line) }
+        try bench.follow { $0.leader != nil }
+        #expect(cluster.clock.rate == 0.5 && bench.clusterState.rate == 2)
     }
 
     @Test("a reset starts the cluster with empty logs and working links, and keeps the clock's rate")

@@ -32,7 +32,7 @@ struct PlayerTests {
         #expect(waited < .milliseconds(15))
     }
 
-    @Test("the clock is frozen while the presenter speaks, and slows down for an election")
+    @Test("the clock is frozen while the presenter speaks, and runs at the pace in between")
     func paces() throws {
         var presented = try Presented(
             "cluster 3\nwait leader\nsay \"Look.\"\nkill leader\nwait leader\nsay \"Again.\"")
@@ -42,7 +42,18 @@ struct PlayerTests {
         presented.player.next()
         presented.play(untilStep: 2)
         #expect(presented.rates.first == 0.1 && presented.rates.last == 0)
-        #expect(presented.rates.contains(0.01), "\(presented.rates)")
+    }
+
+    @Test(
+        "a step has slow motion unless it sets a speed",
+        arguments: ["": true, "speed 1": false, "speed 1\nspeed auto": true])
+    func slowMotion(lines: String, isAllowed: Bool) throws {
+        var presented = try Presented("wait leader\nsay \"Look.\"\n\(lines)\nsleep 10s\nsay \"Again.\"")
+        #expect(!presented.player.allowsSlowMotion)
+        presented.play(untilStep: 1)
+        presented.player.next()
+        for _ in 1...20 { presented.advance(for: .milliseconds(10)) }
+        #expect(presented.player.allowsSlowMotion == isAllowed)
     }
 
     @Test("a clock that the presenter froze runs again when the lesson continues")

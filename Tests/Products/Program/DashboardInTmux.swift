@@ -28,6 +28,19 @@ struct DashboardInTmux {
         #expect(screen.contains("LIVE 1") && !screen.contains("LIVE 1/"), "the [ in a key's code is no key")
     }
 
+    @Test("the pace is automatic, and save records the paper's mode")
+    func paceAndPaper() throws {
+        let tmux = try Tmux()
+        _ = try start(tmux, "--paper")
+        try tmux.wait(for: "AUTO 1/")
+        try tmux.type(":set x 5\n", until: "set x 5 → ok")
+        try tmux.type(":speed 1/3\n", until: "LIVE 1/3")
+        try tmux.type(":speed auto\n", until: "AUTO 1/")
+        try tmux.type(":save ~/a.raft\n", until: "saved")
+        let saved = try Program.command(["cat", "\(tmux.homePath)/a.raft"]).output
+        #expect(saved.contains("option stay-candidate on\n") && !saved.contains("speed"), "\(saved)")
+    }
+
     @Test("a session elects, writes, kills the leader, reads, cuts and heals, and restores the terminal")
     func story() throws {
         let tmux = try Tmux()

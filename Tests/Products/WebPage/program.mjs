@@ -63,6 +63,29 @@ await test('a lesson shows a rejected command, and takes no text for one', async
   }
 })
 
+await test('a write has the automatic pace, with its client and its subtitle', async () => {
+  const dashboard = await openDashboard('v1'), { program, scene } = dashboard
+  program.pass(5000)
+  dashboard.press('=')
+  program.pass(2900)
+  dashboard.look()
+  assert.equal(scene.network.clients[0].look, 'waiting')
+  const screens = Array.from({ length: 5 }, () => (program.pass(450), dashboard.look()))
+  assert.equal(scene.network.clients[0].look, 'answered')
+  assert(screens.some(screen => screen.includes('3 of 5 have x←1: committed.')))
+})
+
+await test("every way into free play has the paper's Raft", async () => {
+  for (const [link, keys] of [['v1', ''], ['v1', '#3'], ['v1&lesson=basics', 'qq'], ['v1&lesson=copies', 'qq']]) {
+    const dashboard = await openDashboard(link)
+    for (const key of keys + 'o') {
+      dashboard.program.pass(1000)
+      dashboard.press(key)
+    }
+    assert.match(dashboard.look(), /prevote +off[^]*checkquorum +off[^]*stay-candidate +on/, link + keys)
+  }
+})
+
 // `Int` has 32 bits in the page, so the numbers lie around its limits.
 const numbers = ['0', '-1', '2147483647', '2147483648', '4294967296', '9223372036854775807']
 const commands = scripts.flatMap(file => readFileSync(file, 'utf8').split('\n')).filter(line => /^(?!load|step|wait|sleep)[a-z]/.test(line))

@@ -140,6 +140,7 @@ struct EventFormTests {
             .called(
                 ClientCall(client: "c1", call: 2, request: .write(.compareAndSet(key: [0x78], old: [1], new: [2])))),
             .called(ClientCall(client: "c1", call: 2, request: .write(.delete(key: [0x78])))),
+            .attempted(ClientAttempt(client: "c1", call: 2, to: n2, redirectedBy: NodeID(1))),
         ]
         + [
             ClientResult.ok, .value([0x31]), .keys([[0x61], [0x62]]), .notFound, .mismatch([0x32]), .notLeader(n2),

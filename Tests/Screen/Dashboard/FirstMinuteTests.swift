@@ -64,7 +64,8 @@ struct FirstMinuteTests {
             stage.act { $0.passDeadline(of: NodeID(1)) { _ in false } }
         }
         #expect(stage.screen.contains("CheckQuorum made n1 step down. For two leaders: press M"))
-        #expect(commands(stage.type("M")) == ["option prevote off", "option checkquorum off"])
+        #expect(
+            commands(stage.type("M")) == ["option prevote off", "option checkquorum off", "option stay-candidate on"])
     }
 
     @Test("= writes the next value at the leader, and @ at the selected node")

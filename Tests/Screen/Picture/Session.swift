@@ -14,6 +14,9 @@ struct Session {
     private(set) var state = ClusterState()
     private(set) var recent = RecentEvents()
     private(set) var events: [Event] = []
+    /// All news, each with the index of its event.
+    private(set) var news: [(news: News, index: Int)] = []
+    private var reporter = Reporter()
     private var random: Generator
 
     init(nodes: Int = 5, seed: UInt64 = 1) {
@@ -70,6 +73,7 @@ struct Session {
 
     private mutating func takeEvents() {
         for event in cluster.takeEvents() {
+            news += reporter.news(in: event, before: state, recent.calls).map { [index = events.count] in ($0, index) }
             recent.apply(event, index: events.count, before: state)
             state.apply(event)
             events.append(event)

@@ -267,7 +267,7 @@ private struct Truth {
             return false
         }
         if case .words(let words) = message.content {
-            if words == ["yes"], sent.isGranted != true { return false }
+            if words == ["yes"], sent.isGranted != true, sent.round == nil || sent.isRejection { return false }
             if words == ["no"], !sent.isRejection, sent.kind != .readIndexResponse { return false }
         }
         return switch message.progress {
@@ -284,7 +284,7 @@ private struct Truth {
 
     private func holds(_ claim: Picture.Claim, _ picture: Picture) -> Bool {
         switch claim {
-        case .violation, .staleRead, .leaderUnknown, .preview: return false
+        case .violation, .staleRead, .leaderUnknown, .preview, .news: return false
         case .halted(let node): return raft(node)?.violation != nil
         case .noJointMajority: return configurations.contains(where: \.isJoint) && !isAnyCommitPossible
         case .noNodeReachesMajority: return picture.links.contains(where: \.isFaulty) && !isAnyCommitPossible

@@ -11,7 +11,7 @@ trap 'tmux kill-session -t "$session" 2>/dev/null || true' EXIT
 rm -f assets/*.svg
 
 wait_for() {
-    for _ in $(seq 200); do
+    for _ in $(seq 600); do
         if tmux capture-pane -p -t "$session" | grep -q -- "$1"; then return; fi
         sleep 0.05
     done
@@ -38,24 +38,26 @@ recording=$(mktemp)
 open_dashboard 80 24 --paper --seed 4
 type_line 'transfer 1'
 wait_for 'leader n1'
-sleep 5
+wait_for 'n1 leads term'
+sleep 2
 type_line "record $recording"
 press '='
-wait_for 'set x 1 .*→ ok'
-sleep 1.5
+wait_for 'answered the client'
+sleep 2
 press '|'
 sleep 1.5
 press '|'
-sleep 1
-press '='
 wait_for 'still leads'
-sleep 1.5
-press '='
-wait_for 'set x 3 .*→ ok'
+sleep 2
+press '1@'
+wait_for 'x←2 waits'
 sleep 2.5
+press '='
+wait_for 'answered the client'
+sleep 2
 press H
-wait_for 'removed'
-sleep 4.5
+wait_for 'never got ok'
+sleep 4
 type_line 'record off'
 wait_for 'recording saved'
 Tests/Tools/Screenshots/animate.py "$recording" assets/dashboard.gif

@@ -27,7 +27,7 @@ struct ClusterOptions: ParsableArguments {
 
     private static let defaultSeed: UInt64 = 1
 
-    @Option(help: "The rate of the cluster's clock, from 1/1000 to 4.")
+    @Option(help: "A fixed rate for the cluster's clock, from 1/1000 to 4.")
     var speed: Speed?
 
     @Option(help: "How long messages take, like 20ms or 10ms..30ms.")

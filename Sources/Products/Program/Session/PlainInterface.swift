@@ -43,6 +43,8 @@ final class PlainInterface: UserInterface {
     var clusterState: ClusterState { plain.clusterState }
     var transcript: Transcript { plain.transcript }
     var pace: Double? { nil }
+
+    func keepPace() -> Int { 1 }
     var writeError: WriteError? { nil }
 
     var descriptors: [Int32] { [isReading ? STDIN_FILENO : -1, signals.descriptor] }

@@ -18,7 +18,7 @@ struct ReplayTrace: ParsableCommand {
     @Argument(help: "The trace that --trace wrote.", completion: .file())
     var file: String
 
-    @Option(help: "The speed, from 1/1000 to 4.")
+    @Option(help: "A fixed speed, from 1/1000 to 4, instead of the automatic pace.")
     var speed: Speed?
 
     @OptionGroup var screen: ScreenOptions
@@ -49,6 +49,7 @@ struct ReplayTrace: ParsableCommand {
         }
         var options = Session.Options(open: source, screen: screen)
         (options.speed, options.warning) = (rate, trace.cut)
+        options.hasAutomaticPace = speed == nil
         try Session.run(options)
     }
 }

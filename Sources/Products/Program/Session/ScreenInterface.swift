@@ -50,6 +50,7 @@ final class ScreenInterface: UserInterface {
             size: terminal.size, isASCII: isASCII, history: history.lines, speed: options.speed,
             slowsTo: options.slowsTo, isReplay: cluster is Replay, limits: cluster.limits, display: display,
             frameBytes: { $0.frame(number: $1) })
+        model.hasAutomaticPace = options.hasAutomaticPace
         model.sizeLimit = options.dataDirectory.map(ClusterRequest.sizeLimit)
     }
 
@@ -78,6 +79,11 @@ final class ScreenInterface: UserInterface {
         return effects
     }
 
+    func keepPace() -> Int {
+        if model.keepPace(at: RealTime.now) { isStale = true }
+        return model.slowdown
+    }
+
     // MARK: - Input
 
     var descriptors: [Int32] { terminal.descriptors + (audience?.descriptors ?? []) }
@@ -85,7 +91,8 @@ final class ScreenInterface: UserInterface {
     var delay: Int64? {
         let drawing = isStale || model.isMoving ? max(0, nextDrawing - RealTime.now) : nil
         let keys = model.keyDeadline.map { max(0, $0 - RealTime.now) }
-        return [drawing, keys, terminal.delay, audience?.delay].compactMap { $0 }.min()
+        let subtitle = model.paceDeadline.map { max(0, $0 - RealTime.now) }
+        return [drawing, keys, subtitle, terminal.delay, audience?.delay].compactMap { $0 }.min()
     }
 
     func takeInput(_ standardInput: Int16, in situation: InputContext) throws -> [UserInput] {

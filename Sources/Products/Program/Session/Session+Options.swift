@@ -51,6 +51,8 @@ extension Session {
         /// The rate of the cluster's clock at the start, and after the first election.
         var speed = 1.0
         var slowsTo: Double?
+        /// True if the clock slows down further while something happens.
+        var hasAutomaticPace = false
         /// The directory in which the nodes' disks outlast the session.
         var dataDirectory: String?
         /// True if the user has asked for the paper's Raft.

@@ -98,6 +98,7 @@ final class Session {
         while true {
             try handleEvents()
             conductor.advance(given: interface.auditedState).forEach(update)
+            conductor.slowdown = interface.keepPace()
             try interface.show()
             let situation = InputContext(cluster: cluster, presenter: conductor.presenter, isStarting: isStarting)
             try interface.takeInput(standardInput, in: situation).forEach(handle)

@@ -27,6 +27,8 @@ protocol UserInterface: AnyObject {
 
     /// Shows a message. Returns the actions to carry out.
     func update(_ message: DashboardMessage) -> [Effect]
+    /// Brings the automatic pace up to date. Returns the number by which it divides the clock's rate.
+    func keepPace() -> Int
     /// Draws or prints what has changed.
     func show() throws
     /// Returns the input since the last call.

@@ -51,7 +51,7 @@ extension Model {
         return Scene(
             content: content, step: lessonStep, claims: claims, alarms: statusAlarms, note: promiseLine ?? loadNote,
             isNoteAlarming: lecture?.promises?.count(at: past?.index ?? .max).lost ?? 0 > 0,
-            selected: viewport.selected, rate: past != nil || display.isWriting ? 0 : clusterState.rate)
+            selected: viewport.selected, rate: past != nil || display.isWriting ? 0 : actualRate)
     }
 
     /// The scene for the audience's phones, without what concerns only the lecturer.

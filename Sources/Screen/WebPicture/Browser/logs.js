@@ -29,7 +29,8 @@ function fittingColumns({ columns, rows }, room, isCompact) {
 /** Returns the table for a width in em. */
 function logTable(logs, width, isCompact) {
   const { columns, rows } = logs, storeLetters = Math.max(0, ...rows.map(row => row.store?.[0].length ?? 0))
-  const leastRemark = width < 28 ? logWidths.shortRemark : logWidths.remark, leastStore = storeLetters && logWidths.store
+  const isTight = width < 28 || columns.length > 5 && !rows.some(row => row.remark?.[0].startsWith('✕'))
+  const leastRemark = isTight ? logWidths.shortRemark : logWidths.remark, leastStore = storeLetters && logWidths.store
   const room = width - logWidths.name - leastRemark - logWidths.commit - leastStore
   const shown = fittingColumns(logs, room, isCompact)
   // The stores get the room that the boxes leave, and the remarks get a little of what is left then.

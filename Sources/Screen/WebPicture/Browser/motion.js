@@ -91,7 +91,7 @@ class MotionView {
   #add({ from, to, words, isAnswer, ink, progress, count }, { isLost, place, detail }, ring, em) {
     const way = ring.way(from, to, words ? .5 * em : .35 * em), length = Math.hypot(way[1].x - way[0].x, way[1].y - way[0].y)
     const text = words && (progress === 'held' ? '‖ ' : isLost ? '✕ ' : '')
-      + wordsWithin(words, Math.min(20, length / (.75 * em))) + (count > 1 ? ` ×${count}` : '')
+      + wordsWithin(words, Math.max(9, Math.min(20, length / (.75 * em)))) + (count > 1 ? ` ×${count}` : '')
     const body = htmlOf('span', '', text || isLost && '✕', detail && htmlOf('small', '', detail))
     const element = htmlOf('div', classesOf(`message ${ink}`, { dot: !words, answer: isAnswer, lost: isLost, undeliverable: progress === 'undeliverable' }), body)
     // A label keeps away from both nodes, so that it covers neither.

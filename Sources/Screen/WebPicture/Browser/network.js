@@ -73,7 +73,7 @@ class NetworkView {
     const ring = this.#ring, present = clients.filter(({ node }) => ring.places.has(node)), places = ring.clientPlaces(present)
     const tags = present.map(({ request, look, answer }, index) => {
       const { x, y } = places[index]
-      const tag = htmlOf('p', `client ${look}`, htmlOf('small', '', 'client'), htmlOf('span', '', request), htmlOf('b', '', wordsWithin(answer, 13)))
+      const tag = htmlOf('p', `client ${look}`, htmlOf('small', '', 'client'), htmlOf('span', '', request), htmlOf('b', '', wordsWithin(answer, 10)))
       // A screen reader has the list of calls.
       tag.setAttribute('aria-hidden', true)
       return Object.assign(tag, { style: `left: ${x}px; top: ${y}px` })

@@ -94,7 +94,17 @@ class Ring {
   }
 
   /**
-   * Returns the area of each client's tag: at its node, on that side of the walls, and outside the ring if there is room.
+   * Returns the number of an area's corners that a wall separates from a point.
+   * @param {Area} area
+   * @param {{ x: number, y: number }} point
+   */
+  #cornersBehindWall({ x, y, halfX, halfY }, point) {
+    const corners = [[-1, -1], [-1, 1], [1, -1], [1, 1]].map(([across, down]) => ({ x: x + across * halfX, y: y + down * halfY }))
+    return corners.filter(corner => this.shareAtWall([point, corner]) !== undefined).length
+  }
+
+  /**
+   * Returns the area of each client's tag: at its node, on that side of the walls, and clear of its links if there is room.
    * @param {{ node: string }[]} clients
    * @returns {Area[]}
    */
@@ -103,12 +113,14 @@ class Ring {
     const within = (value, margin, length) => Math.max(margin, Math.min(length - margin, value))
     return clients.map(({ node }) => {
       const own = this.places.get(node)
-      const areas = [[-1, 0], [1, 0], ...[-1, -.5, 0, .5, 1].flatMap(across => [[across, -1], [across, 1]])].map(([across, down]) => ({
-        x: within(own.x + across * (down ? halfX : radius + 8 + halfX), halfX, width),
-        y: within(own.y + down * (radius + 8 + halfY), halfY, height), halfX, halfY,
-      }))
-      const cost = area => this.#overlap(area, taken) + (this.shareAtWall([own, area]) === undefined ? 0 : 8 * em * em)
-        - Math.hypot(area.x - this.centre.x, area.y - this.centre.y)
+      const steps = [-1, -.5, 0, .5, 1], reach = radius + 8
+      const offsets = [-1, 1].flatMap(sign => steps.flatMap(step => [[sign * (reach + halfX), step * reach], [step * halfX, sign * (reach + halfY)]]))
+      const areas = offsets.map(([x, y]) => ({ x: within(own.x + x, halfX, width), y: within(own.y + y, halfY, height), halfX, halfY }))
+      // The node's messages would cover the tag.
+      const ways = this.seats.filter(other => other !== node).flatMap(other =>
+        [.1, .3, .5].map(share => ({ ...pointBetween(...this.way(node, other), share), halfX: em, halfY: .6 * em })))
+      const cost = area => this.#overlap(area, [...taken, ...ways]) + this.#cornersBehindWall(area, own) * 2 * em * em
+        + Math.hypot(area.x - own.x, area.y - own.y)
       const best = areas.reduce((one, other) => cost(other) < cost(one) ? other : one)
       taken.push(best)
       return best
@@ -123,9 +135,8 @@ class Ring {
     return sides.map(({ nodes }) => {
       const own = nodes.map(name => this.places.get(name))
       const cost = ({ x, y }) => {
-        const overlap = this.#overlap({ x, y, halfX: half.x, halfY: half.y }, taken)
-        const corners = [[-1, -1], [-1, 1], [1, -1], [1, 1]].map(([across, down]) => ({ x: x + across * half.x, y: y + down * half.y }))
-        const outside = corners.filter(corner => this.shareAtWall([own[0], corner]) !== undefined).length
+        const area = { x, y, halfX: half.x, halfY: half.y }
+        const overlap = this.#overlap(area, taken), outside = this.#cornersBehindWall(area, own[0])
         // Links run inside the ring.
         const inside = Math.max(0, 1 - Math.hypot((x - this.centre.x) / this.reach.x, (y - this.centre.y) / this.reach.y))
         return overlap + outside ** 2 * em * em * 2 + inside * 30 * em + Math.min(...own.map(node => Math.hypot(x - node.x, y - node.y))) / 4

@@ -3,7 +3,7 @@ import Platform
 import RaftEvents
 
 /// An event, a result or an answer from the nodes' processes.
-enum News: Sendable {
+enum ProcessNews: Sendable {
     /// A ``NodeReader`` reports about the node at this index in the list of addresses.
     case stream(Int, StreamNews)
     /// A client's call has ended.
@@ -27,7 +27,7 @@ enum StreamNews: Sendable {
 }
 
 /// Passes news from the event loops to the thread that uses ``WatchedCluster``. The number of waiting events is limited.
-typealias NewsInbox = Inbox<News>
+typealias NewsInbox = Inbox<ProcessNews>
 
 extension NewsInbox {
     /// The maximum number of waiting events.
@@ -37,7 +37,7 @@ extension NewsInbox {
     var hasRoom: Bool { count < NewsInbox.roomMax / 2 }
 
     /// Adds events, if there is room for them. Returns whether there was.
-    func put(events: [News]) -> Bool {
+    func put(events: [ProcessNews]) -> Bool {
         guard count + events.count <= NewsInbox.roomMax else { return false }
         put(contentsOf: events)
         return true

@@ -1,0 +1,43 @@
+import KeyValue
+import RaftCore
+import RaftEvents
+
+/// Detects commands and calls in such quick succession that slow motion would get in their way. All times are real
+/// times.
+struct Bursts: Sendable {
+    /// The end of the present burst, if nothing else comes.
+    private(set) var end = Instant.zero
+    /// A call before this time follows another one closely.
+    private var callsCloseUntil = Instant.zero
+    /// The times of the user's last two commands.
+    private var commands: [Instant] = []
+
+    /// Less than a write takes in slow motion, so that a user who waits for each answer sees each write.
+    private static let callGap = Interval.milliseconds(2_500)
+    /// Only a script calls again this soon after an answer.
+    private static let answerGap = Interval.milliseconds(100)
+    private static let commandGap = Interval.seconds(1)
+    /// Enough for a call at the ordinary rate.
+    private static let length = Interval.seconds(1)
+
+    mutating func noteCall(at time: Instant) {
+        expectCall(at: time)
+        callsCloseUntil = time + Bursts.callGap
+    }
+
+    /// Notes that the user types the next command.
+    mutating func expectCall(at time: Instant) {
+        if time < callsCloseUntil { end = time + Bursts.length }
+    }
+
+    mutating func note(_ result: ClientResult, at time: Instant) {
+        // After a refusal, the user tries another node, and wants to watch that.
+        callsCloseUntil = max(result.isAnswer ? callsCloseUntil : .zero, time + Bursts.answerGap)
+    }
+
+    /// Two commands are no burst: a lecturer kills the leader in the middle of a write.
+    mutating func noteCommand(at time: Instant) {
+        if commands.count == 2, time - commands[0] < Bursts.commandGap * 2 { end = time + Bursts.length }
+        commands = commands.suffix(1) + [time]
+    }
+}

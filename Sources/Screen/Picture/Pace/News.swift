@@ -1,0 +1,147 @@
+import KeyValue
+import RaftCore
+import RaftEvents
+
+/// A phase of a write, a read, an election or a repair, which gets a subtitle. The `String` of a case names an entry,
+/// unless it has another label.
+package enum News: Hashable, Sendable {
+    // Writes (paper §5.3).
+    case askedToWrite(NodeID, redirectedBy: NodeID?)
+    case sends(NodeID, LogPosition, String)
+    case stored(NodeID, String)
+    /// `stored` is `nil` if the leader's count can't be seen.
+    case committed(NodeID, LogPosition, String, stored: Int?, voters: Int)
+    case answered(NodeID?, Request, ClientResult)
+
+    // Reads (thesis §6.4).
+    case forwardedRead(NodeID, leader: NodeID)
+    case checkedLeadership(NodeID)
+    case confirmedLeader(NodeID, by: Int, of: Int)
+
+    // Elections (paper §5.2).
+    case askedForPreVotes(NodeID)
+    case askedForVotes(NodeID, Term, hasTimedOut: Bool)
+    case refusedOlderLog(NodeID, candidate: NodeID)
+    /// `voters` doesn't include the winner.
+    case won(NodeID, Term, voters: NodeSet)
+    case steppedDown(NodeID, Picture.StepDownReason)
+    case handedOver(NodeID, to: NodeID)
+
+    // Repairs (paper §5.3, §7).
+    case restarted(NodeID)
+    case healed
+    case rejected(NodeID, LogIndex, isMissing: Bool)
+    case sentMissing(NodeID, to: NodeID)
+    case overwritten(String, on: NodeID)
+    case clientOfOverwritten(String, Fate)
+    case caughtUp(NodeID)
+    case tookSnapshot(NodeID, LogIndex)
+    case sentSnapshot(NodeID, to: NodeID)
+    case installedSnapshot(NodeID)
+
+    /// What became of the client whose entry was overwritten.
+    package enum Fate: Hashable, Sendable {
+        case neverAnswered, stillWaiting, answeredAfterRetry
+        /// The entry was acknowledged.
+        case answered
+    }
+
+    /// The kinds of messages that the clock slows down for after a piece of news.
+    enum Subject: Hashable, Sendable {
+        case votes, entries, read
+    }
+
+    /// If there is no time for all news, the lightest is left out.
+    enum Weight: Comparable, Sendable {
+        case step, outcome, turningPoint
+    }
+
+    var subject: Subject? {
+        switch self {
+        case .sends, .rejected, .sentMissing, .overwritten, .sentSnapshot, .installedSnapshot: .entries
+        case .forwardedRead, .checkedLeadership, .confirmedLeader: .read
+        case .askedForPreVotes, .askedForVotes, .handedOver: .votes
+        case .askedToWrite, .stored, .committed, .answered, .refusedOlderLog, .won, .steppedDown, .restarted,
+            .healed,
+            .clientOfOverwritten, .caughtUp, .tookSnapshot:
+            nil
+        }
+    }
+
+    var weight: Weight {
+        switch self {
+        case .overwritten, .clientOfOverwritten: .turningPoint
+        case .committed, .won, .steppedDown, .restarted, .healed, .caughtUp, .tookSnapshot, .installedSnapshot: .outcome
+        // After a commit, the ok is no surprise.
+        case .answered(_, _, let result): result == .ok ? .step : .outcome
+        case .askedToWrite, .sends, .stored, .forwardedRead, .checkedLeadership, .confirmedLeader, .askedForPreVotes,
+            .askedForVotes, .refusedOlderLog, .handedOver, .rejected, .sentMissing, .sentSnapshot:
+            .step
+        }
+    }
+
+    /// Whether the text is still true. A text in the past tense always is.
+    func isTrue(in state: ClusterState) -> Bool {
+        switch self {
+        case .sends(let id, let entry, _):
+            guard let leader = state[id] else { return false }
+            return leader.isAwake && leader.role == .leader && leader.term == entry.term && leader.commit < entry.index
+        case .committed(_, let entry, _, let stored?, _):
+            let holders = state.nodes.count {
+                $0.log.term(at: entry.index) == entry.term || $0.log.base.index >= entry.index
+            }
+            return holders >= stored
+        default: return true
+        }
+    }
+
+    var text: String {
+        switch self {
+        case .askedToWrite(let node, nil): "The client asked \(node) to write."
+        case .askedToWrite(let node, let origin?): "\(origin) redirected the client to \(node)."
+        case .sends(let node, _, let entry): "\(node) sends \(entry)."
+        case .stored(let node, let entry): "\(node) stored \(entry)."
+        case .committed(_, _, let entry, let stored?, let voters):
+            "\(stored) of \(voters) \(stored == 1 ? "has" : "have") \(entry): committed."
+        case .committed(let node, _, let entry, nil, _): "\(node) committed \(entry)."
+        case .answered(let node?, _, .notLeader): "\(node) refused the client: only a leader can answer."
+        case .answered(_, let request, .unknown): "No answer came for \(request.abridged.line.brief)."
+        case .answered(let node?, _, let result) where result.isAnswer:
+            "\(node) answered the client: \(result.words.brief)."
+        case .answered(_, _, let result): "The client got: \(result.words.brief(40))."
+        case .forwardedRead(let node, let leader): "To read, \(node) asked the leader \(leader)."
+        case .checkedLeadership(let node): "\(node) asked: do I still lead?"
+        case .confirmedLeader(let node, let count, let all): "\(count) of \(all) confirmed \(node)."
+        case .askedForPreVotes(let node): "\(node) timed out, and asked for pre-votes."
+        case .askedForVotes(let node, _, hasTimedOut: true): "\(node) timed out, and asked for votes."
+        case .askedForVotes(let node, let term, hasTimedOut: false): "\(node) asked for votes in term \(term)."
+        case .refusedOlderLog(let node, let candidate): "\(node) refused: \(candidate)'s log was behind."
+        case .won(let node, let term, []): "\(node) won term \(term)."
+        case .won(let node, let term, let voters): "\(node) won term \(term): \(voters.inWords) voted for it."
+        case .steppedDown(let node, let reason): Picture.Claim.steppedDown(node, reason).text
+        case .handedOver(let node, let target): "\(node) asked \(target) to take over."
+        case .restarted(let node): "\(node) started again."
+        case .healed: "The network was healed."
+        case .rejected(let node, let index, isMissing: true): "\(node) said no: it lacked entry \(index)."
+        case .rejected(let node, let index, isMissing: false): "\(node) said no: its entry \(index) differed."
+        case .sentMissing(let leader, let node): "\(leader) sent \(node) what it lacked."
+        case .overwritten(let entry, let node): "\(entry) was overwritten on \(node), by the leader's log."
+        case .clientOfOverwritten(let entry, .neverAnswered): "The client never got ok for the overwritten \(entry)."
+        case .clientOfOverwritten(let entry, .stillWaiting): "The client had got no ok for the overwritten \(entry)."
+        case .clientOfOverwritten(let entry, .answeredAfterRetry):
+            "The client had sent \(entry) again, and got its answer."
+        case .clientOfOverwritten(let entry, .answered): "The client had got its answer for \(entry)."
+        case .caughtUp(let node): "\(node) caught up."
+        case .tookSnapshot(let node, let index): "\(node) took a snapshot up to entry \(index)."
+        case .sentSnapshot(let leader, let node): "\(leader) began to send \(node) a snapshot."
+        case .installedSnapshot(let node): "\(node) installed the snapshot."
+        }
+    }
+}
+
+extension String {
+    /// A user's text in a length that suits a subtitle.
+    var brief: String { brief(20) }
+
+    fileprivate func brief(_ length: Int) -> String { count > length ? String(prefix(length - 1)) + "…" : self }
+}

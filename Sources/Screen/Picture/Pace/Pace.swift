@@ -1,0 +1,137 @@
+import KeyValue
+import RaftCore
+import RaftEvents
+
+/// The automatic pace: it turns events into subtitles, and says how much the cluster's clock must slow down, so that an
+/// audience can follow. Lessons, free use and replays have the same one, in a terminal and in a browser.
+///
+/// Only news slows the clock: while its messages cross, and while its subtitle waits for the one before.
+package struct Pace: Sendable {
+    /// How far the pace may influence the clock.
+    package enum Control: Comparable, Sendable {
+        /// The rate is fixed. Subtitles that find no time are left out.
+        case none
+        /// The clock slows down for messages.
+        case slows
+        /// The clock also waits for subtitles.
+        case waits
+    }
+
+    /// The circumstances that events don't show.
+    package struct Circumstances: Sendable {
+        package var control: Control
+        /// True if a lesson gives the commands. They are meant to be watched, however close they are.
+        package var isStaged = false
+        /// True while a command is being typed, or a pasted one waits.
+        package var isTyping = false
+
+        package init(control: Control) { self.control = control }
+    }
+
+    /// The number by which the clock's rate is divided now.
+    package private(set) var slowdown: Int = 1
+    /// The real time of the next call of ``advance(to:_:_:_:_:)``, if no event comes earlier.
+    package private(set) var deadline: Instant?
+
+    private var reporter = Reporter()
+    private var subtitles = Subtitles()
+    private var bursts = Bursts()
+    /// The input since the last advance, the oldest first.
+    private var inputs: [Input] = []
+    /// The cluster time of the latest news on each subject whose messages may still be on their way.
+    private var followed: [News.Subject: Instant] = [:]
+
+    private enum Input: Sendable {
+        case news(News, at: Instant)
+        case command, call
+        case result(ClientResult)
+    }
+
+    /// The cluster time that passes at a rate of 1/10 while the fastest message crosses: 0.85 s of real time.
+    private static let crossingTime = Interval.milliseconds(85)
+    private static let slowdownMax = 50
+    /// The slowdown while the clock waits. It isn't frozen, so that the nodes still answer a key.
+    private static let waitingSlowdown = 100
+    /// The highest fixed rate at which each step of a write or an election can get a subtitle.
+    private static let detailedRateMax = 0.025
+    private static let inputsMax = 64
+
+    package init() {}
+
+    package var subtitle: Picture.Claim? { subtitles.current }
+
+    /// True while the clock waits for a subtitle.
+    package var isWaiting: Bool { slowdown == Pace.waitingSlowdown }
+
+    /// Applies an event that `state` and `recent` don't include yet.
+    package mutating func apply(_ event: Event, before state: ClusterState, _ recent: RecentEvents) {
+        switch event.kind {
+        case .began: self = Pace()
+        case .called(let call) where Load.number(of: call.client) == nil: add(.call)
+        case .returned(let answer) where Load.number(of: answer.client) == nil: add(.result(answer.result))
+        default: break
+        }
+        for news in reporter.news(in: event, before: state, recent.calls) { add(.news(news, at: event.at)) }
+    }
+
+    /// Notes a command of the user. Its effect replaces the subtitle at once.
+    package mutating func noteCommand() { add(.command) }
+
+    package mutating func clearSubtitles() { subtitles = Subtitles() }
+
+    private mutating func add(_ input: Input) {
+        if inputs.count >= Pace.inputsMax { inputs.removeFirst(Pace.inputsMax / 2) }
+        inputs.append(input)
+    }
+
+    /// Updates the subtitle and the slowdown for a real time.
+    package mutating func advance(
+        to time: Instant, _ state: ClusterState, _ recent: RecentEvents, _ context: Picture.Context,
+        _ circumstances: Circumstances
+    ) {
+        if circumstances.isTyping { bursts.expectCall(at: time) }
+        for input in inputs {
+            // A replay or a rehearsal has jumped past this.
+            if case .news(_, let moment) = input, state.now - moment > .seconds(1) { continue }
+            take(input, at: time, rate: state.rate, circumstances)
+        }
+        inputs = []
+        let control = control(at: time, circumstances)
+        let view = ClusterView(state: state, recent: recent, context: context)
+        let crossing = followed.compactMap { view.shortestCrossing(of: $0.key, after: $0.value) }.min()
+        if crossing != nil {
+            if state.rate > 0 { subtitles.expectNews(at: time) }
+        } else if !followed.isEmpty {
+            followed = followed.filter { context.now <= $0.value + view.roundTrip }
+        }
+        subtitles.advance(to: time, claims: view.standingClaims, state)
+        if control == .waits, subtitles.isBehind {
+            slowdown = Pace.waitingSlowdown
+        } else if control >= .slows, let crossing {
+            let wanted = (Pace.crossingTime.nanoseconds + crossing.nanoseconds / 2) / crossing.nanoseconds
+            slowdown = max(1, min(Int(wanted), Pace.slowdownMax))
+        } else {
+            slowdown = 1
+        }
+        deadline = subtitles.deadline(after: time)
+    }
+
+    private func control(at time: Instant, _ circumstances: Circumstances) -> Control {
+        time < bursts.end && !circumstances.isStaged ? .none : circumstances.control
+    }
+
+    private mutating func take(_ input: Input, at time: Instant, rate: Double, _ circumstances: Circumstances) {
+        switch input {
+        case .command:
+            subtitles.interrupt(at: time)
+            bursts.noteCommand(at: time)
+        case .call: bursts.noteCall(at: time)
+        case .result(let result): bursts.note(result, at: time)
+        case .news(let news, let moment):
+            let control = control(at: time, circumstances)
+            guard control != .none || rate <= Pace.detailedRateMax || news.weight > .step else { return }
+            if let subject = news.subject { followed[subject] = moment }
+            subtitles.add(news, isAwaited: control == .waits && rate > 0)
+        }
+    }
+}

@@ -1,0 +1,94 @@
+import KeyValue
+import RaftCore
+import RaftEvents
+
+// The news of writes, reads and changes of members.
+
+extension Reporter {
+    /// The number of newly committed entries among which one is looked for that is worth naming.
+    private static let searchedMax: UInt64 = 8
+
+    mutating func callNews(in event: NodeEvent, of node: NodeState, _ state: ClusterState, _ calls: RecentCalls)
+        -> [News]
+    {
+        guard node.role == .leader, case .raft(let observation) = event else { return [] }
+        switch observation {
+        case .appended(let appended): return news(in: appended, of: node, state, calls)
+        case .committed(let committed): return news(in: committed, of: node)
+        case .readRound(let step) where step.voters > 1 && step.reads > 0:
+            // A follower repeats its request until it has the answer, so one read may cause several rounds.
+            guard step.isConfirmed || step.peer == nil, let read = state.openCalls.last(where: { $0.request.isRead }),
+                isNew(.readRound(call: read.call, isConfirmed: step.isConfirmed), in: state)
+            else { return [] }
+            guard step.isConfirmed else { return [.checkedLeadership(node.id)] }
+            return [.confirmedLeader(node.id, by: step.confirmedBy.count, of: step.voters)]
+        default: return []
+        }
+    }
+
+    mutating func callNews(in message: RecordedMessage, _ state: ClusterState) -> [News] {
+        if message.kind == .readIndexRequest, let read = state.openCalls.last(where: { $0.request.isRead }) {
+            return isNew(.forwarding(call: read.call), in: state)
+                ? [.forwardedRead(message.from, leader: message.to)] : []
+        }
+        guard let (position, name) = unconfirmed, message.kind == .appendResponse, message.term == position.term,
+            message.match ?? .zero >= position.index
+        else { return [] }
+        unconfirmed = nil
+        return [.stored(message.from, name)]
+    }
+
+    mutating func news(in answer: ClientReturn, _ state: ClusterState, _ calls: RecentCalls) -> [News] {
+        guard let record = calls[answer.call], record.call.client == answer.client,
+            answer.result != .unknown || isNew(.result(call: answer.call), in: state)
+        else { return [] }
+        return [.answered(answer.node, record.call.request, answer.result)]
+    }
+
+    private mutating func news(in appended: Appended, of leader: NodeState, _ state: ClusterState, _ calls: RecentCalls)
+        -> [News]
+    {
+        guard let entry = appended.entries.last else { return [] }
+        let position = LogPosition(term: entry.term, index: appended.first.advanced(by: appended.entries.count - 1))
+        let isAlone = (leader.members ?? state.members).members.count == 1
+        let sending: [News] = isAlone ? [] : [.sends(leader.id, position, entry.subject)]
+        if entry.isEmpty { return isNew(.noop, in: state) ? sending : [] }
+        guard entry.isCommand else { return sending }
+        let record = calls.records.last { $0.result == nil && entry.contains($0.call.request) }
+        // A client that waits sends its write again and again.
+        guard record?.entries.contains(where: { $0.term == entry.term }) != true else { return [] }
+        unconfirmed = (position, entry.subject)
+        return (record.map { [.askedToWrite(leader.id, redirectedBy: $0.redirectedBy)] } ?? []) + sending
+    }
+
+    private func news(in committed: Committed, of leader: NodeState) -> [News] {
+        var index = committed.to
+        while index > committed.from, committed.to.rawValue - index.rawValue < Reporter.searchedMax {
+            if let entry = leader.log.entry(at: index), !entry.isEmpty {
+                // An entry of an earlier term is committed with a later one, and not by its copies (paper §5.4.2).
+                let isCounted = entry.term == leader.term && leader.members?.isJoint != true
+                let position = LogPosition(term: entry.term, index: index)
+                let stored = isCounted ? committed.stored : nil
+                return [.committed(leader.id, position, entry.subject, stored: stored, voters: committed.voters)]
+            }
+            index = index.previous
+        }
+        return []
+    }
+}
+
+extension ObservedEntry {
+    fileprivate var isEmpty: Bool { content == .payload(.noop) }
+
+    /// The entry's name in a sentence.
+    fileprivate var subject: String {
+        switch content {
+        case .payload(.noop): "an empty entry: no-op"
+        case .payload(.configuration(let members)) where members.isJoint: "the old and new members"
+        case .payload(.configuration(let members)) where !members.learners.isEmpty:
+            "\"learner \(members.learners)\""
+        case .payload(.configuration(let members)): "the list of \(members.voters.count.of("voter", "voters"))"
+        case .payload(.command), .text: words.brief
+        }
+    }
+}

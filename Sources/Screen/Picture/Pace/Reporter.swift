@@ -1,0 +1,78 @@
+import KeyValue
+import RaftCore
+import RaftEvents
+
+/// Finds the news in a cluster's events. What keeps repeating, such as an election that can't be won, is news only at
+/// first, and again after the next fault or repair.
+struct Reporter: Sendable {
+    /// Something that may repeat.
+    enum Topic: Hashable, Sendable {
+        case hopelessElection, preVote, transfer, candidacy, refusal, victory, stepDown, noop
+        case restart, rejection, repair, snapshot, snapshotSent, snapshotInstalled
+        case overwriting(LogPosition)
+        case forwarding(call: UInt64)
+        case readRound(call: UInt64, isConfirmed: Bool)
+        case result(call: UInt64)
+
+        /// How often in a row it is news.
+        fileprivate var limit: Int {
+            switch self {
+            case .candidacy: 4
+            case .victory, .stepDown, .noop: 2
+            default: 1
+            }
+        }
+    }
+
+    private var repeats: [Topic: (count: Int, last: Instant)] = [:]
+    /// The nodes whose votes each candidate has counted.
+    var voters: [NodeID: NodeSet] = [:]
+    /// The latest write that a leader has sent, until the first follower confirms it.
+    var unconfirmed: (position: LogPosition, name: String)?
+    /// The follower whose repair is being reported.
+    var repaired: NodeID?
+
+    /// The number of election timeouts without a repeat after which a topic is new again.
+    private static let memory: Int64 = 4
+
+    /// Returns the news in an event that `state` and `calls` don't include yet.
+    mutating func news(in event: Event, before state: ClusterState, _ calls: RecentCalls) -> [News] {
+        switch event.kind {
+        case .began: self = Reporter()
+        case .command(let command) where command.changesCluster: repeats = [:]
+        case .link(let link): return link.endsLastCut(in: state) ? [.healed] : []
+        case .returned(let answer): return news(in: answer, state, calls)
+        case .sent(let sent) where state.load == nil:
+            return callNews(in: sent.message, state) + repairNews(in: sent.message, state)
+        case .node(let id, let term, let event):
+            guard let node = state[id] else { break }
+            let news = electionNews(in: event, of: node, term: term, state)
+            guard state.load == nil else { return news }
+            return news + callNews(in: event, of: node, state, calls) + repairNews(in: event, of: node, state, calls)
+        default: break
+        }
+        return []
+    }
+
+    /// Counts an occurrence of a topic. Returns false if it only repeats.
+    mutating func isNew(_ topic: Topic, in state: ClusterState) -> Bool {
+        let memory = (state.settings?.electionTimeout.last ?? .seconds(1)) * Reporter.memory
+        repeats = repeats.filter { state.now - $0.value.last < memory }
+        let count = repeats[topic]?.count ?? 0
+        repeats[topic] = (min(count + 1, topic.limit), state.now)
+        return count < topic.limit
+    }
+}
+
+extension CommandDone {
+    /// False for the commands of clients and of the clock.
+    fileprivate var changesCluster: Bool {
+        name == .snapshot || name?.traits.subtracting([.changesClock]).isEmpty == false
+    }
+}
+
+extension LinkState {
+    fileprivate func endsLastCut(in state: ClusterState) -> Bool {
+        !isCut && state.link(from: from, to: to).isCut && state.links.values.count { $0.isCut } == 1
+    }
+}

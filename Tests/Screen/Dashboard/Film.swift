@@ -1,0 +1,80 @@
+import Canvas
+import ClusterControl
+import Picture
+import Platform
+import RaftCore
+import RaftEvents
+import RaftSimulator
+
+@testable import Dashboard
+
+/// A dashboard with the automatic pace on simulated nodes. Real time is simulated, too.
+struct Film {
+    private let cluster: SimulatedCluster
+    private(set) var model: Model
+    /// The real time in seconds.
+    private(set) var time: Double = 1
+    /// Each sentence with the real time at which it appeared.
+    private(set) var sentences: [(text: String, at: Double)] = []
+
+    /// The seconds between two looks at the screen.
+    private static let frame = 0.05
+
+    /// Starts the nodes, and waits until they have committed their first entry.
+    init(nodes: Int = 5, seed: UInt64 = 1) {
+        _ = setlocale(LC_CTYPE, "C.UTF-8")
+        cluster = SimulatedCluster(.init(nodes: nodes, seed: seed, latency: .milliseconds(10) ... .milliseconds(30)))
+        model = Model(size: Size(rows: 24, columns: 80), isASCII: false, speed: 1, slowsTo: 0.1)
+        model.hasAutomaticPace = true
+        cluster.start()
+        wait { $0.model.present.leader?.commit ?? .zero > .zero }
+    }
+
+    var screen: String { model.view().text }
+    var sentence: String { sentences.last?.text ?? "" }
+    var leader: Int { Int(model.present.leader?.id.rawValue ?? 0) }
+
+    /// Presses keys, and lets seconds pass. Returns the sentences that appear.
+    @discardableResult
+    mutating func type(_ keys: String, andWait seconds: Double = 0) -> [String] {
+        let count = sentences.count
+        for key in keys { update(.key(key == "\n" ? .enter : .character(key))) }
+        look()
+        let end = time + seconds
+        wait(atMost: seconds) { $0.time >= end }
+        return sentences[count...].map(\.text)
+    }
+
+    /// Returns the seconds until a condition is true.
+    @discardableResult
+    mutating func wait(atMost seconds: Double = 60, until isDone: (Film) -> Bool) -> Double {
+        let start = time
+        while !isDone(self), time < start + seconds {
+            let rate = model.actualRate
+            let before = cluster.now
+            cluster.waitForEvents(until: before + Interval(nanoseconds: Int64(Film.frame * rate * 1e9)))
+            time += rate > 0 ? Double((cluster.now - before).nanoseconds) / 1e9 / rate : Film.frame
+            look()
+        }
+        return time - start
+    }
+
+    /// Lets seconds pass, and returns the clock's mean rate.
+    mutating func rate(over seconds: Double) -> Double {
+        let before = cluster.now
+        let passed = wait(atMost: seconds) { _ in false }
+        return Double((cluster.now - before).nanoseconds) / 1e9 / passed
+    }
+
+    private mutating func look() {
+        update(.events(cluster.takeEvents(), now: cluster.now))
+        _ = model.keepPace(at: Int64(time * 1e9))
+        if let text = model.subtitle?.text, text != sentence { sentences.append((text, time)) }
+    }
+
+    private mutating func update(_ message: DashboardMessage) {
+        for case .perform(let command) in model.update(message) {
+            do { try cluster.perform(command, given: model.present) } catch { update(.refused(error.description)) }
+        }
+    }
+}

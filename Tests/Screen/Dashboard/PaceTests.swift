@@ -1,0 +1,188 @@
+import KeyValue
+import Picture
+import RaftCore
+import RaftEvents
+import TestSupport
+import Testing
+
+@testable import Dashboard
+
+/// The automatic pace, in simulated time.
+struct PaceTests {
+    private func isOrdinary(_ rate: Double) -> Bool { abs(rate - 0.1) < 0.002 }
+
+    @Test(
+        "a write takes three to five seconds, with a sentence for each phase", arguments: [3, 5], ["=", ":set x 1\n"])
+    func write(nodes: Int, keys: String) {
+        for seed in Effort.rounds(25, thorough: 200) {
+            var film = Film(nodes: nodes, seed: seed)
+            film.type("", andWait: 2)
+            let (leader, count) = (film.leader, film.sentences.count)
+            film.type(keys)
+            let seconds = film.wait { $0.model.present.acknowledgedWrites == 1 }
+            #expect((3...5).contains(seconds), "seed \(seed)")
+            film.type("", andWait: 8)
+            let expected = [
+                keys == "=" || leader == 1
+                    ? "The client asked n\(leader) to write." : "n1 redirected the client to n\(leader).",
+                "n\(leader) sends x←1.", "stored x←1.", "\(nodes / 2 + 1) of \(nodes) have x←1: committed.",
+                "n\(leader) answered the client: ok.", "n\(leader) leads term",
+            ]
+            let shown = film.sentences[count...].map(\.text)
+            #expect(shown.elementsEqual(expected) { $0.contains($1) }, "seed \(seed): \(shown)")
+        }
+    }
+
+    @Test(
+        "an election without a split vote takes at most twelve seconds, and names the voters", arguments: [3, 5],
+        ["", "M"])
+    func election(nodes: Int, mode: String) throws {
+        var decided = 0
+        for seed in Effort.rounds(25, thorough: 200) {
+            var film = Film(nodes: nodes, seed: seed)
+            film.type(mode, andWait: 3)
+            let old = try #require(film.model.present.leader)
+            film.type("X")
+            let seconds = film.wait { ($0.model.present.leader?.term ?? .zero) > old.term }
+            let new = try #require(film.model.present.leader)
+            guard new.term == old.term.next else { continue }
+            decided += 1
+            #expect((2.5...12).contains(seconds), "seed \(seed): \(film.sentences)")
+            film.wait(atMost: 3) { $0.sentence.hasPrefix("\(new.id) won term \(new.term): ") }
+            let named = film.model.present.nodes.filter { film.sentence.contains("\($0.id)") }
+            #expect(named.count == nodes / 2 + 1 && named.allSatisfy { $0.vote == new.id }, "\(film.sentence)")
+        }
+        #expect(decided >= 10)
+    }
+
+    @Test("in the first minute, nine in ten sentences stay for a second per twenty characters", arguments: [3, 5])
+    func readable(nodes: Int) {
+        for seed in Effort.rounds(10, thorough: 50) {
+            var film = Film(nodes: nodes, seed: seed)
+            let first = film.sentences.count
+            for keys in ["", "=", "X", ":get x\n", "u", "M"] { film.type(keys, andWait: 20) }
+            for keys in ["||", "\(film.leader)@", "=", "H"] { film.type(keys, andWait: 20) }
+            let shown = film.sentences[first...]
+            let unread = zip(shown, shown.dropFirst()).filter { $1.at - $0.at < max(1, Double($0.text.count) / 20) }
+            #expect(shown.count > 30 && unread.count * 10 <= shown.count, "seed \(seed): \(unread.map(\.0))")
+            #expect(shown.count { $0.text.hasSuffix("do I still lead?") } == 1, "seed \(seed)")
+        }
+    }
+
+    @Test("a healed partition dwells on the overwritten entry and its client, also after minutes", arguments: [1, 12])
+    func overwritten(laterWrites: Int) {
+        var film = Film()
+        let old = film.leader
+        film.type("M||", andWait: 20)
+        film.type("\(old)@", andWait: 10)
+        #expect(film.sentence == "x←1 waits: n\(old) knows of 2 copies, and needs 3.")
+        for _ in 1...laterWrites { film.type("=", andWait: 20) }
+        film.type("H")
+        film.wait { $0.sentence.hasPrefix("x←1 was overwritten") }
+        #expect(film.wait { $0.sentence.contains("client") } > 3)
+        #expect(film.sentence == "The client never got ok for the overwritten x←1.")
+        #expect(film.model.picture.clients.contains { $0.request == "set x 1" && $0.words[0] == "→ no answer" })
+        #expect(film.type("", andWait: 6).isEmpty)
+    }
+
+    @Test("the start has no slow motion")
+    func start() {
+        var film = Film()
+        #expect(film.time < 2.5 && isOrdinary(film.rate(over: 5)) && film.screen.contains("AUTO 1/10×"))
+    }
+
+    @Test(
+        "what repeats without news runs at 1/10",
+        arguments: [
+            ":partition 1,2 | 3,4 | 5\n", "M:partition 1,2 | 3,4 | 5\n:kill leader\n", "M:partition 1,2 | 3,4 | 5\n=",
+            "M:partition 1,2 | 3,4 | 5\n:set x 1\n", "M:partition 1,2 | 3,4 | 5\n:get x\n", ":load 200/s\n", "||",
+        ])
+    func repeats(keys: String) {
+        var film = Film()
+        film.type(keys, andWait: 25)
+        let rate = film.rate(over: 20)
+        #expect(isOrdinary(rate), "\(rate): \(film.sentences)")
+    }
+
+    @Test("a burst of calls runs at 1/10, and the next single write is slow again")
+    func burst() {
+        var film = Film()
+        for number in 1...5 { film.type(":set k \(number)\n", andWait: 1) }
+        #expect(film.model.present.acknowledgedWrites == 5)
+        film.type("", andWait: 4)
+        film.type("=")
+        #expect(film.wait { $0.model.present.acknowledgedWrites == 6 } >= 3)
+    }
+
+    @Test("a write hurries while the next command is typed, so that a read finds it")
+    func typingAhead() {
+        var film = Film()
+        film.type(":set x 1\n", andWait: 0.3)
+        for key in ":get x\n" { film.type(String(key), andWait: 0.2) }
+        film.type("", andWait: 1.5)
+        #expect(film.model.picture.calls.last?.outcome == .answered("1"))
+    }
+
+    @Test("a key replaces the sentence at once, and a frozen clock keeps it")
+    func keys() {
+        var film = Film()
+        film.type("=", andWait: 0.3)
+        #expect(film.type(" ", andWait: 10).isEmpty && film.sentence.hasPrefix("The client asked"))
+        #expect(film.type("X", andWait: 0.3).count == 1)
+    }
+
+    @Test("brackets scale the pace up to real time, a speed fixes the rate, and speed auto returns")
+    func speeds() {
+        var film = Film()
+        let steps: [(keys: String, label: String, seconds: ClosedRange<Double>)] = [
+            ("]", "AUTO 1/3×", 0.4...1.5), ("]", "LIVE 1×", 0...0.07), ("[[", "AUTO 1/10×", 3...5),
+            ("[", "AUTO 1/30×", 6...13),
+            (":speed 1/10\n", "LIVE 1/10×", 0.2...0.7), ("[", "LIVE 1/30×", 0.6...2),
+            (":speed auto\n", "AUTO 1/10×", 3...5),
+        ]
+        for (number, step) in steps.enumerated() {
+            film.type(step.keys, andWait: 15)
+            #expect(film.screen.contains(step.label), "\(film.screen)")
+            film.type("=")
+            let seconds = film.wait { $0.model.present.acknowledgedWrites > number }
+            #expect(step.seconds.contains(seconds), "\(step.label)")
+            #expect(film.wait(atMost: 4) { $0.sentence.hasSuffix("committed.") } < 4, "\(step.label)")
+        }
+    }
+
+    @Test("snapshots and changes of members have their sentences")
+    func snapshotsAndMembers() {
+        var film = Film(nodes: 3)
+        film.type("=", andWait: 10)
+        let shown = film.type(":snapshot all\n", andWait: 5) + film.type(":add 4\n", andWait: 40)
+        for words in ["took a snapshot", "send n4 a snapshot", "n4 installed", "the list of 4 voters: committed"] {
+            #expect(shown.contains { $0.contains(words) }, "\(words): \(shown)")
+        }
+    }
+
+    @Test("the client is at the node that it asks, and gets its ok only after the commit", arguments: 1...5)
+    func client(node: Int) {
+        var film = Film()
+        film.type(":transfer \(node)\n", andWait: 15)
+        film.type(":set x 1\n", andWait: 1)
+        let expected = ["n\(node) waits …"] + (node == 1 ? [] : ["n1 → no: ask n\(node)"])
+        #expect(film.model.picture.clients.map { "\($0.node) \($0.words[0])" } == expected)
+        #expect(
+            film.screen.contains("waits …") && (node == 1 || film.screen.contains("no: ask n\(node)")), "\(film.screen)"
+        )
+        film.wait { $0.model.picture.clients.first?.outcome == .answered("ok") }
+        #expect(film.model.present.leader.map { $0.commit == $0.log.last } == true)
+        film.type("", andWait: 12)
+        #expect(film.model.picture.clients.isEmpty)
+    }
+
+    @Test("the first line doesn't say linearizable while an earlier stale read is on the screen")
+    func staleRead() {
+        var film = Film()
+        let old = film.leader
+        for keys in ["=", "M||", "=", ":get x leader via \(old)\n"] { film.type(keys, andWait: 20) }
+        #expect(film.screen.contains("STALE READ"))
+        film.type(":get x via leader\n", andWait: 10)
+        #expect(film.screen.contains("had stale read") && !film.screen.contains("linearizable"), "\(film.screen)")
+    }
+}

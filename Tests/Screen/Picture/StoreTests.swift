@@ -1,0 +1,76 @@
+import KeyValue
+import Picture
+import RaftAudit
+import RaftCore
+import RaftEvents
+import Script
+import TestSupport
+import Testing
+
+/// What the picture and conditions say about stores and entries that they know only in part.
+struct StoreTests {
+    /// Three nodes with `x` and this many other keys. n2 has restarted from a snapshot.
+    private func restarted(keys: Int) throws -> Session {
+        var session = try Session.led(nodes: 3)
+        for number in 1...keys { try session.perform("set k\(number) v via 1") }
+        session.pass(.seconds(1))
+        try session.run("snapshot 2", "kill 2", "revive 2")
+        return session
+    }
+
+    private func truth(of text: String, after events: [Event]) throws -> Bool? {
+        var state = AuditedState()
+        for event in events { state.apply(event) }
+        guard case .expect(let condition)? = try Statement.Kind(parsing: "expect \(text)", nodes: nil) else {
+            return nil
+        }
+        return condition.truth(for: state)
+    }
+
+    @Test("a large store in this process is known whole", arguments: [64, 1_024])
+    func whole(keys: Int) throws {
+        let session = try restarted(keys: keys)
+        #expect(try truth(of: "value x = 1 on 2", after: session.events) == true)
+        #expect(try truth(of: "value y != 1 on 2", after: session.events) == true)
+        #expect(session.picture.logs.rows[1].store?.words.suffix(2) == ["k1=v …", "\(keys + 1) keys"])
+    }
+
+    @Test("a key that another process hasn't reported is unknown, until it is written or deleted")
+    func part() throws {
+        var session = try restarted(keys: 70)
+        for text in ["value x = 1 on 2", "value x != 1 on 2", "not value x = 1 on 2"] {
+            #expect(try truth(of: text, after: session.events.map(\.abridged)) == nil, "\(text)")
+        }
+        try session.run("del x", "set y 2")
+        #expect(try truth(of: "value x != 1 on 2 and value y = 2 on 2", after: session.events.map(\.abridged)) == true)
+    }
+
+    @Test("a store is unknown after a change was missed")
+    func gap() throws {
+        var session = try Session.led(nodes: 3)
+        try session.run("set x 2", "set y 3")
+        let events = session.events.filter {
+            if case .node(_, _, .applied(let applied)) = $0.kind { applied.value != "2".bytes } else { true }
+        }
+        #expect(try truth(of: "value x = 1", after: events) == nil)
+        #expect(try truth(of: "value y = 3", after: events) == true)
+    }
+
+    @Test("a short store begins with the keys in which nodes differ")
+    func differences() throws {
+        var session = try Session.led(nodes: 3)
+        try session.run("set alice 100", "set bob 50", "isolate 3", "set eve 5", "set bob 70")
+        let words = session.picture.logs.rows.map { $0.store?.words ?? [] }
+        #expect(words[0].first == "alice=100 bob=70 eve=5 x=1")
+        #expect(words[0].suffix(3) == ["bob=70 eve=5 …", "bob=70 …", "4 keys"])
+        #expect(words[2].suffix(3) == ["bob=50 no eve …", "bob=50 …", "3 keys"])
+    }
+
+    @Test("entries from a disk are known like those from messages")
+    func entries() throws {
+        var session = try Session.led(nodes: 3)
+        try session.run("kill 2", "revive 2")
+        let events = session.events.filter { if case .node(_, _, .raft(.appended)) = $0.kind { false } else { true } }
+        #expect(try truth(of: "entry x = 1 on 2 and entry x != 2 on 2", after: events) == true)
+    }
+}
