@@ -11,6 +11,19 @@ package struct LogState: Hashable, Sendable {
     /// The entries from ``firstKnown`` on; `nil` for unknown content.
     private var known: [ObservedEntry?] = []
     private var firstKnown = LogIndex(1)
+    /// The content of earlier entries, in batches that copies share. An entry there is still in the log if the log has
+    /// its term at its index (paper §5.3).
+    private var archive: [Batch] = []
+
+    private struct Batch: Hashable, Sendable {
+        let first: LogIndex
+        let entries: [ObservedEntry?]
+
+        var end: LogIndex { first.advanced(by: entries.count) }
+    }
+
+    /// The number of entries in ``archive``, at most. By default, snapshots keep a log shorter.
+    private static let archivedMax = 20_000
 
     /// The number of latest entries whose content is stored, at least.
     package static let knownMax = 512
@@ -26,6 +39,9 @@ package struct LogState: Hashable, Sendable {
         guard last > base.index else { return }
         let latest = LogIndex(last.rawValue - min(last.rawValue, UInt64(LogState.knownMax)) + 1)
         let first = max(other.firstKnown, latest, base.index.next)
+        archive = other.archive
+        addToArchive(
+            other.known.prefix(Int(clamping: first.rawValue - other.firstKnown.rawValue)), from: other.firstKnown)
         guard first <= last else { return }
         firstKnown = first
         known = (first.rawValue...last.rawValue).map { raw in
@@ -49,6 +65,25 @@ package struct LogState: Hashable, Sendable {
     package func entry(at index: LogIndex) -> ObservedEntry? {
         guard index >= firstKnown, index <= last else { return nil }
         return known[firstKnown.distance(to: index)]
+    }
+
+    /// Whether the log has such an entry; `nil` if only one with unknown content could be it.
+    package func contains(where matches: (ObservedEntry) -> Bool) -> Bool? {
+        var seen: Set<LogIndex> = []
+        for batch in (archive + [Batch(first: firstKnown, entries: known)]).reversed() {
+            for case (let offset, let entry?) in batch.entries.enumerated().reversed() {
+                let index = batch.first.advanced(by: offset)
+                guard term(at: index) == entry.term, seen.insert(index).inserted else { continue }
+                if matches(entry) { return true }
+            }
+        }
+        return seen.count < base.index.distance(to: last) ? nil : false
+    }
+
+    private mutating func addToArchive(_ entries: ArraySlice<ObservedEntry?>, from first: LogIndex) {
+        if !entries.isEmpty { archive.append(Batch(first: first, entries: Array(entries))) }
+        archive.removeAll { [base] in $0.end <= base.index.next }
+        while archive.reduce(0, { $0 + $1.entries.count }) > LogState.archivedMax { archive.removeFirst() }
     }
 
     /// The position of the last entry.
@@ -79,6 +114,7 @@ package struct LogState: Hashable, Sendable {
         last = last.advanced(by: entries.count)
         if known.count > 2 * LogState.knownMax {
             let excess = known.count - LogState.knownMax
+            addToArchive(known.prefix(excess), from: firstKnown)
             known.removeFirst(excess)
             firstKnown = firstKnown.advanced(by: excess)
         }

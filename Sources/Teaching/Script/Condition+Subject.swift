@@ -74,11 +74,6 @@ extension LogState {
         }
         let operation = Operation.set(key: key, value: value)
         let operations: [Operation?] = [operation, operation.abridged]
-        var index = last
-        while let entry = entry(at: index) {
-            if operations.contains(entry.command?.operation) || texts.contains(entry.content) { return true }
-            index = index.previous
-        }
-        return index > base.index ? nil : false
+        return contains { operations.contains($0.command?.operation) || texts.contains($0.content) }
     }
 }

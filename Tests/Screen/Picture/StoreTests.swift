@@ -32,6 +32,7 @@ struct StoreTests {
         let session = try restarted(keys: keys)
         #expect(try truth(of: "value x = 1 on 2", after: session.events) == true)
         #expect(try truth(of: "value y != 1 on 2", after: session.events) == true)
+        #expect(try truth(of: "entry x = 1 on 1 and not entry y = 1 on 1", after: session.events) == true)
         #expect(session.picture.logs.rows[1].store?.words.suffix(2) == ["k1=v …", "\(keys + 1) keys"])
     }
 
