@@ -35,9 +35,12 @@ struct MessageWording {
 
     /// The words of any message, the longest first, for views in which no sign stands for a heartbeat.
     var diagramWords: [String] {
-        switch content {
+        if message.isAnswerToAppend, !message.isRejection, let match = message.match {
+            return probeWords ?? ["got \(sender?.log.entry(at: match)?.name ?? "\(match)")"]
+        }
+        return switch content {
         case .heartbeat: ["heartbeat", "beat"]
-        case .acknowledgement: [message.match.map { "got \(sender?.log.entry(at: $0)?.name ?? "\($0)")" } ?? "ok"]
+        case .acknowledgement: ["ok"]
         case .words where message.isHeartbeat: ["heartbeat", "beat"]
         case .words(let words) where message.entries?.count != 1: words
         // The commands of labs are bare numbers.
@@ -78,11 +81,20 @@ struct MessageWording {
         return message.round ?? .zero >= open.round && !open.confirmedBy.contains(follower)
     }
 
+    /// The words of an answer that only says up to which entry the logs agree; `nil` if it confirms new entries.
+    private var probeWords: [String]? {
+        guard let match = message.match, let progress = receiver?.peers[message.from], progress.isProbing,
+            match < progress.next
+        else { return nil }
+        return ["same up to \(match)", "up to \(match)"]
+    }
+
     /// An answer has words if it confirms a read, or reports entries that the leader doesn't know the follower to have.
     private var acknowledgement: Picture.Content {
         guard let match = message.match, let leader = receiver, leader.role == .leader, leader.term == message.term,
             match > leader.peers[message.from]?.match ?? .zero
         else { return isForRead(at: receiver) ? .words(["yes"]) : .acknowledgement }
+        if let probeWords { return .words(probeWords) }
         return .words(leader.log.entry(at: match).map { ["got \($0.words)", "got it"] } ?? ["got \(match)"])
     }
 }

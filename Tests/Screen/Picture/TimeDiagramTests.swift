@@ -36,6 +36,15 @@ struct TimeDiagramTests {
         #expect(session.diagram().lanes[1].phases.suffix(2).map(\.role) == [.candidate, .down])
     }
 
+    @Test("an answer names its entry, and a vote is shown after the same node's pre-vote")
+    func answers() throws {
+        var session = try Session.led()
+        #expect(session.diagram().arrows.count { $0.words == ["got x←1"] } == 4)
+        try session.run("option prevote on", "kill 1", "free-timer 2")
+        session.pass(.seconds(1))
+        #expect(session.diagram().arrows.count { $0.to == NodeID(2) && $0.words == ["yes"] } == 6)
+    }
+
     @Test("a refusal has its reason")
     func refusal() throws {
         var session = try Session.led()

@@ -29,6 +29,7 @@ struct ArrowRecorder: Sendable {
         let term: Term
         let position: LogPosition?
         let context: UInt64?
+        let isPreVote: Bool?
         let words: [String]
     }
 
@@ -64,7 +65,7 @@ struct ArrowRecorder: Sendable {
         case .began:
             links = [:]
             underway = [:]
-        case .sent(let sent): send(sent, by: state[sent.message.from], at: moment)
+        case .sent(let sent): send(sent, at: moment, given: state)
         case .delivered(let delivered): end(delivered.number, isLost: false, at: moment)
         case .lost(let lost): end(lost.number, isLost: true, at: moment)
         case .node(let node, let term, .raft(let report)): note(report, of: node, in: term, at: moment)
@@ -86,10 +87,10 @@ struct ArrowRecorder: Sendable {
         }
     }
 
-    private mutating func send(_ sent: MessageSent, by sender: NodeState?, at moment: TimeDiagram.Moment) {
+    private mutating func send(_ sent: MessageSent, at moment: TimeDiagram.Moment, given state: ClusterState) {
         let message = sent.message
         var link = self[message.from, message.to]
-        var words = MessageWording(message, sender: sender).diagramWords
+        var words = MessageWording(message, sender: state[message.from], receiver: state[message.to]).diagramWords
         var isShown = false
         if message.isRejection, let reason = link.refusal {
             words = ["no: \(reason)"]
@@ -98,7 +99,7 @@ struct ArrowRecorder: Sendable {
         if !message.isRoutine, !message.isHeartbeat, message.kind != .snapshotResponse {
             let content = Content(
                 term: message.term, position: message.previous ?? message.last,
-                context: message.context, words: words)
+                context: message.context, isPreVote: message.isPreVote, words: words)
             isShown = link.contents.updateValue(content, forKey: message.kind) != content
         } else if let match = message.match, LogPosition(term: message.term, index: match) > link.match, match > .zero {
             link.match = LogPosition(term: message.term, index: match)
