@@ -2,6 +2,7 @@ import Canvas
 import ClusterControl
 import KeyValue
 import Picture
+import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
@@ -56,7 +57,9 @@ extension Model {
         let advice =
             present.groups.count > 1 ? ": a new partition leaves two leaders" : ": a cut-off leader stays leader"
         notice = Notice("PreVote and CheckQuorum are " + (isOn ? "on" : "off" + advice))
-        for change in OptionChange.paperMode(!isOn) { perform(.option(change)) }
+        // Watched processes may be of version 2b6967e, which rejects that option.
+        let changes = OptionChange.paperMode(!isOn).filter { !audit.isMidway || $0 != .stayCandidate(!isOn) }
+        for change in changes { perform(.option(change)) }
     }
 
     // MARK: - Writes

@@ -138,6 +138,10 @@ extension Model {
             staleReads = []
             unseenSkip = nil
             lastWritten = 0
+            // After a reset, slow motion begins with the first leader, as at the start.
+            if hasAutomaticPace, lecture == nil, !isReplay, !present.isForeign, !display.isWriting {
+                slowsTo = slowsTo ?? speed
+            }
         // In a replay, this is the replay's rate, not the recorded one. A lesson changes the rate by itself, so keep
         // the user's choice.
         case .clock(let rate) where rate > 0 && lecture == nil: speed = rate

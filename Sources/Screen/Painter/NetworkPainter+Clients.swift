@@ -20,7 +20,10 @@ extension NetworkPainter {
                     (lines: form.lines, rect: $0.rect, cost: $0.cost + 2 * Double(rank * rank))
                 }
             }
-            guard let best = places.min(by: { $0.cost < $1.cost }) else { continue }
+            guard let best = places.min(by: { $0.cost < $1.cost }) else {
+                drawOnEdge(of: card, client)
+                continue
+            }
             var place = best.rect
             for line in best.lines {
                 write(line.centred(in: best.rect.size.columns), at: place.takeTop(1), style: .plain.reversed)
@@ -29,6 +32,15 @@ extension NetworkPainter {
             let answer = client.words.fitting(place.size.columns) ?? client.words[0]
             write(answer.centred(in: place.size.columns), at: place, style: style(of: client.outcome))
         }
+    }
+
+    /// Where there is no room beside a card, the tag covers its last row.
+    private mutating func drawOnEdge(of card: Rect, _ client: Picture.Client) {
+        guard card.size.rows > 1 else { return }
+        let texts = client.words.map { "client \($0)" }
+        let text = texts.fitting(card.size.columns) ?? texts[0]
+        let edge = Rect(row: card.rows.upperBound - 1, columns: card.columns)
+        write(text.centred(in: card.size.columns), at: edge, style: style(of: client.outcome))
     }
 
     private func style(of outcome: Picture.Outcome) -> Style {

@@ -50,7 +50,9 @@ extension ClusterView {
     var clients: [Picture.Client] {
         let removed = state.nodes.compactMap { recentRemoval(by: $0.id)?.position }
         let overwritten = removed.compactMap { recent.calls.record(of: $0) }
-        let current = recent.calls.records.filter { $0.result == nil || context.now - $0.at < heartbeat * 10 }
+        let current = recent.calls.records.filter {
+            $0.result == nil || !$0.isOutdated && context.now - $0.at < heartbeat * 10
+        }
         var clients: [Picture.Client] = []
         for record in (overwritten + current).reversed() {
             guard let node = record.node else { continue }

@@ -113,7 +113,9 @@ extension ClusterView {
                 return [.waitsForCopies(write, leader: leader.id, copies: copies, needed: needed)]
             }
             let isUnknown = state.nodes.contains { $0.isUnseen }
-            if state.leaders.isEmpty, !isUnknown, !record.call.request.isRead { return [.waitsForLeader(request)] }
+            if state.leaders.isEmpty, !isUnknown, record.call.request.readMode?.isLinearizable != false {
+                return [.waitsForLeader(request)]
+            }
         }
         return []
     }

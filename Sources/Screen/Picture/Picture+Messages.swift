@@ -109,7 +109,8 @@ extension ClusterView {
 
     /// Returns `nil` if the loss is too long ago.
     func progress(of loss: Traffic.Loss) -> Picture.Progress? {
-        let shownFor = loss.isRoutine ? Interval(nanoseconds: heartbeat.nanoseconds * 3 / 5) : heartbeat * 2
+        let isExpected = loss.isRoutine || loss.reason == .unreachable
+        let shownFor = isExpected ? Interval(nanoseconds: heartbeat.nanoseconds * 3 / 5) : heartbeat * 2
         guard context.now - loss.at < shownFor else { return nil }
         let link = state.link(from: loss.link.from, to: loss.link.to)
         switch loss.reason {

@@ -17,6 +17,8 @@ struct RecentCalls: Sendable {
         var at: Instant
         /// `nil` while the call is open.
         var result: ClientResult?
+        /// True if another call or a fault has followed the result.
+        var isOutdated = false
 
         var entry: LogPosition? { entries.last }
     }
@@ -41,6 +43,7 @@ struct RecentCalls: Sendable {
     mutating func apply(_ event: Event, before state: ClusterState) {
         switch event.kind {
         case .called(let call) where Load.number(of: call.client) == nil:
+            outdateResults()
             if records.count >= RecentCalls.recordsMax {
                 let old = records.remove(at: records.firstIndex { $0.result != nil } ?? 0)
                 if let result = old.result, old.entries.count > (result.isAnswer ? 1 : 0) {
@@ -48,6 +51,7 @@ struct RecentCalls: Sendable {
                 }
             }
             records.append(Record(call: call, node: call.via, at: event.at))
+        case .command(let command) where command.isFault || command.has(.repair): outdateResults()
         case .attempted(let attempt):
             guard let index = records.lastIndex(where: { $0.call.call == attempt.call }) else { return }
             records[index].node = attempt.to
@@ -62,6 +66,10 @@ struct RecentCalls: Sendable {
             note(appended, by: node)
         default: break
         }
+    }
+
+    private mutating func outdateResults() {
+        for index in records.indices where records[index].result != nil { records[index].isOutdated = true }
     }
 
     /// Finds the open writes among the entries that a leader has appended.

@@ -45,7 +45,10 @@ struct PaceTests {
             film.type("X")
             let seconds = film.wait { ($0.model.present.leader?.term ?? .zero) > old.term }
             let new = try #require(film.model.present.leader)
-            guard new.term == old.term.next else { continue }
+            guard new.term == old.term.next else {
+                #expect(film.sentences.contains { $0.text.hasPrefix("Split vote") }, "seed \(seed): \(film.sentences)")
+                continue
+            }
             decided += 1
             #expect((2.5...12).contains(seconds), "seed \(seed): \(film.sentences)")
             film.wait(atMost: 3) { $0.sentence.hasPrefix("\(new.id) won term \(new.term): ") }
@@ -89,6 +92,27 @@ struct PaceTests {
     func start() {
         var film = Film()
         #expect(film.time < 2.5 && isOrdinary(film.rate(over: 5)) && film.screen.contains("AUTO 1/10×"))
+        film.type(":reset\n")
+        film.wait { $0.leader > 0 || $0.model.slowdown > 1 }
+        #expect(isOrdinary(film.rate(over: 5)) && film.screen.contains("AUTO 1/10×"))
+    }
+
+    @Test(
+        "writes that have piled up aren't told one by one",
+        arguments: [(":load 1000/s 64\n", ":load off\n"), (" ========", " ")])
+    func backlog(first: String, second: String) {
+        var film = Film()
+        film.type(first, andWait: 4)
+        film.type(second, andWait: 8)
+        #expect(isOrdinary(film.rate(over: 5)) && film.model.present.openCalls.isEmpty, "\(film.sentences)")
+    }
+
+    @Test("entries that a snapshot overwrites are named, too")
+    func overwrittenBySnapshot() {
+        var film = Film()
+        for keys in ["M||", "\(film.leader)@", "@", "=", ":snapshot leader\n"] { film.type(keys, andWait: 20) }
+        let shown = film.type("H", andWait: 30)
+        #expect(shown.contains { $0.hasPrefix("x←2 and 1 more were overwritten") }, "\(shown)")
     }
 
     @Test(

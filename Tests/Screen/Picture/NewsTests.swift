@@ -45,7 +45,8 @@ struct NewsTests {
         case .rejected(let node, let index, let isMissing): return isMissing == (log(node)?.term(at: index) == nil)
         case .caughtUp(let node):
             return after.values.contains { $0.role.name == .leader && $0.log.last == log(node)?.last }
-        case .overwritten(let name, let node): return name.hasPrefix("Entry") || names(in: before[node]).contains(name)
+        case .overwritten(let name, _, let node):
+            return name.hasPrefix("Entry") || names(in: before[node]).contains(name)
         default: return nil
         }
     }

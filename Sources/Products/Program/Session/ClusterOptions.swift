@@ -125,11 +125,12 @@ struct ClusterOptions: ParsableArguments {
 
 /// A clock's rate on the command line.
 struct Speed: ExpressibleByArgument {
-    let rate: Double
+    /// `nil` for `auto`, which means the default.
+    let rate: Double?
 
     init?(argument: String) {
-        guard let rate = Value.rate(argument) else { return nil }
-        self.rate = rate
+        rate = Value.rate(argument)
+        guard rate != nil || argument == "auto" else { return nil }
     }
 }
 

@@ -65,9 +65,9 @@ struct DashboardOptions: ParsableArguments {
         if on == .raft {
             // Without `--speed`, the clock starts at full speed, and slows down once a leader is elected.
             options.speed = clusterOptions.speed?.rate ?? 1
-            options.slowsTo = clusterOptions.speed == nil ? Performance.defaultPace : nil
+            options.slowsTo = clusterOptions.speed?.rate == nil ? Performance.defaultPace : nil
             // Clients over HTTP wait in real time.
-            options.hasAutomaticPace = clusterOptions.speed == nil && http == nil
+            options.hasAutomaticPace = clusterOptions.speed?.rate == nil && http == nil
         }
         options.http = http.map { HTTPServers.Options(firstPort: $0, isShared: share) }
         (options.opensAudience, options.wantsPhones) = (audience || phones, phones)

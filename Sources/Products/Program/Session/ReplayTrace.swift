@@ -49,7 +49,7 @@ struct ReplayTrace: ParsableCommand {
         }
         var options = Session.Options(open: source, screen: screen)
         (options.speed, options.warning) = (rate, trace.cut)
-        options.hasAutomaticPace = speed == nil
+        options.hasAutomaticPace = speed?.rate == nil
         try Session.run(options)
     }
 }

@@ -51,7 +51,6 @@ extension ClusterView {
             recent.calls.records.contains { $0.result == nil && context.now - $0.at > roundTrip } ? 1 : 9
         case .tooFewWork, .noJointMajority, .noSideHasMajority, .noNodeReachesMajority: 2
         case .leadsWithoutMajority, .leaderPaused: 3
-        case .compete(_, _, isSplit: true) where state.leaders.isEmpty: 3
         case .leaderDown, .noLeader, .leaderUnknown: 4
         case .steppedDown, .asksForVotes, .askForPreVotes, .compete: state.leaders.isEmpty ? 5 : 9
         case .holdsBack, .repairs, .sendsSnapshot: 6

@@ -22,6 +22,7 @@ package enum News: Hashable, Sendable {
     case askedForPreVotes(NodeID)
     case askedForVotes(NodeID, Term, hasTimedOut: Bool)
     case refusedOlderLog(NodeID, candidate: NodeID)
+    case splitVote(Term)
     /// `voters` doesn't include the winner.
     case won(NodeID, Term, voters: NodeSet)
     case steppedDown(NodeID, Picture.StepDownReason)
@@ -32,7 +33,7 @@ package enum News: Hashable, Sendable {
     case healed
     case rejected(NodeID, LogIndex, isMissing: Bool)
     case sentMissing(NodeID, to: NodeID)
-    case overwritten(String, on: NodeID)
+    case overwritten(String, others: Int, on: NodeID)
     case clientOfOverwritten(String, Fate)
     case caughtUp(NodeID)
     case tookSnapshot(NodeID, LogIndex)
@@ -61,7 +62,8 @@ package enum News: Hashable, Sendable {
         case .sends, .rejected, .sentMissing, .overwritten, .sentSnapshot, .installedSnapshot: .entries
         case .forwardedRead, .checkedLeadership, .confirmedLeader: .read
         case .askedForPreVotes, .askedForVotes, .handedOver: .votes
-        case .askedToWrite, .stored, .committed, .answered, .refusedOlderLog, .won, .steppedDown, .restarted,
+        case .askedToWrite, .stored, .committed, .answered, .refusedOlderLog, .splitVote, .won, .steppedDown,
+            .restarted,
             .healed,
             .clientOfOverwritten, .caughtUp, .tookSnapshot:
             nil
@@ -71,7 +73,9 @@ package enum News: Hashable, Sendable {
     var weight: Weight {
         switch self {
         case .overwritten, .clientOfOverwritten: .turningPoint
-        case .committed, .won, .steppedDown, .restarted, .healed, .caughtUp, .tookSnapshot, .installedSnapshot: .outcome
+        case .committed, .splitVote, .won, .steppedDown, .restarted, .healed, .caughtUp, .tookSnapshot,
+            .installedSnapshot:
+            .outcome
         // After a commit, the ok is no surprise.
         case .answered(_, _, let result): result == .ok ? .step : .outcome
         case .askedToWrite, .sends, .stored, .forwardedRead, .checkedLeadership, .confirmedLeader, .askedForPreVotes,
@@ -116,6 +120,7 @@ package enum News: Hashable, Sendable {
         case .askedForVotes(let node, _, hasTimedOut: true): "\(node) timed out, and asked for votes."
         case .askedForVotes(let node, let term, hasTimedOut: false): "\(node) asked for votes in term \(term)."
         case .refusedOlderLog(let node, let candidate): "\(node) refused: \(candidate)'s log was behind."
+        case .splitVote(let term): "Split vote: no one got a majority in term \(term)."
         case .won(let node, let term, []): "\(node) won term \(term)."
         case .won(let node, let term, let voters): "\(node) won term \(term): \(voters.inWords) voted for it."
         case .steppedDown(let node, let reason): Picture.Claim.steppedDown(node, reason).text
@@ -125,7 +130,8 @@ package enum News: Hashable, Sendable {
         case .rejected(let node, let index, isMissing: true): "\(node) said no: it lacked entry \(index)."
         case .rejected(let node, let index, isMissing: false): "\(node) said no: its entry \(index) differed."
         case .sentMissing(let leader, let node): "\(leader) sent \(node) what it lacked."
-        case .overwritten(let entry, let node): "\(entry) was overwritten on \(node), by the leader's log."
+        case .overwritten(let entry, others: 0, let node): "\(entry) was overwritten on \(node), by the leader's log."
+        case .overwritten(let entry, let others, let node): "\(entry) and \(others) more were overwritten on \(node)."
         case .clientOfOverwritten(let entry, .neverAnswered): "The client never got ok for the overwritten \(entry)."
         case .clientOfOverwritten(let entry, .stillWaiting): "The client had got no ok for the overwritten \(entry)."
         case .clientOfOverwritten(let entry, .answeredAfterRetry):

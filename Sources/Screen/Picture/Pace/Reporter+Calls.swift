@@ -2,7 +2,7 @@ import KeyValue
 import RaftCore
 import RaftEvents
 
-// The news of writes, reads and changes of members.
+// The news of writes, reads and changes of members. Of several calls at once, the latest is reported.
 
 extension Reporter {
     /// The number of newly committed entries among which one is looked for that is worth naming.
@@ -14,7 +14,7 @@ extension Reporter {
         guard node.role == .leader, case .raft(let observation) = event else { return [] }
         switch observation {
         case .appended(let appended): return news(in: appended, of: node, state, calls)
-        case .committed(let committed): return news(in: committed, of: node)
+        case .committed(let committed): return news(in: committed, of: node, state, calls)
         case .readRound(let step) where step.voters > 1 && step.reads > 0:
             // A follower repeats its request until it has the answer, so one read may cause several rounds.
             guard step.isConfirmed || step.peer == nil, let read = state.openCalls.last(where: { $0.request.isRead }),
@@ -39,7 +39,7 @@ extension Reporter {
     }
 
     mutating func news(in answer: ClientReturn, _ state: ClusterState, _ calls: RecentCalls) -> [News] {
-        guard let record = calls[answer.call], record.call.client == answer.client,
+        guard let record = calls[answer.call], record.call.client == answer.client, !calls.isOvertaken(record),
             answer.result != .unknown || isNew(.result(call: answer.call), in: state)
         else { return [] }
         return [.answered(answer.node, record.call.request, answer.result)]
@@ -48,7 +48,7 @@ extension Reporter {
     private mutating func news(in appended: Appended, of leader: NodeState, _ state: ClusterState, _ calls: RecentCalls)
         -> [News]
     {
-        guard let entry = appended.entries.last else { return [] }
+        guard let entry = appended.entries.last, !entry.isInternal(state, calls) else { return [] }
         let position = LogPosition(term: entry.term, index: appended.first.advanced(by: appended.entries.count - 1))
         let isAlone = (leader.members ?? state.members).members.count == 1
         let sending: [News] = isAlone ? [] : [.sends(leader.id, position, entry.subject)]
@@ -57,14 +57,18 @@ extension Reporter {
         let record = calls.records.last { $0.result == nil && entry.contains($0.call.request) }
         // A client that waits sends its write again and again.
         guard record?.entries.contains(where: { $0.term == entry.term }) != true else { return [] }
+        if let record, calls.isOvertaken(record) { return [] }
         unconfirmed = (position, entry.subject)
         return (record.map { [.askedToWrite(leader.id, redirectedBy: $0.redirectedBy)] } ?? []) + sending
     }
 
-    private func news(in committed: Committed, of leader: NodeState) -> [News] {
+    private func news(in committed: Committed, of leader: NodeState, _ state: ClusterState, _ calls: RecentCalls)
+        -> [News]
+    {
+        guard leader.log.entry(at: committed.to.next)?.isCommand != true else { return [] }
         var index = committed.to
         while index > committed.from, committed.to.rawValue - index.rawValue < Reporter.searchedMax {
-            if let entry = leader.log.entry(at: index), !entry.isEmpty {
+            if let entry = leader.log.entry(at: index), !entry.isEmpty, !entry.isInternal(state, calls) {
                 // An entry of an earlier term is committed with a later one, and not by its copies (paper §5.4.2).
                 let isCounted = entry.term == leader.term && leader.members?.isJoint != true
                 let position = LogPosition(term: entry.term, index: index)
@@ -77,7 +81,21 @@ extension Reporter {
     }
 }
 
+extension RecentCalls {
+    /// Whether a later call of the same kind is open.
+    fileprivate func isOvertaken(_ record: Record) -> Bool {
+        records.contains {
+            $0.result == nil && $0.call.call > record.call.call && $0.call.request.isRead == record.call.request.isRead
+        }
+    }
+}
+
 extension ObservedEntry {
+    /// Whether the entry is etcd's, and no call has asked for it.
+    fileprivate func isInternal(_ state: ClusterState, _ calls: RecentCalls) -> Bool {
+        state.isForeign && !state.isDerived && !calls.records.contains { contains($0.call.request) }
+    }
+
     fileprivate var isEmpty: Bool { content == .payload(.noop) }
 
     /// The entry's name in a sentence.

@@ -23,7 +23,9 @@ extension Reporter {
             return [.caughtUp(node.id)]
         case .snapshot(let step) where step.stage == .taken:
             return isNew(.snapshot, in: state) ? [.tookSnapshot(node.id, step.last.index)] : []
-        case .raft(.snapshotInstalled): return isNew(.snapshotInstalled, in: state) ? [.installedSnapshot(node.id)] : []
+        case .raft(.snapshotInstalled(let installed)):
+            let losses = lostTail(of: node.log, to: installed).map { news(in: $0, of: node, state, calls) } ?? []
+            return (isNew(.snapshotInstalled, in: state) ? [.installedSnapshot(node.id)] : []) + losses
         default: return []
         }
     }
@@ -47,6 +49,13 @@ extension Reporter {
         return [.sentMissing(leader.id, to: node.id)]
     }
 
+    /// Returns the entries of a discarded log that a snapshot can't include, because its leader won without them.
+    private func lostTail(of log: LogState, to installed: SnapshotInstalled) -> Truncated? {
+        guard let winner, winner.term == installed.last.term, log.end.term < winner.term else { return nil }
+        let first = log.firstConflict(with: winner.log) ?? winner.log.last.next
+        return log.term(at: first).map { Truncated(first: first, last: log.last, had: $0) }
+    }
+
     private mutating func news(in truncated: Truncated, of node: NodeState, _ state: ClusterState, _ calls: RecentCalls)
         -> [News]
     {
@@ -56,7 +65,8 @@ extension Reporter {
         let position = LogPosition(term: node.log.term(at: index) ?? truncated.had, index: index)
         guard isNew(.overwriting(position), in: state) else { return [] }
         let name = node.log.entry(at: index).flatMap { $0.isCommand ? $0.words.brief : nil } ?? "Entry \(index)"
-        guard let record = calls.record(of: position) else { return [.overwritten(name, on: node.id)] }
+        let loss = News.overwritten(name, others: truncated.count - 1, on: node.id)
+        guard let record = calls.record(of: position) else { return [loss] }
         // The client's result may be on its way, and needs no second subtitle.
         _ = isNew(.result(call: record.call.call), in: state)
         // With all rules, a node acknowledges no write whose entry it has removed.
@@ -67,6 +77,6 @@ extension Reporter {
             case .some: .neverAnswered
             case nil: isHopeless ? .neverAnswered : .stillWaiting
             }
-        return [.overwritten(name, on: node.id), .clientOfOverwritten(name, fate)]
+        return [loss, .clientOfOverwritten(name, fate)]
     }
 }

@@ -7,7 +7,9 @@ import RaftEvents
 struct Reporter: Sendable {
     /// Something that may repeat.
     enum Topic: Hashable, Sendable {
-        case hopelessElection, preVote, transfer, candidacy, refusal, victory, stepDown, noop
+        case hopelessElection, transfer, refusal, victory, stepDown, noop
+        /// The beginning of an election, and the parts of the election of one term.
+        case election, preVote(Term), firstCandidate(Term), rival(Term), splitVote(Term)
         case restart, rejection, repair, snapshot, snapshotSent, snapshotInstalled
         case overwriting(LogPosition)
         case forwarding(call: UInt64)
@@ -17,7 +19,7 @@ struct Reporter: Sendable {
         /// How often in a row it is news.
         fileprivate var limit: Int {
             switch self {
-            case .candidacy: 4
+            case .election: 4
             case .victory, .stepDown, .noop: 2
             default: 1
             }
@@ -27,6 +29,10 @@ struct Reporter: Sendable {
     private var repeats: [Topic: (count: Int, last: Instant)] = [:]
     /// The nodes whose votes each candidate has counted.
     var voters: [NodeID: NodeSet] = [:]
+    /// The term of the election that is being reported.
+    var election: Term?
+    /// The term of the latest leader, and its log when it won.
+    var winner: (term: Term, log: LogState)?
     /// The latest write that a leader has sent, until the first follower confirms it.
     var unconfirmed: (position: LogPosition, name: String)?
     /// The follower whose repair is being reported.
@@ -42,12 +48,12 @@ struct Reporter: Sendable {
         case .command(let command) where command.changesCluster: repeats = [:]
         case .link(let link): return link.endsLastCut(in: state) ? [.healed] : []
         case .returned(let answer): return news(in: answer, state, calls)
-        case .sent(let sent) where state.load == nil:
+        case .sent(let sent) where !state.isLoaded:
             return callNews(in: sent.message, state) + repairNews(in: sent.message, state)
         case .node(let id, let term, let event):
             guard let node = state[id] else { break }
             let news = electionNews(in: event, of: node, term: term, state)
-            guard state.load == nil else { return news }
+            guard !state.isLoaded else { return news }
             return news + callNews(in: event, of: node, state, calls) + repairNews(in: event, of: node, state, calls)
         default: break
         }
@@ -62,6 +68,11 @@ struct Reporter: Sendable {
         repeats[topic] = (min(count + 1, topic.limit), state.now)
         return count < topic.limit
     }
+}
+
+extension ClusterState {
+    /// True until the last write of a load has ended.
+    fileprivate var isLoaded: Bool { load != nil || openCalls.contains { Load.number(of: $0.client) != nil } }
 }
 
 extension CommandDone {

@@ -44,6 +44,7 @@ struct Subtitles: Sendable {
 
     /// - Parameter isAwaited: Whether the clock waits for the news. If not, it replaces older news, which would lag.
     mutating func add(_ news: News, isAwaited: Bool) {
+        guard queue.last?.news.text != news.text else { return }
         if !isAwaited { queue.removeAll { $0.news.weight <= min(news.weight, .outcome) } }
         queue.append((news, isAwaited))
         guard queue.count > (isAwaited ? Subtitles.queueMax : 2) else { return }
@@ -69,8 +70,9 @@ struct Subtitles: Sendable {
         if let commandAt, time < commandAt + Subtitles.settling, queue.isEmpty { return }
         let isTrue =
             if case .news(let news)? = current { news.isTrue(in: state) } else { claims.contains { $0 == current } }
-        // A lecturer who freezes the clock wants to talk about this sentence.
-        if isTrue, state.rate == 0, commandAt == nil { return }
+        // A lecturer who freezes the clock wants to talk about this sentence, unless it lags behind the picture.
+        let lags = queue.contains { !$0.isAwaited && $0.news.weight > .step }
+        if isTrue, state.rate == 0, commandAt == nil, !lags { return }
         if !queue.isEmpty {
             if !isTrue || time >= readAt { show(.news(queue.removeFirst().news), at: time) }
         } else if !isTrue || time >= staysUntil {

@@ -18,6 +18,10 @@ function fittingColumns({ columns, rows }, room, isCompact) {
   const all = columns.map(({ importance }, place) => ({ place, importance, isNarrow: !wordsAt(place).some(Boolean) }))
     .sort((one, other) => other.importance - one.importance || other.place - one.place)
   const widthOf = ({ isNarrow }) => isNarrow ? logWidths.narrow : wide
+  // Entries without a command are the first to lose their words.
+  if (all.reduce((sum, each) => sum + widthOf(each), 0) > room) {
+    for (const column of all) column.isNarrow ||= wordsAt(column.place).every(words => !words || words === 'no-op')
+  }
   const important = all.filter(column => column.importance > 0)
   for (const column of [...all].reverse()) {
     if (important.reduce((sum, each) => sum + widthOf(each), 0) > room) column.isNarrow = true
@@ -29,7 +33,7 @@ function fittingColumns({ columns, rows }, room, isCompact) {
 /** Returns the table for a width in em. */
 function logTable(logs, width, isCompact) {
   const { columns, rows } = logs, storeLetters = Math.max(0, ...rows.map(row => row.store?.[0].length ?? 0))
-  const isTight = width < 28 || columns.length > 5 && !rows.some(row => row.remark?.[0].startsWith('✕'))
+  const isTight = width < 28 || columns.length > 8
   const leastRemark = isTight ? logWidths.shortRemark : logWidths.remark, leastStore = storeLetters && logWidths.store
   const room = width - logWidths.name - leastRemark - logWidths.commit - leastStore
   const shown = fittingColumns(logs, room, isCompact)

@@ -71,9 +71,9 @@ class NetworkView {
   /** Shows the clients at their nodes, and the label of each side. */
   #showLabels({ sides, clients }) {
     const ring = this.#ring, present = clients.filter(({ node }) => ring.places.has(node)), places = ring.clientPlaces(present)
-    const tags = present.map(({ request, look, answer }, index) => {
+    const tags = present.map(({ node, request, look, answer }, index) => {
       const { x, y } = places[index]
-      const tag = htmlOf('p', `client ${look}`, htmlOf('small', '', 'client'), htmlOf('span', '', request), htmlOf('b', '', wordsWithin(answer, 10)))
+      const tag = htmlOf('p', `client ${look}`, htmlOf('small', '', `client at ${node}`), htmlOf('span', '', request), htmlOf('b', '', wordsWithin(answer, 10)))
       // A screen reader has the list of calls.
       tag.setAttribute('aria-hidden', true)
       return Object.assign(tag, { style: `left: ${x}px; top: ${y}px` })

@@ -119,8 +119,8 @@ class Ring {
       // The node's messages would cover the tag.
       const ways = this.seats.filter(other => other !== node).flatMap(other =>
         [.1, .3, .5].map(share => ({ ...pointBetween(...this.way(node, other), share), halfX: em, halfY: .6 * em })))
-      const cost = area => this.#overlap(area, [...taken, ...ways]) + this.#cornersBehindWall(area, own) * 2 * em * em
-        + Math.hypot(area.x - own.x, area.y - own.y)
+      const cost = area => 3 * this.#overlap(area, taken) + this.#overlap(area, ways)
+        + this.#cornersBehindWall(area, own) * 3 * em * em + Math.hypot(area.x - own.x, area.y - own.y)
       const best = areas.reduce((one, other) => cost(other) < cost(one) ? other : one)
       taken.push(best)
       return best
