@@ -61,10 +61,15 @@ class MotionView {
 
   show(messages, ring, em) {
     const isStill = prefersStillness.matches, before = this.#shown, waiting = new Map()
-    const detailed = messages.find(({ detail, words, progress }) => detail && words && ['travelling', 'held'].includes(progress))
+    // Of two labels that would cover each other on a link, the later one is shown.
+    const isCovered = one => one.words && one.progress === 'travelling' && messages.some(other =>
+      other.words && other.progress === one.progress && other.from === one.from && other.to === one.to
+      && Number(other.number) > Number(one.number) && Math.abs(other.share - one.share) < 400)
+    const spaced = messages.map(message => isCovered(message) ? { ...message, words: undefined } : message)
+    const detailed = spaced.find(({ detail, words, progress }) => detail && words && ['travelling', 'held'].includes(progress))
     this.#shown = new Map()
     const labels = new Set()
-    for (let message of messages) {
+    for (let message of spaced) {
       // Labels overlap in a small ring and at a wall. There, only the first of a node's identical messages gets a label.
       const label = message.from + message.words, isRepeat = labels.has(label) && message.progress !== 'held'
       labels.add(label)
