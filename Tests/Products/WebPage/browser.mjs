@@ -42,7 +42,7 @@ await on(laptop, '', 'a mouse alone begins, writes, kills, revives, partitions, 
   await tab.sees(/Raft lets several servers[^]*★ LEADER/)
   await tab.until("document.querySelector('.box')")
   await tab.tapButton('Play')
-  for (const speed of ['1/3', '1']) {
+  for (const speed of ['auto 1/3', '1']) {
     await tab.tapButton('Faster')
     await tab.until(`$('speed').textContent === 'speed ${speed}'`)
   }
