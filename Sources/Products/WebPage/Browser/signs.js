@@ -9,6 +9,7 @@ const lineSigns = {
 /** The left, top, right and bottom edge of a block, as shares of its cell. */
 const blockSigns = {
   '▌': [0, 0, .5, 1], '▐': [.5, 0, 1, 1], '▀': [0, 0, 1, .5], '▘': [0, 0, .5, .5], '▝': [.5, 0, 1, .5],
+  '▖': [0, .5, .5, 1], '▗': [.5, .5, 1, 1],
   '▏': [0, 0, .125, 1], '▰': [.1, .33, .9, .67], '▱': [.1, .46, .9, .54],
   ...Object.fromEntries([...'▁▂▃▄▅▆▇█'].map((sign, index) => [sign, [0, (7 - index) / 8, 1, 1]])),
 }
