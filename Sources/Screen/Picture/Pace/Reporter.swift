@@ -27,6 +27,10 @@ struct Reporter: Sendable {
     }
 
     private var repeats: [Topic: (count: Int, last: Instant)] = [:]
+    /// The time at which old topics were last removed from ``repeats``.
+    private var prunedAt = Instant.zero
+    /// True until the last write of a load has ended.
+    private var isLoaded = false
     /// The nodes whose votes each candidate has counted.
     var voters: [NodeID: NodeSet] = [:]
     /// The term of the election that is being reported.
@@ -43,17 +47,17 @@ struct Reporter: Sendable {
 
     /// Returns the news in an event that `state` and `calls` don't include yet.
     mutating func news(in event: Event, before state: ClusterState, _ calls: RecentCalls) -> [News] {
+        isLoaded = state.load != nil || isLoaded && state.openCalls.contains { Load.number(of: $0.client) != nil }
         switch event.kind {
-        case .began: self = Reporter()
         case .command(let command) where command.changesCluster: repeats = [:]
         case .link(let link): return link.endsLastCut(in: state) ? [.healed] : []
         case .returned(let answer): return news(in: answer, state, calls)
-        case .sent(let sent) where !state.isLoaded:
+        case .sent(let sent) where !isLoaded:
             return callNews(in: sent.message, state) + repairNews(in: sent.message, state)
         case .node(let id, let term, let event):
             guard let node = state[id] else { break }
             let news = electionNews(in: event, of: node, term: term, state)
-            guard !state.isLoaded else { return news }
+            guard !isLoaded else { return news }
             return news + callNews(in: event, of: node, state, calls) + repairNews(in: event, of: node, state, calls)
         default: break
         }
@@ -63,16 +67,14 @@ struct Reporter: Sendable {
     /// Counts an occurrence of a topic. Returns false if it only repeats.
     mutating func isNew(_ topic: Topic, in state: ClusterState) -> Bool {
         let memory = (state.settings?.electionTimeout.last ?? .seconds(1)) * Reporter.memory
-        repeats = repeats.filter { state.now - $0.value.last < memory }
-        let count = repeats[topic]?.count ?? 0
+        if state.now - prunedAt >= memory {
+            repeats = repeats.filter { state.now - $0.value.last < memory }
+            prunedAt = state.now
+        }
+        let count = repeats[topic].map { state.now - $0.last < memory ? $0.count : 0 } ?? 0
         repeats[topic] = (min(count + 1, topic.limit), state.now)
         return count < topic.limit
     }
-}
-
-extension ClusterState {
-    /// True until the last write of a load has ended.
-    fileprivate var isLoaded: Bool { load != nil || openCalls.contains { Load.number(of: $0.client) != nil } }
 }
 
 extension CommandDone {
