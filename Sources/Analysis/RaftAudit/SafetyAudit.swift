@@ -84,8 +84,7 @@ struct SafetyAudit: Sendable {
         case .sent(let sent): if sent.copyOf == nil { checkSent(sent.message) }
         case .dropped: for index in servers.indices { servers[index].isLogKnown = false }
         case .delivered, .lost, .link, .clock, .stepped, .settings, .load, .called, .attempted, .returned,
-            .foreignWrite, .command,
-            .violation, .printed:
+            .foreignWrite, .command, .violation, .printed:
             break
         }
     }

@@ -33,8 +33,7 @@ extension Event.Kind {
             write.key = write.key.abridged
             return .foreignWrite(write)
         case .began, .attempted, .delivered, .lost, .link, .clock, .stepped, .settings, .load, .command, .violation,
-            .printed,
-            .dropped:
+            .printed, .dropped:
             return self
         }
     }

@@ -65,7 +65,7 @@ package struct NodeState: Hashable, Sendable {
     package private(set) var readRound: ReadRoundStep?
     /// The replication progress of each follower; empty unless the node leads.
     package private(set) var peers: [NodeID: Progressed] = [:]
-    /// What is known of its store.
+    /// The known part of its store.
     package internal(set) var store = StoreState()
     /// Its own report on what isn't part of Raft; `nil` for this program's own nodes.
     package private(set) var report: NodeReport?

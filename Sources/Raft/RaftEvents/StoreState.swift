@@ -1,7 +1,7 @@
 import HashTreeCollections
 import KeyValue
 
-/// What is known of a node's store. It is a persistent collection: copies share memory, so that the states of a store at
+/// The known part of a node's store. It is a persistent collection: copies share memory, so that the states of a store at
 /// many moments take little more memory than one.
 ///
 /// Traces and other processes report only a part of a large store. A key without a value here is absent only if

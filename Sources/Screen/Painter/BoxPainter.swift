@@ -1,6 +1,6 @@
 import Canvas
 
-/// Draws the box of a log entry. It never touches the boxes of the next log, so that each log reads as a row.
+/// Draws the box of a log entry. A gap or a line separates it from the next log, so that each log reads as a row.
 struct BoxPainter {
     /// The number of rows of a log, with the space around its boxes.
     let height: Int

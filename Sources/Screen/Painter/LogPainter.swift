@@ -89,8 +89,7 @@ struct LogPainter {
         }
         if let remark = log.remark { draw(remark, row: row, from: end, on: &canvas) }
         if !commits.isEmpty {
-            let commit = log.commit.map { "\($0)" } ?? (log.isUnknown ? "?" : "–")
-            canvas.writeRight(commit, row: row, before: commits.upperBound - gap)
+            canvas.writeRight(log.commitText, row: row, before: commits.upperBound - gap)
         }
         canvas.write(storeText(of: log), row: row, column: stores.lowerBound, limit: stores.count)
     }

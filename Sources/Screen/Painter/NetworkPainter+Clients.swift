@@ -34,7 +34,7 @@ extension NetworkPainter {
         }
     }
 
-    /// Where there is no room beside a card, the tag covers its last row.
+    /// Draws the tag over the last row of a card that has no room beside it.
     private mutating func drawOnEdge(of card: Rect, _ client: Picture.Client) {
         guard card.size.rows > 1 else { return }
         let texts = client.words.map { "client \($0)" }

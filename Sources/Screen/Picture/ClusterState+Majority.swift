@@ -29,12 +29,7 @@ extension ClusterState {
     }
 
     /// Whether some working node can exchange messages with a majority.
-    package var hasMajority: Bool {
-        let members = members
-        let working = workingNodes
-        return working.contains { node in members.isMajority(NodeSet(working.filter { isOpen(between: node, and: $0) }))
-        }
-    }
+    package var hasMajority: Bool { workingNodes.contains(where: hasMajority(around:)) }
 
     /// Whether a node can exchange messages with a majority.
     func hasMajority(around node: NodeID) -> Bool {

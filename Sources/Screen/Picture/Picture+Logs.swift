@@ -48,6 +48,9 @@ extension Picture {
         /// True if the node doesn't reveal its state now. The cells are those that were seen last.
         package let isUnknown: Bool
         package let remark: Remark?
+
+        /// The commit index, or the sign for an unknown or a lost one.
+        package var commitText: String { commit.map { "\($0)" } ?? (isUnknown ? "?" : "–") }
     }
 
     package enum Cell: Hashable, Sendable {

@@ -59,10 +59,10 @@ package struct RecentEvents: Sendable {
             refusedVotes[id] = nil
         case .raft(.truncated(let truncated)):
             let log = state[id]?.log ?? LogState()
-            let telling = truncated.mostTelling(in: log)
-            let position = LogPosition(term: log.term(at: telling) ?? truncated.had, index: telling)
+            let position = truncated.mostTelling(in: log)
             removals[id] = Removal(
-                count: truncated.count, entry: log.entry(at: telling), position: position, at: event.at, index: index)
+                count: truncated.count, entry: log.entry(at: position.index), position: position, at: event.at,
+                index: index)
         case .raft(.skipped(let skipped)) where rules.firstSkips[skipped.rule]?.index == index:
             story.add(skipped, of: id, index: index)
         case .raft(.roleChanged(let change)) where change.role == .leader: lastLeader = (id, term)
@@ -80,13 +80,13 @@ extension Truncated {
 
     var count: Int { first <= last ? first.distance(to: last) + 1 : 0 }
 
-    /// Returns the index of the last removed entry with a command, or else of the last one. `log` still has them.
-    func mostTelling(in log: LogState) -> LogIndex {
+    /// Returns the position of the last removed entry with a command, or else of the last one. `log` still has them.
+    func mostTelling(in log: LogState) -> LogPosition {
         var index = last
         while index >= first, let entry = log.entry(at: index) {
-            if entry.isCommand { return index }
+            if entry.isCommand { return LogPosition(term: entry.term, index: index) }
             index = index.previous
         }
-        return last
+        return LogPosition(term: log.term(at: last) ?? had, index: last)
     }
 }

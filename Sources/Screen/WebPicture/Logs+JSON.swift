@@ -19,7 +19,7 @@ extension JSON {
                 "cells": JSON(list: row.cells.map { JSON($0) }),
                 "remark": row.remark.map { JSON(strings: $0.words) },
                 "store": row.store.map { JSON(strings: $0.words) },
-                "commit": JSON(row.commit.map { "\($0)" } ?? (row.isUnknown ? "?" : "–")),
+                "commit": JSON(row.commitText),
             ])
         }
         self.init(fields: ["columns": JSON(list: columns), "rows": JSON(list: rows)])

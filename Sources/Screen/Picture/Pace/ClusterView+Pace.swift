@@ -1,7 +1,7 @@
 import RaftCore
 import RaftEvents
 
-// What the pace needs to know of the present moment.
+// The messages and claims of the present moment, for the pace.
 
 extension ClusterView {
     /// The time that a node may need for its disk before it sends a message.

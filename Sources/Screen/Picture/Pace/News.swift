@@ -2,8 +2,7 @@ import KeyValue
 import RaftCore
 import RaftEvents
 
-/// A phase of a write, a read, an election or a repair, which gets a subtitle. The `String` of a case names an entry,
-/// unless it has another label.
+/// A phase of a write, a read, an election or a repair, which gets a subtitle. The `String` of a case names an entry.
 package enum News: Hashable, Sendable {
     // Writes (paper §5.3).
     case askedToWrite(NodeID, redirectedBy: NodeID?)
@@ -40,7 +39,7 @@ package enum News: Hashable, Sendable {
     case sentSnapshot(NodeID, to: NodeID)
     case installedSnapshot(NodeID)
 
-    /// What became of the client whose entry was overwritten.
+    /// The result for a client whose entry was overwritten.
     package enum Fate: Hashable, Sendable {
         case neverAnswered, stillWaiting, answeredAfterRetry
         /// The entry was acknowledged.
@@ -63,9 +62,7 @@ package enum News: Hashable, Sendable {
         case .forwardedRead, .checkedLeadership, .confirmedLeader: .read
         case .askedForPreVotes, .askedForVotes, .handedOver: .votes
         case .askedToWrite, .stored, .committed, .answered, .refusedOlderLog, .splitVote, .won, .steppedDown,
-            .restarted,
-            .healed,
-            .clientOfOverwritten, .caughtUp, .tookSnapshot:
+            .restarted, .healed, .clientOfOverwritten, .caughtUp, .tookSnapshot:
             nil
         }
     }

@@ -61,8 +61,8 @@ extension Reporter {
     {
         // The loss is the end of this story, so no lesser news may replace it.
         repaired = nil
-        let index = truncated.mostTelling(in: node.log)
-        let position = LogPosition(term: node.log.term(at: index) ?? truncated.had, index: index)
+        let position = truncated.mostTelling(in: node.log)
+        let index = position.index
         guard isNew(.overwriting(position), in: state) else { return [] }
         let name = node.log.entry(at: index).flatMap { $0.isCommand ? $0.words.brief : nil } ?? "Entry \(index)"
         let loss = News.overwritten(name, others: truncated.count - 1, on: node.id)
