@@ -12,13 +12,13 @@ import Script
 extension Model {
     /// Starts a lesson on a fresh cluster, and discards earlier events.
     mutating func begin(_ script: Script, named name: String, from step: Int) {
-        let kept = (plan, audience, whatIf, speedWithoutPhones, keyboard, hasAutomaticPace)
+        let kept = (plan, audience, whatIf, speedWithoutPhones, keyboard, hasAutomaticPace, sizeLimit)
         // A pasted line may follow the command that has started the lesson.
         let waiting: Mode? = if case .prompt(let prompt) = mode, prompt.isPasted { mode } else { nil }
         self = Model(
             size: size, isASCII: isASCII, history: history, speed: slowsTo ?? speed, isReplay: isReplay, limits: limits,
             display: display, frameBytes: frameBytes)
-        (plan, audience, whatIf, speedWithoutPhones, keyboard, hasAutomaticPace) = kept
+        (plan, audience, whatIf, speedWithoutPhones, keyboard, hasAutomaticPace, sizeLimit) = kept
         keyboard.forgetScreen()
         self.plan.begin(name)
         if let waiting { mode = waiting }

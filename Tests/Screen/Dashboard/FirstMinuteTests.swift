@@ -127,6 +127,15 @@ struct FirstMinuteTests {
         #expect(stage.screen.contains("Keys: nodes"))
     }
 
+    @Test("nodes with a data directory keep their number after a lesson, too")
+    func sizeLimitAfterLesson() {
+        var model = Stage(3).model
+        model.sizeLimit = "the nodes belong to disks"
+        _ = model.update(.presenting(Script([Statement(line: 1, kind: .say("Hello."))]), name: "hello", step: 1))
+        for letter in "qq#" { _ = model.update(.key(.character(letter))) }
+        #expect(model.notice == Notice("the nodes belong to disks", isTrouble: true))
+    }
+
     @Test("the keys of the bar, a node's actions and the help's lines are buttons")
     func buttons() throws {
         var stage = stage()
