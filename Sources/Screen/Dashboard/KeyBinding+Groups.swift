@@ -252,7 +252,7 @@ extension KeyBinding {
         KeyBinding("m", in: .everywhere, does: "Switch the mouse between selecting text and clicking.") {
             $0.toggleMouse()
         },
-        KeyBinding("Ctrl-L", does: "Redraw the screen.") { $0.effects.append(.screen(.redraw)) },
+        KeyBinding("Ctrl-L", in: .everywhere, does: "Redraw the screen.") { $0.effects.append(.screen(.redraw)) },
     ]
 
     private static let session = [

@@ -11,7 +11,7 @@ struct KeyBinding: Sendable {
         case panes
         /// There, and on pages. It may close the page.
         case pages(areClosed: Bool)
-        /// Everywhere except where text is typed.
+        /// Everywhere, unless it is a character and text is being typed.
         case everywhere
     }
 

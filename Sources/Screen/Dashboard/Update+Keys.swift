@@ -13,7 +13,8 @@ extension Model {
         if case .paste(let text) = key { return paste(text) }
         if key == .pasteTooLong { return reject("the pasted text is too long: the limit is 1 MiB") }
         if case .alt = key, !isTyping { return }
-        if !isTyping, let binding = binding(of: key), binding.reach == .everywhere {
+        let isText = if case .character = key { isTyping } else { false }
+        if !isText, let binding = binding(of: key), binding.reach == .everywhere {
             return binding.action(&self)
         }
         switch mode {

@@ -70,6 +70,14 @@ struct TouchTests {
         }
     }
 
+    @Test("Ctrl-L redraws every view, and changes nothing", arguments: View.allCases)
+    func redrawing(view: View) {
+        var stage = view.stage(rows: 24, columns: 80)
+        let before = stage.screen
+        #expect(stage.press(.control("l")) == [.screen(.redraw)])
+        #expect(stage.screen == before)
+    }
+
     @Test("a button completes the word at the prompt")
     func completion() throws {
         var stage = phone
