@@ -1,15 +1,17 @@
 import Canvas
 import Dashboard
+import Moment
 import RaftEvents
 import Script
 import WebPicture
 
-extension Model {
+extension Screen {
     /// Everything around the scene or the cells, in parts that `controls.js` shows.
     var controls: [(name: String, json: JSON)] {
-        let lessons = listedLessons.map { part, isFinished in
+        let (plan, notice) = (moment.plan, moment.run.notice)
+        let lessons = plan.parts.map { part in
             JSON(fields: [
-                "name": JSON(part.name), "title": JSON(part.title), "isFinished": JSON(isFinished),
+                "name": JSON(part.name), "title": JSON(part.title), "isFinished": JSON(plan.isFinished(part)),
                 "isOnPath": JSON(Lesson.path.contains(part.name)),
             ])
         }
@@ -17,13 +19,14 @@ extension Model {
             let list = questions.map { JSON(fields: ["name": JSON($0.answer.name), "text": JSON($0.text)]) }
             return JSON(fields: ["list": JSON(list: list), "chosen": JSON(chosen)])
         }
-        let clock = JSON(fields: ["buttons": JSON(buttons: clockButtons), "speed": JSON(speedText)])
+        let (clockButtons, viewButtons) = (Surface.clock.buttons(at: moment), Surface.views.buttons(at: moment))
+        let clock = JSON(fields: ["buttons": JSON(buttons: clockButtons), "speed": JSON(moment.setup.speedText)])
         let status = JSON(fields: [
             "text": JSON(notice.text.isEmpty ? advice : notice.text), "isTrouble": JSON(notice.isTrouble),
             "isAdvice": JSON(notice.text.isEmpty),
         ])
         return [
-            ("theme", JSON(display.theme.rawValue)), ("views", JSON(buttons: viewButtons)),
+            ("theme", JSON(moment.display.theme.rawValue)), ("views", JSON(buttons: viewButtons)),
             ("buttons", JSON(buttons: buttons)), ("clock", clock), ("ruler", ruler.map { JSON($0) } ?? .null),
             ("status", status), ("questions", questions ?? .null), ("lessons", JSON(list: lessons)),
             ("chosenLesson", chosenLesson.map { JSON($0) } ?? .null),
@@ -36,7 +39,7 @@ extension JSON {
         self.init(
             list: buttons.map {
                 JSON(fields: [
-                    "name": JSON($0.name), "effect": JSON($0.effect), "keys": JSON(strings: $0.keys),
+                    "name": JSON($0.name), "effect": JSON($0.effect), "action": $0.action.map { JSON($0) },
                     "line": $0.line.map { JSON($0) }, "isEnabled": JSON($0.isEnabled), "isPrimary": JSON($0.isPrimary),
                 ])
             })

@@ -1,5 +1,7 @@
 import Dashboard
+import Moment
 import Script
+import Views
 import WebPicture
 
 /// Encodes the screen for the browser: the scene or the terminal's cells, the buttons, and what a screen reader
@@ -44,20 +46,21 @@ struct Frames {
     }
 
     /// Returns the terminal's cells as lines for a screen reader. A scene needs none, because it is real text.
-    func spokenLines(of model: Model) -> [String] {
-        model.needsCells ? model.spokenLines(of: (isStale ? nil : cells.canvas) ?? model.view()) : []
+    func spokenLines(of screen: Screen) -> [String] {
+        screen.moment.needsCells ? screen.spokenLines(of: (isStale ? nil : cells.canvas) ?? screen.draw()) : []
     }
 
     /// Returns the next frame; `nil` if nothing has changed.
-    mutating func next(of model: Model, at link: PageLink?, on bench: Workbench?) -> JSON? {
-        guard isStale || model.isMoving else { return nil }
-        if !model.needsCells { cells = CellFrames() }
+    mutating func next(of screen: Screen, at link: PageLink?, on bench: Workbench?) -> JSON? {
+        guard isStale || screen.moment.isMoving else { return nil }
+        if !screen.moment.needsCells { cells = CellFrames() }
         let frame = JSON(fields: [
-            "cells": model.needsCells ? cells.next(model.view(), model.display.theme) : nil,
-            "scene": model.needsCells ? nil : changes(among: model.scene.parts),
-            "controls": changes(among: model.controls),
-            "pause": !model.isMoving ? nil : JSON(model.needsCells ? Frames.pauses.cells : Frames.pauses.scene),
-            "state": isStale ? state(of: model, at: link, on: bench) : nil,
+            "cells": screen.moment.needsCells ? cells.next(screen.draw(), screen.moment.display.theme) : nil,
+            "scene": screen.moment.needsCells ? nil : changes(among: screen.scene.parts),
+            "controls": changes(among: screen.controls),
+            "pause": !screen.moment.isMoving
+                ? nil : JSON(screen.moment.needsCells ? Frames.pauses.cells : Frames.pauses.scene),
+            "state": isStale ? state(of: screen, at: link, on: bench) : nil,
         ])
         isStale = false
         wantsLink = false
@@ -70,15 +73,15 @@ struct Frames {
         JSON(parts: parts.filter { sent.updateValue($0.json.text, forKey: $0.name) != $0.json.text })
     }
 
-    private mutating func state(of model: Model, at link: PageLink?, on bench: Workbench?) -> JSON {
-        let events = model.spokenEvents(after: announced)
+    private mutating func state(of screen: Screen, at link: PageLink?, on bench: Workbench?) -> JSON {
+        let events = screen.spokenEvents(after: announced)
         announced = events.last?.index ?? announced
         return JSON(fields: [
-            "isOpen": JSON(model.isAnythingOpen), "wantsLink": JSON(wantsLink),
-            "isLesson": JSON(model.lecture != nil), "link": link.map { JSON($0.description) },
-            "typed": model.typedLine.map { JSON(fields: ["purpose": JSON($0.purpose), "text": JSON($0.text)]) },
-            "events": JSON(strings: events.map { $0.text }), "notice": JSON(model.notice.text),
-            "lesson": model.spokenLesson.map { JSON($0) }, "chosen": model.chosenLine.map { JSON($0) },
+            "isOpen": JSON(screen.isAnythingOpen), "wantsLink": JSON(wantsLink),
+            "isLesson": JSON(screen.lecture != nil), "link": link.map { JSON($0.description) },
+            "typed": screen.typedLine.map { JSON(fields: ["purpose": JSON($0.purpose), "text": JSON($0.text)]) },
+            "events": JSON(strings: events.map { $0.text }), "notice": JSON(screen.moment.run.notice.text),
+            "lesson": screen.spokenLesson.map { JSON($0) }, "chosen": screen.chosenLine.map { JSON($0) },
             "work": bench.map { JSON($0.draft.text) }, "workProblem": bench?.problem.map { JSON($0) },
             "copied": copied.map { JSON($0) }, "files": JSON(list: files.map { JSON(strings: [$0.name, $0.text]) }),
         ])

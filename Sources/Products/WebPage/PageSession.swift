@@ -2,6 +2,7 @@ import Canvas
 import ClusterControl
 import Conductor
 import Dashboard
+import Moment
 import Platform
 import RaftAudit
 import RaftCore
@@ -31,10 +32,12 @@ final class PageSession {
         origin = (link, script)
         cluster = PageSession.cluster(nodes: script?.nodes, seed: link.seed, isLesson: false)
         conductor = Conductor(cluster)
-        model = Model(size: size, isASCII: false, speed: 1, slowsTo: Performance.defaultPace, limits: cluster.limits)
-        model.hasAutomaticPace = true
-        model.display.mouse = .on
-        model.display.hasButtons = true
+        model = Model(Setup(size: size, speed: 1))
+        model.setup.limits = cluster.limits
+        model.setup.slowsTo = Performance.defaultPace
+        model.setup.hasAutomaticPace = true
+        model.setup.display.mouse = .on
+        model.setup.display.hasButtons = true
         update(.planned(LecturePlan(among: Lesson.forStudents, finished: finished)))
         switch link.content {
         case .lesson(let name): try begin(name, from: link.step)
@@ -42,7 +45,7 @@ final class PageSession {
         case .cluster: cluster.start()
         case .task, .script:
             workbench = script.map { Workbench($0) }
-            (model.display.isWriting, model.slowsTo) = (true, nil)
+            (model.setup.display.isWriting, model.setup.slowsTo) = (true, nil)
             replaceWork(by: workbench?.draft.text ?? "")
         }
     }
@@ -72,13 +75,13 @@ final class PageSession {
         var content = origin.link.content
         if workbench != nil { return try? PageLink(content, origin.link.variant) }
         if case .script = content, origin.script?.isOnlyTask == false {} else { content = .cluster }
-        if let name = model.lecture?.name, name != PageSession.linkedName { content = .lesson(name) }
-        return try? PageLink(content, step: model.lecture?.namedStep ?? 1, seed: origin.link.seed)
+        if let name = model.run.lecture?.name, name != PageSession.linkedName { content = .lesson(name) }
+        return try? PageLink(content, step: model.run.lecture?.namedStep ?? 1, seed: origin.link.seed)
     }
 
     /// Returns the commands so far as a script.
     func script(named name: String) -> String {
-        workbench?.draft.text ?? model.chronicle.transcript.text(for: name, savedAt: date, after: model.audit)
+        workbench?.draft.text ?? model.run.chronicle.transcript.text(for: name, savedAt: date, after: model.run.audit)
     }
 
     /// Carries out what is due. Returns the nanoseconds until more is due; `nil` if only the user can change anything.
@@ -96,11 +99,11 @@ final class PageSession {
 
     /// Moves the cards that change their seats. In a scene, the browser does that.
     func animate() {
-        guard model.needsCells || model.isGliding else { return }
-        let wasMoving = model.isMoving
+        guard model.moment.needsCells || model.run.glide.way != nil else { return }
+        let wasMoving = model.moment.isMoving
         model.animate(at: RealTime.now)
         // The last frame of a glide has the cards at their seats.
-        if wasMoving, !model.isMoving { frames.noteChange() }
+        if wasMoving, !model.moment.isMoving { frames.noteChange() }
     }
 
     func update(_ message: DashboardMessage) {
@@ -118,7 +121,7 @@ final class PageSession {
         case .perform(let command): return try conductor.perform(command, given: model.present)
         case .branch(let sequence, let restores, let command):
             let call = try cluster.branch(
-                after: sequence, restoring: restores, then: command, given: model.clusterState)
+                after: sequence, restoring: restores, then: command, given: model.run.clusterState)
             return conductor.noteBranch(with: command, call: call)
         case .lesson(let name, let step): try begin(name, from: step)
         case .turnPage: conductor.turnPage()
@@ -145,14 +148,12 @@ final class PageSession {
         case .copy(let text): frames.copied = text
         case .redraw: frames.forget()
         case .screenshot(let name):
-            let canvas = model.screenshot
-            return download(name.hasSuffix(".svg") ? canvas.svg(model.display.theme) : canvas.text, as: name)
-        case .summary(let name):
-            guard model.hasSummary else { throw CommandError("no lesson was presented yet: s lists them") }
-            return download(model.summaryPage, as: name)
+            let canvas = model.screen.screenshot
+            return download(name.hasSuffix(".svg") ? canvas.svg(model.setup.display.theme) : canvas.text, as: name)
+        case .summary(let name): return download(try SummaryFile(model.moment).html(), as: name)
         case .record: throw CommandError("a browser can't record: use raft-tui in a terminal")
         case .audience(.open):
-            return [.key(.escape), .refused("a browser can't serve an audience: press L, and send them the link")]
+            return [.action("close"), .refused("a browser can't serve an audience: press L, and send them the link")]
         case .audience, .remember: break
         }
         return []
@@ -170,10 +171,10 @@ final class PageSession {
         cluster = PageSession.cluster(nodes: script.nodes, seed: origin.link.seed, isLesson: true)
         conductor.replace(by: cluster)
         if workbench != nil {
-            (workbench, model.display.isWriting, model.slowsTo) = (nil, false, Performance.defaultPace)
+            (workbench, model.setup.display.isWriting, model.setup.slowsTo) = (nil, false, Performance.defaultPace)
         }
         let first = min(step, max(1, script.slideCount))
         update(.presenting(script, name: name, step: first))
-        conductor.present(script, named: name, from: first, pace: model.speed, slowsDown: true)
+        conductor.present(script, named: name, from: first, pace: model.setup.speed, slowsDown: true)
     }
 }

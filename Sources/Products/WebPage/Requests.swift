@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import Dashboard
+import Moment
 import Platform
 import RaftCore
 import RaftEvents
@@ -18,11 +19,11 @@ struct Requests {
         /// The surroundings.
         case size, theme, date
         /// The user's input.
-        case key, typed, line, paste, tap, wheel, close
+        case key, typed, action, line, paste, tap, wheel, close
         /// Clicks in the scene.
         case node, command, choice, lesson, moment, event
         /// Output.
-        case frame, spoken, keys, actions, script, link
+        case frame, spoken, keys, actions, wallActions, script, link
         /// A task: replace its script, and three questions.
         case work, menus, check, workLink
     }
@@ -52,19 +53,21 @@ struct Requests {
             session?.update(.resized(size))
             session?.frames.forget()
         case .theme:
-            session?.model.display.chosenTheme = Theme(rawValue: text) ?? .dark
+            session?.model.setup.display.chosenTheme = Theme(rawValue: text) ?? .dark
             session?.frames.forget()
         case .date: session?.date = text
         case .key where isLinkKey(text), .typed where isLinkKey(text): session?.frames.requestLink()
-        case .close: while session?.model.isAnythingOpen == true { press([.escape]) }
+        case .close: while session?.model.screen.isAnythingOpen == true { session?.update(.action("close")) }
+        case .action: session?.update(.action(text))
         case .key: if let key = Key(named: text) { press([key]) }
         case .typed: if let key = Key(named: text) { session?.update(.typed(key, at: RealTime.now)) }
         // A phone's keyboard edits the line by itself, so the page sends all of it.
-        case .line: if session?.model.typedLine != nil { press([.end, .control("u")] + text.map { .character($0) }) }
+        case .line:
+            if session?.model.screen.typedLine != nil { press([.end, .control("u")] + text.map { .character($0) }) }
         case .paste: press([text.utf8.count > 1 << 20 ? .pasteTooLong : .paste(text)])
         case .tap, .wheel:
             let action: Mouse.Action = name == .tap ? .tap : numbers[2] < 0 ? .wheelUp : .wheelDown
-            if session?.model.display.mouse == .on {
+            if session?.model.setup.display.mouse == .on {
                 press([.mouse(Mouse(action, row: numbers[0], column: numbers[1]))])
             }
         case .node: if let node = nodes.first { point(at: .node(node)) }
@@ -73,16 +76,17 @@ struct Requests {
         case .lesson: point(at: .lesson(text))
         case .moment: point(at: .moment(numbers[0]))
         case .event: point(at: .event(numbers[0]))
-        case .actions:
-            guard let model = session?.model else { return nil }
-            return JSON(
-                buttons: nodes.count == 2 ? model.buttons(forLinkOf: nodes[0], and: nodes[1]) : model.nodeButtons)
+        case .actions where nodes.count == 2:
+            return session.map { JSON(buttons: $0.model.moment.buttons(forLinkOf: nodes[0], and: nodes[1])) }
+        case .actions, .wallActions:
+            let menu: Surface = name == .actions ? .nodeMenu : .wallMenu
+            return session.map { JSON(buttons: menu.buttons(at: $0.model.moment)) }
         case .frame:
             session?.animate()
-            return session.flatMap { $0.frames.next(of: $0.model, at: $0.link, on: $0.workbench) }
-        case .spoken: return session.map { JSON(strings: $0.frames.spokenLines(of: $0.model)) }
+            return session.flatMap { $0.frames.next(of: $0.model.screen, at: $0.link, on: $0.workbench) }
+        case .spoken: return session.map { JSON(strings: $0.frames.spokenLines(of: $0.model.screen)) }
         case .keys:
-            let groups = session?.model.allButtons ?? []
+            let groups = session?.model.screen.allButtons ?? []
             return JSON(list: groups.map { JSON(list: [JSON($0.title), JSON(buttons: $0.buttons)]) })
         case .script: return session.map { JSON($0.script(named: text)) }
         case .work: session?.replaceWork(by: text)
@@ -99,7 +103,7 @@ struct Requests {
         return nil
     }
 
-    private func isLinkKey(_ name: String) -> Bool { name == "L" && session?.model.typedLine == nil }
+    private func isLinkKey(_ name: String) -> Bool { name == "L" && session?.model.screen.typedLine == nil }
 
     private func point(at input: SceneInput) { session?.update(.pointed(input)) }
 

@@ -1,5 +1,6 @@
 import ClusterControl
 import Dashboard
+import Moment
 import RaftAudit
 import RaftCore
 import RaftEvents

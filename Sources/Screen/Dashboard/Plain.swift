@@ -1,5 +1,6 @@
 import ClusterControl
 import Explanations
+import Moment
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -9,9 +10,9 @@ import Script
 ///
 /// An error begins with `! `, a lesson's sentence with `» `, and its question with `? `.
 package struct Plain: Sendable {
-    package private(set) var auditedState = AuditedState()
+    package private(set) var auditedState: AuditedState = AuditedState()
     /// The commands since the cluster's start or last reset, as a script that repeats them.
-    package private(set) var transcript = Transcript()
+    package private(set) var transcript: Transcript = Transcript()
     private var reportedFindings = 0
     private var preVoteRepeats = PreVoteRepeats()
     private var slide: Slide?

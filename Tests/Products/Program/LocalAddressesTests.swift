@@ -1,4 +1,4 @@
-import Dashboard
+import Moment
 import Testing
 
 @testable import Program

@@ -5,6 +5,8 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
+@testable import Views
 
 struct CopyTests {
     /// Presses y. Returns the copied text; `nil` if nothing was copied.
@@ -32,7 +34,7 @@ struct CopyTests {
         #expect(stage.type("y") == [.screen(.copy("\(Lesson.all[0].name): \(Lesson.all[0].title)"))])
         stage.press(.escape)
         #expect(stage.type("Y") == [])
-        #expect(stage.model.notice.isTrouble && stage.screen.contains(stage.model.notice.text))
+        #expect(stage.model.run.notice.isTrouble && stage.screen.contains(stage.model.run.notice.text))
     }
 
     @Test("Y copies a whole page with its title")
@@ -61,7 +63,7 @@ struct CopyTests {
 
     @Test("y reports that there is nothing to copy before anything has happened")
     func nothing() {
-        var model = Model(size: Size(rows: 24, columns: 80), isASCII: false, speed: 1)
+        var model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
         #expect(model.update(.key(.character("y"))) == [])
         #expect(model.view().text.contains("nothing to copy"))
     }

@@ -5,6 +5,7 @@ import KeyValue
 import RaftEvents
 
 @testable import Dashboard
+@testable import Moment
 @testable import RaftCore
 
 /// A dashboard over three etcd members. Its events are an election, a write, a leader that is killed and comes back,
@@ -21,10 +22,10 @@ struct EtcdStage {
         rows: Int = 24, columns: Int = 80, isASCII: Bool = false, limits: [Capability: String] = [:]
     ) {
         _ = setlocale(LC_CTYPE, "C.UTF-8")
-        model = Model(
-            size: Size(rows: rows, columns: columns), isASCII: isASCII, speed: 1,
-            limits: limits.merging([.goingBack: "real processes can't go back"]) { $1 })
-        model.display.showsDetails = true
+        model = Model(Setup(size: Size(rows: rows, columns: columns), speed: 1))
+        model.setup.isASCII = isASCII
+        model.setup.limits = limits.merging([.goingBack: "real processes can't go back"]) { $1 }
+        model.setup.display.showsDetails = true
         var settings = Settings()
         settings.timing.electionTimeout = .milliseconds(5_000) ... .milliseconds(10_000)
         settings.timing.heartbeat = .milliseconds(1_000)

@@ -10,6 +10,7 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
 
 /// How the dashboard shows etcd's members.
 struct EtcdTests {
@@ -34,19 +35,19 @@ struct EtcdTests {
         var stage = EtcdStage.running()
         let (leader, followers) = (Self.nodes[2], [Self.nodes[0], Self.nodes[1]])
         func silence(_ node: NodeID) throws -> Interval? {
-            stage.model.silence(of: try #require(stage.model.present[node]))
+            stage.model.moment.silence(of: try #require(stage.model.present[node]))
         }
         stage.wait(1_000)
         #expect(try silence(followers[0]) == nil)
-        #expect(!stage.model.isMoving)
+        #expect(!stage.model.moment.isMoving)
         stage.wait(2_100)
         #expect(try silence(followers[0]) ?? .zero > .milliseconds(3_000))
-        #expect(stage.model.isMoving)
+        #expect(stage.model.moment.isMoving)
         stage.beat(leader, to: [followers[0]])
         #expect(try silence(followers[0]) == nil)
         #expect(try silence(followers[1]) != nil)
         stage.emit(.clock(rate: 0))
-        #expect(!stage.model.isMoving)
+        #expect(!stage.model.moment.isMoving)
     }
 
     @Test("a message of an earlier term doesn't end a follower's silence")
@@ -182,7 +183,7 @@ struct EtcdTests {
         #expect(!stage.screen.contains("Logs 1–"))
         (message.previous, message.entries) = (LogPosition(term: Term(1), index: LogIndex(2)), entries(1, "b"))
         stage.send(message)
-        let sentence = "\(try #require(stage.model.audit.findings.first))"
+        let sentence = "\(try #require(stage.model.run.audit.findings.first))"
         #expect(sentence.count > 80)
         let rows = stage.screen.split(separator: "\n")
         #expect(rows.suffix(2).joined(separator: " ").hasPrefix(sentence))

@@ -6,6 +6,7 @@ import RaftEvents
 import Testing
 
 @testable import Dashboard
+@testable import Moment
 @testable import RaftCore
 
 /// The selection of events for the event log, and the text of narrow lines.
@@ -41,9 +42,9 @@ struct EventsTests {
 
         var stage = Stage(3, rows: 40, columns: 120)
         for event in preVote() { stage.emit(event.kind) }
-        let lines = stage.model.chronicle.log.lines.count
+        let lines = stage.model.run.chronicle.log.lines.count
         for event in preVote() { stage.emit(event.kind) }
-        #expect(stage.model.chronicle.log.lines.count == lines)
+        #expect(stage.model.run.chronicle.log.lines.count == lines)
     }
 
     @Test("a narrow line keeps the reason, and drops the section and the text before the reason")
@@ -51,7 +52,7 @@ struct EventsTests {
         var stage = Stage(3, rows: 40, columns: 120)
         let event = event(on: 1, .voteCast(Self.refusal))
         stage.emit(event.kind)
-        let line = try #require(stage.model.chronicle.log.lines.last)
+        let line = try #require(stage.model.run.chronicle.log.lines.last)
         let colon = try #require(event.explanation.sentence.firstRange(of: ": "))
         let reason = event.explanation.sentence[colon.lowerBound...]
         #expect(line.text(columns: 200, ellipsis: "…") == event.explanation.line)

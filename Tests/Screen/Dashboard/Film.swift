@@ -7,6 +7,7 @@ import RaftEvents
 import RaftSimulator
 
 @testable import Dashboard
+@testable import Moment
 
 /// A dashboard with the automatic pace on simulated nodes. Real time is simulated, too.
 struct Film {
@@ -24,8 +25,9 @@ struct Film {
     init(nodes: Int = 5, seed: UInt64 = 1) {
         _ = setlocale(LC_CTYPE, "C.UTF-8")
         cluster = SimulatedCluster(.init(nodes: nodes, seed: seed, latency: .milliseconds(10) ... .milliseconds(30)))
-        model = Model(size: Size(rows: 24, columns: 80), isASCII: false, speed: 1, slowsTo: 0.1)
-        model.hasAutomaticPace = true
+        model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
+        model.setup.slowsTo = 0.1
+        model.setup.hasAutomaticPace = true
         cluster.start()
         wait { $0.model.present.leader?.commit ?? .zero > .zero }
     }
@@ -50,7 +52,7 @@ struct Film {
     mutating func wait(atMost seconds: Double = 60, until isDone: (Film) -> Bool) -> Double {
         let start = time
         while !isDone(self), time < start + seconds {
-            let rate = model.actualRate
+            let rate = model.moment.actualRate
             let before = cluster.now
             cluster.waitForEvents(until: before + Interval(nanoseconds: Int64(Film.frame * rate * 1e9)))
             time += rate > 0 ? Double((cluster.now - before).nanoseconds) / 1e9 / rate : Film.frame
@@ -69,7 +71,7 @@ struct Film {
     private mutating func look() {
         update(.events(cluster.takeEvents(), now: cluster.now))
         _ = model.keepPace(at: Int64(time * 1e9))
-        if let text = model.subtitle?.text, text != sentence { sentences.append((text, time)) }
+        if let text = model.moment.subtitle?.text, text != sentence { sentences.append((text, time)) }
     }
 
     private mutating func update(_ message: DashboardMessage) {

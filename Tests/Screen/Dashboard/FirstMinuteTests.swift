@@ -7,6 +7,7 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
 
 /// What a newcomer does first: partition, write, change the size, ask for help, and click.
 struct FirstMinuteTests {
@@ -119,10 +120,10 @@ struct FirstMinuteTests {
     func help() {
         var stage = stage()
         stage.type("2?")
-        #expect(stage.model.actions.allSatisfy { stage.screen.contains($0.effect) })
+        #expect(ActionList().buttons(at: stage.model.moment).allSatisfy { stage.screen.contains($0.effect) })
         #expect(commands(stage.press(.down, .down, .down, .down, .down, .enter)) == ["kill 2"])
-        #expect(stage.type("?\n").isEmpty && !stage.model.isAnythingOpen)
-        #expect(stage.type("?set\n").isEmpty && !stage.model.isAnythingOpen, "letters search")
+        #expect(stage.type("?\n").isEmpty && !stage.model.screen.isAnythingOpen)
+        #expect(stage.type("?set\n").isEmpty && !stage.model.screen.isAnythingOpen, "letters search")
         stage.press(.character("?"), .tab)
         #expect(stage.screen.contains("Keys: nodes"))
     }
@@ -130,10 +131,10 @@ struct FirstMinuteTests {
     @Test("nodes with a data directory keep their number after a lesson, too")
     func sizeLimitAfterLesson() {
         var model = Stage(3).model
-        model.sizeLimit = "the nodes belong to disks"
+        model.setup.sizeLimit = "the nodes belong to disks"
         _ = model.update(.presenting(Script([Statement(line: 1, kind: .say("Hello."))]), name: "hello", step: 1))
         for letter in "qq#" { _ = model.update(.key(.character(letter))) }
-        #expect(model.notice == Notice("the nodes belong to disks", isTrouble: true))
+        #expect(model.run.notice == Notice("the nodes belong to disks", isTrouble: true))
     }
 
     @Test("the keys of the bar, a node's actions and the help's lines are buttons")
@@ -154,7 +155,7 @@ struct FirstMinuteTests {
         var stage = stage()
         stage.type(":set x")
         #expect(stage.press(.mouse(Mouse(.press, row: 23, column: 10))).isEmpty)
-        #expect(stage.model.typedLine?.text == "set x")
+        #expect(stage.model.screen.typedLine?.text == "set x")
     }
 
     @Test("a lesson names n for its next step, which hurries a step that is playing")

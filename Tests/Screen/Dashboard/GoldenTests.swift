@@ -5,6 +5,8 @@ import RaftEvents
 import Testing
 
 @testable import Dashboard
+@testable import Moment
+@testable import Views
 
 /// The screen as a whole. Each view is compared with a file in one size, and must fit all other sizes.
 ///
@@ -14,7 +16,7 @@ struct GoldenTests {
 
     static func check(_ model: Model, _ name: String) throws {
         let text = model.view().text
-        let file = directory.appending(path: "\(name)-\(model.size.columns)x\(model.size.rows).txt")
+        let file = directory.appending(path: "\(name)-\(model.setup.size.columns)x\(model.setup.size.rows).txt")
         if ProcessInfo.processInfo.environment["UPDATE_GOLDENS"] != nil {
             try text.write(to: file, atomically: true, encoding: .utf8)
         }
@@ -34,14 +36,15 @@ struct GoldenTests {
     /// terminal can show all characters.
     static func checkRows(of model: Model) {
         let canvas = model.view()
-        #expect(canvas.size == model.size)
-        let hasPanes = model.isLargeEnough && model.display.showsDetails
-        let framedRows = hasPanes ? 1 + model.lectureRows..<1 + model.body.rows : 0..<0
+        #expect(canvas.size == model.setup.size)
+        let hasPanes = model.moment.isLargeEnough && model.setup.display.showsDetails
+        let framedRows = hasPanes ? 1 + LessonText(model.moment).rows..<1 + model.moment.body.rows : 0..<0
         for number in 0..<canvas.size.rows {
             let cells = canvas.row(number).map(\.text)
             let text = cells.joined()
             #expect(Glyph.width(of: text) == canvas.size.columns, "row \(number)")
-            #expect(text.unicodeScalars.allSatisfy { isShown($0, isASCII: model.isASCII) }, "row \(number): \(text)")
+            #expect(
+                text.unicodeScalars.allSatisfy { isShown($0, isASCII: model.setup.isASCII) }, "row \(number): \(text)")
             guard framedRows.contains(number) else { continue }
             #expect(frame.isSuperset(of: [cells[0], cells[cells.count - 1]]), "row \(number): \(text)")
         }
@@ -70,12 +73,12 @@ struct GoldenTests {
         let stages = [false, true].map { view.stage(rows: size.rows, columns: size.columns, isASCII: $0) }
         for stage in stages {
             GoldenTests.checkRows(of: stage.model)
-            for text in view.essentials where !stage.model.isASCII || text.allSatisfy(\.isASCII) {
+            for text in view.essentials where !stage.model.setup.isASCII || text.allSatisfy(\.isASCII) {
                 #expect(stage.screen.contains(text), "\(text)\n\(stage.screen)")
             }
         }
         // In ASCII, the picture's lines are letters.
-        if stages[0].model.display.showsDetails { #expect(firstWords(stages[0]) == firstWords(stages[1])) }
+        if stages[0].model.setup.display.showsDetails { #expect(firstWords(stages[0]) == firstWords(stages[1])) }
     }
 
     @Test("a small terminal shows all nodes, and one that is too small shows the minimum size")
@@ -83,7 +86,7 @@ struct GoldenTests {
         for (rows, columns) in [(12, 40), (18, 60)] {
             let stage = Stage.scene(rows: rows, columns: columns)
             GoldenTests.checkRows(of: stage.model)
-            for node in stage.model.clusterState.nodes { #expect(stage.screen.contains("\(node.id) ")) }
+            for node in stage.model.run.clusterState.nodes { #expect(stage.screen.contains("\(node.id) ")) }
         }
         #expect(Stage.scene(rows: 11, columns: 40).screen.contains("40x12"))
     }
@@ -92,8 +95,8 @@ struct GoldenTests {
     func zoomed() {
         var stage = Stage.scene(rows: 24, columns: 80)
         stage.type("+")
-        for _ in Model.Pane.allCases {
-            #expect(stage.model.panes.map(\.0) == [stage.model.viewport.focus])
+        for _ in Pane.allCases {
+            #expect(ClusterView(stage.model.moment).details.panes.map(\.0) == [stage.model.run.viewport.focus])
             GoldenTests.checkRows(of: stage.model)
             stage.press(.tab)
         }
@@ -102,8 +105,10 @@ struct GoldenTests {
     @Test("a leader's column shows as much as fits of its read round, its lease and its acknowledgements")
     func leadership() throws {
         let model = Stage.reads(rows: 24, columns: 80).model
-        let leader = try #require(model.clusterState.leader)
-        func text(_ width: Int) -> String { model.leadership(of: leader, width: width).map(\.text).joined() }
+        let leader = try #require(model.run.clusterState.leader)
+        func text(_ width: Int) -> String {
+            NodesPane(moment: model.moment).leadership(of: leader, width: width).map(\.text).joined()
+        }
         #expect(text(5) == "▰▰▰▰▱")
         #expect(text(11) == "read 2 of 5")
         #expect(text(25) == "▰▰▰▰▰▰▰▰▱▱ read 2 of 5")
@@ -112,7 +117,7 @@ struct GoldenTests {
 
     @Test("before the first event there is no leader")
     func nothing() {
-        let model = Model(size: Size(rows: 24, columns: 80), isASCII: false, speed: 1)
+        let model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
         #expect(model.view().text.contains("no leader"))
     }
 }

@@ -41,7 +41,7 @@ struct HelpTests {
             var stage = Stage(3)
             stage.type("\(letter)")
             let isUnknown =
-                stage.screen.contains("unknown key '\(letter)'") || stage.model.typedLine?.text == "\(letter)"
+                stage.screen.contains("unknown key '\(letter)'") || stage.model.screen.typedLine?.text == "\(letter)"
             #expect(isUnknown != letters.contains("\(letter)"), "\(letter)")
         }
     }
@@ -66,7 +66,7 @@ struct HelpTests {
     func part() {
         var stage = Stage(3, rows: 24, columns: 80)
         stage.press(.character("?"), .tab)
-        let count = stage.model.helpRows(matching: "", columns: 80).count
+        let count = HelpOverlay().rows(at: stage.model.moment).count
         #expect(stage.screen.contains("1 to 19 of \(count)"))
         for _ in 0..<count { stage.press(.pageDown) }
         #expect(stage.screen.contains("\(count - 18) to \(count) of \(count)"))

@@ -8,6 +8,7 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
 
 struct KeyTests {
     private func stage() -> Stage {
@@ -65,7 +66,8 @@ struct KeyTests {
     func slowsDown() {
         for isChosen in [false, true] {
             var stage = Stage(3)
-            var model = Model(size: Size(rows: 24, columns: 80), isASCII: false, speed: 1, slowsTo: 0.1)
+            var model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
+            model.setup.slowsTo = 0.1
             if isChosen { _ = model.update(.key(.character("["))) }
             stage.act { $0.elect(NodeID(1)) }
             let effects = model.update(.events(stage.bench.events, now: .zero))
@@ -104,7 +106,7 @@ struct KeyTests {
         stage.emit(.link(4, 1, isCut: true))
         #expect(stage.type("c4") == [.perform(.links(.heal, [back]))])
         #expect(stage.type("c1") == [], "a node has no link to itself")
-        #expect(stage.model.notice.isTrouble)
+        #expect(stage.model.run.notice.isTrouble)
         #expect(stage.type("c9") == [])
         stage.press(.escape)
         stage.type("c")
@@ -128,9 +130,9 @@ struct KeyTests {
         #expect(stage.screen.contains("'~'"))
         #expect(stage.press(.control("l")) == [.screen(.redraw)])
         stage.press(.tab, .tab, .tab)
-        #expect(stage.model.viewport.focus == .events)
+        #expect(stage.model.run.viewport.focus == .events)
         stage.press(.backTab)
-        #expect(stage.model.viewport.focus == .store)
+        #expect(stage.model.run.viewport.focus == .store)
     }
 
     @Test("events can be scrolled and filtered")
@@ -174,7 +176,7 @@ struct PromptTests {
     }
 
     private func line(_ stage: Stage) -> String {
-        guard case .prompt(let prompt) = stage.model.mode else { return "" }
+        guard let prompt = stage.model.overlays.top?.traits.prompt else { return "" }
         return prompt.line.line
     }
 
@@ -201,7 +203,7 @@ struct PromptTests {
         #expect(stage.type(":expect leader 2\n") == [.screen(.remember("expect leader 2"))])
         #expect(stage.screen.contains("yes: leader 2"))
         stage.type(":expect commit 1 = 99\n")
-        #expect(stage.screen.contains("no: ") && stage.model.notice.text.hasSuffix(" 1"), "the actual value")
+        #expect(stage.screen.contains("no: ") && stage.model.run.notice.text.hasSuffix(" 1"), "the actual value")
         stage.type(":say \"watch n2\"\n")
         #expect(stage.screen.contains("» watch n2"))
     }
@@ -214,10 +216,10 @@ struct PromptTests {
         #expect(stage.screen.contains("column 6: n7 "))
         #expect(stage.press(.delete, .character("3"), .enter).last == .perform(.nodes(.kill, [.node(NodeID(3))])))
         stage.type(":wait leader\n")
-        #expect(stage.model.notice.text.contains("script"))
+        #expect(stage.model.run.notice.text.contains("script"))
         stage.press(.escape)
         stage.type(":kil 1\n")
-        #expect(stage.model.notice.text.contains("'kill'"))
+        #expect(stage.model.run.notice.text.contains("'kill'"))
     }
 
     @Test("after an invalid line, the key : begins a new one, and Up returns to it")
@@ -268,7 +270,7 @@ struct PromptTests {
         var stage = stage()
         stage.type(":e")
         stage.press(.character("\u{301}"), .character("x"))
-        guard case .prompt(let prompt) = stage.model.mode else { return }
+        guard let prompt = stage.model.overlays.top?.traits.prompt else { return }
         #expect(prompt.line.text == ["e\u{301}", "x"])
         stage.press(.backspace, .backspace)
         #expect(self.line(stage) == "")

@@ -7,6 +7,8 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
+@testable import Views
 
 /// Keys with their timing: commands without the colon, and held keys.
 struct KeyboardTests {
@@ -52,11 +54,11 @@ struct KeyboardTests {
         ])
     func withoutColon(line: String, command: String) {
         var typist = Typist()
-        let display = typist.stage.model.display
+        let display = typist.stage.model.setup.display
         typist.type(line + "\n")
         typist.wait()
         #expect(typist.commands == [command])
-        #expect(!typist.stage.model.isAnythingOpen && typist.stage.model.display == display)
+        #expect(!typist.stage.model.screen.isAnythingOpen && typist.stage.model.setup.display == display)
         #expect(!typist.effects.contains { if case .lesson = $0 { true } else { false } })
     }
 
@@ -69,7 +71,7 @@ struct KeyboardTests {
             var typist = Typist()
             typist.type(name + " ")
             typist.wait()
-            #expect(typist.commands.isEmpty && typist.stage.model.typedLine?.text == name + " ", "\(name)")
+            #expect(typist.commands.isEmpty && typist.stage.model.screen.typedLine?.text == name + " ", "\(name)")
         }
     }
 
@@ -100,7 +102,7 @@ struct KeyboardTests {
         var typist = Typist()
         typist.type("?")
         for _ in 1...2 { typist.press(.mouse(Mouse(.press, row: 23, column: 77)), after: gap) }
-        #expect(!typist.stage.model.isAnythingOpen)
+        #expect(!typist.stage.model.screen.isAnythingOpen)
         #expect(typist.effects.contains(.quit) == (gap == 500))
     }
 
@@ -109,7 +111,7 @@ struct KeyboardTests {
         var typist = Typist()
         typist.type(line)
         typist.wait()
-        #expect(typist.commands.isEmpty && typist.stage.model.typedLine?.text == line)
+        #expect(typist.commands.isEmpty && typist.stage.model.screen.typedLine?.text == line)
     }
 
     @Test(

@@ -7,6 +7,7 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
 
 // Several lessons in a row, detours, and the kinds of questions.
 extension LectureTests {
@@ -36,7 +37,7 @@ extension LectureTests {
         stage.update(.planned(LecturePlan([.init(name: "test", title: "A test")], encores: ["figure-8"])))
         stage.update(.presenting(Self.script, name: "test", step: 1))
         emit(.sentence("Three."), ending: Notice("The end."), &stage)
-        #expect(stage.screen.contains("To remember") && stage.model.isOwnClusterOffered)
+        #expect(stage.screen.contains("To remember") && stage.model.moment.isOwnClusterOffered)
         #expect(stage.press(.pageDown) == [])
         #expect(stage.press(.pageDown) == [.lesson("figure-8", step: 1)])
     }
@@ -74,9 +75,9 @@ extension LectureTests {
         stage.update(.planned(LecturePlan([.init(name: "test", title: "A test")])))
         stage.update(.audience(AudienceStatus()))
         emit(.question(Question("Why?", choices: ["a", "b"], answer: 1, kind: .aloud), isAnswered: false), &stage)
-        #expect(stage.model.latestPoll == nil)
+        #expect(stage.model.moment.latestPoll == nil)
         stage.type("v")
-        #expect(stage.model.latestPoll != nil)
+        #expect(stage.model.moment.latestPoll != nil)
     }
 
     @Test("the class's election needs a majority of all who were asked", arguments: [(30, false), (31, true)])
@@ -97,7 +98,7 @@ extension LectureTests {
             &stage)
         stage.type(":hands 3 9\n")
         #expect(stage.press(.pageDown) == [.choose(2), .turnPage])
-        let slide = stage.model.lecture?.slide
+        let slide = stage.model.run.lecture?.slide
         stage.update(.presenting(Self.script, name: "test", step: 1))
         emit(slide, &stage)
         #expect(stage.press(.pageDown) == [.choose(1), .turnPage], "a step that is taken again has a new vote")

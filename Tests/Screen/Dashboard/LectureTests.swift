@@ -8,6 +8,7 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
 
 /// A lesson on the screen, whose progress the test sets step by step.
 struct LectureTests {
@@ -31,7 +32,7 @@ struct LectureTests {
 
     /// Shows `slide` unless it is shown already. The answer to a question replaces the question.
     func emit(_ slide: Slide?, work: String? = nil, ending: Notice? = nil, _ stage: inout Stage) {
-        var slides = stage.model.lecture?.slides.map(\.slide) ?? []
+        var slides = stage.model.run.lecture?.slides.map(\.slide) ?? []
         if let slide, slides.last != slide {
             if case (.question(let one, _), .question(let other, _)?) = (slide, slides.last), one == other {
                 slides.removeLast()
@@ -49,9 +50,9 @@ struct LectureTests {
         #expect(stage.press(.pageDown) == [.turnPage])
         emit(.sentence("One."), work: "wait leader", &stage)
         #expect(stage.screen.contains("… wait leader"))
-        #expect(stage.model.lecture?.step == 1)
+        #expect(stage.model.run.lecture?.step == 1)
         emit(.question(Self.question, isAnswered: false), &stage)
-        #expect(stage.model.lecture?.step == 2)
+        #expect(stage.model.run.lecture?.step == 2)
     }
 
     @Test("a script without sentences plays by itself, and shows no step numbers")
@@ -92,9 +93,9 @@ struct LectureTests {
         emit(.sentence("Three."), &stage)
         for key in [Key.escape, .end] {
             stage.press(.pageUp)
-            #expect(stage.slide == .sentence("One.") && stage.model.past != nil)
+            #expect(stage.slide == .sentence("One.") && stage.model.run.past != nil)
             stage.press(key)
-            #expect(stage.slide == .sentence("Three.") && stage.model.past == nil)
+            #expect(stage.slide == .sentence("Three.") && stage.model.run.past == nil)
         }
     }
 
@@ -111,9 +112,9 @@ struct LectureTests {
         emit(.question(Self.question, isAnswered: true), &stage)
         #expect(stage.screen.contains("2 n2 ✓"))
         #expect(stage.screen.contains("▌1 n1"), "the guess stays")
-        #expect(stage.model.lecture?.step == 2)
+        #expect(stage.model.run.lecture?.step == 2)
         stage.type("3")
-        #expect(stage.model.viewport.selected == NodeID(3), "digits select nodes again")
+        #expect(stage.model.run.viewport.selected == NodeID(3), "digits select nodes again")
     }
 
     @Test("Page Up goes back to a step and the cluster's state at that time, and Page Down forward again")
@@ -128,18 +129,18 @@ struct LectureTests {
         let last = try #require(stage.model.present[NodeID(1)]).commit
         #expect(stage.press(.pageUp) == [])
         #expect(stage.slide == Self.open)
-        #expect(stage.model.clusterState[NodeID(1)]?.commit == commit.next)
+        #expect(stage.model.run.clusterState[NodeID(1)]?.commit == commit.next)
         stage.press(.pageUp)
         #expect(stage.slide == .sentence("One."))
-        #expect(stage.model.clusterState[NodeID(1)]?.commit == commit)
+        #expect(stage.model.run.clusterState[NodeID(1)]?.commit == commit)
         stage.press(.pageUp)
         #expect(stage.screen.contains("first step"))
         stage.press(.pageDown)
-        #expect(stage.model.clusterState[NodeID(1)]?.commit == commit.next)
+        #expect(stage.model.run.clusterState[NodeID(1)]?.commit == commit.next)
         #expect(stage.press(.pageDown) == [])
         #expect(stage.slide == .sentence("Three."))
-        #expect(stage.model.past == nil)
-        #expect(stage.model.clusterState[NodeID(1)]?.commit == last)
+        #expect(stage.model.run.past == nil)
+        #expect(stage.model.run.clusterState[NodeID(1)]?.commit == last)
         #expect(stage.press(.pageDown) == [.turnPage])
     }
 
@@ -219,7 +220,7 @@ struct LectureTests {
         #expect(stage.screen.contains("press q again"))
         #expect(stage.type("4q") == [], "another key came between")
         #expect(stage.type("q").prefix(2) == [.endLesson, .restore])
-        #expect(stage.model.lecture == nil)
+        #expect(stage.model.run.lecture == nil)
         #expect(stage.press(.pageDown) == [.lesson("test", step: 2)])
         #expect(stage.type("q") == [.quit], "no lesson is on the screen")
     }
@@ -251,7 +252,7 @@ struct LectureTests {
         #expect(stage.press(.enter) == [.lesson(lessons[2], step: 1)], "the next one is chosen")
         #expect(stage.type(":lesson \(lessons[0])\n").contains(.lesson(lessons[0], step: 1)))
         stage.type(":lesson nonesuch\n")
-        #expect(stage.model.notice.text.contains("'nonesuch'"))
+        #expect(stage.model.run.notice.text.contains("'nonesuch'"))
     }
 
     @Test("the list has only the lessons that the cluster can play")
@@ -307,9 +308,9 @@ struct LectureTests {
         var stage = stage()
         emit(.sentence("Three."), ending: Notice("The end."), &stage)
         stage.type("A")
-        #expect(!stage.model.isFreePlay)
+        #expect(stage.model.run.lecture != nil)
         #expect(stage.type("u").contains(.screen(.audience(.play(true)))))
-        #expect(stage.model.isFreePlay)
+        #expect(stage.model.run.lecture == nil)
     }
 
     @Test("a digit during a question selects the node, too, so that x kills the node that was meant")
@@ -317,7 +318,7 @@ struct LectureTests {
         var stage = stage()
         emit(.question(Self.question, isAnswered: false), &stage)
         #expect(stage.type("3x").contains(.perform(.nodes(.kill, [.node(NodeID(3))]))))
-        #expect(stage.model.lecture?.guess == 3)
+        #expect(stage.model.run.lecture?.guess == 3)
     }
 
     @Test("killing the leader during a lesson frees the held timers, so that the others can elect a new one")

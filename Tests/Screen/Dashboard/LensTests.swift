@@ -8,6 +8,8 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
+@testable import Views
 
 /// The time diagram, a node's view and the checks, as the keys and the lessons open them.
 struct LensTests {
@@ -17,9 +19,9 @@ struct LensTests {
     mutating func toggles(key: String) {
         let before = stage.screen
         stage.type(key)
-        #expect(stage.screen != before && (stage.model.chronicle.history == nil) == (key == "V"))
+        #expect(stage.screen != before && (stage.model.run.chronicle.history == nil) == (key == "V"))
         stage.type(key)
-        #expect(stage.screen == before && stage.model.chronicle.history == nil)
+        #expect(stage.screen == before && stage.model.run.chronicle.history == nil)
         stage.type(key)
         stage.press(.escape)
         #expect(stage.screen == before)
@@ -28,20 +30,20 @@ struct LensTests {
     @Test("the diagram stays while keys act, and follows Left and Right")
     mutating func follows() throws {
         stage.type("D2x:screenshot a.svg\n")
-        #expect(stage.effects.contains(.screen(.screenshot("a.svg"))) && stage.model.lens == .time)
-        let count = try #require(stage.model.timeDiagram).arrows.count
+        #expect(stage.effects.contains(.screen(.screenshot("a.svg"))) && stage.model.moment.lens == .time)
+        let count = try #require(stage.model.moment.timeDiagram).arrows.count
         for _ in 1...20 { stage.press(.left) }
-        #expect(try #require(stage.model.timeDiagram).arrows.count < count)
+        #expect(try #require(stage.model.moment.timeDiagram).arrows.count < count)
         for _ in 1...20 { stage.press(.right) }
-        #expect(stage.model.timeDiagram?.arrows.count == count)
+        #expect(stage.model.moment.timeDiagram?.arrows.count == count)
     }
 
     @Test("the screenshot of a view has the view, and no keys")
     mutating func screenshot() {
-        #expect(stage.model.screenshot.text == stage.screen)
+        #expect(stage.model.screen.screenshot.text == stage.screen)
         stage.type("D")
-        #expect(stage.screen.contains("? help") && !stage.model.screenshot.text.contains("? help"))
-        #expect(stage.model.screenshot.text.contains("not to scale"))
+        #expect(stage.screen.contains("? help") && !stage.model.screen.screenshot.text.contains("? help"))
+        #expect(stage.model.screen.screenshot.text.contains("not to scale"))
     }
 
     @Test("Left and Right go through the same decisions, and a digit selects one node's decisions")
@@ -52,18 +54,18 @@ struct LensTests {
         func press(_ key: Key) { _ = model.update(.key(key)) }
         press(.character("C"))
         var visited: [Range<Int>] = []
-        while let checks = model.shownChecks, checks.indices != visited.last {
+        while let checks = model.run.shownChecks, checks.indices != visited.last {
             visited.append(checks.indices)
             press(.left)
         }
-        #expect(visited.count > 15 && model.notice.text.contains("first decision"))
+        #expect(visited.count > 15 && model.run.notice.text.contains("first decision"))
         for indices in visited.reversed() {
-            #expect(model.shownChecks?.indices == indices)
+            #expect(model.run.shownChecks?.indices == indices)
             press(.right)
         }
         press(.character("2"))
         for _ in 1...3 {
-            #expect(model.shownChecks?.node == NodeID(2))
+            #expect(model.run.shownChecks?.node == NodeID(2))
             press(.left)
         }
     }
@@ -96,10 +98,11 @@ struct LensTests {
         stage.type("C")
         #expect(stage.screen.contains("SKIPPED  Has a majority said yes?") && stage.screen.contains("I have 2 votes."))
         other.type("!")
-        let line = try #require(other.model.ruleLines.firstIndex { $0.text.contains("first skipped by n1") })
+        let line = try #require(
+            RulesPage(moment: other.model.moment).lines.firstIndex { $0.text.contains("first skipped by n1") })
         for _ in 0..<line { other.press(.down) }
         other.press(.enter)
-        #expect(other.model.shownChecks == stage.model.shownChecks)
+        #expect(other.model.run.shownChecks == stage.model.run.shownChecks)
     }
 
     @Test("the page of a message has its receiver's checks, also of a heartbeat")
@@ -107,14 +110,15 @@ struct LensTests {
         var lesson = try PlayedLesson(try #require(Lesson(named: "stale-read")), rows: 24, columns: 80)
         _ = lesson.next()
         try lesson.perform(.speed(1))
-        let timeline = lesson.model.chronicle.timeline
+        let timeline = lesson.model.run.chronicle.timeline
         let index = try #require(
             timeline.lastIndex { event in
                 guard case .sent(let sent) = event.kind else { return false }
                 return sent.message.isHeartbeat && lesson.model.present.inFlight[sent.number] == nil
             })
         guard case .sent(let sent) = timeline[index].kind else { return }
-        let lines = lesson.model.messageLines(sent.number, sentAt: index, columns: 76).map(\.text)
+        let lines = MessagePages(moment: lesson.model.moment).lines(of: sent.number, sentAt: index, columns: 76).map(
+            \.text)
         #expect(lines.contains { $0.contains("yes") && $0.contains("Do I have the entry before: entry 2 of term 1?") })
     }
 
@@ -131,7 +135,7 @@ struct LensTests {
             stage.emit(.sent(MessageSent(number: number, message: request, bytes: [], due: nil)))
             stage.emit(.delivered(MessageDelivered(number: number, from: NodeID(1), to: NodeID(2))))
             stage.emit(.sent(MessageSent(number: number + 1, message: answer, bytes: [], due: nil)))
-            return try #require(stage.model.shownChecks).steps.map(\.answer)
+            return try #require(stage.model.run.shownChecks).steps.map(\.answer)
         }
         stage.type("C")
         #expect(try ask(1, term: 1, answeredIn: 1, isGranted: true) == [.yes, .unknown, .unknown])
@@ -160,7 +164,7 @@ struct LensTests {
         var played = try PlayedLesson(try #require(Lesson(named: name)), rows: 24, columns: 80, seed: seed)
         var expected = Self.lessons[name]?[...] ?? []
         while played.next() != nil {
-            guard played.model.lens != nil else { continue }
+            guard played.model.moment.lens != nil else { continue }
             let screen = played.model.view().text
             let texts = expected.popFirst() ?? ["no view at this step"]
             for text in texts { #expect(screen.contains(text), "\(text)\n\(screen)") }

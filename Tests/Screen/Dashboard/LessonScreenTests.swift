@@ -11,6 +11,8 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
+@testable import Views
 
 /// What a lesson's sentences speak of is on the screen, at the sizes of a projector and of larger terminals.
 struct LessonScreenTests {
@@ -28,7 +30,7 @@ struct LessonScreenTests {
             steps += 1
             // `LensTests` checks the steps that show another view. The picture is one key away then.
             var model = played.model
-            if model.lens != nil { _ = model.update(.key(.character("b"))) }
+            if model.moment.lens != nil { _ = model.update(.key(.character("b"))) }
             for text in Self.missing(from: model, slide) {
                 Issue.record("\(lesson.name), step \(steps) lacks \(text): \(slide.text)\n\(model.view().text)")
             }
@@ -43,11 +45,11 @@ struct LessonScreenTests {
         var asked: Model?
         while let slide = played.next() {
             defer { asked = played.model }
-            if played.model.isAsking { #expect(played.model.picture.claims.isEmpty) }
+            if played.model.moment.isAsking { #expect(played.model.moment.picture.claims.isEmpty) }
             guard case .question(let question, isAnswered: true) = slide, let asked else { continue }
-            #expect(asked.pictureArea == played.model.pictureArea)
+            #expect(ClusterView(asked.moment).picture.area == ClusterView(played.model.moment).picture.area)
             for text in question.lines.map({ String($0.prefix(12)) })
-                + played.model.picture.cards.map({ "\($0.id) \($0.role.words[0])" })
+                + played.model.moment.picture.cards.map({ "\($0.id) \($0.role.words[0])" })
             {
                 #expect(Self.place(of: text, in: asked) == Self.place(of: text, in: played.model), "\(text)")
             }
@@ -63,9 +65,11 @@ struct LessonScreenTests {
 
     /// Returns what the slide mentions, or what happens in the cluster, and isn't drawn.
     private static func missing(from model: Model, _ slide: Slide) -> [String] {
-        let (screen, picture) = (model.view().text, model.picture)
-        let drawn = screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst(1 + model.lectureRows)
-            .joined(separator: "\n")
+        let (screen, picture) = (model.view().text, model.moment.picture)
+        let drawn = screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst(
+            1 + LessonText(model.moment).rows
+        )
+        .joined(separator: "\n")
         // Each item is drawn in one of its forms.
         var needed = picture.cards.map { card in card.role.words.map { "\(card.id) \($0)" } }
         let words = slide.text.split { !$0.isLetter && !$0.isNumber }
@@ -74,11 +78,11 @@ struct LessonScreenTests {
             if case .entry(let entry) = $0 { entry.words } else { nil }
         }
         for (key, value) in zip(words, words.dropFirst()) where slide.text.contains("\(key) = \(value)") {
-            guard entries.contains("\(key)←\(value)"), model.size.columns >= 80 else { continue }
+            guard entries.contains("\(key)←\(value)"), model.setup.size.columns >= 80 else { continue }
             needed.append(["\(key)←\(value)", "\(key)=\(value)"])
         }
         if !Set(words).isDisjoint(with: ["client", "clients", "ok"]), let call = picture.calls.last {
-            needed.append([model.lecture?.promises == nil ? String(call.request.prefix(5)) : "promised"])
+            needed.append([model.run.lecture?.promises == nil ? String(call.request.prefix(5)) : "promised"])
         }
         // A sentence names only nodes that exist, unless it announces them.
         if !slide.text.contains("Next") {
@@ -88,7 +92,7 @@ struct LessonScreenTests {
         for message in picture.messages where message.progress == .held {
             if case .words(let forms) = message.content { needed.append(forms) }
         }
-        let text = model.lectureLines(columns: model.size.columns - 2).map { $0.map(\.text).joined() }
+        let text = LessonText(model.moment).lines(columns: model.setup.size.columns - 2).map { $0.map(\.text).joined() }
         return needed.filter { !$0.contains(where: drawn.contains) }.map { $0[0] }
             + text.filter { !screen.contains($0.trimmingPrefix(while: \.isWhitespace)) }
     }

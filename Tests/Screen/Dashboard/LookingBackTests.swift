@@ -7,6 +7,7 @@ import RaftEvents
 import Testing
 
 @testable import Dashboard
+@testable import Moment
 
 struct LookingBackTests {
     /// Three nodes that have elected n1 and written x three times.
@@ -17,14 +18,14 @@ struct LookingBackTests {
         return stage
     }
 
-    private func clusterState(_ model: Model, of node: Int) -> NodeState? { model.clusterState[NodeID(node)] }
+    private func clusterState(_ model: Model, of node: Int) -> NodeState? { model.run.clusterState[NodeID(node)] }
 
     @Test("the state at any earlier event equals the one derived from all events up to it")
     func folds() {
         var timeline = Timeline()
         var clusterState = ClusterState()
         var commits: [LogIndex?] = []
-        let events = stage().model.chronicle.timeline.map(\.self)
+        let events = stage().model.run.chronicle.timeline.map(\.self)
         for round in 0..<200 {
             for event in events {
                 if timeline.beginsChapter { timeline.beginChapter(with: clusterState) }
@@ -59,12 +60,12 @@ struct LookingBackTests {
     func arrows() throws {
         var stage = stage()
         let last = try #require(clusterState(stage.model, of: 1)?.commit)
-        let lines = stage.model.shownLines.count
+        let lines = stage.model.run.shownLines.count
         #expect(stage.press(.left) == [])
-        #expect(stage.model.shownLines.count == lines - 1)
-        #expect(stage.model.past != nil)
+        #expect(stage.model.run.shownLines.count == lines - 1)
+        #expect(stage.model.run.past != nil)
         for _ in 0..<lines { stage.press(.left) }
-        #expect(stage.model.shownLines.count == 1)
+        #expect(stage.model.run.shownLines.count == 1)
         #expect(try #require(clusterState(stage.model, of: 1)).commit == .zero)
         var commits: [LogIndex] = []
         for _ in 1..<lines {
@@ -73,9 +74,9 @@ struct LookingBackTests {
         }
         #expect(commits == commits.sorted() && Set(commits).count == Int(last.rawValue) + 1)
         stage.press(.home)
-        #expect(stage.model.past?.index == stage.model.chronicle.timeline.startIndex)
+        #expect(stage.model.run.past?.index == stage.model.run.chronicle.timeline.startIndex)
         stage.press(.end)
-        #expect(stage.model.past == nil)
+        #expect(stage.model.run.past == nil)
         #expect(clusterState(stage.model, of: 1)?.commit == last)
     }
 
@@ -84,9 +85,9 @@ struct LookingBackTests {
         var stage = stage()
         stage.press(.left)
         stage.press(.right, .right)
-        #expect(stage.model.past == nil)
+        #expect(stage.model.run.past == nil)
         stage.press(.left, .left, .escape)
-        #expect(stage.model.past == nil)
+        #expect(stage.model.run.past == nil)
     }
 
     @Test("in the present, Right performs a step while the clock is frozen")
@@ -118,7 +119,7 @@ struct LookingBackTests {
         stage.press(.left)
         for key in "xXPwztiHurc" {
             #expect(stage.type(String(key)) == [], "\(key)")
-            #expect(stage.screen.contains(Model.pastNotice), "\(key)")
+            #expect(stage.screen.contains(Run.pastNotice), "\(key)")
         }
         stage.type(":kill 1")
         #expect(!stage.press(.enter).contains(.perform(.nodes(.kill, [.node(NodeID(1))]))))
@@ -142,9 +143,9 @@ struct LookingBackTests {
     func links() {
         var stage = stage()
         stage.type("c")
-        stage.showMoment(after: stage.model.chronicle.timeline.startIndex)
+        stage.showMoment(after: stage.model.run.chronicle.timeline.startIndex)
         #expect(stage.type("2") == [])
-        #expect(stage.screen.contains(Model.pastNotice))
+        #expect(stage.screen.contains(Run.pastNotice))
     }
 
     @Test("with a filter, the arrows go from one matching line to the next")
@@ -154,18 +155,18 @@ struct LookingBackTests {
         stage.press(.enter, .left)
         stage.press(.escape, .escape)
         stage.type("/commits\n")
-        let lines = stage.model.shownLines.count
+        let lines = stage.model.run.shownLines.count
         #expect(lines >= 3)
         stage.press(.left)
-        #expect(stage.model.past != nil)
-        #expect(stage.model.shownLines.count == lines, "the last that matches has passed, too")
+        #expect(stage.model.run.past != nil)
+        #expect(stage.model.run.shownLines.count == lines, "the last that matches has passed, too")
         stage.press(.left)
-        #expect(stage.model.shownLines.count == lines - 1)
-        #expect(stage.model.shownLines.last?.text.contains("commits") == true)
+        #expect(stage.model.run.shownLines.count == lines - 1)
+        #expect(stage.model.run.shownLines.last?.text.contains("commits") == true)
         stage.press(.right)
-        #expect(stage.model.shownLines.count == lines && stage.model.past != nil)
+        #expect(stage.model.run.shownLines.count == lines && stage.model.run.past != nil)
         stage.press(.right)
-        #expect(stage.model.past == nil)
+        #expect(stage.model.run.past == nil)
     }
 
     @Test("the timeline bar shows terms, elections, writes and faults, and the moment that is shown")

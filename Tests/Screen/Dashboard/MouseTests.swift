@@ -9,6 +9,8 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
+@testable import Views
 
 struct MouseTests {
     /// The first position of `text` on the screen below `row`.
@@ -39,12 +41,12 @@ struct MouseTests {
         for (index, sign) in ["○ n2", "★ n3", "✕ n5"].enumerated() {
             let node = [NodeID(2), NodeID(3), NodeID(5)][index]
             #expect(try click("[\(sign)]", &stage) == [])
-            #expect(stage.model.viewport.selected == node)
-            #expect(stage.model.viewport.focus == .cluster)
+            #expect(stage.model.run.viewport.selected == node)
+            #expect(stage.model.run.viewport.focus == .cluster)
             let other = NodeID(4)
             #expect(try click("\(other) ○ follower".replacing("n4 ", with: "n4 "), &stage) == [])
-            #expect(stage.model.viewport.selected == other)
-            #expect(stage.model.viewport.focus == .nodes)
+            #expect(stage.model.run.viewport.selected == other)
+            #expect(stage.model.run.viewport.focus == .nodes)
         }
         #expect(stage.page == nil)
         _ = try click("n4 ○ follower", &stage)
@@ -55,19 +57,19 @@ struct MouseTests {
     func moments() throws {
         var stage = Stage.scene(rows: 40, columns: 120)
         _ = try click("n3 gets n2's vote", &stage)
-        let past = try #require(stage.model.past)
-        #expect(stage.model.shownLines.last?.text.contains("n3 gets n2's vote") == true)
-        #expect(stage.model.clusterState[NodeID(3)]?.role == .candidate)
-        #expect(stage.model.viewport.focus == .events)
-        let row = try #require(stage.model.barRow)
+        let past = try #require(stage.model.run.past)
+        #expect(stage.model.run.shownLines.last?.text.contains("n3 gets n2's vote") == true)
+        #expect(stage.model.run.clusterState[NodeID(3)]?.role == .candidate)
+        #expect(stage.model.run.viewport.focus == .events)
+        let row = try #require(stage.model.screen.footer.timelineRow)
         stage.press(.mouse(Mouse(.press, row: row, column: 119)))
-        #expect(stage.model.past == nil, "the end of the timeline bar is now")
+        #expect(stage.model.run.past == nil, "the end of the timeline bar is now")
         stage.press(.mouse(Mouse(.press, row: row, column: 0)))
-        let first = try #require(stage.model.past)
+        let first = try #require(stage.model.run.past)
         #expect(first.index <= past.index)
         let star = try position(of: "★", in: stage, below: row - 1)
         stage.press(.mouse(Mouse(.press, row: row, column: star.column)))
-        let leader = try #require(stage.model.clusterState.leader, "there is a leader at the star")
+        let leader = try #require(stage.model.run.clusterState.leader, "there is a leader at the star")
         #expect(leader.term == Term(1) || leader.term == Term(2))
         // The mark of the shown moment is never to the right of the click.
         for column in stride(from: 0, to: 119, by: 7) {
@@ -81,14 +83,14 @@ struct MouseTests {
     @Test("in a small terminal the timeline bar shares the prompt's row, and is hidden by messages")
     func smallTerminal() throws {
         var stage = Stage.scene(rows: 24, columns: 80)
-        #expect(stage.model.barRow == 22)
+        #expect(stage.model.screen.footer.timelineRow == 22)
         stage.press(.mouse(Mouse(.press, row: 22, column: 2)))
-        #expect(stage.model.past != nil)
+        #expect(stage.model.run.past != nil)
         stage.press(.end)
         stage.type("T")
-        #expect(stage.model.barRow == nil)
+        #expect(stage.model.screen.footer.timelineRow == nil)
         stage.press(.mouse(Mouse(.press, row: 22, column: 2)))
-        #expect(stage.model.past == nil)
+        #expect(stage.model.run.past == nil)
     }
 
     @Test("in the picture, a click on a card or a log selects its node", arguments: [(24, 80), (40, 120), (12, 40)])
@@ -99,17 +101,16 @@ struct MouseTests {
             let row = try #require(lines.lastIndex { $0.contains(text) })
             let start = try #require(lines[row].firstRange(of: text)).lowerBound
             #expect(stage.press(.mouse(Mouse(.press, row: row, column: lines[row][..<start].count))).isEmpty)
-            #expect(stage.model.viewport.selected == NodeID(node) && !stage.model.display.showsDetails)
+            #expect(stage.model.run.viewport.selected == NodeID(node) && !stage.model.setup.display.showsDetails)
         }
     }
 
     @Test("a click in a pane gives it the focus, and clicks outside of the panes hit nothing")
     func panes() throws {
         var stage = Stage.scene(rows: 40, columns: 120)
-        for (title, pane) in [("Logs", Model.Pane.logs), ("Store", .store), ("Events", .events), ("Cluster", .cluster)]
-        {
+        for (title, pane) in [("Logs", Pane.logs), ("Store", .store), ("Events", .events), ("Cluster", .cluster)] {
             _ = try click(" \(title)", &stage)
-            #expect(stage.model.viewport.focus == pane)
+            #expect(stage.model.run.viewport.focus == pane)
         }
         for (rows, columns) in [(24, 80), (40, 120), (60, 200), (12, 40), (18, 60)] {
             for keys in ["", "+", "?", "s", "o"] {
@@ -117,7 +118,7 @@ struct MouseTests {
                 stage.type(keys)
                 for row in -1...rows {
                     for column in stride(from: -1, through: columns, by: 3) {
-                        let target = stage.model.target(row: row, column: column)
+                        let target = stage.model.screen.target(row: row, column: column)
                         if row <= 0 || row >= rows { #expect(target == nil) }
                     }
                 }
@@ -149,20 +150,20 @@ struct MouseTests {
     func wheel() throws {
         var stage = Stage.scene(rows: 40, columns: 120)
         try turn(.wheelUp, over: "Events", &stage)
-        #expect(stage.model.viewport.eventsBack == 3)
+        #expect(stage.model.run.viewport.eventsBack == 3)
         try turn(.wheelDown, over: "Events", &stage)
-        #expect(stage.model.viewport.eventsBack == 0)
+        #expect(stage.model.run.viewport.eventsBack == 0)
         try turn(.wheelUp, over: "Logs", &stage)
-        #expect(stage.model.viewport.entriesBack == 3)
-        let selected = stage.model.viewport.selected
+        #expect(stage.model.run.viewport.entriesBack == 3)
+        let selected = stage.model.run.viewport.selected
         try turn(.wheelDown, over: "★ LEADER", &stage)
-        #expect(stage.model.viewport.selected == selected, "a wheel that slips selects nothing")
-        let row = try #require(stage.model.barRow)
+        #expect(stage.model.run.viewport.selected == selected, "a wheel that slips selects nothing")
+        let row = try #require(stage.model.screen.footer.timelineRow)
         stage.press(.mouse(Mouse(.wheelUp, row: row, column: 5)))
-        #expect(stage.model.past != nil)
+        #expect(stage.model.run.past != nil)
         stage.press(.mouse(Mouse(.wheelDown, row: row, column: 5)))
         stage.press(.mouse(Mouse(.wheelDown, row: row, column: 5)))
-        #expect(stage.model.past == nil)
+        #expect(stage.model.run.past == nil)
         stage.press(.character("?"), .tab)
         try turn(.wheelDown, over: "Select a node", &stage)
         #expect(!stage.screen.contains("Keys: nodes"))
@@ -173,7 +174,7 @@ struct MouseTests {
         stage.press(.escape)
         stage.type("s")
         try turn(.wheelUp, over: Lesson.all[1].name, &stage)
-        guard case .lessons(0) = stage.model.mode else { return #expect(Bool(false), "it stops at the first") }
+        #expect(stage.model.screen.chosenLesson == 0, "it stops at the first")
     }
 
     @Test("while a line is typed clicks are ignored, and after c a click chooses the link")
@@ -181,13 +182,13 @@ struct MouseTests {
         var stage = Stage.scene(rows: 24, columns: 80)
         stage.type(":kill 1")
         #expect(try click("[✕ n5]", &stage) == [])
-        #expect(stage.model.viewport.selected == NodeID(1))
+        #expect(stage.model.run.viewport.selected == NodeID(1))
         #expect(stage.screen.contains(":kill 1"))
         stage.press(.escape)
         stage.type("c")
         #expect(try click("[○ n4]", &stage).count == 1)
         #expect(try click("[○ n2]", &stage).count == 2, "n1 can't send to n2 already")
-        #expect(stage.model.viewport.selected == NodeID(1))
+        #expect(stage.model.run.viewport.selected == NodeID(1))
     }
 
     @Test("m turns mouse support off and on, and a terminal without a mouse is reported")
@@ -197,10 +198,11 @@ struct MouseTests {
         #expect(stage.screen.contains("no mouse support"))
         var display = DisplaySettings()
         display.mouse = .on
-        var model = Model(size: Size(rows: 24, columns: 80), isASCII: false, speed: 1, display: display)
+        var model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
+        model.setup.display = display
         _ = model.update(.key(.character("m")))
-        #expect(model.display.mouse == .off)
+        #expect(model.setup.display.mouse == .off)
         _ = model.update(.key(.character("m")))
-        #expect(model.display.mouse == .on)
+        #expect(model.setup.display.mouse == .on)
     }
 }

@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import Dashboard
+@testable import Moment
 
 /// The automatic pace, in simulated time.
 struct PaceTests {
@@ -84,7 +85,7 @@ struct PaceTests {
         film.wait { $0.sentence.hasPrefix("x←1 was overwritten") }
         #expect(film.wait { $0.sentence.contains("client") } > 3)
         #expect(film.sentence == "The client never got ok for the overwritten x←1.")
-        #expect(film.model.picture.clients.contains { $0.request == "set x 1" && $0.words[0] == "→ no answer" })
+        #expect(film.model.moment.picture.clients.contains { $0.request == "set x 1" && $0.words[0] == "→ no answer" })
         #expect(film.type("", andWait: 6).isEmpty)
     }
 
@@ -144,7 +145,7 @@ struct PaceTests {
         film.type(":set x 1\n", andWait: 0.3)
         for key in ":get x\n" { film.type(String(key), andWait: 0.2) }
         film.type("", andWait: 1.5)
-        #expect(film.model.picture.calls.last?.outcome == .answered("1"))
+        #expect(film.model.moment.picture.calls.last?.outcome == .answered("1"))
     }
 
     @Test("a key replaces the sentence at once, and a frozen clock keeps it")
@@ -190,14 +191,14 @@ struct PaceTests {
         film.type(":transfer \(node)\n", andWait: 15)
         film.type(":set x 1\n", andWait: 1)
         let expected = ["n\(node) waits …"] + (node == 1 ? [] : ["n1 → no: ask n\(node)"])
-        #expect(film.model.picture.clients.map { "\($0.node) \($0.words[0])" } == expected)
+        #expect(film.model.moment.picture.clients.map { "\($0.node) \($0.words[0])" } == expected)
         #expect(
             film.screen.contains("waits …") && (node == 1 || film.screen.contains("no: ask n\(node)")), "\(film.screen)"
         )
-        film.wait { $0.model.picture.clients.first?.outcome == .answered("ok") }
+        film.wait { $0.model.moment.picture.clients.first?.outcome == .answered("ok") }
         #expect(film.model.present.leader.map { $0.commit == $0.log.last } == true)
         film.type("", andWait: 12)
-        #expect(film.model.picture.clients.isEmpty)
+        #expect(film.model.moment.picture.clients.isEmpty)
     }
 
     @Test("the first line doesn't say linearizable while an earlier stale read is on the screen")

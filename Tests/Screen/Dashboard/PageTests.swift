@@ -11,6 +11,8 @@ import RaftTransport
 import Testing
 
 @testable import Dashboard
+@testable import Moment
+@testable import Views
 
 struct PageTests {
     /// Five nodes that have elected n3, with some writes, one node down, and messages on their way.
@@ -45,8 +47,8 @@ struct PageTests {
     @Test("an event's cause can't be shown once it has been removed from the timeline")
     func longAgo() {
         var stage = stage()
-        let clock = Event(at: stage.model.now, sequence: 1, kind: .clock(rate: 0.1))
-        stage.update(.events(Array(repeating: clock, count: 120_000), now: stage.model.now))
+        let clock = Event(at: stage.model.run.now, sequence: 1, kind: .clock(rate: 0.1))
+        stage.update(.events(Array(repeating: clock, count: 120_000), now: stage.model.run.now))
         stage.type("!")
         for _ in 0..<40 {
             stage.press(.down, .enter)
@@ -76,8 +78,8 @@ struct PageTests {
                 from: NodeID(1), incarnation: .first, to: NodeID(2), term: Term(1), body: .append(append))
             var stage = Stage(3, rows: 60, columns: 120)
             stage.emit(.sent(MessageSent(number: 17, message: message, due: nil)))
-            let page = Page.Subject.message(17, sentAt: stage.model.chronicle.timeline.endIndex - 1)
-            return stage.model.lines(of: page, columns: 110).map { $0.pieces.map(\.text).joined() }
+            let page = Page.message(17, sentAt: stage.model.run.chronicle.timeline.endIndex - 1)
+            return page.lines(at: stage.model.moment, columns: 110).map { $0.pieces.map(\.text).joined() }
         }
         let lines = listing(of: "planet", "x".bytes)
         #expect(lines.contains { $0.hasPrefix("The frame") })
@@ -99,8 +101,8 @@ struct PageTests {
         let line = try JSONEncoder().encode(event)
         guard case .sent(let decoded) = try JSONDecoder().decode(Event.self, from: line).kind else { return }
         let model = Stage(3).model
-        #expect(!model.frameLines(of: sent, columns: 110).isEmpty)
-        #expect(model.frameLines(of: decoded, columns: 110).isEmpty)
+        #expect(!MessagePages(moment: model.moment).frameLines(of: sent, columns: 110).isEmpty)
+        #expect(MessagePages(moment: model.moment).frameLines(of: decoded, columns: 110).isEmpty)
     }
 
     @Test("a node with a new disk is shown as having no vote, unless the rule for that is off")
@@ -137,7 +139,7 @@ struct PageTests {
         let call = ClientCall(
             client: "c1", call: 1, request: .write(.set(key: "x".bytes, value: "1".bytes)), isRetry: false)
         stage.emit(.called(call))
-        let asked = stage.model.chronicle.timeline.endIndex - 1
+        let asked = stage.model.run.chronicle.timeline.endIndex - 1
         stage.emit(.returned(ClientReturn(client: "c1", call: 1, result: .ok)))
         stage.type("a")
         #expect(stage.screen.contains("1 write ") && !stage.screen.contains("no leader for"))
@@ -167,7 +169,7 @@ struct PageTests {
         stage.emit(.delivered(MessageDelivered(number: 18, from: NodeID(3), to: NodeID(1))))
         #expect(stage.screen.contains("ended"))
         #expect(stage.type("x") == [])
-        #expect(stage.model.notice.text.contains("#18"))
+        #expect(stage.model.run.notice.text.contains("#18"))
     }
 
     @Test("Enter in the log pane lists the entries")
@@ -211,8 +213,8 @@ struct PageTests {
         let lines = stage.screen.split(separator: "\n")
         #expect(lines.contains { $0.contains("because n3 ") && $0.contains("n2's vote") })
         stage.press(.down, .enter)
-        #expect(stage.model.past != nil)
-        #expect(stage.model.clusterState[NodeID(3)]?.role != .leader)
+        #expect(stage.model.run.past != nil)
+        #expect(stage.model.run.clusterState[NodeID(3)]?.role != .leader)
         #expect(stage.page == nil)
     }
 

@@ -15,7 +15,7 @@ struct PasteTests {
     }
 
     private func line(_ stage: Stage) -> String {
-        guard case .prompt(let prompt) = stage.model.mode else { return "" }
+        guard let prompt = stage.model.overlays.top?.traits.prompt else { return "" }
         return prompt.line.line
     }
 

@@ -8,6 +8,7 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
 
 /// The picture in the dashboard, and the way to the details.
 struct PictureViewTests {
@@ -17,7 +18,7 @@ struct PictureViewTests {
 
     @Test("the dashboard opens on the picture, in the theme of the terminal's background")
     func start() {
-        var display = Model(size: Size(rows: 24, columns: 80), isASCII: false, speed: 1).display
+        var display = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1)).setup.display
         #expect(!display.showsDetails && display.theme == .dark)
         display.background = .light
         #expect(display.theme == .light)
@@ -31,12 +32,12 @@ struct PictureViewTests {
     func details(key: Key) {
         var stage = stage
         stage.press(key)
-        #expect(!stage.model.panes.isEmpty)
-        if stage.model.typedLine != nil { stage.press(.enter) }
+        #expect(stage.screen.contains("Nodes"))
+        if stage.model.screen.typedLine != nil { stage.press(.enter) }
         stage.type("b")
         #expect(stage.screen.contains("n3 leads term 2."))
         stage.press(.left)
-        #expect(stage.model.past != nil, "no pane has kept the arrow keys")
+        #expect(stage.model.run.past != nil, "no pane has kept the arrow keys")
     }
 
     @Test("S hides the sentence, and shows it again")
@@ -57,7 +58,7 @@ struct PictureViewTests {
             stage.emit(.link(other, one, isCut: true))
         }
         var model = stage.model
-        model.seats = (1...5).map { NodeID($0) }
+        model.run.glide.move(to: (1...5).map { NodeID($0) }, at: 0, isVisible: false)
         var rows: [Int?] = []
         for milliseconds in [0, 200, 600] as [Int64] {
             model.animate(at: milliseconds * 1_000_000)
@@ -65,7 +66,7 @@ struct PictureViewTests {
                 model.view().text.split(separator: "\n", omittingEmptySubsequences: false).firstIndex {
                     $0.contains("n3 f")
                 })
-            #expect(model.isMoving == (milliseconds < 600))
+            #expect(model.moment.isMoving == (milliseconds < 600))
         }
         #expect(Set(rows).count == 3)
     }
@@ -104,7 +105,7 @@ struct PictureViewTests {
     func stale() throws {
         var played = try PlayedLesson(try #require(Lesson(named: "split-brain")), rows: 24, columns: 120)
         while played.next() != nil {}
-        #expect(played.model.picture.calls.suffix(2).map(\.outcome) == [.stale("cat"), .answered("owl")])
+        #expect(played.model.moment.picture.calls.suffix(2).map(\.outcome) == [.stale("cat"), .answered("owl")])
     }
 
     @Test("the end of a lesson names the nodes that stay down")

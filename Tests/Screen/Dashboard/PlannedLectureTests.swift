@@ -7,6 +7,8 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
+@testable import Views
 
 /// The lessons of `raft-tui lecture`, played on simulated nodes.
 struct PlannedLectureTests {
@@ -29,7 +31,7 @@ struct PlannedLectureTests {
             for place in places { #expect(2 * places.count { $0 == place } <= places.count, "\(place) in \(places)") }
         }
         let sentences = plan.flatMap(\.slides).map { $0.text.lowercased() }
-        #expect(sentences.count { $0.contains(Model.moral.lowercased()) } == 2)
+        #expect(sentences.count { $0.contains(SummaryPage.moral.lowercased()) } == 2)
     }
 
     @Test("the commands in a step's notes work at that step", arguments: Lesson.all)
@@ -40,7 +42,7 @@ struct PlannedLectureTests {
             }
             guard lines.contains(where: { !$0.hasPrefix("raft-tui ") }) else { continue }
             var played = try PlayedLesson(lesson, rows: 24, columns: 80)
-            while played.model.lecture?.slides.count ?? 0 < note.step {
+            while played.model.run.lecture?.slides.count ?? 0 < note.step {
                 guard played.next() != nil else { throw CommandError("no step \(note.step)") }
             }
             for line in lines where !line.hasPrefix("raft-tui ") {
@@ -62,14 +64,16 @@ struct PlannedLectureTests {
         var played = try PlayedLesson(lesson, rows: 24, columns: 80, seed: UInt64(number), choices: choices)
         var counts: [Promises.Count] = []
         while let slide = played.next() {
-            guard case .sentence = slide, let count = played.model.lecture?.promises?.count(at: .max) else { continue }
+            guard case .sentence = slide, let count = played.model.run.lecture?.promises?.count(at: .max) else {
+                continue
+            }
             #expect(count.promised == played.model.present.acknowledgedWrites)
             counts.append(count)
         }
         try #require(counts.count == 5)
         #expect(counts[0].promised < counts[1].promised && counts[1].promised < counts[2].promised)
         #expect(counts.map { $0.lost > 0 } == [false, false, false, last != 2, false])
-        #expect(played.model.audit.findings.isEmpty && played.refusals.isEmpty, "\(played.refusals)")
+        #expect(played.model.run.audit.findings.isEmpty && played.refusals.isEmpty, "\(played.refusals)")
     }
 
     @Test("the first screen has no word that the class hasn't heard, and a promised write stays in sight as committed")

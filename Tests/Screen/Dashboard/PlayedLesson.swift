@@ -7,6 +7,7 @@ import RaftSimulator
 import Script
 
 @testable import Dashboard
+@testable import Moment
 
 /// A lesson on simulated nodes, with the dashboard as its audience sees it.
 struct PlayedLesson {
@@ -21,7 +22,7 @@ struct PlayedLesson {
             .init(nodes: script.nodes ?? 5, seed: seed, latency: .milliseconds(10) ... .milliseconds(30)))
         player = Player(script, performance: Performance(pace: Performance.defaultPace))
         player.performance?.choices = choices
-        model = Model(size: Size(rows: rows, columns: columns), isASCII: false, speed: Performance.defaultPace)
+        model = Model(Setup(size: Size(rows: rows, columns: columns), speed: Performance.defaultPace))
         _ = model.update(.presenting(script, name: lesson.name, step: 1))
     }
 

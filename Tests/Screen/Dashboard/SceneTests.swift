@@ -8,6 +8,7 @@ import Testing
 import WebPicture
 
 @testable import Dashboard
+@testable import Moment
 
 /// The scene that browsers paint, and the clicks in it.
 struct SceneTests {
@@ -25,38 +26,41 @@ struct SceneTests {
         var stage = Stage.scene(rows: 24, columns: 80)
         stage.write(20...20, to: "\"<\\\n")
         stage.type("b" + key)
-        let parts = try JSONSerialization.jsonObject(with: Data(text(of: stage.model.scene).utf8)) as? [String: Any]
+        let parts =
+            try JSONSerialization.jsonObject(with: Data(text(of: stage.model.screen.scene).utf8)) as? [String: Any]
         #expect((parts?["network"] is NSNull) != key.isEmpty && (parts?["lens"] is NSNull) == key.isEmpty)
     }
 
     @Test("an open question's scene has no right choice, no sentence and no verdict on a side")
     func secrets() throws {
         var played = try question()
-        let open = text(of: played.model.scene)
+        let open = text(of: played.model.screen.scene)
         #expect(open.contains("only x = owl") && open.contains("3 of 5"))
-        #expect(!open.contains("\"isRight\":true") && !open.contains("majority") && played.model.scene.claims.isEmpty)
+        #expect(
+            !open.contains("\"isRight\":true") && !open.contains("majority") && played.model.screen.scene.claims.isEmpty
+        )
         _ = played.next()
-        #expect(played.model.scene.step?.choices.map(\.isRight) == [false, false, false, true])
+        #expect(played.model.screen.scene.step?.choices.map(\.isRight) == [false, false, false, true])
     }
 
     @Test("the audience's phones get the step and the nodes, but leave a vote's question to their own buttons")
     func audience() throws {
         var played = try PlayedLesson(try #require(Lesson(named: "split-brain")), rows: 24, columns: 80)
         _ = played.next()
-        let first = text(of: played.model.audienceScene)
+        let first = text(of: played.model.screen.audienceScene)
         for words in ["n1 leads, and x = cat", "★ LEADER", "x←cat"] { #expect(first.contains(words)) }
-        #expect(try question().model.audienceScene.step == nil)
+        #expect(try question().model.screen.audienceScene.step == nil)
     }
 
     @Test("a click on a choice guesses and asks for the answer, and a second click does nothing", arguments: [1, 4])
     func choice(number: Int) throws {
         var model = try question().model
         #expect(model.update(.pointed(.choice(number))) == [.turnPage])
-        var slides = try #require(model.lecture).slides.map(\.slide)
+        var slides = try #require(model.run.lecture).slides.map(\.slide)
         guard case .question(let question, _) = slides.removeLast() else { return #expect(Bool(false)) }
         slides.append(.question(question, isAnswered: true))
         _ = model.update(.progress(LectureProgress(slides: slides, work: nil, ending: nil)))
-        #expect(model.scene.step?.remark.hasPrefix(number == 4 ? "That is right" : "Not quite") == true)
+        #expect(model.screen.scene.step?.remark.hasPrefix(number == 4 ? "That is right" : "Not quite") == true)
         #expect(model.update(.pointed(.choice(2))).isEmpty)
     }
 
@@ -64,9 +68,9 @@ struct SceneTests {
     func unexplained() throws {
         var played = try PlayedLesson(try #require(Lesson(named: "basics")), rows: 24, columns: 80)
         var counts: [Int] = []
-        while played.next() != nil { counts.append(try #require(played.model.scene.step?.unexplained).count) }
+        while played.next() != nil { counts.append(try #require(played.model.screen.scene.step?.unexplained).count) }
         #expect(counts.prefix(9) == [6, 5, 4, 4, 3, 2, 1, 1, 0])
-        #expect(try question().model.scene.step?.unexplained == nil)
+        #expect(try question().model.screen.scene.step?.unexplained == nil)
     }
 
     @Test("a typed question plays its answer from its first step, and the lesson is kept for the way back")
@@ -75,10 +79,10 @@ struct SceneTests {
         for letter in "Fall votes" { _ = model.update(.key(.character(letter))) }
         #expect(model.view().text.contains("14  Does a candidate wait for all votes?"))
         #expect(model.update(.key(.enter)) == [.lesson("faq-14", step: 4)])
-        #expect(model.plan.origin?.name == "split-brain" && model.plan.origin?.step == 3)
+        #expect(model.classroom.plan.origin?.name == "split-brain" && model.classroom.plan.origin?.step == 3)
         let answer = try #require(Lesson(named: "faq-14")).script()
         _ = model.update(.presenting(answer, name: "faq-14", step: 4))
-        #expect(model.lessonStep?.number == 1 && model.lessonStep?.count == 4)
+        #expect(LessonStep(model.moment)?.number == 1 && LessonStep(model.moment)?.count == 4)
         model.endLecture()
         #expect(model.view().text.contains("n goes back to step 3 of split-brain"))
     }
@@ -88,16 +92,16 @@ struct SceneTests {
         var stage = Stage.scene(rows: 24, columns: 80)
         stage.write(11...30, every: .seconds(1))
         stage.update(.pointed(.moment(Ruler.places / 2)))
-        #expect(stage.model.past != nil && stage.model.scene.rate == 0)
-        #expect((Ruler.places / 4...Ruler.places / 2).contains(stage.model.ruler?.place ?? 0))
+        #expect(stage.model.run.past != nil && stage.model.screen.scene.rate == 0)
+        #expect((Ruler.places / 4...Ruler.places / 2).contains(stage.model.screen.ruler?.place ?? 0))
         stage.update(.pointed(.moment(Ruler.places - 1)))
-        #expect(stage.model.past == nil)
+        #expect(stage.model.run.past == nil)
     }
 
     @Test("a link offers the cuts that it lacks, and a cut link offers to heal")
     func links() {
         var stage = Stage(3)
-        func lines() -> [String?] { stage.model.buttons(forLinkOf: NodeID(1), and: NodeID(2)).map(\.line) }
+        func lines() -> [String?] { stage.model.moment.buttons(forLinkOf: NodeID(1), and: NodeID(2)).map(\.line) }
         #expect(lines() == ["cut 1-2", "cut 1>2", "cut 2>1"])
         stage.emit(.link(1, 2, isCut: true))
         #expect(lines() == ["heal 1-2", "cut 1-2"])

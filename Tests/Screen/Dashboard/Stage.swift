@@ -12,6 +12,8 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
+@testable import Views
 
 /// A dashboard over nodes that the test drives, so that its screen is always the same. It starts with the details.
 struct Stage {
@@ -27,11 +29,13 @@ struct Stage {
     ) {
         _ = setlocale(LC_CTYPE, "C.UTF-8")
         bench = NodeBench(nodes, settings: settings)
-        model = Model(
-            size: Size(rows: rows, columns: columns), isASCII: isASCII, history: ["set old 1", "get old"], speed: 0.1,
-            slowsTo: slowsTo, limits: canBranch ? limits : limits.merging([.goingBack: "it can't go back"]) { $1 },
-            frameBytes: { $0.frame(number: $1) })
-        model.display.showsDetails = showsDetails
+        model = Model(Setup(size: Size(rows: rows, columns: columns), speed: 0.1))
+        model.setup.isASCII = isASCII
+        model.setup.history = ["set old 1", "get old"]
+        model.setup.slowsTo = slowsTo
+        model.setup.limits = canBranch ? limits : limits.merging([.goingBack: "it can't go back"]) { $1 }
+        model.setup.frameBytes = { $0.frame(number: $1) }
+        model.setup.display.showsDetails = showsDetails
         emitNewEvents()
     }
 
@@ -75,17 +79,17 @@ struct Stage {
     mutating func update(_ message: DashboardMessage) { effects = model.update(message) }
 
     /// Shows the moment after the event at this index of the timeline.
-    mutating func showMoment(after index: Int) { model.showMoment(after: index) }
+    mutating func showMoment(after index: Int) { model.run.showMoment(after: index) }
 
     mutating func resize(rows: Int, columns: Int) { update(.resized(Size(rows: rows, columns: columns))) }
 
     var screen: String { model.view().text }
 
     /// The subject of the open page; `nil` if no page is open.
-    var page: Page.Subject? { if case .page(let page) = model.mode { page.subject } else { nil } }
+    var page: Page? { model.overlays.top?.traits.page }
 
     /// The lesson's sentence or question on the screen.
-    var slide: Slide? { model.lecture?.slide }
+    var slide: Slide? { model.run.lecture?.slide }
 
     /// Passes the nodes' new events to the dashboard.
     private mutating func emitNewEvents() {

@@ -8,6 +8,8 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
+@testable import Views
 
 /// Colour is never the only sign: everything also differs in its text or its style.
 struct ThemeTests {
@@ -27,7 +29,7 @@ struct ThemeTests {
     private func roles(_ stage: Stage) -> [[Look]] {
         var stage = stage
         stage.type("+")
-        return stage.model.clusterState.nodes.indices.map { looks(stage, row: 3 + $0, columns: 5..<17) }
+        return stage.model.run.clusterState.nodes.indices.map { looks(stage, row: 3 + $0, columns: 5..<17) }
     }
 
     @Test("without colours every role looks different")
@@ -89,19 +91,19 @@ struct ThemeTests {
     @Test("T switches through the themes, also on pages, and a lesson keeps the chosen one")
     func key() {
         var stage = Stage.scene(rows: 24, columns: 80)
-        #expect(stage.model.display.theme == .dark)
+        #expect(stage.model.setup.display.theme == .dark)
         #expect(stage.type("T") == [])
-        #expect(stage.model.display.theme == .light)
+        #expect(stage.model.setup.display.theme == .light)
         #expect(stage.screen.contains("colours: light (T: contrast)"))
         stage.type("oT")
-        #expect(stage.model.display.theme == .contrast)
+        #expect(stage.model.setup.display.theme == .contrast)
         #expect(stage.page == .options, "the page stays open")
         stage.press(.escape)
         stage.type(":T")
-        #expect(stage.model.display.theme == .contrast, "in a line it is a letter")
+        #expect(stage.model.setup.display.theme == .contrast, "in a line it is a letter")
         stage.update(.presenting(Script([]), name: "test", step: 1))
-        #expect(stage.model.display.theme == .contrast)
+        #expect(stage.model.setup.display.theme == .contrast)
         stage.type("TT")
-        #expect(stage.model.display.theme == .dark)
+        #expect(stage.model.setup.display.theme == .dark)
     }
 }

@@ -5,6 +5,7 @@ import RaftEvents
 import Testing
 
 @testable import Dashboard
+@testable import Moment
 
 struct TouchTests {
     private var phone: Stage { View.picture.stage(rows: 40, columns: 44) }
@@ -21,7 +22,7 @@ struct TouchTests {
     func node() throws {
         var stage = phone
         #expect(stage.press(try tap(on: "n2 follower", in: stage, below: 1)).isEmpty)
-        #expect(stage.model.viewport.selected == NodeID(2))
+        #expect(stage.model.run.viewport.selected == NodeID(2))
     }
 
     @Test("a tap on the mark of a cut link heals that link", arguments: 1...4)
@@ -53,21 +54,10 @@ struct TouchTests {
 
     @Test("a screen reader gets the picture in words")
     func spokenPicture() {
-        let lines = phone.model.spokenLines(of: phone.model.view())
+        let lines = phone.model.screen.spokenLines(of: phone.model.view())
         #expect(
             lines.contains("The link from n1 to n2 is cut.") && lines.contains { $0.hasPrefix("n3 ★ LEADER, term 2") })
         #expect(lines.contains { $0.hasPrefix("Log of n3:") && $0.contains("10: x←5 of term 2.") })
-    }
-
-    @Test("every key has a button, and every button presses keys that exist", arguments: View.allCases)
-    func buttons(view: View) {
-        let model = view.stage(rows: 40, columns: 44).model
-        let buttons = model.buttons + model.allButtons.flatMap(\.buttons)
-        let keys = buttons.flatMap(\.keys).map { Key(named: $0) }
-        #expect(!keys.contains(nil))
-        for binding in KeyBinding.groups.flatMap(\.bindings) {
-            #expect(binding.keys.contains { keys.contains($0) }, "\(binding.keys)")
-        }
     }
 
     @Test("Ctrl-L redraws every view, and changes nothing", arguments: View.allCases)
@@ -82,15 +72,15 @@ struct TouchTests {
     func completion() throws {
         var stage = phone
         stage.type(":iso")
-        let button = try #require(stage.model.buttons.first { $0.effect == "isolate" })
-        for name in button.keys { stage.press(try #require(Key(named: name))) }
-        #expect(stage.model.typedLine?.text == "isolate ")
+        let button = try #require(stage.model.screen.buttons.first { $0.effect == "isolate" })
+        stage.update(.action(try #require(button.action)))
+        #expect(stage.model.screen.typedLine?.text == "isolate ")
     }
 
     @Test("a screen reader gets one pane after the other, without frames")
     func speech() {
         let model = Stage.scene(rows: 24, columns: 80).model
-        let lines = model.spokenLines(of: model.view())
+        let lines = model.screen.spokenLines(of: model.view())
         #expect(lines.contains("Nodes") && lines.contains { $0.hasPrefix("n3 ★ LEADER") })
         #expect(!lines.joined().contains("│"))
     }

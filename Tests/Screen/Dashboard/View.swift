@@ -7,6 +7,7 @@ import RaftReplica
 import Script
 
 @testable import Dashboard
+@testable import Moment
 
 /// The views of the dashboard: the picture, the panes, and everything that opens over them.
 enum View: String, CaseIterable {

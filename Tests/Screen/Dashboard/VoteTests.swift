@@ -5,6 +5,7 @@ import Script
 import Testing
 
 @testable import Dashboard
+@testable import Moment
 
 /// Votes on a lesson's questions, and the summary at the end of a lecture.
 struct VoteTests {
@@ -28,7 +29,7 @@ struct VoteTests {
     }
 
     @Test("the lecturer counts a show of hands where phones can't come in")
-    func hands() {
+    func hands() throws {
         var stage = lecture.stage()
         #expect(stage.type(":hands 3 9 1\n") == [.screen(.remember("hands 3 9 1"))])
         #expect(stage.screen.contains("works while a lesson shows a question"))
@@ -45,7 +46,8 @@ struct VoteTests {
         stage.press(.pageUp)
         #expect(stage.screen.contains("████████████ 9"))
         stage.type(":hands 0 5 0\n")
-        #expect(stage.screen.contains("████████████ 5") && stage.model.summaryPage.contains("n2 (5 votes)"))
+        #expect(stage.screen.contains("████████████ 5"))
+        #expect(try SummaryFile(stage.model.moment).html().contains("n2 (5 votes)"))
     }
 
     @Test("the summary tells what has happened in the lessons, and what the audience voted")
@@ -63,8 +65,8 @@ struct VoteTests {
         #expect(
             stage.slide == .question(LectureTests.question, isAnswered: true),
             "a remote leaves the summary with Page Up")
-        let page = stage.model.summaryPage
-        #expect(page.hasPrefix(Model.summaryMark))
+        let page = try SummaryFile(stage.model.moment).html()
+        #expect(page.hasPrefix(SummaryFile.mark))
         #expect(page.contains("<li class=\"right\">n2 (9 votes)"))
         #expect(page.contains("&lt;b&gt;") && !page.contains("<b>"), "a user's text stays text")
         // The sentence, the question and its answer are two steps.

@@ -1,4 +1,3 @@
-import Shell
 import Audience
 import Canvas
 import ClusterControl
@@ -6,11 +5,14 @@ import Dashboard
 import Essentials
 import HTTP
 import KeyValue
+import Moment
 import Phones
 import Platform
 import RaftCore
 import RaftEvents
 import Script
+import Shell
+import Views
 import WebPicture
 
 /// The audience's web page, served while the dashboard runs. It shows the lecturer's screen, and collects votes and
@@ -106,11 +108,11 @@ final class AudienceHost {
     func takeKeys() -> [Key] { audience.takePresses().map { $0 ? .pageDown : .pageUp } }
 
     /// Updates the question on the page, and the nodes that the audience may use.
-    func follow(_ model: Model) {
+    func follow(_ moment: Moment) {
         audience.followSeats()
-        let poll = model.latestPoll
-        let nodes = model.isFreePlay && status.canPlay ? model.present.nodes.map { Int($0.id.rawValue) } : []
-        let now = "\(poll?.question.sentence ?? "") \(poll?.isAnswered ?? false) \(nodes) \(model.isOwnClusterOffered)"
+        let poll = moment.latestPoll
+        let nodes = moment.lecture == nil && status.canPlay ? moment.run.present.nodes.map { Int($0.id.rawValue) } : []
+        let now = "\(poll?.question.sentence ?? "") \(poll?.isAnswered ?? false) \(nodes) \(moment.isOwnClusterOffered)"
         guard now != question else { return }
         question = now
         audience.update { room in
@@ -118,19 +120,19 @@ final class AudienceHost {
             // The command that the audience has chosen is no right answer.
             if let poll, poll.isAnswered { room.reveal(poll.question.commands.isEmpty ? poll.question.answer : nil) }
             (room.play.nodes, room.play.isAllowed) = (nodes, !nodes.isEmpty)
-            room.play.ownCluster = model.isOwnClusterOffered ? audience.ownCluster?.offer : nil
+            room.play.ownCluster = moment.isOwnClusterOffered ? audience.ownCluster?.offer : nil
         }
         if case .election(let isSplit)? = poll?.question.kind { audience.beginElection(isSplit: isSplit) }
     }
 
     /// Shows the lecturer's screen on the page.
-    func show(_ canvas: Canvas, of model: Model) {
+    func show(_ canvas: Canvas, of screen: Screen) {
         guard audience.hasReaders else { return }
-        let scene = model.audienceScene
+        let scene = screen.audienceScene
         audience.show(
             screen: canvas, stage: { Dictionary(uniqueKeysWithValues: scene.parts.map { ($0.name, $0.json.text) }) },
-            caption: model.caption)
-        let own = model.presenterView
+            caption: screen.lecture?.slide?.text ?? "")
+        let own = PresenterView(screen.moment)
         var view = LecternView()
         (view.heading, view.sentence, view.next) = (own.heading, own.sentence, own.next)
         (view.notes, view.choices) = (own.notes, own.choices)

@@ -67,7 +67,8 @@ final class PlainInterface: UserInterface {
             Console.print(plain.begin(script, named: name))
         case .progress(let progress): Console.print(plain.apply(progress))
         case .newCluster: plain.restart()
-        case .key, .pointed, .typed, .silence, .resized, .branched, .restarted, .phones, .audience, .planned: break
+        case .key, .action, .pointed, .typed, .silence, .resized, .branched, .restarted, .phones, .audience, .planned:
+            break
         }
         return []
     }

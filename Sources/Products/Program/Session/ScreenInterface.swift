@@ -1,14 +1,15 @@
-import Shell
 import Canvas
 import ClusterControl
 import Dashboard
 import EtcdCluster
+import Moment
 import Phones
 import Platform
 import RaftAudit
 import RaftEvents
 import RaftTransport
 import Script
+import Shell
 import Terminal
 
 /// The dashboard: passes keys and events to the model, and shows the canvases that it draws.
@@ -44,20 +45,24 @@ final class ScreenInterface: UserInterface {
         terminal = try Terminal(theme: display.theme)
         display.mouse = terminal.hasMouse ? .on : .none
         display.background = terminal.background
-        let isASCII = options.screen.ascii || asciiReason != nil
         if !options.screen.ascii { display.asciiReason = asciiReason }
-        model = Model(
-            size: terminal.size, isASCII: isASCII, history: history.lines, speed: options.speed,
-            slowsTo: options.slowsTo, isReplay: cluster is Replay, limits: cluster.limits, display: display,
-            frameBytes: { $0.frame(number: $1) })
-        model.hasAutomaticPace = options.hasAutomaticPace
-        model.sizeLimit = options.dataDirectory.map(ClusterRequest.sizeLimit)
+        var setup = Setup(size: terminal.size, speed: options.speed)
+        setup.isASCII = options.screen.ascii || asciiReason != nil
+        setup.display = display
+        setup.history = history.lines
+        setup.isReplay = cluster is Replay
+        setup.limits = cluster.limits
+        setup.sizeLimit = options.dataDirectory.map(ClusterRequest.sizeLimit)
+        setup.frameBytes = { $0.frame(number: $1) }
+        setup.slowsTo = options.slowsTo
+        setup.hasAutomaticPace = options.hasAutomaticPace
+        model = Model(setup)
     }
 
     var auditedState: AuditedState { model.auditedState }
-    var clusterState: ClusterState { model.clusterState }
-    var transcript: Transcript { model.chronicle.transcript }
-    var pace: Double? { model.speed }
+    var clusterState: ClusterState { model.run.clusterState }
+    var transcript: Transcript { model.run.chronicle.transcript }
+    var pace: Double? { model.setup.speed }
 
     func close() {
         terminal.close()
@@ -89,7 +94,7 @@ final class ScreenInterface: UserInterface {
     var descriptors: [Int32] { terminal.descriptors + (audience?.descriptors ?? []) }
 
     var delay: Int64? {
-        let drawing = isStale || model.isMoving ? max(0, nextDrawing - RealTime.now) : nil
+        let drawing = isStale || model.moment.isMoving ? max(0, nextDrawing - RealTime.now) : nil
         let keys = model.keyDeadline.map { max(0, $0 - RealTime.now) }
         let subtitle = model.paceDeadline.map { max(0, $0 - RealTime.now) }
         return [drawing, keys, subtitle, terminal.delay, audience?.delay].compactMap { $0 }.min()
@@ -114,8 +119,8 @@ final class ScreenInterface: UserInterface {
         var keys: [DashboardMessage] = terminal.takeKeys().map { .typed($0, at: now) }
         if keys.isEmpty, let deadline = model.keyDeadline, now >= deadline { keys.append(.silence) }
         keys += audience?.takeKeys().map { .key($0) } ?? []
-        if terminal.background != model.display.background {
-            model.display.background = terminal.background
+        if terminal.background != model.setup.display.background {
+            model.setup.display.background = terminal.background
             isStale = true
             nextDrawing = 0
         }
@@ -132,7 +137,7 @@ final class ScreenInterface: UserInterface {
     /// Updates the question on the audience's web page, and runs the audience's client calls. Returns the page's state
     /// if it has changed.
     private func updateAudience(of cluster: any Cluster) -> AudienceStatus? {
-        audience?.follow(model)
+        audience?.follow(model.moment)
         audience?.perform(on: cluster, given: model.present)
         return audience?.takeStatus()
     }
@@ -140,16 +145,16 @@ final class ScreenInterface: UserInterface {
     // MARK: - Drawing
 
     func show() {
-        guard isStale || model.isMoving, RealTime.now >= nextDrawing else { return }
+        guard isStale || model.moment.isMoving, RealTime.now >= nextDrawing else { return }
         model.animate(at: RealTime.now)
         let canvas = model.view()
-        terminal.theme = model.display.theme
-        terminal.reportsMouse = model.display.mouse == .on
+        terminal.theme = model.setup.display.theme
+        terminal.reportsMouse = model.setup.display.mouse == .on
         terminal.draw(canvas)
-        audience?.show(canvas, of: model)
+        audience?.show(canvas, of: model.screen)
         nextDrawing = RealTime.now + ScreenInterface.frame
         isStale = false
-        do { try recorder?.record(canvas, model.display.theme) } catch {
+        do { try recorder?.record(canvas, model.setup.display.theme) } catch {
             (recorder, writeError) = (nil, error as? WriteError)
             show(.refused("recording stopped: \(error)"))
         }
@@ -186,18 +191,18 @@ final class ScreenInterface: UserInterface {
     }
 
     private func saveScreen(to path: String) throws {
-        let canvas = model.screenshot
+        let canvas = model.screen.screenshot
         let isPicture = path.hasSuffix(".svg")
         try Files.requireReplaceable(
             path, beginningWith: isPicture ? Canvas.svgMark : nil, "a picture that screenshot made")
-        try Files.write(isPicture ? canvas.svg(model.display.theme) : canvas.text, to: path)
+        try Files.write(isPicture ? canvas.svg(model.setup.display.theme) : canvas.text, to: path)
         show(.done("screenshot saved to \(path)"))
     }
 
     private func saveSummary(to path: String) throws {
-        guard model.hasSummary else { throw Failure("no lesson was presented yet: s lists them") }
-        try Files.requireReplaceable(path, beginningWith: Model.summaryMark, "a page that summary made")
-        try Files.write(model.summaryPage, to: path)
+        let html = try SummaryFile(model.moment).html()
+        try Files.requireReplaceable(path, beginningWith: SummaryFile.mark, "a page that summary made")
+        try Files.write(html, to: path)
         show(.done("summary saved to \(path)"))
     }
 
@@ -205,7 +210,7 @@ final class ScreenInterface: UserInterface {
     private func record(to path: String?) throws {
         let former = recorder
         if let path {
-            recorder = try Recorder(path: path, size: model.size)
+            recorder = try Recorder(path: path, size: model.setup.size)
             try former?.close()
             let ended = former.map { "recording saved to \($0.path); " } ?? ""
             show(.done("\(ended)recording to \(path): record off stops it"))

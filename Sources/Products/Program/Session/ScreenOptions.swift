@@ -1,8 +1,9 @@
-import Shell
 import ArgumentParser
 import Canvas
 import Dashboard
+import Moment
 import Platform
+import Shell
 import Terminal
 
 /// The options of all commands that open the dashboard.

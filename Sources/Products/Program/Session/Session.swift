@@ -1,10 +1,10 @@
-import Shell
 import ArgumentParser
 import Canvas
 import ClusterControl
 import Conductor
 import Dashboard
 import LiveCluster
+import Moment
 import Phones
 import Platform
 import ProgramCluster
@@ -12,6 +12,7 @@ import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
+import Shell
 import Terminal
 
 /// A cluster with its user: passes events and input to the user interface, and carries out the user's commands.
@@ -124,7 +125,7 @@ final class Session {
             cluster.start()
         }
         if let file = options.screen.record { carryOut(.screen(.record(file))) }
-        if options.opensAudience { update(.key(.character("A"))) }
+        if options.opensAudience { update(.action("audience")) }
         if wantsPhones, lesson == nil || lesson == Lesson.onPhones.name { carryOut(.openSeats) }
     }
 

@@ -46,7 +46,7 @@ addEventListener('popstate', () => {
   } else if (link === currentLink || isAnythingOpen() && withoutStep(link) === withoutStep(currentLink)) {
     if (openDialog()) openDialog().close()
     else if (!$('actions').hidden) closeActions()
-    else if (state.isOpen) press('Esc')
+    else if (state.isOpen) trigger('close')
   } else {
     currentLink = link
     openLink(link)

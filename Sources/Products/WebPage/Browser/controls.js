@@ -4,11 +4,11 @@
 const controls = {}
 const capitalized = text => text[0].toUpperCase() + text.slice(1)
 
-function pressButton({ keys, line }) {
+function pressButton({ action, line }) {
   // A phone opens its keyboard only within the tap itself.
-  if (!state.typed && [':', '/'].includes(keys[0])) Object.assign($('field'), { hidden: false, value: '' }).focus()
+  if (!state.typed && ['command', 'filter'].includes(action)) Object.assign($('field'), { hidden: false, value: '' }).focus()
   if (line) engine.send('command', line)
-  else press(...keys)
+  else if (action) trigger(action)
 }
 
 /** Changes a button in its place, so that it keeps the focus and a finger that is on it. A disabled one would lose the focus. */
@@ -135,8 +135,8 @@ const sceneActions = {
     endWelcome()
     if (!state.isOpen) showActions(`The link ${one}–${other}`, await engine.ask(`actions ${numberOf(one)} ${numberOf(other)}`), placeOf(event))
   },
-  wall(event) {
-    if (!state.isOpen) showActions('The partition', [{ name: 'H', effect: 'heal', keys: ['H'], isEnabled: true, isPrimary: false }], placeOf(event))
+  async wall(event) {
+    if (!state.isOpen) showActions('The partition', await engine.ask('wallActions'), placeOf(event))
   },
   choice: number => engine.send(`choice ${number}`),
   event: index => engine.send(`event ${index}`),

@@ -56,8 +56,8 @@ $('more').onclick = async () => {
   showDialog('menu')
 }
 $('showLink').before(
-  menuButton({ name: ':', effect: 'Type a command, such as set x 1.', keys: [':'] }),
-  menuButton({ name: '?', effect: 'Show the help: signs, keys and commands.', keys: ['?'] }))
+  menuButton({ name: ':', effect: 'Type a command, such as set x 1.', action: 'command' }),
+  menuButton({ name: '?', effect: 'Show the help: signs, keys and commands.', action: 'help' }))
 
 // Links
 

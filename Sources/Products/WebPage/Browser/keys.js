@@ -10,13 +10,13 @@ const showsCells = () => !$('grid').hidden
 /** In a frame, taking the focus must not scroll the page around it. */
 const focusScreen = () => $('screen').focus({ preventScroll: true })
 
-/** Sends keys: those of a button as 'key', and those of a keyboard as 'typed', because their timing matters. */
-function sendKeys(request, keys) {
+/** Sends a button's 'action', a swipe's 'key', or a key that was 'typed', whose timing matters. */
+function sendInput(request, name) {
   if (hasSelection() && document.activeElement !== $('field')) getSelection().removeAllRanges()
-  if (keys.includes('Enter')) engine.send('date', new Date().toISOString())
-  for (const key of keys) engine.send(request, key)
+  if (['Enter', 'accept'].includes(name)) engine.send('date', new Date().toISOString())
+  engine.send(request, name)
 }
-const press = (...keys) => sendKeys('key', keys)
+const trigger = action => sendInput('action', action)
 
 /** Returns the dashboard's name for a key; nothing if the key belongs to the browser, such as Ctrl-C or Alt-Left. */
 function nameOf(event) {
@@ -60,7 +60,7 @@ addEventListener('keydown', event => {
   endWelcome()
   // These keys may close the field. The next key can come before the dashboard's answer, and must not be lost there.
   if (event.target !== $('field') || !fingers.matches && ['Enter', 'Esc'].includes(name)) focusScreen()
-  sendKeys('typed', [name])
+  sendInput('typed', name)
 })
 
 addEventListener('paste', event => {

@@ -21,7 +21,7 @@ const pathLessons = () => controls.lessons.filter(lesson => lesson.isOnPath)
 
 /** Starts the first lesson. A student who has finished some sees the list, where the next one is chosen. */
 function learn() {
-  if (controls.lessons.some(lesson => lesson.isFinished)) press('s')
+  if (controls.lessons.some(lesson => lesson.isFinished)) trigger('lessons')
   else engine.send('lesson', controls.lessons[0].name)
 }
 
@@ -65,7 +65,7 @@ function lessonList(lessons, chosenLesson) {
 
 function showQuestions() {
   engine.send('close')
-  press('F')
+  trigger('questions')
 }
 $('showQuestions').onclick = showQuestions
 
@@ -78,5 +78,5 @@ function showPlace() {
 $('showLessons').onclick = () => {
   const wasOpen = controls.chosenLesson !== null
   engine.send('close')
-  if (!wasOpen) press('s')
+  if (!wasOpen) trigger('lessons')
 }

@@ -27,7 +27,7 @@ $('screen').onpointerup = event => {
   const across = event.clientX - stroke.start.clientX, down = event.clientY - stroke.start.clientY
   const isSwipe = event.pointerType !== 'mouse' && Math.abs(across) > Math.max(swipeMin, Math.abs(down))
   if (showsCells() && Math.hypot(across, down) < tapMax) engine.send(`tap ${cellAt(event)}`)
-  else if (isSwipe && (showsCells() || state.isLesson)) press(across < 0 ? 'Page Down' : 'Page Up')
+  else if (isSwipe && (showsCells() || state.isLesson)) sendInput('key', across < 0 ? 'Page Down' : 'Page Up')
   stroke = null
 }
 $('screen').addEventListener('wheel', event => {

@@ -1,3 +1,4 @@
+import Moment
 import RaftEvents
 import Script
 
@@ -9,15 +10,15 @@ package struct LessonStep: Hashable, Sendable {
     /// The step's number, counted from 1, and the number of all steps. A saved session has none.
     package let number: Int
     package let count: Int
-    package var text = ""
+    package var text: String = ""
     /// The choices of a question; empty for a sentence.
     package var choices: [Choice] = []
     /// True while a click on a choice answers the question.
-    package var takesGuess = false
+    package var takesGuess: Bool = false
     /// The verdict on a guess, the script's progress, or a hint on how to continue.
-    package var remark = ""
+    package var remark: String = ""
     /// True if the lesson has stopped early.
-    package var isTrouble = false
+    package var isTrouble: Bool = false
     /// The parts of the picture that the first lesson hasn't explained yet; `nil` in other lessons.
     package var unexplained: [String]?
 
@@ -30,42 +31,40 @@ package struct LessonStep: Hashable, Sendable {
         package let isRight: Bool
         package let isGuess: Bool
     }
-}
 
-extension Model {
-    var lessonStep: LessonStep? {
-        guard let lecture else { return nil }
-        let (number, count) = lecture.place
-        var step = LessonStep(
-            name: lecture.name, title: lecture.title, number: number, count: count)
-        if lecture.name == Lesson.path[0] { step.unexplained = LessonStep.parts.filter { !lecture.hasSaid($0) } }
+    /// Returns `nil` without a lesson.
+    init?(_ moment: Moment) {
+        guard let lecture = moment.lecture else { return nil }
+        (name, title) = (lecture.name, lecture.title)
+        (number, count) = lecture.place
+        if lecture.name == Lesson.path[0] { unexplained = LessonStep.parts.filter { !lecture.hasSaid($0) } }
         if lecture.isRestoring {
-            step.remark = "Preparing step \(number) on a fresh cluster …"
+            remark = "Preparing step \(number) on a fresh cluster …"
         } else if lecture.isAtLatest, let ending = lecture.ending {
-            step.text = ending.text
-            step.isTrouble = ending.isTrouble
-            let next = lecture.isSilent || lecture.isAnswer || ending.isTrouble ? nil : plan.part(after: lecture.name)
-            step.remark = next.map { "The next lesson is \"\($0.title)\"." } ?? ""
+            text = ending.text
+            isTrouble = ending.isTrouble
+            let next =
+                lecture.isSilent || lecture.isAnswer || ending.isTrouble ? nil : moment.plan.part(after: lecture.name)
+            remark = next.map { "The next lesson is \"\($0.title)\"." } ?? ""
         } else {
-            step.text = lecture.slide?.text ?? ""
-            step.remark = remark(on: lecture)
+            text = lecture.slide?.text ?? ""
+            remark = LessonStep.remark(on: lecture, at: moment)
             if case .question(let question, let isAnswered)? = lecture.slide {
-                step.choices = question.choices.enumerated().map { index, text in
-                    LessonStep.Choice(
+                choices = question.choices.enumerated().map { index, text in
+                    Choice(
                         text: text, isRight: isAnswered && question.answer == index + 1,
                         isGuess: lecture.isAtLatest && lecture.guess == index + 1)
                 }
-                step.takesGuess = !isAnswered && lecture.isAtLatest && lecture.isPresenting && past == nil
+                takesGuess = !isAnswered && lecture.isAtLatest && lecture.isPresenting && !moment.isPast
             }
         }
-        return step
     }
 
-    private func remark(on lecture: Lecture) -> String {
+    private static func remark(on lecture: Lecture, at moment: Moment) -> String {
         guard lecture.isAtLatest else { return "" }
-        if past != nil { return "The picture shows an earlier moment. Next returns to this step." }
+        if moment.isPast { return "The picture shows an earlier moment. Next returns to this step." }
         if lecture.isDisturbed { return "You changed the cluster. The lesson continues on a fresh one." }
-        if lecture.isWorking { return present.rate == 0 ? "The clock is frozen." : "Watch the cluster …" }
+        if lecture.isWorking { return moment.isFrozen ? "The clock is frozen." : "Watch the cluster …" }
         guard case .question(let question, isAnswered: true)? = lecture.slide, question.isPrediction,
             let guess = lecture.guess
         else { return "" }

@@ -1,9 +1,11 @@
+import Moment
 import RaftCore
 import RaftEvents
+import Views
 
 /// The timeline that a browser's user drags: all events that are kept, divided into a fixed number of places.
 package struct Ruler: Hashable, Sendable {
-    package static let places = 200
+    package static let places: Int = 200
 
     /// The terms in ascending order, each with its first place.
     package let bands: [Band]
@@ -24,19 +26,19 @@ package struct Ruler: Hashable, Sendable {
     }
 }
 
-extension Model {
+extension Screen {
     /// `nil` before the first event, and beside a node's own view.
     package var ruler: Ruler? {
-        guard lens?.hidesCluster != true, let first = chronicle.timeline.first?.at else { return nil }
-        let axis = TimeAxis(from: first, to: presentNow, columns: Ruler.places)
+        guard moment.lens?.hidesCluster != true, let first = moment.run.chronicle.timeline.first?.at else { return nil }
+        let axis = TimeAxis(from: first, to: moment.run.presentNow, columns: Ruler.places)
         var bands: [Ruler.Band] = []
-        for band in chronicle.bar.bands {
+        for band in moment.run.chronicle.bar.bands {
             let place = axis.column(of: band.at)
             if bands.last?.place == place { bands.removeLast() }
             bands.append(Ruler.Band(place: place, term: band.term))
         }
-        var kinds = [TimelineBar.Kind?](repeating: nil, count: Ruler.places)
-        for mark in chronicle.bar.marks where mark.at >= first && mark.kind != .election {
+        var kinds = [TimelineMarks.Kind?](repeating: nil, count: Ruler.places)
+        for mark in moment.run.chronicle.bar.marks where mark.at >= first && mark.kind != .election {
             let place = axis.column(of: mark.at)
             kinds[place] = max(kinds[place] ?? mark.kind, mark.kind)
         }
@@ -45,6 +47,7 @@ extension Model {
                 Ruler.Mark(place: place, sign: symbols.sign(of: $0).0, isFault: $0 == .fault || $0 == .violation)
             }
         }
-        return Ruler(bands: bands, marks: marks, place: past == nil ? Ruler.places - 1 : axis.column(of: now))
+        return Ruler(
+            bands: bands, marks: marks, place: !moment.isPast ? Ruler.places - 1 : axis.column(of: moment.run.now))
     }
 }

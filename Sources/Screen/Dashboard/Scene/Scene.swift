@@ -1,7 +1,8 @@
+import Moment
 import Picture
 import RaftCore
-import RaftEvents
 import Script
+import Views
 
 /// The moment on the screen, for a browser: the picture or another view, and the lesson's step. It has no cells, and
 /// nothing that gives away the answer to an open question.
@@ -32,26 +33,18 @@ package struct Scene: Sendable {
     }
 }
 
-extension Model {
-    /// True while the screen shows the panes or a page, which only the terminal's cells can draw.
-    package var needsCells: Bool {
-        switch mode {
-        case .actions, .help, .page, .filter: true
-        case .lessons, .questions: false
-        case .watching, .prompt, .link, .partition, .size: pageBehind != nil || display.showsDetails && lens == nil
-        }
-    }
-
+extension Screen {
     package var scene: Scene {
         let content = sceneContent
         var claims: [Picture.Claim] = []
-        if case .picture(let picture) = content, display.hasSentence, lecture?.isBeforeQuestion != true {
+        if case .picture(let picture) = content, moment.display.hasSentence, lecture?.isBeforeQuestion != true {
             claims = Array(picture.claims.prefix(Picture.Claim.shownMax))
         }
         return Scene(
-            content: content, step: lessonStep, claims: claims, alarms: statusAlarms, note: promiseLine ?? loadNote,
-            isNoteAlarming: lecture?.promises?.count(at: past?.index ?? .max).lost ?? 0 > 0,
-            selected: viewport.selected, rate: past != nil || display.isWriting ? 0 : actualRate)
+            content: content, step: LessonStep(moment), claims: claims, alarms: StatusLine(moment).statusAlarms,
+            note: moment.promiseLine ?? moment.loadNote,
+            isNoteAlarming: lecture?.promises?.count(at: moment.run.past?.index ?? .max).lost ?? 0 > 0,
+            selected: moment.selected, rate: moment.isPast || moment.display.isWriting ? 0 : moment.actualRate)
     }
 
     /// The scene for the audience's phones, without what concerns only the lecturer.
@@ -61,18 +54,18 @@ extension Model {
         scene.step?.remark = ""
         scene.step?.takesGuess = false
         // The audience's page shows the question itself, with buttons for the vote.
-        if poll != nil { scene.step = nil }
+        if moment.poll != nil { scene.step = nil }
         return scene
     }
 
     private var sceneContent: Scene.Content {
-        guard let lens else { return .picture(picture) }
+        guard let lens = moment.lens else { return .picture(moment.picture) }
         let content: Scene.Content? =
             switch lens {
-            case .time: timeDiagram.map { .time($0) }
-            case .view: viewpoint.map { .viewpoint($0) }
-            case .checks: shownChecks.map { .checks($0, age: age(of: $0), picture) }
+            case .time: moment.timeDiagram.map { .time($0) }
+            case .view: moment.viewpoint.map { .viewpoint($0) }
+            case .checks: moment.run.shownChecks.map { .checks($0, age: moment.age(of: $0), moment.picture) }
             }
-        return content ?? .lacking(lack(in: lens))
+        return content ?? .lacking(moment.lack(in: lens))
     }
 }

@@ -1,0 +1,51 @@
+import ClusterControl
+import Moment
+import RaftAudit
+import RaftEvents
+
+// The prompt, undo, reset, the help, and quitting.
+
+extension Action {
+    static let session: [Action] = [
+        Action(
+            "command", keys: ":", in: .pages(areClosed: false),
+            does: """
+                Type a command. Typed quickly, it needs no colon. Tab completes it; Up and Down recall earlier ones. \
+                Pasted lines wait there, and Enter runs one after the other.
+                """
+        ) { $0.openPrompt() }
+        .label(.bar) { $0.isLive ? "command" : nil }
+        .label(.help, text: "Type a command: set x 1, get x, del x"),
+        Action("undo", keys: "u", needs: .faults, in: .pages(areClosed: true), does: "Undo the last fault.") {
+            $0.order(.undo)
+        }
+        .label(.bar) { $0.isLive && ($0.clusterState.hasFaults || $0.display.isWriting) ? "undo" : nil }
+        .label(.task, text: "undo"),
+        Action(
+            "reset", keys: "r r", needs: .reset, does: "Reset: start the same cluster again, with empty disks.",
+            while: { $0.lecture == nil },
+            warning: {
+                if $0.isPast { return nil }
+                if $0.isReplay { return "press r again to return to the start of the trace" }
+                let advice = $0.killOrRevive == .revive ? "; x revives \($0.selected)" : ""
+                return "press r again to delete all data and restart the cluster" + advice
+            }
+        ) { $0.moment.isPast ? $0.reject(Run.pastNotice) : $0.perform(.reset) }
+        .label(.bar) { $0.isReplay && !$0.isPast ? "to the beginning" : nil }
+        .label(.help, text: "Go to its beginning"),
+        opening("help", key: "?", does: "Show what you can do now. Tab then shows the whole help.") {
+            $0.overlays.show(ActionList())
+        }
+        .label(.barEnd, text: "help"),
+        Action(
+            "quit", keys: "q", does: "Quit.", while: { $0.lecture == nil },
+            warning: {
+                // Nodes in separate processes keep running after this program ends.
+                guard $0.run.audit.isMidway, !$0.isReplay, $0.run.present.hasFaults else { return nil }
+                return "the nodes keep their faults: press q again to quit, or undo them with raft-tui heal"
+            }
+        ) { $0.effects.append(.quit) }
+        .label(.barEnd, text: "quit")
+        .label(.help, text: "Quit"),
+    ]
+}

@@ -1,0 +1,64 @@
+import ClusterControl
+import Moment
+import Script
+
+// The actions on the clock, and the way through the past.
+
+extension Action {
+    static let time: [Action] = [
+        Action(
+            "freeze", keys: "Space", ".", needs: .clock, in: .pages(areClosed: false),
+            does: "Freeze the clock, or start it again."
+        ) { $0.order($0.moment.isFrozen || $0.setup.display.isWriting ? .thaw : .freeze) }
+        .label(.bar) { $0.isPast ? nil : $0.display.isWriting ? "wait" : $0.isFrozen ? "continue" : "freeze" }
+        .label(.statusLine) { $0.isFrozen ? "continue" : nil }
+        .label(.help) { $0.isFrozen ? "Let the clock run" : "Freeze the clock" }
+        .label(.task, text: "wait 1 s")
+        .button(.clock) { Button($0.isFrozen ? "run" : "freeze", isEnabled: !$0.display.isWriting) },
+        speed("slower", key: "[", does: "Slow the clock down.", .slower)
+            .label(.help, text: "Slow the clock down; ] speeds it up"),
+        speed("faster", key: "]", does: "Speed the clock up.", .faster),
+        Action("earlier", keys: "Left", does: "Go back in time by one event. The cluster itself continues.") {
+            if $0.moment.lens?.isChecks == true { return $0.run.goToEarlierDecision() }
+            $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: 1) : $0.run.goBack(by: 1)
+        }
+        .label(.bar) { $0.isPast || $0.lens != nil ? "back" : $0.lecture == nil ? "back in time" : nil }
+        .label(.help) { $0.isPast || $0.isReplay ? "Go back by one event" : "Go back in time" }
+        .label(.clock, text: "earlier"),
+        Action(
+            "later", keys: "Right",
+            does: "Go forward by one event. In the present, with the clock frozen: run the next step."
+        ) {
+            if $0.run.viewport.focus == .logs { return $0.run.scrollLogs(by: -1) }
+            if !$0.moment.isPast, $0.moment.isFrozen { return $0.perform(.step(1)) }
+            $0.moment.lens?.isChecks == true ? $0.run.goToLaterDecision() : $0.run.goForward(by: 1)
+        }
+        .label(.bar) { $0.isPast ? "forward" : $0.isReplay ? "next event" : nil }
+        .label(.help) { $0.isPast ? "Go forward by one event" : "Go to the next event" }
+        .button(.clock) { Button("later", isEnabled: $0.isPast || $0.isFrozen) },
+        Action("first", keys: "Home", does: "Go to the first event that is kept.") {
+            $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: Int($0.run.longestLog)) : $0.run.showMoment(after: 0)
+        }
+        .label(.bar) { $0.isPast ? "first" : nil }
+        .label(.help, text: "Go to the first event"),
+        Action("now", keys: "End", does: "Return to the present. In a replay, go to its end.") {
+            if $0.setup.isReplay, !$0.moment.isPast { return $0.perform(.step(.max)) }
+            $0.run.viewport.entriesBack = 0
+            $0.run.returnToPresent()
+        }
+        .label(.bar) { $0.isPast ? "now" : $0.isReplay ? "to the end" : nil }
+        .label(.statusLine) { $0.isPast ? "now" : nil }
+        .label(.help) { $0.isPast ? "Return to the present" : "Go to the end of the trace" }
+        .button(.clock) { Button("now", isEnabled: $0.isPast) },
+    ]
+
+    private static func speed(_ word: String, key: String, does sentence: String, _ change: Shorthand) -> Action {
+        Action(word, keys: key, needs: .clock, in: .pages(areClosed: true), does: sentence) {
+            $0.order(change)
+            // The first line shows the speed, so only a refusal needs a notice.
+            $0.say($0.run.notice.isTrouble ? $0.run.notice.text : "")
+        }
+        .label(.bar) { $0.isPast || $0.display.isWriting ? nil : word }
+        .button(.clock) { Button(word, isEnabled: !$0.display.isWriting) }
+    }
+}

@@ -1,0 +1,95 @@
+import ClusterControl
+import Moment
+import Picture
+import RaftAudit
+import RaftEvents
+import Script
+import Views
+
+// The actions that open a lens or a page.
+
+extension Action {
+    static let lenses: [Action] = [
+        opening(
+            "diagram", key: "D",
+            does: "Show the time diagram of messages, terms, commits and clients' calls, or close it."
+        ) { $0.run.toggle(.time) }
+        .label(.bar) { $0.lens == .time ? nil : "diagram" }
+        .label(.help, text: "Show the time diagram")
+        .button(.views) { Button("diagram", isPrimary: $0.run.viewport.lens == .time) },
+        opening("node-view", key: "V", does: "Show only what the selected node knows, or everything again.") {
+            $0.run.toggle(.view($0.moment.selected))
+        }
+        .label(.bar) { $0.lens?.hidesCluster == true ? nil : "\($0.selected)'s view" }
+        .label(.help) { "Show only what \($0.selected) knows" }
+        .label(.nodeMenu, text: "show what it knows")
+        .button(.views) { Button("one node", isPrimary: $0.run.viewport.lens?.hidesCluster == true) },
+        opening(
+            "checks", key: "C",
+            does: """
+                Show the checks behind the last decision, or close them. Left and Right go from one decision to the \
+                next, and a digit selects one node's decisions.
+                """
+        ) { $0.run.toggle(.checks(nil)) }
+        .label(.bar) { $0.lens?.isChecks == true ? nil : "checks" }
+        .label(.help, text: "Show the checks behind the last decision")
+        .button(.views) { Button("checks", isPrimary: $0.run.viewport.lens?.isChecks == true) },
+    ]
+
+    static let pages: [Action] = [
+        opening("explain", key: "e", does: "Why did this happen? Show what led to the last event.") { $0.explain() }
+            .label(.help, text: "Explain the last event"),
+        Action(
+            "inspect", keys: "Enter",
+            does: """
+                Open what the pane shows: the node, messages in Cluster, entries in Logs, the causes of an event in \
+                Events.
+                """
+        ) {
+            switch $0.run.viewport.focus {
+            case .nodes, .store: $0.overlays.open(.node($0.run.viewport.selected))
+            case .cluster: $0.overlays.open(.messages)
+            case .logs: $0.overlays.open(.entries)
+            case .events: $0.explain()
+            }
+        }
+        .label(.nodeBar, .nodeMenu, text: "details"),
+        opening(
+            "clients", key: "a", does: "Show the clients' calls and answers, and how long the cluster was unavailable."
+        ) { $0.overlays.open(.operations) },
+        opening("rules", key: "!", does: "Show the safety rules, and when each last mattered. x breaks or keeps one.") {
+            $0.overlays.open(.rules)
+        },
+        opening("options", key: "o", does: "Show the options of the protocol. Enter changes one.") {
+            $0.overlays.open(.options)
+        },
+        Action(
+            "mode", keys: "M", needs: .options,
+            does: "Switch to the paper's Raft, or back: no PreVote, no CheckQuorum, and refused candidates stay."
+        ) { switchMode(in: &$0) }
+        .label(.bar) {
+            guard $0.isLive else { return nil }
+            if $0.canKeepTwoLeaders { return $0.clusterState.groups.count > 1 ? "two leaders" : nil }
+            return $0.clusterState.settings?.mode == .paper ? "turn CheckQuorum on" : nil
+        }
+        .label(.help) {
+            $0.canKeepTwoLeaders ? "Keep two leaders in a partition: CheckQuorum off" : "Switch CheckQuorum on"
+        },
+    ]
+
+    /// Returns an action that opens something, also instead of an open page.
+    static func opening(_ id: String, key: String, does sentence: String, body: @escaping Body) -> Action {
+        Action(id, keys: key, in: .pages(areClosed: true), does: sentence, body: body)
+    }
+
+    /// Switches between the paper's Raft and that of production systems.
+    static func switchMode(in model: inout Model) {
+        let isOn = model.present.settings?.mode == .paper
+        let advice =
+            model.present.groups.count > 1 ? ": a new partition leaves two leaders" : ": a cut-off leader stays leader"
+        model.say("PreVote and CheckQuorum are " + (isOn ? "on" : "off" + advice))
+        // Watched processes may be of version 2b6967e, which rejects that option.
+        let changes = OptionChange.paperMode(!isOn).filter { !model.run.audit.isMidway || $0 != .stayCandidate(!isOn) }
+        for change in changes { model.perform(.option(change)) }
+    }
+}

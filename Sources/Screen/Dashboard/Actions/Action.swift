@@ -1,0 +1,113 @@
+import Canvas
+import ClusterControl
+import Moment
+import Script
+
+/// Something that the user can do, with its keys, its condition, its effect, and its label on each ``Surface``.
+struct Action: Sendable {
+    typealias Body = @Sendable (inout Model) -> Void
+    typealias Reading<Value> = @Sendable (Moment) -> Value
+
+    /// The places in which an action's keys work.
+    enum Reach: Hashable, Sendable {
+        /// Over the picture, the lenses and the panes.
+        case cluster
+        /// There, and on pages. The action may close them.
+        case pages(areClosed: Bool)
+        /// Everywhere, unless the key is a character and text is being typed.
+        case everywhere
+    }
+
+    /// The name by which surfaces and buttons refer to the action.
+    let id: String
+    let keys: [Key]
+    /// The key as buttons name it; empty if there is none.
+    let name: String
+    /// The row in the help and the manual. An action without a sentence isn't listed.
+    let help: HelpEntry
+    let reach: Reach
+    /// The condition under which the action exists. Actions that share a key exclude each other.
+    let exists: Reading<Bool>
+    /// The notice after the first press, if the action needs two in a row now.
+    let warning: Reading<String?>
+    private let body: Body
+    private(set) var labels: [Surface: Reading<Button?>] = [:]
+
+    /// - Parameters:
+    ///   - keys: Names such as `x` or `Page Down`; `r r` for a key that is always pressed twice.
+    ///   - form: The keys as the help shows them, if that differs.
+    init(
+        _ id: String, keys: String..., shownAs form: String? = nil, needs capability: Capability? = nil,
+        in reach: Reach = .cluster, does sentence: String = "", while exists: @escaping Reading<Bool> = { _ in true },
+        warning: @escaping Reading<String?> = { _ in nil }, body: @escaping Body
+    ) {
+        self.keys = keys.compactMap { Key(named: $0) ?? Key(named: String($0.prefix(1))) }
+        // Many laptops have no Page Down.
+        name = keys.first { !$0.hasPrefix("Page ") } ?? keys.first ?? form ?? ""
+        help = HelpEntry(form ?? keys.joined(separator: " or "), needs: capability, does: sentence)
+        (self.id, self.reach, self.exists, self.warning, self.body) = (id, reach, exists, warning, body)
+    }
+
+    var namedKey: Key? { Key(named: name) ?? keys.first }
+
+    /// True for a name such as `r r`.
+    var isDouble: Bool { name.dropFirst().first == " " }
+
+    /// Returns why the cluster lacks what the action needs; `nil` if it has it.
+    func refusal(in setup: Setup) -> String? { help.capability.flatMap { setup.limits[$0] } }
+
+    /// Runs the action, or shows its refusal.
+    func attempt(in model: inout Model) {
+        if let reason = refusal(in: model.setup) { model.reject(reason) } else { body(&model) }
+    }
+
+    // MARK: - Labels
+
+    /// Returns the action with a label on these surfaces; `nil` hides it there.
+    func label(_ surfaces: Surface..., text: String?, isPrimary: Bool = false) -> Action {
+        surfaces.reduce(self) { $0.button($1) { _ in text.map { Button($0, isPrimary: isPrimary) } } }
+    }
+
+    /// Returns the action with a label that depends on the moment.
+    func label(_ surface: Surface, _ text: @escaping Reading<String?>) -> Action {
+        button(surface) { text($0).map { Button($0) } }
+    }
+
+    /// Returns the action with a button that has more than a label, such as a condition that enables it.
+    func button(_ surface: Surface, _ button: @escaping Reading<Button?>) -> Action {
+        var action = self
+        action.labels[surface] = button
+        return action
+    }
+
+    /// Returns the button that a surface shows for the action; `nil` if it shows none now.
+    func button(on surface: Surface, at moment: Moment) -> Button? {
+        guard var button = labels[surface]?(moment), exists(moment), refusal(in: moment.setup) == nil else {
+            return nil
+        }
+        guard button.line == nil else { return button }
+        if button.name.isEmpty { button.name = name }
+        // The button of the view on the screen would close that view.
+        if surface != .views || !button.isPrimary { button.action = id }
+        return button
+    }
+}
+
+/// An action as a surface shows it: in the key bar, in the help, or in a browser.
+package struct Button: Hashable, Sendable {
+    /// The name of the key; empty if there is none.
+    package fileprivate(set) var name: String
+    package let effect: String
+    /// The ID of the action that a click triggers; `nil` if it triggers none.
+    package fileprivate(set) var action: String?
+    /// The command that a click carries out instead. Unlike a toggle, it still means the same when the cluster has changed.
+    package let line: String?
+    package let isEnabled: Bool
+    /// True for the button that stands out in its row.
+    package let isPrimary: Bool
+
+    init(_ effect: String, name: String = "", line: String? = nil, isEnabled: Bool = true, isPrimary: Bool = false) {
+        (self.effect, self.name, self.line) = (effect, name, line)
+        (self.isEnabled, self.isPrimary) = (isEnabled, isPrimary)
+    }
+}

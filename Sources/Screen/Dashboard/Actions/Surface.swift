@@ -1,0 +1,83 @@
+import Canvas
+import Moment
+
+/// A place that offers actions. Each action has its own labels, and this file has their order.
+package enum Surface: Hashable, Sendable, CaseIterable {
+    /// The last row of the terminal, which shows as many as fit; and its right end, which is always shown.
+    case bar, barEnd
+    /// The row above it: before the keys that the last row has no room for; and after a node was selected.
+    case upperBar, nodeBar
+    /// The end of the first line.
+    case statusLine
+    /// The first page of the help.
+    case help
+    /// A browser's main row of buttons: in free play or for an overlay, in a task, and in a lesson.
+    case browser, task, lesson
+    /// A browser's buttons beside the ruler, and those that switch the view.
+    case clock, views
+    /// A browser's menus for a node, and for the wall of a partition.
+    case nodeMenu, wallMenu
+
+    package func buttons(at moment: Moment) -> [Button] {
+        ids(at: moment).compactMap { Action.byID[$0]?.button(on: self, at: moment) }
+    }
+
+    /// Returns the IDs of the actions in their order.
+    func ids(at moment: Moment) -> [String] {
+        switch self {
+        case .bar: moment.lens == nil ? Surface.usualBar : Surface.lensBar
+        case .barEnd: ["help", "end-lesson", "quit"]
+        case .upperBar: ["next-node"]
+        case .nodeBar: ["kill", "pause", "isolate", "elect", "write-here", "cut", "inspect"]
+        case .statusLine: ["now", "next", "freeze"]
+        case .help: Surface.help(at: moment)
+        case .browser: ["write", "read", "kill-leader", "revive-all", "partition", "heal"]
+        case .task: ["kill", "elect", "freeze", "undo"]
+        case .lesson: ["end-lesson", "back", "questions", "lessons", "next"]
+        case .clock: ["freeze", "slower", "faster", "earlier", "later", "now"]
+        case .views: ["picture", "diagram", "node-view", "checks", "details"]
+        case .nodeMenu: ["kill", "pause", "isolate", "elect", "write-here", "node-view", "inspect"]
+        case .wallMenu: ["heal"]
+        }
+    }
+
+    private static let usualBar = [
+        "next", "back", "command", "write", "kill", "heal", "partition", "mode", "resize", "lessons", "freeze",
+        "earlier",
+        "later", "first", "now", "picture", "diagram", "slower", "faster", "reset", "filter", "undo", "node-view",
+        "checks",
+    ]
+
+    /// None of these labels reveals a fault, which a node's own view must hide.
+    private static let lensBar = [
+        "next", "picture", "earlier", "later", "now", "diagram", "node-view", "checks", "freeze", "write", "command",
+        "slower", "faster",
+    ]
+
+    private static func help(at moment: Moment) -> [String] {
+        var ids = moment.lecture == nil ? [] : ["next", "back", "repeat"]
+        if moment.isPast {
+            ids += ["now", "earlier", "later", "first"]
+        } else if moment.isReplay {
+            ids += ["freeze", "later", "earlier", "now", "reset"]
+        } else {
+            ids += ["write", "write-here", "command", "next-node", "kill", "partition", "heal"]
+            if moment.lecture == nil { ids += ["mode", "resize", "freeze", "slower", "earlier"] }
+        }
+        return ids + ["lessons", "diagram", "node-view", "checks", "explain", "picture", "end-lesson", "quit"]
+    }
+}
+
+extension Action {
+    /// The table of all actions outside overlays, in the order of the help and the manual.
+    static let groups: [(title: String, actions: [Action])] = [
+        ("Nodes", nodes), ("Links", links), ("Writes", writes), ("Time", time), ("Why", lenses), ("Pages", pages),
+        ("Lessons", lessons), ("Screen", screen), ("Session", session),
+    ]
+    static let all: [Action] = groups.flatMap { $0.actions }
+    static let byID: [String: Action] = all.reduce(into: [:]) { $0[$1.id] = $1 }
+
+    static func bound(to key: Key, at moment: Moment) -> Action? {
+        all.first { $0.keys.contains(key) && $0.exists(moment) }
+    }
+}

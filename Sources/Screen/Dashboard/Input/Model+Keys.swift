@@ -1,0 +1,83 @@
+import Canvas
+import Moment
+
+// The way from a key or a button to its action: to the top overlay first, and then to the table of actions.
+
+extension Model {
+    mutating func handle(_ key: Key) {
+        if case .mouse(let mouse) = key { return handle(mouse) }
+        if case .paste(let text) = key { return paste(text) }
+        if key == .pasteTooLong { return reject("the pasted text is too long: the limit is 1 MiB") }
+        if case .alt = key, !overlays.isTyping { return }
+        let action = Action.bound(to: key, at: moment)
+        let isText = if case .character = key { overlays.isTyping } else { false }
+        guard let top = overlays.top, isText || action?.reach != .everywhere else { return press(key) }
+        if let own = top.actions(at: moment).first(where: { $0.keys.contains(key) }) { return own.attempt(in: &self) }
+        if top.handle(key, in: &self) || overlays.isTyping { return }
+        if overlays.giveWay(to: action?.reach ?? .cluster) { return press(key) }
+        if action == nil { beginCommand(with: key) }
+    }
+
+    /// Triggers the action of a key in the table. A lowercase letter without one begins a command.
+    mutating func press(_ key: Key) {
+        if let action = Action.bound(to: key, at: moment) {
+            return trigger(action, by: key, isConfirmed: keyboard.unconfirmed == key)
+        }
+        dismissNotices()
+        guard case .character(let letter) = key else { return }
+        letter.isLowercase ? beginCommand(with: key) : reject("unknown key '\(letter)': ? lists the keys")
+    }
+
+    private mutating func beginCommand(with key: Key) {
+        guard case .character(let letter) = key, letter.isLowercase else { return }
+        say("")
+        openPrompt(String(letter))
+    }
+
+    /// Triggers the action of a button. Nothing happens if the action has gone since the button was drawn.
+    mutating func trigger(_ id: String) {
+        if let own = overlays.top?.actions(at: moment).first(where: { $0.id == id }) { return own.attempt(in: &self) }
+        guard let action = Action.byID[id], action.exists(moment) else { return }
+        _ = overlays.giveWay(to: action.reach)
+        // A button that is labelled `r r` stands for both presses.
+        let isConfirmed = action.isDouble || keyboard.unconfirmed == action.namedKey
+        trigger(action, by: action.namedKey, isConfirmed: isConfirmed)
+    }
+
+    private mutating func trigger(_ action: Action, by key: Key?, isConfirmed: Bool) {
+        if action.reach != .everywhere { dismissNotices() }
+        guard !isConfirmed, action.refusal(in: setup) == nil, let warning = action.warning(moment) else {
+            return action.attempt(in: &self)
+        }
+        say(warning)
+        keyboard.unconfirmed = key
+    }
+
+    /// Removes what the previous key has left above the key bar.
+    mutating func dismissNotices() {
+        say("")
+        keyboard.unconfirmed = nil
+        run.showsNodeActions = false
+    }
+
+    /// Handles pasted text: it is typed where text can be typed, and never acts as keys.
+    private mutating func paste(_ text: String) {
+        let pasted = text.split(whereSeparator: { $0.isNewline })
+        if let long = pasted.first(where: { $0.count > LineEditor.lengthMax }) {
+            return reject("a pasted line has \(long.count) letters: the limit is \(LineEditor.lengthMax)")
+        }
+        let lines = pasted.map { line in
+            var editor = LineEditor()
+            editor.insert(line)
+            return editor.line
+        }.filter { !$0.isEmpty && !$0.hasPrefix("#") }
+        if lines.isEmpty || overlays.top?.handle(.paste(lines.joined(separator: "\n")), in: &self) == true { return }
+        reject("pasted text does nothing here: press : first, then paste it")
+    }
+}
+
+extension Key {
+    /// The number of a digit's key.
+    var digit: Int? { if case .character(let letter) = self, letter.isASCII { letter.wholeNumberValue } else { nil } }
+
+}

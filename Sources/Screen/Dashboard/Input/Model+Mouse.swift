@@ -1,0 +1,97 @@
+import Canvas
+import ClusterControl
+import Moment
+import RaftCore
+import RaftEvents
+import Views
+
+// The mouse: a click triggers a button's action, cuts or heals a link, or selects an item. A click on a selected item
+// opens it.
+
+extension Mouse {
+    /// The number of lines that a step of the wheel scrolls.
+    static let wheelLines: Int = 3
+}
+
+extension Model {
+    mutating func handle(_ mouse: Mouse) {
+        let target = screen.target(row: mouse.row, column: mouse.column, isTap: mouse.action == .tap)
+        guard mouse.action == .press || mouse.action == .tap else {
+            return turnWheel(by: mouse.action == .wheelUp ? -1 : 1, over: target)
+        }
+        if overlays.top == nil, let choice = LessonText(moment).choice(row: mouse.row, column: mouse.column) {
+            run.lecture?.guess(choice)
+        } else if let button = screen.button(row: mouse.row, column: mouse.column) {
+            if let action = button.action { trigger(action) }
+        } else {
+            click(target)
+        }
+    }
+
+    mutating func handle(_ input: SceneInput) {
+        keyboard.unconfirmed = nil
+        switch input {
+        case .node(let node):
+            guard run.clusterState[node] != nil else { return }
+            // While a partition or a link is chosen, the node belongs to that choice.
+            overlays.top != nil ? click(.node(node, nil)) : select(node)
+        case .command(let command): order(command)
+        case .choice(let number):
+            guard LessonStep(moment)?.takesGuess == true else { return }
+            if run.lecture?.guess != number { run.lecture?.guess(number) }
+            turnForward()
+        case .lesson(let name):
+            // An answer is a detour, which returns to the lesson on the screen.
+            let isAnswer = screen.listedQuestions != nil
+            overlays.closeAll()
+            isAnswer ? visit(name) : effects.append(.lesson(name, step: 1))
+        case .moment(let place): click(TimelineBar(moment).index(atColumn: place, of: Ruler.places).map { .moment($0) })
+        case .event(let index): click(.event(index))
+        }
+    }
+
+    private mutating func click(_ target: MouseTarget?) {
+        // A click doesn't interrupt typing, or a choice.
+        if let top = overlays.top, screen.footer.isAsking { return top.click(target, in: &self) }
+        say("")
+        keyboard.unconfirmed = nil
+        switch target {
+        case .node(let node, let pane):
+            if let pane { run.viewport.focus = pane }
+            let opens = run.showsNodeActions || setup.display.showsDetails || setup.display.hasButtons
+            if node == run.viewport.selected, opens { overlays.open(.node(node)) } else { select(node) }
+        case .event(let index):
+            if setup.display.showsDetails { run.viewport.focus = .events }
+            run.showMoment(after: index)
+        case .moment(run.chronicle.timeline.endIndex - 1): run.returnToPresent()
+        case .moment(let index): run.showMoment(after: index)
+        case .pane(let pane): run.viewport.focus = pane
+        case .link(let one, let other):
+            order(.links(moment.isCut(one, other) ? .heal : .cut, [LinkReference(from: .node(one), to: .node(other))]))
+        case .wall: order(.links(.heal, []))
+        case .line, nil: overlays.top?.click(target, in: &self)
+        }
+    }
+
+    private mutating func turnWheel(by step: Int, over target: MouseTarget?) {
+        switch target {
+        case .event, .pane(.events): if setup.display.showsDetails { scrollEvents(by: -step * Mouse.wheelLines) }
+        case .pane(.logs): run.scrollLogs(by: -step * Mouse.wheelLines)
+        case .moment: step < 0 ? run.goBack(by: 1) : run.goForward(by: 1)
+        case .line: overlays.top?.scroll(by: step, in: &self)
+        case .node, .pane, .link, .wall, nil: break
+        }
+    }
+
+    mutating func scrollEvents(by step: Int) {
+        run.viewport.scrollEvents(by: step, count: run.shownLines.count)
+        if run.viewport.eventsBack > 0 { setup.display.showsDetails = true }
+    }
+
+    /// Selects a node, if the cluster has it.
+    mutating func select(_ node: NodeID) {
+        guard run.clusterState[node] != nil else { return }
+        run.viewport.select(node)
+        run.showsNodeActions = !moment.isAsking && moment.lens == nil
+    }
+}

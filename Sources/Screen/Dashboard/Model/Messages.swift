@@ -1,0 +1,104 @@
+import Canvas
+import ClusterControl
+import Moment
+import RaftCore
+import RaftEvents
+import Script
+
+/// The input of ``Model/update(_:)``.
+package enum DashboardMessage: Sendable {
+    /// A key that acts at once, whatever its timing.
+    case key(Key)
+    /// A button has triggered the action with this ID.
+    case action(String)
+    /// A key from a keyboard, with the real time in nanoseconds. It may wait for the next key, or for ``silence``.
+    case typed(Key, at: Int64)
+    case pointed(SceneInput)
+    /// No key has come until ``Model/keyDeadline``.
+    case silence
+    /// New events, and the cluster's time.
+    case events([Event], now: Instant)
+    case resized(Size)
+    /// A client command of the user has started. Its call has this number.
+    case called(UInt64, line: String)
+    /// An action failed for this reason.
+    case refused(String)
+    /// An action without an event succeeded, such as saving a file. The text describes it.
+    case done(String)
+    /// The cluster has returned to the moment on the screen, and continues from there.
+    case branched
+    /// Phones have replaced the nodes, or ordinary nodes the phones. The new cluster lacks these capabilities.
+    case phones(Bool, limits: [Capability: String])
+    /// A cluster of another size has replaced the nodes. It lacks these capabilities.
+    case newCluster(limits: [Capability: String])
+    /// The cluster begins again. Its events replace all earlier ones.
+    case restarted
+    /// The state of the audience's web page; `nil` if it is closed.
+    case audience(AudienceStatus?)
+    /// The lessons to present, in their order.
+    case planned(LecturePlan)
+    /// A script starts on a fresh cluster. Its steps before this one run first, without waiting for the presenter.
+    case presenting(Script, name: String, step: Int)
+    case progress(LectureProgress)
+}
+
+/// A request for the program to carry out, returned by ``Model/update(_:)``.
+package enum Effect: Hashable, Sendable {
+    case perform(Command)
+    /// Save the commands so far to this file, as a script.
+    case save(String)
+    /// Start the lesson with this name on a fresh cluster, at this step. A step beyond the last means the last.
+    case lesson(String, step: Int)
+    /// Continue the lesson that waits for the presenter.
+    case turnPage
+    /// Play the rest of the lesson's step at full speed.
+    case hurry
+    /// Replace the cluster by a new one of this size.
+    case newCluster(Int)
+    /// Replace the nodes by phones, and open their seats.
+    case openSeats
+    /// Let another phone take this node's seat.
+    case freeSeat(NodeID)
+    /// Make this choice of the open question the audience's.
+    case choose(Int)
+    case endLesson
+    /// Undo all faults except stopped nodes, end the load, and restore the settings that the cluster was started with.
+    case restore
+    /// Return to the moment after the event with this sequence number, undo the lesson's faults if `restoring`, and
+    /// carry out a command there.
+    case branch(after: UInt64, restoring: Bool, then: Command)
+    case quit
+    case screen(ScreenEffect)
+
+    var command: Command? { if case .perform(let command) = self { command } else { nil } }
+}
+
+/// A request for the screen to carry out. It doesn't concern the cluster.
+package enum ScreenEffect: Hashable, Sendable {
+    /// Add a typed line to the history file.
+    case remember(String)
+    /// Save the screen to this file.
+    case screenshot(String)
+    /// Save the summary of the lecture to this file, as a web page.
+    case summary(String)
+    /// Copy a text to the terminal's clipboard.
+    case copy(String)
+    /// Start to record the screen to this file; `nil` stops the recording.
+    case record(String?)
+    case audience(AudienceOrder)
+    case redraw
+}
+
+/// A click or a tap in a browser's scene.
+package enum SceneInput: Sendable {
+    case node(NodeID)
+    /// A button that carries out a command.
+    case command(Command)
+    /// A choice of the open question, counted from 1.
+    case choice(Int)
+    case lesson(String)
+    /// A place of the ``Ruler``.
+    case moment(Int)
+    /// A line of the story, by the timeline index of its event.
+    case event(Int)
+}

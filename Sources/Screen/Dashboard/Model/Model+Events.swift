@@ -1,0 +1,120 @@
+import Canvas
+import ClusterControl
+import Explanations
+import KeyValue
+import Moment
+import Picture
+import RaftAudit
+import RaftCore
+import RaftEvents
+import Views
+
+// The cluster's events, and the notices that they cause.
+
+extension Model {
+    mutating func apply(_ events: [Event], at now: Instant) {
+        run.presentNow = now
+        for event in events {
+            // A replay has returned to the start of the trace: discard what was derived from its events.
+            if setup.isReplay, case .began = event.kind { (run.chronicle, run.past) = (run.chronicle.restarted, nil) }
+            run.fold(event)
+            note(event)
+            if run.lecture?.isRestoring == false { classroom.plan.story.apply(event) }
+        }
+        run.noteStaleRead(among: events)
+        if run.audit.findings.count > run.reportedFindings { return reportFindings() }
+        run.reportedFindings = run.audit.findings.count
+        run.viewport.selectExisting(among: run.clusterState.nodes)
+        guard let slower = setup.slowsTo, run.lecture == nil, present.leader != nil else { return }
+        // The first leader is elected. Slow down, so that events can be followed by eye.
+        (setup.slowsTo, setup.speed) = (nil, slower)
+        // The first election is over, so slow motion would only delay the start.
+        run.pace = Pace()
+        effects.append(.perform(.speed(slower)))
+    }
+
+    /// Reports new violations. Freezes the cluster if possible, so that they can be examined.
+    private mutating func reportFindings() {
+        for finding in run.audit.findings[run.reportedFindings...] {
+            // A replay's clock has no events of its own in the trace, and uses the number of the event before.
+            let index = run.chronicle.timeline.lastIndex { $0.sequence == finding.sequence && !$0.isAboutClock }
+            run.chronicle.log.add("\(finding)", at: run.presentNow, weight: .alarming, index: index)
+            run.chronicle.bar.addViolation(at: run.presentNow)
+            if run.lecture != nil {
+                classroom.plan.story.apply(finding, isRuleOff: present.settings?.rulesOff.isEmpty == false)
+            }
+        }
+        if let first = run.audit.findings[run.reportedFindings...].min(by: { $0.sequence < $1.sequence }) {
+            reject("\(first)")
+            if let entry = first.entry, setup.display.showsDetails,
+                let back = ClusterView(moment).details.entriesBack(toShow: entry)
+            {
+                run.viewport.entriesBack = back
+            }
+        }
+        run.reportedFindings = run.audit.findings.count
+        // A cluster that is only watched can't be frozen, and a lesson stops at its next sentence.
+        if present.rate > 0, !run.audit.isMidway, run.lecture == nil { effects.append(.perform(.freeze)) }
+    }
+
+    /// Updates the notice with the result of the last typed command or the failure of a node, and updates the speed.
+    private mutating func note(_ event: Event) {
+        switch event.kind {
+        case .returned(let answer):
+            guard let call = run.openCall, call.call == answer.call else { return }
+            let words = answer.result.isAnswer ? answer.result.description : answer.result.wordsWithLeader
+            run.notice = Notice("\(call.line) \(moment.symbols.arrow) \(words)", isTrouble: !answer.result.isOK)
+            run.openCall = nil
+            showKeys(answer.result)
+        case .node(let node, _, .raft(.skipped(let skipped))): noteSkip(skipped, of: node)
+        case .node(let node, _, .failed(let reason)):
+            reject("\(node): \(reason)")
+        // The picture has no room for the reason.
+        case .node(_, _, .stopped(let stopped)) where stopped.isUnseen == true:
+            reject(event.explanation.line)
+        case .node(let node, _, .raft(.roleChanged(let change)))
+        where change.reason == .majorityLost && moment.canKeepTwoLeaders && present.groups.count > 1
+            && !overlays.isTyping:
+            say(
+                setup.display.hasButtons
+                    ? "\(node) heard no majority, and stepped down. A partition offers \"Keep two leaders\"."
+                    : "CheckQuorum made \(node) step down. For two leaders: press M, and partition again.")
+            // The failure of a write at that node would replace the advice at once.
+            run.openCall = nil
+        case .command(let command):
+            guard let before = command.takesBack else { return }
+            say("\(command.text): reverts \(before)")
+        case .began:
+            run.openCall = nil
+            run.staleReads = []
+            run.unseenSkip = nil
+            run.lastWritten = 0
+            // After a reset, slow motion begins with the first leader, as at the start.
+            if setup.hasAutomaticPace, run.lecture == nil, !setup.isReplay, !present.isForeign, !setup.display.isWriting
+            {
+                setup.slowsTo = setup.slowsTo ?? setup.speed
+            }
+        // In a replay, this is the replay's rate, not the recorded one. A lesson changes the rate by itself, so keep
+        // the user's choice.
+        case .clock(let rate) where rate > 0 && run.lecture == nil: setup.speed = rate
+        default: break
+        }
+    }
+
+    /// Points to the first step in which a rule that is off has made a difference.
+    private mutating func noteSkip(_ skipped: Skipped, of node: NodeID) {
+        let index = run.chronicle.timeline.endIndex - 1
+        guard run.chronicle.recent.rules.firstSkips[skipped.rule]?.index == index, run.lecture == nil else { return }
+        run.unseenSkip = index
+        guard moment.lens?.hidesCluster != true else { return }
+        // The answer to the command that has led here would replace the notice at once.
+        run.openCall = nil
+        reject("\(node) skips the rule \(skipped.rule) for the first time: C shows it")
+    }
+
+    /// Opens the page of keys if the notice is too short for them.
+    private mutating func showKeys(_ result: ClientResult) {
+        guard case .keys = result, Glyph.width(of: run.notice.text) > setup.size.columns else { return }
+        if overlays.top == nil || overlays.top?.traits.page == .keys { overlays.replaceTop(by: PageOverlay(.keys)) }
+    }
+}

@@ -1,0 +1,228 @@
+import ClusterControl
+import Explanations
+import Moment
+import Picture
+import RaftEvents
+import Script
+import Views
+
+// Presenting a lesson with a remote control: Page Down continues, Page Up shows the previous step and the cluster as it
+// was then. If a command has changed the cluster, the step is repeated on a fresh one, because running nodes can't
+// return to an earlier state.
+
+extension Model {
+    /// Starts a lesson on a fresh cluster, and discards earlier events.
+    mutating func begin(_ script: Script, named name: String, from step: Int) {
+        let lecture = Lecture(name: name, script: script, from: step)
+        run = Run()
+        run.lecture = lecture
+        (setup.speed, setup.slowsTo) = (setup.slowsTo ?? setup.speed, nil)
+        keyboard.forgetScreen()
+        // A pasted line may follow the command that has started the lesson.
+        if let top = overlays.top, top.traits.prompt?.isPasted == true {
+            overlays.show(top)
+        } else {
+            overlays.closeAll()
+        }
+        classroom.plan.begin(name)
+        if !lecture.isSilent { classroom.plan.story.begin(name, title: lecture.title, from: step) }
+    }
+
+    /// Updates the lesson's progress.
+    mutating func apply(_ progress: LectureProgress) {
+        guard var lecture = run.lecture else { return }
+        // An earlier step stays on the screen.
+        let follows = run.past == nil
+        let index = max(run.chronicle.timeline.startIndex, run.chronicle.timeline.endIndex - 1)
+        let before = lecture.slides.last?.slide
+        // The news of a step is old when the next one begins.
+        if lecture.work == nil, progress.work != nil { run.pace.clearSubtitles() }
+        let isNew = lecture.apply(progress, follows: follows, index: index)
+        run.lecture = lecture
+        if let slide = lecture.slides.last?.slide, slide != before, !lecture.isRestoring { record(slide, in: lecture) }
+        if progress.ending?.isTrouble == false { finish(lecture) }
+        if let command = classroom.whatIf, lecture.isPresenting, !lecture.isRestoring {
+            classroom.whatIf = nil
+            say("what if: \(command)")
+            perform(command)
+            return adaptEffectsToLesson()
+        }
+        // A step that fails because the clock ran in between is taken again, without a word.
+        if progress.ending?.isTrouble == true, lecture.wasThawed { return repeatStep() }
+        guard isNew else { return }
+        say(follows ? "" : "the lesson is at its next step: End shows it")
+    }
+
+    /// Continues after a lesson's last step: back from a detour, to the lecture's next lesson, or to its summary.
+    private mutating func finish(_ lecture: Lecture) {
+        classroom.plan.finish(lecture.name)
+        guard !lecture.isSilent else { return }
+        if let (name, step) = classroom.plan.origin { return effects.append(.lesson(name, step: step)) }
+        guard classroom.plan.isChosen(lecture.name) else { return }
+        continueLecture(after: lecture)
+    }
+
+    private mutating func continueLecture(after lecture: Lecture) {
+        guard let next = classroom.plan.part(after: lecture.name) else { return overlays.open(.summary) }
+        effects.append(.lesson(next.name, step: 1))
+    }
+
+    /// Starts a lesson. One outside the lecture is a detour, which returns to the step on the screen.
+    mutating func visit(_ name: String) {
+        if let lecture = run.lecture, lecture.ending == nil, !lecture.isSilent, lecture.name != name,
+            !classroom.plan.isChosen(name)
+        {
+            classroom.plan.origin = classroom.plan.origin ?? (lecture.name, lecture.namedStep)
+        }
+        effects.append(.lesson(name, step: Lesson.firstStep(of: name)))
+    }
+
+    /// Tries a command at the earlier step on the screen. Running nodes can't go back, so fresh ones play up to there.
+    mutating func tryAtShownStep(_ command: Command) {
+        guard let lecture = run.lecture, let past = run.past else { return }
+        classroom.whatIf = command
+        effects.append(.lesson(lecture.name, step: lecture.isAtLatest ? lecture.step(at: past.index) : lecture.step))
+    }
+
+    /// Records the step for the summary.
+    private mutating func record(_ slide: Slide, in lecture: Lecture) {
+        // The audience chooses anew when the step is taken again.
+        if case .question(let question, isAnswered: false) = slide, !question.commands.isEmpty {
+            classroom.plan.story[votesOn: question] = nil
+        }
+        classroom.plan.story.show(slide, picture: ClusterView(moment).picture.svg, number: lecture.slides.count)
+        recordVotes()
+    }
+
+    /// Shows the next slide. After the latest one, continues the lesson; after its end, starts the next lesson.
+    mutating func turnForward() {
+        guard var lecture = run.lecture else { return resumeLecture() }
+        if !lecture.isAtLatest {
+            let index = lecture.turn(by: 1)
+            run.lecture = lecture
+            if lecture.isAtLatest { run.returnToPresent() } else if let index { run.showMoment(after: index) }
+            return
+        }
+        if run.past != nil { return run.returnToPresent() }
+        if lecture.needsRestoring { return repeatStep() }
+        if lecture.ending != nil {
+            if lecture.isSilent { return endLecture() }
+            if lecture.isAnswer { return listQuestions() }
+            return continueLecture(after: lecture)
+        }
+        if lecture.isWorking, present.rate > 0 { effects.append(.hurry) }
+        if let choice = moment.chosenCommand {
+            effects.append(.choose(choice))
+            if let tie = moment.tie { say(tie) }
+        }
+        effects.append(.turnPage)
+    }
+
+    /// Shows the previous slide, and the cluster as it was then. From the first slide, goes to the end of the previous
+    /// lesson if the user chose several.
+    mutating func turnBack() {
+        if var lecture = run.lecture, let index = lecture.turn(by: -1) {
+            run.lecture = lecture
+            run.showMoment(after: index)
+        } else if let lecture = run.lecture, run.past == nil, let before = classroom.plan.part(before: lecture.name) {
+            effects.append(.lesson(before.name, step: .max))
+        } else if run.lecture == nil, let continuation = moment.continuation {
+            say("n goes back to \(continuation.title)")
+        } else {
+            say("this is the first step of the lesson")
+        }
+    }
+
+    /// Repeats the step on the screen, on a fresh cluster that is prepared for it.
+    mutating func repeatStep() {
+        guard let lecture = run.lecture else { return }
+        // If the lesson never reached its first step, start with that step again.
+        let leastStep = lecture.slides.count < lecture.firstStep ? lecture.firstStep : 1
+        effects.append(.lesson(lecture.name, step: max(lecture.step, leastStep)))
+    }
+
+    /// Leads on from the lesson that ended last, if there is one. Otherwise scrolls the events.
+    private mutating func resumeLecture() {
+        guard let continuation = moment.continuation else {
+            if run.viewport.eventsBack == 0, !setup.isReplay {
+                say(
+                    setup.display.showsDetails
+                        ? "these are the latest events; s lists the lessons" : "s lists the lessons")
+            }
+            scrollEvents(by: -10)
+            return
+        }
+        effects.append(.lesson(continuation.name, step: continuation.step))
+    }
+
+    /// Adapts the user's commands to the lesson on the screen. After the lesson's end, the first command that changes
+    /// the cluster also undoes the lesson's faults, because the cluster may not work with them. During the lesson, such
+    /// a command starts the clock again, and the step has to be repeated. A command that needs a leader changes nothing
+    /// while there is none.
+    mutating func adaptEffectsToLesson() {
+        let (requested, hasLeader) = (effects, present.leader != nil)
+        // Without `branch`, which undoes the lesson's faults itself.
+        let commands = requested.compactMap { $0.command }
+        let isChange = commands.contains {
+            ![.clock, .steps].contains($0.capability) && (hasLeader || !$0.needsLeader)
+        }
+        if commands.contains(.thaw), run.lecture?.isPresenting == true { run.lecture?.wasThawed = true }
+        guard isChange else { return }
+        guard let lecture = run.lecture else {
+            run.ended?.isClusterUsed = true
+            return
+        }
+        let isOver = lecture.ending?.isTrouble == false
+        if lecture.isSilent, !isOver { return }
+        effects = []
+        if isOver {
+            endLecture()
+            run.ended?.isClusterUsed = true
+            effects += requested.filter { $0.command?.isDoneByRestoring != true }
+            return
+        }
+        if lecture.isRestoring { return reject("wait a moment: the lesson prepares step \(lecture.firstStep)") }
+        run.lecture?.isDisturbed = true
+        if present.rate == 0 { effects.append(.perform(.thaw)) }
+        // After a fault, the audience wants to see an election. Timers that the lesson holds would prevent it.
+        let isFault = commands.contains { CommandDone(text: $0.description).isFault }
+        if isFault, present.nodes.contains(where: { $0.isTimerHeld }) {
+            effects.append(.perform(.nodes(.freeTimer, [])))
+        }
+        effects += requested
+    }
+
+    /// Ends the lesson, and undoes its faults. The final state of a saved script stays.
+    mutating func endLecture() {
+        // A saved script is played to reach its final state, so don't undo anything.
+        let isKept = run.lecture.map { $0.isSilent && $0.ending != nil } ?? true
+        closeLecture(at: run.chronicle.timeline.endIndex)
+        run.returnToPresent()
+        if isKept { return effects.append(.endLesson) }
+        let isDetour = classroom.plan.origin != nil
+        let onward = moment.continuation.map { isDetour ? "n goes back to \($0.title)" : "n: \($0.title)" }
+        let parts = isDetour ? [onward, Lecture.farewell(present)] : [Lecture.farewell(present), onward]
+        say(parts.compactMap { $0 }.joined(separator: "; "))
+        run.chronicle.log.add(Lecture.farewell(present), at: run.presentNow, weight: .normal)
+        // The lesson may have frozen the clock, or slowed it down.
+        effects += [.endLesson, .restore, .perform(.speed(setup.speed))]
+        if present.rate == 0 { effects.append(.perform(.thaw)) }
+    }
+
+    /// Removes the lesson from the screen at a timeline index, and remembers its step.
+    mutating func closeLecture(at index: Int) {
+        if let lecture = run.lecture, !lecture.isSilent { run.ended = EndedLesson(lecture) }
+        (run.lecture, run.lectureEnd) = (nil, index)
+    }
+
+    /// Opens the frequent questions with these words as its filter. A question's number plays its answer at once.
+    mutating func listQuestions(matching text: String = "") {
+        guard !setup.isReplay, classroom.plan.hasAnswers else {
+            return reject("the answers need raft-tui's own nodes: start raft-tui")
+        }
+        if let question = FrequentQuestion.all.first(where: { $0.number == Int(text) }) {
+            return visit(question.answer.name)
+        }
+        overlays.show(QuestionList(LineEditor(text)))
+    }
+}

@@ -1,0 +1,111 @@
+import Canvas
+import Explanations
+import Moment
+import Picture
+import RaftAudit
+import RaftCore
+import RaftEvents
+
+/// The dashboard's state, as a value. ``update(_:)`` changes it, and ``view()`` draws it.
+package struct Model: Sendable {
+    package var setup: Setup
+    var classroom: Classroom = Classroom()
+    package internal(set) var run: Run = Run()
+    var overlays: OverlayStack = OverlayStack()
+    var keyboard: Keyboard = Keyboard()
+    /// The effects that the current ``update(_:)`` requests.
+    var effects: [Effect] = []
+
+    package init(_ setup: Setup) { self.setup = setup }
+
+    /// The cluster's current state, and the audit of its events.
+    package var auditedState: AuditedState { run.chronicle.auditedState }
+
+    package var present: ClusterState { run.present }
+
+    package var moment: Moment {
+        let traits = overlays.top?.traits
+        let lens = traits?.choosesNodes == true ? nil : run.viewport.lens
+        let needsCells = overlays.needsCells ?? (setup.display.showsDetails && lens == nil)
+        return Moment(setup, classroom, run, lens: lens, plannedSide: traits?.plannedSide, needsCells: needsCells)
+    }
+
+    package var screen: Screen { Screen(moment: moment, overlays: overlays) }
+
+    package func view() -> Canvas { screen.draw() }
+
+    /// Processes a message. Returns the effects for the program to carry out.
+    package mutating func update(_ message: DashboardMessage) -> [Effect] {
+        effects = []
+        switch message {
+        case .key(let key): actAfterWaitingKeys { $0.handle(key) }
+        case .action(let id): actAfterWaitingKeys { $0.trigger(id) }
+        case .pointed(let input): actAfterWaitingKeys { $0.handle(input) }
+        case .typed(let key, let time): receive(key, at: time)
+        case .silence: endKeys()
+        case .newCluster(let limits): adoptNewCluster(limits: limits)
+        case .events(let events, let now): apply(events, at: now)
+        case .resized(let size): setup.size = size
+        case .called(let call, let line):
+            // The prompt runs every command in the background, so the notice omits the `&`.
+            let line = line.hasSuffix(" &") ? String(line.dropLast(2)) : line
+            run.openCall = (call, line)
+            say("\(line) …")
+        case .done(let sentence): say(sentence)
+        case .branched:
+            run.branch()
+            if present.rate > 0 { setup.speed = present.rate }
+        case .restarted: run.restart()
+        case .phones(let isOn, let limits): replaceNodes(byPhones: isOn, limits: limits)
+        case .audience(let status):
+            classroom.audience = status
+            recordVotes()
+        case .planned(let plan): classroom.plan = plan
+        case .presenting(let script, let name, let step): begin(script, named: name, from: step)
+        case .progress(let progress): apply(progress)
+        case .refused(let reason):
+            if run.lecture?.isRestoring != true { classroom.whatIf = nil }
+            reject(reason)
+            run.chronicle.log.add(reason, at: run.presentNow, weight: .normal)
+        }
+        run.updateLens()
+        return effects
+    }
+
+    /// Shows a notice. An empty text removes it.
+    mutating func say(_ text: String) { run.notice = Notice(text) }
+
+    /// Shows why a key or a command has no effect.
+    mutating func reject(_ reason: String) { run.reject(reason) }
+
+    // MARK: - Real time
+
+    /// Updates the subtitle and the slow motion. Call this after events and keys, and at ``paceDeadline``.
+    ///
+    /// - Parameter time: The real time in nanoseconds.
+    /// - Returns: Whether the screen has changed.
+    package mutating func keepPace(at time: Int64) -> Bool {
+        let moment = moment
+        var context = Picture.Context(now: run.presentNow)
+        context.findings = run.audit.findings
+        context.staleReads = run.staleReads.map { $0.call }
+        context.plannedSide = moment.plannedSide
+        var circumstances = Pace.Circumstances(control: moment.paceControl)
+        circumstances.isStaged = moment.isStaged
+        circumstances.isTyping = overlays.top?.traits.prompt?.line.text.isEmpty == false
+        run.pace.advance(to: Instant(nanoseconds: time), present, run.chronicle.recent, context, circumstances)
+        return moment.run.pace.subtitle != run.pace.subtitle || moment.run.pace.slowdown != run.pace.slowdown
+    }
+
+    /// The number by which the cluster must divide its clock's rate.
+    package var slowdown: Int { run.pace.slowdown }
+
+    /// The real time at which ``keepPace(at:)`` is due, in nanoseconds; `nil` if only an event or a key makes it so.
+    package var paceDeadline: Int64? { run.pace.deadline?.nanoseconds }
+
+    /// Moves the cards that change their seats. Call this before each drawing, with the real time in nanoseconds.
+    package mutating func animate(at time: Int64) {
+        let seats = Seating.seats(for: run.clusterState.groups(cuttingOff: overlays.top?.traits.plannedSide))
+        run.glide.move(to: seats, at: time, isVisible: !setup.display.showsDetails)
+    }
+}

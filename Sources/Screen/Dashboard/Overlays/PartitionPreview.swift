@@ -1,0 +1,84 @@
+import Canvas
+import ClusterControl
+import Moment
+import RaftCore
+import RaftEvents
+import Script
+import Views
+
+/// The preview of a partition, in which nodes can be moved across the wall.
+final class PartitionPreview: Overlay {
+    /// The nodes to cut off.
+    private let side: NodeSet
+
+    private init(_ side: NodeSet) { self.side = side }
+
+    /// Opens a preview in which the leader is in the minority.
+    static func open(in model: inout Model) {
+        let state = model.run.clusterState
+        guard !model.moment.isPast || model.setup.canBranch else { return model.reject(Run.pastNotice) }
+        guard state.nodes.count > 1 else { return model.reject("a partition needs two nodes: # starts more") }
+        model.overlays.show(PartitionPreview(state.minority(around: state.leader?.id ?? model.run.viewport.selected)))
+        // A held key must not apply the partition.
+        model.keyboard.unconfirmed = .character("|")
+    }
+
+    var traits: OverlayTraits { OverlayTraits(passes: .allKeys, choosesNodes: true, plannedSide: side) }
+
+    func question(at moment: Moment) -> String? {
+        "Partition \(side) | \(NodeSet(moment.clusterState.nodes.map { $0.id }).subtracting(side))? Press | again."
+    }
+
+    func actions(at moment: Moment) -> [Action] {
+        let moves = moment.clusterState.nodes.map { Int($0.id.rawValue) }.map { number in
+            // In a scene, the nodes themselves are buttons.
+            Action("move \(number)", shownAs: "\(number)") { self.move(number, in: &$0) }
+                .label(.browser, text: moment.needsCells ? "move n\(number)" : nil)
+        }
+        return [
+            Action("close", keys: "Esc", body: close).closing(as: "cancel"),
+            Action("accept", keys: "|", "Enter", body: apply)
+                .label(.bar, text: "apply")
+                .button(.browser) { _ in Button("cut the network here", name: "Enter", isPrimary: true) },
+            .legend(moment.digitRange, "move a node"),
+            Action("mode", keys: "M", needs: .options) {
+                $0.dismissNotices()
+                Action.switchMode(in: &$0)
+            }
+            .label(.bar, .browser, text: moment.canKeepTwoLeaders ? "keep two leaders" : nil),
+        ] + moves
+    }
+
+    func handle(_ key: Key, in model: inout Model) -> Bool {
+        if let number = key.digit { move(number, in: &model) }
+        return key.digit != nil
+    }
+
+    func click(_ target: MouseTarget?, in model: inout Model) {
+        if target == .wall { apply(in: &model) }
+        if case .node(let node, _) = target { move(Int(node.rawValue), in: &model) }
+    }
+
+    private func close(in model: inout Model) {
+        model.dismissNotices()
+        model.overlays.pop()
+    }
+
+    private func apply(in model: inout Model) {
+        close(in: &model)
+        model.order(model.run.clusterState.partition(cuttingOff: side))
+    }
+
+    private func move(_ number: Int, in model: inout Model) {
+        model.dismissNotices()
+        let nodes = model.run.clusterState.nodes.map { $0.id }
+        guard let node = nodes.first(where: { $0.rawValue == number }) else {
+            return model.reject("there is no n\(number)")
+        }
+        let moved = side.contains(node) ? side.subtracting([node]) : side.union([node])
+        guard !moved.isEmpty, moved.count < nodes.count else {
+            return model.reject("\(node) is alone on its side: move another node there first")
+        }
+        model.overlays.replaceTop(by: PartitionPreview(moved))
+    }
+}

@@ -1,0 +1,103 @@
+import Canvas
+import ClusterControl
+import RaftEvents
+import Script
+import Views
+
+/// The line that is typed at the prompt, with the lines typed before (Up, Down) and its completion (Tab).
+struct Prompt: Sendable {
+    var line: LineEditor
+    /// The lines that were typed before, the latest last.
+    private var history: [String]
+    /// The index of the shown line in ``history``; `history.count` for the line being typed.
+    private var index: Int
+    /// The line being typed, while the history is shown.
+    private var draft = ""
+    /// The completions that Tab cycles through, and the index of the one in the line.
+    private var candidates: [String] = []
+    private var candidate: Int?
+    /// Whether the line was rejected, and no key was pressed since.
+    var isRejected = false
+    /// Whether the line was pasted, and came after another one.
+    var isPasted = false
+    /// Pasted lines that follow this one.
+    var waiting: [String]
+
+    init(_ text: String = "", after history: [String], waiting: [String] = []) {
+        line = LineEditor(text)
+        (self.history, self.waiting, index) = (history, waiting, history.count)
+    }
+
+    /// Handles a key that edits the line.
+    mutating func handle(_ key: Key, in clusterState: ClusterState) {
+        if key != .tab { (candidates, candidate) = ([], nil) }
+        isRejected = false
+        switch key {
+        case .up, .control("p"): recall(index - 1)
+        case .down, .control("n"): recall(index + 1)
+        case .tab: complete(in: clusterState)
+        case .paste(let text):
+            // The first line is inserted, and the others wait.
+            let lines = text.split(separator: "\n").map { String($0) }
+            line.insert(lines[0])
+            waiting = lines.dropFirst() + waiting
+        default: line = line.edited(by: key) ?? line
+        }
+    }
+
+    private mutating func recall(_ new: Int) {
+        guard (0...history.count).contains(new) else { return }
+        if index == history.count { draft = line.line }
+        index = new
+        line = LineEditor(new == history.count ? draft : history[new])
+    }
+
+    /// Completes the common prefix of all candidates. If Tab is pressed again, cycles through them.
+    private mutating func complete(in clusterState: ClusterState) {
+        if let candidate, !candidates.isEmpty {
+            let next = (candidate + 1) % candidates.count
+            line.complete(replacing: candidates[candidate].count, with: candidates[next])
+            self.candidate = next
+            return
+        }
+        let completion = Completion(of: line.head, in: clusterState)
+        guard let first = completion.candidates.first else { return }
+        let isOnly = completion.candidates.count == 1
+        let isLonger = !isOnly && completion.common.count > completion.typed.count
+        line.complete(
+            replacing: completion.typed.count, with: isOnly ? first + " " : isLonger ? completion.common : first)
+        if !isOnly, !isLonger { (candidates, candidate) = (completion.candidates, 0) }
+    }
+
+    /// Returns examples for an empty prompt; later the command's form with its next argument, and the completions.
+    func hint(in clusterState: ClusterState) -> StyledText {
+        if let next = waiting.first {
+            let count = waiting.count
+            return [("Enter: run, then \(count) more: \(next)\(count > 1 ? " …" : ""), Esc: cancel all", .faint)]
+        }
+        if line.line.isEmpty {
+            return [("Try: set x 1, get x, del x, kill 2, revive 2, split, heal, nodes 3. Esc: cancel", .faint)]
+        }
+        let head = line.head
+        let completion = Completion(of: head, in: clusterState)
+        let candidates = self.candidates.isEmpty ? completion.candidates : self.candidates
+        let entry = head.contains(" ") || candidates.isEmpty ? Catalogue.entry(for: head) : nil
+        let typed = head.split(separator: " ").count - (completion.typed.isEmpty ? 0 : 1)
+        var text: StyledText = []
+        for (index, word) in (entry?.forms[0].split(separator: " ") ?? []).enumerated() {
+            text.append((String(word), index == max(1, typed) ? .plain.bold.underlined : .plain))
+            text.append((" ", .plain))
+        }
+        // The words after a call are for later, when its arguments are known.
+        let isEarly = entry?.capability == .calls && self.candidates.isEmpty && candidates.contains("via")
+        guard !candidates.isEmpty, !isEarly else {
+            return text + [(entry.map { " " + $0.sentence } ?? "Enter: run, Esc: cancel", .faint)]
+        }
+        text.append((entry == nil ? "Tab completes:" : " Tab:", .faint))
+        for (index, candidate) in candidates.enumerated() {
+            text.append((" ", .plain))
+            text.append((candidate, index == self.candidate ? .plain.reversed : .plain))
+        }
+        return text
+    }
+}

@@ -1,0 +1,39 @@
+import Canvas
+import Moment
+import RaftEvents
+
+/// The offer of a new cluster.
+final class SizeChoice: Overlay {
+    let traits: OverlayTraits = OverlayTraits()
+    /// The number of nodes to confirm; `nil` to ask for one.
+    private let offered: Int?
+
+    init(offering count: Int?) { offered = count }
+
+    func question(at moment: Moment) -> String? {
+        let loss = moment.lecture != nil ? "ends the lesson" : moment.hasData ? "deletes all data" : nil
+        guard let offered else { return "How many nodes? A new cluster \(loss ?? "starts")." }
+        return "Start \(offered.of("new node", "new nodes"))?" + (loss.map { " That \($0)." } ?? "")
+    }
+
+    func actions(at moment: Moment) -> [Action] {
+        let choices = offered.map { [("y", "yes", $0)] } ?? [("3", "three nodes", 3), ("5", "five nodes", 5)]
+        return [Action("close", keys: "Esc") { self.choose(nil, in: &$0) }.closing(as: "cancel")]
+            + choices.map { key, text, count in
+                Action("size \(count)", keys: key) { self.choose(count, in: &$0) }.label(.bar, .browser, text: text)
+            }
+    }
+
+    func handle(_ key: Key, in model: inout Model) -> Bool {
+        if case .paste = key { return false }
+        // The key that has led here may be held.
+        if key != .enter, key != .character("#") { choose(offered == nil ? key.digit : nil, in: &model) }
+        return true
+    }
+
+    private func choose(_ count: Int?, in model: inout Model) {
+        model.overlays.pop()
+        guard let count, count > 0 else { return model.say("the cluster stays as it is") }
+        model.effects.append(.newCluster(count))
+    }
+}

@@ -1,0 +1,66 @@
+import Canvas
+import Moment
+import Views
+
+/// The rows of keys at the bottom of the terminal. Each key is a button, too.
+struct KeyBar {
+    /// A button with the columns that it takes.
+    typealias PlacedButton = (button: Button, columns: Range<Int>)
+
+    /// The last row. The keys on its right are always shown, and of the others as many as fit.
+    private(set) var lower: [PlacedButton] = []
+    /// The row above, while no notice needs it: the actions of a node that was just selected, or else the keys that the
+    /// last row has no room for.
+    private(set) var upper: [PlacedButton] = []
+    private let lastRow: Int
+
+    init(_ moment: Moment, _ overlay: (any Overlay)?) {
+        let (columns, notice) = (moment.size.columns, moment.run.notice)
+        lastRow = moment.size.rows - 1
+        guard !moment.display.hasButtons else { return }
+        let own = overlay?.actions(at: moment)
+        func buttons(on surface: Surface) -> [Button] {
+            own?.compactMap { $0.button(on: surface, at: moment) } ?? surface.buttons(at: moment)
+        }
+        let left = overlay == nil && notice.lines(in: moment.size).count > 1 ? [] : buttons(on: .bar)
+        let right = buttons(on: .barEnd)
+        let edge = columns - right.reduce(0) { $0 + $1.width + 2 } + 2
+        lower = KeyBar.place(left, from: 0, to: edge - 2) + KeyBar.place(right, from: max(0, edge), to: columns)
+        guard overlay == nil, notice.text.isEmpty else { return }
+        if moment.run.showsNodeActions, !moment.isPast, !moment.isReplay {
+            upper = KeyBar.place(
+                [Button("", name: "\(moment.selected):")] + buttons(on: .nodeBar), from: 0, to: columns)
+        } else if moment.hasTimelineBar, moment.lecture == nil {
+            let shown = lower.map { $0.button.action }
+            let rest = left.filter { !shown.contains($0.action) }
+            upper = KeyBar.place(buttons(on: .upperBar) + rest, from: 0, to: columns)
+        }
+    }
+
+    private static func place(_ buttons: [Button], from first: Int, to end: Int) -> [PlacedButton] {
+        var placed: [PlacedButton] = []
+        for button in buttons {
+            let start = placed.last.map { $0.columns.upperBound + 2 } ?? first
+            let columns = start..<start + button.width
+            if columns.upperBound <= end { placed.append((button: button, columns: columns)) }
+        }
+        return placed
+    }
+
+    func draw(on canvas: inout Canvas) {
+        for (row, buttons) in [(lastRow - 1, upper), (lastRow, lower)] {
+            for (button, columns) in buttons {
+                let end = canvas.write(button.name, row: row, column: columns.lowerBound, style: .plain.bold)
+                canvas.write(button.effect, row: row, column: end + 1, style: .faint)
+            }
+        }
+    }
+
+    func button(row: Int, column: Int) -> Button? {
+        (row == lastRow ? lower : row == lastRow - 1 ? upper : []).first { $0.columns.contains(column) }?.button
+    }
+}
+
+extension Button {
+    fileprivate var width: Int { Glyph.width(of: name) + (effect.isEmpty ? 0 : 1 + Glyph.width(of: effect)) }
+}

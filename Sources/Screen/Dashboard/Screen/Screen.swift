@@ -1,0 +1,67 @@
+import Canvas
+import Moment
+import Painter
+import Views
+
+/// The whole screen: the views of a moment, with the overlays over them.
+package struct Screen: View {
+    package let moment: Moment
+    let overlays: OverlayStack
+
+    var footer: Footer { Footer(moment: moment, overlay: overlays.top) }
+
+    package func draw() -> Canvas {
+        let (size, least) = (moment.size, Moment.leastSize)
+        var canvas = Canvas(size)
+        guard moment.isLargeEnough else {
+            canvas.write(
+                "raft-tui needs \(least.columns)x\(least.rows), not \(size.columns)x\(size.rows)", row: 0, column: 0)
+            return canvas
+        }
+        let showsCluster = overlays.visible?.traits.covers != .body
+        StatusLine(moment).draw(on: &canvas)
+        if showsCluster { ClusterView(moment).draw(on: &canvas) }
+        overlays.visible?.draw(moment, on: &canvas)
+        footer.draw(on: &canvas)
+        if showsCluster { LessonText(moment).drawVoteCount(on: &canvas) }
+        return moment.setup.isASCII ? canvas.inASCII() : canvas
+    }
+
+    /// The screen for `screenshot`. A lens is meant for slides, so it comes without the rows of keys.
+    package var screenshot: Canvas {
+        guard moment.lens != nil, moment.isLargeEnough, overlays.visible == nil || overlays.top === overlays.visible
+        else {
+            return draw()
+        }
+        var canvas = Canvas(Size(rows: 1 + moment.body.rows, columns: moment.size.columns))
+        canvas.draw(draw(), row: 0, column: 0)
+        return canvas
+    }
+
+    /// The selected line of the top overlay; `nil` if it has none.
+    package var chosenLine: String? { overlays.top?.chosenLine(at: moment) }
+
+    /// Returns the button at a cell.
+    func button(row: Int, column: Int) -> Button? {
+        guard contains(row: row, column: column) else { return nil }
+        guard row == 0, overlays.top == nil else { return footer.keyBar.button(row: row, column: column) }
+        let start = moment.size.columns - Glyph.width(of: StatusLine(moment).clockStatus.text)
+        return column >= start ? Surface.statusLine.buttons(at: moment).first : nil
+    }
+
+    /// Returns the item at a cell; `nil` if it has none, or a button.
+    func target(row: Int, column: Int, isTap: Bool = false) -> MouseTarget? {
+        guard contains(row: row, column: column) else { return nil }
+        if row == footer.timelineRow {
+            return TimelineBar(moment).index(atColumn: column, of: moment.size.columns).map { .moment($0) }
+        }
+        guard let top = overlays.top, top.traits.covers != .nothing else {
+            return ClusterView(moment).target(row: row, column: column, isTap: isTap)
+        }
+        return top.line(row: row, column: column, at: moment).map { .line($0) }
+    }
+
+    private func contains(row: Int, column: Int) -> Bool {
+        moment.isLargeEnough && Rect(row: 0, column: 0, size: moment.size).contains(row: row, column: column)
+    }
+}

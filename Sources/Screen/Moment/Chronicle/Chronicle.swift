@@ -1,0 +1,67 @@
+import Picture
+import RaftAudit
+import RaftEvents
+import Script
+
+/// Everything that the dashboard derives from the cluster's events.
+package struct Chronicle: Sendable {
+    /// The cluster's current state, and the audit of its events.
+    package private(set) var auditedState: AuditedState = AuditedState()
+    /// The lines of the events pane, before filtering.
+    package var log: EventLog = EventLog()
+    /// The latest events, from which earlier states can be rebuilt.
+    package private(set) var timeline: Timeline = Timeline()
+    /// The clients' calls, the entries that nodes removed from their logs, and the time that the cluster took to
+    /// recover from faults.
+    private(set) var calls = CallHistory()
+    /// What the picture needs to know of the past.
+    package private(set) var recent: RecentEvents = RecentEvents()
+    /// The last use of each protocol rule.
+    package private(set) var rulesAtWork: RulesAtWork = RulesAtWork()
+    package var bar: TimelineMarks = TimelineMarks()
+    /// The commands since the cluster's start or last reset, as a script that repeats them.
+    package private(set) var transcript: Transcript = Transcript()
+    package private(set) var statistics: Statistics = Statistics()
+    /// The parts of the time diagram, and the nodes' decisions; `nil` while no view needs them.
+    private(set) var history: History?
+    /// The number of findings that ``history`` has.
+    private var markedFindings = 0
+
+    /// An empty chronicle with the same audited state, for a replay that returns to the start of its trace.
+    package var restarted: Chronicle {
+        var chronicle = Chronicle()
+        chronicle.auditedState = auditedState
+        return chronicle
+    }
+
+    /// Brings ``history`` up to date.
+    mutating func updateHistory() {
+        guard !timeline.isEmpty else { return }
+        let findings = auditedState.audit.findings
+        // A finding may be about an earlier event.
+        if history.map({ $0.endIndex < timeline.startIndex }) ?? true || findings.count != markedFindings {
+            history = History(after: timeline.startIndex, timeline.moment(after: timeline.startIndex).clusterState)
+        }
+        markedFindings = findings.count
+        history?.catchUp(with: timeline.window, findings: findings)
+    }
+
+    mutating func discardHistory() { history = nil }
+
+    /// Adds an event. Events about the clock aren't logged in a lesson, because it freezes the clock at every step.
+    mutating func fold(_ event: Event, isInLesson: Bool) {
+        // Store no copy of the cluster's state in a variable here. With a copy, each event would copy the whole state
+        // before it changes it.
+        if timeline.beginsChapter { timeline.beginChapter(with: auditedState.clusterState, calls, recent) }
+        let index = timeline.append(event)
+        calls.noteRemovals(by: event, given: auditedState.clusterState)
+        recent.apply(event, index: index, before: auditedState.clusterState)
+        auditedState.apply(event)
+        transcript.apply(event, given: auditedState.clusterState)
+        calls.apply(event, index: index, given: auditedState.clusterState)
+        if !isInLesson || !event.isAboutClock { log.apply(event, index: index) }
+        rulesAtWork.apply(event, index: index)
+        statistics.apply(event)
+        bar.apply(event)
+    }
+}

@@ -1,0 +1,210 @@
+import ClusterControl
+import RaftCore
+import RaftEvents
+import Script
+
+/// A lesson that is presented: its slides (sentences and questions) so far, and the one on the screen.
+package struct Lecture: Sendable {
+    /// The lesson's name in the list of lessons, or the name of a script's file.
+    package let name: String
+    package let title: String
+    /// Whether clients call the cluster in this lesson.
+    package let hasCalls: Bool
+    /// All slides of the lesson, with the answers to its questions.
+    package let allSlides: [Slide]
+    package let notes: [Script.Note]
+    /// The views that steps call up, by the number of the step.
+    private let lenses: [Int: Lens]
+    /// The counter of promised and lost writes; `nil` unless the audience chooses commands in this lesson.
+    package var promises: Promises?
+    /// True if the presenter has opened a vote on a question that is asked aloud.
+    package var isVoteWanted: Bool = false
+    /// The step at which the presentation began, counted from 1. The steps before it only prepared the cluster.
+    package let firstStep: Int
+    /// The number of steps before an answer that is a part of a lesson. They aren't counted or shown.
+    let hiddenSteps: Int
+    /// The slides so far, each with the timeline index of the last event that had happened by then.
+    package private(set) var slides: [(slide: Slide, index: Int)] = []
+    /// The index of the slide on the screen.
+    package private(set) var shown: Int = 0
+    /// The choice that the presenter marked as the audience's guess, counted from 1.
+    package private(set) var guess: Int?
+    /// The condition or client's response that the lesson waits for, in words; empty if it waits for neither. `nil`
+    /// while it waits for the presenter.
+    package private(set) var work: String?
+    package private(set) var ending: Notice?
+    private(set) var allowsSlowMotion = false
+    /// Whether the presenter has let the clock run since the latest step.
+    package var wasThawed: Bool = false
+    /// Whether a command has changed the cluster since the latest step. The script can't continue from such a state.
+    package var isDisturbed: Bool = false
+
+    package init(name: String, script: Script, from firstStep: Int = 1) {
+        self.name = name
+        self.firstStep = firstStep
+        hiddenSteps = min(firstStep, Lesson.firstStep(of: name)) - 1
+        title = script.title ?? name
+        allSlides = script.slides
+        notes = script.notes
+        lenses = script.lenses
+        for case .question(let question, _) in allSlides where !question.commands.isEmpty { promises = Promises() }
+        hasCalls = script.statements.contains { statement in
+            if case .command(let command) = statement.kind { command.capability == .calls } else { false }
+        }
+    }
+
+    /// Whether the script has no slides, like a saved session. It runs without a presenter.
+    package var isSilent: Bool { allSlides.isEmpty }
+
+    /// True if the lesson answers a frequent question. After its end comes their list.
+    package var isAnswer: Bool { FrequentQuestion.isAnswer(name) }
+
+    /// Whether the steps before ``firstStep`` are being repeated.
+    package var isRestoring: Bool { slides.count < firstStep && firstStep > 1 && ending == nil }
+
+    /// The slide on the screen; `nil` before the first one.
+    package var slide: Slide? { slides.indices.contains(shown) ? slides[shown].slide : nil }
+
+    /// The view that the step on the screen calls up. While the nodes play, the audience needs the picture.
+    var lens: Lens? { slide == nil || isRestoring || isAtLatest && !isPresenting ? nil : lenses[step] }
+
+    /// Whether the screen shows the latest slide.
+    package var isAtLatest: Bool { shown >= slides.count - 1 }
+
+    /// The number of the step on the screen, counted from 1.
+    package var step: Int { shown + 1 }
+
+    /// The step on the screen, or the one that is being prepared.
+    package var namedStep: Int { isRestoring ? firstStep : step }
+
+    /// The number of the step on the screen and the number of all steps, as the audience counts them.
+    package var place: (number: Int, count: Int) {
+        (min(namedStep, allSlides.count) - hiddenSteps, allSlides.count - hiddenSteps)
+    }
+
+    /// The same in words: `3 of 10`.
+    package var progress: String { "\(place.number) of \(place.count)" }
+
+    /// Whether a step up to the one on the screen has a word that begins with one of these.
+    package func hasSaid(_ beginnings: String...) -> Bool {
+        isSilent
+            || allSlides.prefix(step).contains { slide in
+                slide.text.split { !$0.isLetter }.contains { word in beginnings.contains { word.hasPrefix($0) } }
+            }
+    }
+
+    /// Returns the number of the last step that began by a timeline index.
+    package func step(at index: Int) -> Int { max(1, slides.count { $0.index <= index }) }
+
+    /// Whether the lesson waits for the presenter to continue.
+    package var isPresenting: Bool { work == nil && ending == nil && !slides.isEmpty && !isDisturbed }
+
+    /// Whether a script line is running while the screen shows the latest slide. The lesson then continues without the
+    /// presenter.
+    package var isWorking: Bool { isAtLatest && work != nil && ending == nil }
+
+    /// Whether the step must be repeated on a fresh cluster before the lesson can continue.
+    package var needsRestoring: Bool { isDisturbed || ending?.isTrouble == true }
+
+    /// Returns the notice after a lesson has ended and the cluster is restored. Its stopped nodes stay down.
+    package static func farewell(_ state: ClusterState) -> String {
+        let down = NodeSet(state.nodes.filter { $0.standing == .down && !$0.hasLeft }.map { $0.id })
+        guard !down.isEmpty else { return "the lesson ended, and its faults are undone" }
+        return "the lesson ended, and \(down) \(down.count == 1 ? "stays" : "stay") down"
+    }
+
+    /// Whether the next slide is a question, whose answer the screen must not give away.
+    package var isBeforeQuestion: Bool {
+        if case .question? = allSlides.dropFirst(slides.isEmpty ? 0 : step).first { !isDisturbed } else { false }
+    }
+
+    /// The timeline index of the slide before the open question; `nil` if the screen shows none. Later events are
+    /// hidden, because they would reveal the answer.
+    var indexBeforeQuestion: Int? {
+        guard case .question(_, isAnswered: false)? = slide, isAtLatest, shown > 0 else { return nil }
+        return slides[shown - 1].index
+    }
+
+    /// The timeline index after which the picture shows removed entries as new: that of the previous slide or, while
+    /// the script is running, of the slide on the screen.
+    var indexOfChanges: Int {
+        let before = isWorking ? shown : shown - 1
+        return slides.indices.contains(before) ? slides[before].index : 0
+    }
+
+    /// Updates the lesson's progress. Returns whether there is a new slide.
+    ///
+    /// - Parameter follows: Whether the screen goes to the new slide.
+    package mutating func apply(_ progress: LectureProgress, follows: Bool, index: Int) -> Bool {
+        (work, ending) = (progress.work, progress.ending)
+        allowsSlowMotion = progress.allowsSlowMotion
+        let count = slides.count
+        for (number, slide) in progress.slides.enumerated() {
+            if number < count { slides[number].slide = slide } else { slides.append((slide, index)) }
+        }
+        guard slides.count > count else { return false }
+        if follows { shown = slides.count - 1 }
+        (guess, isDisturbed, wasThawed, isVoteWanted) = (nil, false, false, false)
+        return true
+    }
+
+    /// Moves by `step` slides. Returns the new slide's timeline index; `nil` if the lesson hasn't shown such a slide
+    /// yet.
+    package mutating func turn(by step: Int) -> Int? {
+        guard slides.indices.contains(shown + step), shown + step >= hiddenSteps else { return nil }
+        shown += step
+        return slides[shown].index
+    }
+
+    mutating func turnToLatest() { shown = max(0, slides.count - 1) }
+
+    /// Sets or clears the audience's guess, if a question with this choice is open.
+    package mutating func guess(_ number: Int) {
+        guard case .question(let question, isAnswered: false)? = slide, question.choices.indices.contains(number - 1)
+        else { return }
+        guess = guess == number ? nil : number
+    }
+}
+
+/// A lesson that has ended, and the cluster that it has left to the user.
+package struct EndedLesson: Sendable {
+    let name: String
+    /// The step that it showed.
+    let step: Int
+    /// Whether it was presented to its end.
+    let isFinished: Bool
+    /// Whether the user has changed the cluster since.
+    package var isClusterUsed: Bool = false
+
+    package init(_ lecture: Lecture) {
+        (name, step, isFinished) = (lecture.name, lecture.step, lecture.ending?.isTrouble == false)
+    }
+}
+
+extension Slide {
+    /// The sentence or the question.
+    package var text: String {
+        switch self {
+        case .sentence(let text): text
+        case .question(let question, _): question.sentence
+        }
+    }
+}
+
+/// The progress of a lesson's script.
+package struct LectureProgress: Equatable, Sendable {
+    /// The slides that the audience has seen.
+    package var slides: [Slide]
+    /// The condition or client's response that the lesson waits for, in words; empty if it waits for neither. `nil`
+    /// while it waits for the presenter.
+    package var work: String?
+    package var ending: Notice?
+    /// False while the script or the presenter decides the clock's rate alone.
+    package var allowsSlowMotion: Bool = false
+
+    package init(slides: [Slide], work: String?, ending: Notice?) {
+        self.slides = slides
+        self.work = work
+        self.ending = ending
+    }
+}

@@ -1,0 +1,62 @@
+import ClusterControl
+import Picture
+import RaftCore
+import RaftEvents
+import Script
+
+// The automatic pace on this screen: when it applies, and how it is shown.
+
+extension Moment {
+    /// True until a lesson's last step. A lesson has slow motion at any speed.
+    package var isInLesson: Bool { lecture.map { !$0.isSilent && $0.ending == nil } ?? false }
+
+    /// True while a lesson gives the commands, and has its own words for them.
+    package var isStaged: Bool { lecture.map { !$0.isSilent && !$0.isDisturbed } ?? false }
+
+    package var paceControl: Pace.Control {
+        guard paceRefusal == nil, setup.slowsTo == nil else { return .none }
+        if let lecture, lecture.ending == nil, !lecture.allowsSlowMotion { return .none }
+        guard isInLesson || setup.hasAutomaticPace && setup.speed < 1 else { return .none }
+        let isSentenceShown =
+            display.hasSentence && lecture?.isSilent != false && run.past == nil && lens == nil && !needsCells
+        return isSentenceShown && setup.speed <= Performance.defaultPace ? .waits : .slows
+    }
+
+    /// Why this cluster has no automatic pace; `nil` if it can have one.
+    package var paceRefusal: String? {
+        run.present.isForeign
+            ? "only raft-tui's own nodes have an automatic pace: give a rate, such as speed 1/3" : setup.limits[.clock]
+    }
+
+    /// The sentence of the moving picture; `nil` while the screen shows the past, or a step of a lesson.
+    var subtitle: Picture.Claim? {
+        run.past == nil && (!isStaged || lecture?.isWorking == true) ? run.pace.subtitle : nil
+    }
+
+    /// Seconds of the cluster's time in a second of real time, with slow motion.
+    package var actualRate: Double { clusterState.rate / Double(run.pace.slowdown) }
+
+    /// The running clock in the first line: `AUTO 1/60×`, `LIVE 1×`.
+    package var rateText: String {
+        let source = paceControl == .none ? (isReplay ? "REPLAY" : "LIVE") : isReplay ? "REPLAY AUTO" : "AUTO"
+        guard run.pace.slowdown > 1 else { return "\(source) \(RateText.text(of: actualRate))×" }
+        let rounded = actualRate < 0.5 ? 1 / (1 / actualRate).rounded() : (actualRate * 10).rounded() / 10
+        return run.pace.isWaiting ? "\(source) waits" : "\(source) \(RateText.text(of: rounded))×"
+    }
+
+    /// Whether the screen changes by itself as time passes: a timer drains, a message is on its way, or a card glides.
+    package var isMoving: Bool {
+        if run.glide.way != nil { return true }
+        guard run.past == nil, clusterState.rate > 0, !display.isWriting else { return false }
+        if clusterState.isForeign { return showsSilence || !clusterState.inFlight.isEmpty }
+        let hasTimer = clusterState.nodes.contains { $0.isRunning && !$0.isPaused && $0.halted == nil }
+        return hasTimer || !clusterState.inFlight.isEmpty
+    }
+
+    package func silence(of node: NodeState) -> Interval? { clusterState.silence(of: node, at: run.now) }
+
+    /// Whether the screen shows the time since a node last heard from a leader. It changes as time passes.
+    var showsSilence: Bool {
+        clusterState.nodes.contains { $0.isRunning && !$0.isPaused && $0.role == .follower && silence(of: $0) != nil }
+    }
+}

@@ -1,0 +1,118 @@
+import Canvas
+import ClusterControl
+import KeyValue
+import Picture
+import RaftAudit
+import RaftCore
+import RaftEvents
+import Script
+
+/// The dashboard's state at the moment on the screen, which is the present or an earlier one. Views read nothing else.
+///
+/// It is a class only so that passing it on copies nothing. Don't store it: while it lives, the next event copies the
+/// chronicle.
+package final class Moment: Sendable {
+    package let setup: Setup
+    package let classroom: Classroom
+    package let run: Run
+    package let clusterState: ClusterState
+    /// The view in the picture's place; `nil` for the picture or the panes.
+    package let lens: Lens?
+    /// The nodes that a previewed partition cuts off; `nil` without a preview.
+    package let plannedSide: NodeSet?
+    /// True while the screen shows something that only the terminal's cells can draw, such as the panes or a page.
+    package let needsCells: Bool
+
+    package init(
+        _ setup: Setup, _ classroom: Classroom, _ run: Run, lens: Lens?, plannedSide: NodeSet?, needsCells: Bool
+    ) {
+        self.setup = setup
+        self.classroom = classroom
+        self.run = run
+        self.lens = lens
+        self.plannedSide = plannedSide
+        self.needsCells = needsCells
+        clusterState = run.clusterState
+    }
+
+    package var size: Size { setup.size }
+    package var display: DisplaySettings { setup.display }
+    package var isReplay: Bool { setup.isReplay }
+    package var lecture: Lecture? { run.lecture }
+    package var plan: LecturePlan { classroom.plan }
+    package var audience: AudienceStatus? { classroom.audience }
+    package var isPast: Bool { run.past != nil }
+    package var selected: NodeID { run.viewport.selected }
+    package var selectedNode: NodeState? { clusterState[selected] }
+
+    // MARK: - The cluster
+
+    /// True if the screen shows the present of a cluster that can be changed, without a lesson.
+    package var isLive: Bool { !isPast && !isReplay && run.lecture == nil }
+
+    /// True if the clock stands still in the present.
+    package var isFrozen: Bool { run.present.rate == 0 }
+
+    package var hasCutLink: Bool { clusterState.links.values.contains { $0.isCut } }
+
+    /// Whether a leader without a majority steps down, and `M` can change that.
+    package var canKeepTwoLeaders: Bool {
+        lecture == nil && setup.limits[.options] == nil && run.present.settings?.options.contains("checkquorum") == true
+    }
+
+    /// Whether a client has written to this cluster, or its disks had data at the start.
+    package var hasData: Bool {
+        run.present.hasData || run.chronicle.calls.operations.contains { !$0.call.request.isRead }
+    }
+
+    /// Whether a finding existed at the moment on the screen.
+    package func isShown(_ finding: Finding) -> Bool { run.past == nil || finding.sequence <= clusterState.sequence }
+
+    /// Whether a node's entry is part of a violation.
+    package func isAtFault(_ index: LogIndex, of node: NodeID) -> Bool {
+        run.audit.safety.findings.contains { $0.entry == index && $0.nodes.contains(node) && isShown($0) }
+    }
+
+    // MARK: - The picture and the lenses
+
+    package var picture: Picture {
+        var context = Picture.Context(now: run.now)
+        context.isStill = clusterState.rate == 0 || run.past != nil || display.isWriting
+        context.keepsSecrets = isAsking
+        context.findings = run.audit.findings.filter(isShown)
+        context.staleReads = run.staleReads.map { $0.call }
+        context.removalsSince = lecture.flatMap { $0.isSilent || $0.isDisturbed ? nil : $0.indexOfChanges }
+        context.storyEnd = lecture?.indexBeforeQuestion ?? .max
+        context.plannedSide = plannedSide
+        context.subtitle = subtitle
+        return Picture(clusterState, run.shownRecent, context)
+    }
+
+    package var timeDiagram: TimeDiagram? {
+        run.chronicle.history?.diagram(
+            upTo: run.shownIndex, clusterState, now: run.now, staleReads: run.staleReads.map { $0.call })
+    }
+
+    package var viewpoint: Viewpoint? {
+        Viewpoint(of: run.viewport.selected, clusterState, run.shownRecent, run.chronicle.timeline.window, now: run.now)
+    }
+
+    /// Returns the time between a decision and the moment on the screen.
+    package func age(of checks: Checks) -> Interval { run.now - run.chronicle.timeline[checks.indices.lowerBound].at }
+
+    /// Returns the sentence for a view that has nothing to show.
+    package func lack(in lens: Lens) -> String {
+        guard case .checks(let node) = lens else { return "There is nothing to show yet." }
+        return clusterState.isOnlyAsked
+            ? "This cluster doesn't reveal its messages, so no checks can be seen."
+            : "No decision\(node.map { " of \($0)" } ?? "") is kept up to this moment. A vote or a write needs one."
+    }
+}
+
+extension ClusterState {
+    /// Whether any node has a key, or a log with a client's write. Leaders append at most one empty entry in
+    /// each term, so a longer log has other entries.
+    package var hasData: Bool {
+        nodes.contains { $0.store.count > 0 || $0.snapshot != nil || $0.log.last.rawValue > $0.term.rawValue }
+    }
+}

@@ -1,0 +1,85 @@
+import Picture
+import RaftAudit
+import RaftEvents
+
+// Looking back: the screen shows an earlier moment, while the cluster itself continues.
+
+extension Run {
+    /// The notice for a command that would change an earlier moment.
+    package static let pastNotice: String = "this is the past: press End to return to now"
+
+    /// The lines of the events pane: up to the moment on the screen, and matching the filter. While a lesson's question
+    /// is open, events since the previous step are hidden, because they would reveal the answer.
+    package var shownLines: ArraySlice<EventLog.Line> {
+        chronicle.log.lines(matching: viewport.filter, upTo: past?.index ?? lecture?.indexBeforeQuestion ?? .max)
+    }
+
+    /// The same without the lines below the pane, if it is scrolled back.
+    package var scrolledLines: ArraySlice<EventLog.Line> {
+        let lines = shownLines
+        return lines.dropLast(min(viewport.eventsBack, max(0, lines.count - 1)))
+    }
+
+    /// The timeline indices at which Left and Right stop, in ascending order.
+    private var stops: [Int] {
+        let lines = chronicle.log.lines(matching: viewport.filter, upTo: .max)
+        return lines.filter { !$0.isAside && $0.index >= chronicle.timeline.startIndex }
+            .reduce(into: []) { stops, line in if stops.last ?? -1 < line.index { stops.append(line.index) } }
+    }
+
+    /// Goes back by `count` lines of the events pane. From the present, the first stop is the last event that matches
+    /// the filter. Without a filter it is the event before the last, because the present already shows the state after
+    /// the last event.
+    package mutating func goBack(by count: Int) {
+        let stops = stops
+        let here = past?.index ?? (viewport.filter.isEmpty ? stops.last ?? 0 : .max)
+        let earlier = stops.prefix { $0 < here }
+        guard !earlier.isEmpty else {
+            notice = Notice(
+                chronicle.log.lines.count > 1 ? "earlier events are no longer kept" : "this is the first event")
+            return
+        }
+        showMoment(after: earlier[max(0, earlier.count - count)])
+    }
+
+    /// Goes forward by `count` lines of the events pane, at most to the present.
+    package mutating func goForward(by count: Int) {
+        guard let past else { return }
+        let later = stops.drop { $0 <= past.index }
+        guard later.count > (viewport.filter.isEmpty ? count : count - 1) else { return returnToPresent() }
+        showMoment(after: later[later.startIndex + count - 1])
+    }
+
+    /// Shows the moment after the event at `index`, or after the first event that is kept.
+    package mutating func showMoment(after index: Int) {
+        guard !chronicle.timeline.isEmpty else { return }
+        let index = min(max(index, chronicle.timeline.startIndex), chronicle.timeline.endIndex - 1)
+        past = chronicle.timeline.moment(after: index)
+        viewport.eventsBack = 0
+        viewport.selectExisting(among: clusterState.nodes)
+    }
+
+    package mutating func returnToPresent() {
+        past = nil
+        viewport.eventsBack = 0
+        lecture?.turnToLatest()
+        viewport.selectExisting(among: clusterState.nodes)
+    }
+
+    /// Discards the events after the moment on the screen, because the cluster has returned to it. Rebuilds the state
+    /// from the events before.
+    package mutating func branch() {
+        guard let index = past?.index else { return }
+        let events = Array(chronicle.timeline[...index])
+        lectureEnd = min(lectureEnd, index + 1)
+        (chronicle, past, openCall) = (Chronicle(), nil, nil)
+        for event in events { chronicle.fold(event, isInLesson: lecture != nil) }
+        presentNow = present.now
+        pace = Pace()
+        staleReads = staleReads.filter { $0.sequence <= present.sequence }
+        reportedFindings = audit.findings.count
+        notice = Notice("new branch from this event")
+    }
+
+    package mutating func scrollLogs(by step: Int) { viewport.scrollLogs(by: step, length: Int(longestLog)) }
+}

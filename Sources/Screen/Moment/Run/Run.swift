@@ -1,0 +1,105 @@
+import KeyValue
+import Picture
+import RaftAudit
+import RaftCore
+import RaftEvents
+
+/// The state that belongs to one cluster. A lesson starts a new cluster, and replaces this value as a whole.
+package struct Run: Sendable {
+    /// Everything that is derived from the cluster's events.
+    package var chronicle: Chronicle = Chronicle()
+    /// The number of the audit's findings that were already reported to the user.
+    package var reportedFindings: Int = 0
+    /// The first and the latest reads that have returned old values, each with the number of its answer's event.
+    package var staleReads: [(call: UInt64, sequence: UInt64)] = []
+    /// The timeline index of the first skip of a rule, until the user has opened the checks.
+    package var unseenSkip: Int?
+    /// The cluster's current time, also while the screen shows an earlier moment.
+    package var presentNow: Instant = .zero
+    package var pace: Pace = Pace()
+
+    /// The earlier moment that the screen shows; `nil` while it shows the present.
+    package var past: Past?
+    /// The focus, the selected node and the scroll positions of the panes.
+    package var viewport: Viewport = Viewport()
+    /// Whether a node was selected by the last key or click, so that its actions are offered.
+    package var showsNodeActions: Bool = false
+    package var glide: Glide = Glide()
+    /// The message to the user, shown below the panes.
+    package var notice: Notice = Notice("")
+    /// The client command that was typed last, and the number of its call; `nil` once it has its result.
+    package var openCall: (call: UInt64, line: String)?
+    /// The number that a key has written last.
+    package var lastWritten: Int64 = 0
+
+    /// The lesson on the screen; `nil` if there is none.
+    package var lecture: Lecture?
+    /// The lesson that ended last. Page Down leads on from there.
+    package var ended: EndedLesson?
+    /// The timeline index at which the latest lesson ended. Earlier events belong to a cluster with the lesson's faults
+    /// and settings.
+    package var lectureEnd: Int = 0
+
+    package init() {}
+
+    /// The cluster's current state.
+    package var present: ClusterState { chronicle.auditedState.clusterState }
+    /// The audit of Raft's safety properties and of the clients' results.
+    package var audit: Audit { chronicle.auditedState.audit }
+
+    /// The cluster's state at the moment on the screen.
+    package var clusterState: ClusterState { past?.clusterState ?? present }
+    /// The clients' calls and the availability at the moment on the screen.
+    package var shownCalls: CallHistory { past?.calls ?? chronicle.calls }
+    package var shownRecent: RecentEvents { past?.recent ?? chronicle.recent }
+    /// The cluster's time at the moment on the screen.
+    package var now: Instant { past?.clusterState.now ?? presentNow }
+    /// The timeline index of the last event at the moment on the screen.
+    package var shownIndex: Int { past?.index ?? chronicle.timeline.endIndex - 1 }
+
+    /// The index of the last entry in any log.
+    package var longestLog: UInt64 { clusterState.nodes.map { $0.log.last.rawValue }.max() ?? 0 }
+
+    /// Shows why a key or a command has no effect.
+    package mutating func reject(_ reason: String) { notice = Notice(reason, isTrouble: true) }
+
+    /// Discards all events.
+    package mutating func restart() {
+        (chronicle, past, openCall, reportedFindings, viewport.eventsBack) = (Chronicle(), nil, nil, 0, 0)
+    }
+
+    /// Adds an event to everything that is derived from events.
+    package mutating func fold(_ event: Event) {
+        pace.apply(event, before: present, chronicle.recent)
+        chronicle.fold(event, isInLesson: lecture != nil)
+        lecture?.promises?.apply(
+            event, index: chronicle.timeline.endIndex - 1, given: chronicle.auditedState.clusterState)
+    }
+
+    package mutating func noteStaleRead(among events: [Event]) {
+        guard let last = events.last(where: { $0.answeredCall != nil }), let read = audit.clients.staleRead,
+            !staleReads.contains(where: { $0.call == read })
+        else { return }
+        if staleReads.count > 8 { staleReads.remove(at: 1) }
+        staleReads.append((read, (events.first { $0.answeredCall == read } ?? last).sequence))
+    }
+}
+
+/// A message to the user.
+package struct Notice: Hashable, Sendable {
+    package let text: String
+    /// Whether something has failed.
+    package let isTrouble: Bool
+
+    package init(_ text: String, isTrouble: Bool = false) {
+        self.text = text
+        self.isTrouble = isTrouble
+    }
+}
+
+extension Event {
+    /// The number of the call that has ended; `nil` for other events, and for the calls of a load.
+    fileprivate var answeredCall: UInt64? {
+        if case .returned(let answer) = kind, Load.number(of: answer.client) == nil { answer.call } else { nil }
+    }
+}

@@ -1,0 +1,77 @@
+import Canvas
+import Moment
+import Painter
+import RaftCore
+import RaftEvents
+import Script
+
+/// The item under the mouse pointer.
+package enum MouseTarget: Hashable, Sendable {
+    /// A node, in this pane; `nil` in the picture.
+    case node(NodeID, Pane?)
+    case link(NodeID, NodeID)
+    /// The wall of a partition.
+    case wall
+    /// A line of the events pane or of the story, by the timeline index of its event.
+    case event(Int)
+    /// Anything else in a pane.
+    case pane(Pane)
+    /// A column of the timeline bar, by the timeline index of the last event that had happened by then.
+    case moment(Int)
+    /// A line of the top overlay, by its index.
+    case line(Int)
+}
+
+/// The body of the screen without overlays: the lesson's text, and below it the picture, a lens or the details.
+package struct ClusterView: View {
+    package let moment: Moment
+    /// The part of the screen below the lesson's text.
+    package let area: Rect
+
+    package init(_ moment: Moment) {
+        self.moment = moment
+        var area = Rect(row: 1, column: 0, size: moment.body)
+        _ = area.takeTop(LessonText(moment).rows)
+        self.area = area
+    }
+
+    package var picture: PictureView { PictureView(moment: moment, room: area) }
+    package var details: Details { Details(moment: moment, area: area) }
+
+    package func draw(on canvas: inout Canvas) {
+        canvas.draw(LessonText(moment).draw(Size(rows: area.row - 1, columns: area.size.columns)), row: 1, column: 0)
+        if let lens = moment.lens { return draw(lens, on: &canvas) }
+        moment.display.showsDetails ? details.draw(on: &canvas) : picture.draw(on: &canvas)
+    }
+
+    /// Returns the item at a cell of the screen. A tap may miss it by a few cells.
+    package func target(row: Int, column: Int, isTap: Bool) -> MouseTarget? {
+        guard moment.lens == nil else { return nil }
+        return moment.display.showsDetails
+            ? details.target(row: row, column: column, isTap: isTap) : picture.target(row: row, column: column)
+    }
+
+    private func draw(_ lens: Lens, on canvas: inout Canvas) {
+        let size = area.size
+        var painted: Canvas?
+        var lack = moment.lack(in: lens)
+        let count = clusterState.nodes.count
+        switch lens {
+        case .time where size.rows < count + 1, .view where size.rows < count + 2:
+            lack = "The window is too low for \(count) nodes."
+        case .time:
+            painted = moment.timeDiagram.map {
+                TimePainter($0, size: size, selected: viewport.selected, isASCII: symbols.isASCII).paint()
+            }
+        case .view: painted = moment.viewpoint.map { ViewpointPainter($0, isASCII: symbols.isASCII).paint(size) }
+        case .checks:
+            painted = moment.run.shownChecks.map {
+                ChecksPainter($0, age: moment.age(of: $0), above: moment.picture, isASCII: symbols.isASCII).paint(size)
+            }
+        }
+        if let painted { return canvas.draw(painted, row: area.row, column: 0) }
+        for (offset, line) in Glyph.wrapped(lack, columns: size.columns - 2).enumerated() {
+            canvas.write(line, row: area.row + offset, column: 1, style: .faint)
+        }
+    }
+}

@@ -1,0 +1,146 @@
+import Canvas
+import Moment
+import Painter
+import RaftCore
+import RaftEvents
+import Script
+
+/// The lesson's title and its sentence or question, below the status line.
+package struct LessonText: View {
+    package let moment: Moment
+
+    package init(_ moment: Moment) { self.moment = moment }
+
+    /// The height of the view: its title and its text; 0 without a lesson. It is the same for all steps if
+    /// there is room for that, and always for a question and its answer, so that nothing below it moves.
+    var rows: Int {
+        guard let lecture else { return 0 }
+        let most = linesMax
+        let longest = lecture.allSlides.map { lineCount(of: $0) }.max() ?? 1
+        let own = lecture.slide.map { lineCount(of: $0) } ?? 1
+        let isSteady =
+            longest <= most
+            || moment.size.columns >= Moment.fullSize.columns && moment.size.rows >= Moment.fullSize.rows
+        let count = max(isSteady ? longest : own, lines(columns: moment.size.columns - 2).count)
+        return 1 + min(count, max(2, moment.body.rows - 5))
+    }
+
+    /// The number of lines that leaves the picture enough room for its ring.
+    var linesMax: Int {
+        let count = clusterState.nodes.count
+        let network = moment.isNarrow ? 13 : count <= 3 ? 9 : 10
+        return max(3, moment.body.rows - 1 - network - (count + 1) - max(1, moment.counterRows))
+    }
+
+    private func lineCount(of slide: Slide) -> Int {
+        let columns = moment.size.columns - 2
+        switch slide {
+        // After a sentence, a row shows the script line that is running.
+        case .sentence: return lines(of: slide, columns: columns).count + 1
+        case .question(let question, _):
+            let hasOutcome = question.answer == nil && question.commands.isEmpty
+            return lines(of: .question(question, isAnswered: false), columns: columns).count
+                + (hasOutcome ? (columns < 70 ? 2 : 1) : 0)
+        }
+    }
+
+    func draw(_ pane: Size) -> Canvas {
+        var canvas = Canvas(pane)
+        guard let lecture else { return canvas }
+        let note =
+            pane.columns < 70
+            ? (lecture.isSilent ? nil : lecture.progress)
+            : voteLine ?? (lecture.isSilent && lecture.ending == nil ? "plays by itself, q: end" : nil)
+        let end = pane.columns - (note.map { Glyph.width(of: $0) + 3 } ?? 0)
+        canvas.fill(symbols.barLine, row: 0, columns: 0..<pane.columns, style: .faint)
+        canvas.write(" \(title(of: lecture)) ", row: 0, column: 0, style: .faint, limit: end, cutMark: "… ")
+        if let note { canvas.write(" \(note) ", row: 0, column: end, style: .plain) }
+        let lines = lines(columns: pane.columns - 2)
+        for (index, line) in lines.prefix(pane.rows - 1).enumerated() {
+            canvas.write(line, row: 1 + index, column: 1, limit: pane.columns - 1)
+        }
+        if lines.count >= pane.rows {
+            canvas.writeRight(" \(symbols.ellipsis)", row: pane.rows - 1, before: pane.columns, style: .plain.bold)
+        }
+        return canvas
+    }
+
+    /// Returns the lesson's title, its number in the lecture, and the number of the step on the screen.
+    package func title(of lecture: Lecture) -> String {
+        [
+            moment.plan.progress(at: lecture.name), lecture.title,
+            lecture.isSilent || moment.size.columns < 70 ? nil : lecture.progress,
+        ].compactMap { $0 }
+            .joined(separator: " \(symbols.separator) ")
+    }
+
+    private static func wrapped(_ text: String, columns: Int, _ style: Style) -> [StyledText] {
+        Glyph.wrapped(text, columns: columns).map { [($0, style)] }
+    }
+
+    /// Returns the lines of the view, wrapped to `columns`: the slide, and what the lesson does or how it
+    /// ended.
+    package func lines(columns: Int) -> [StyledText] {
+        guard let lecture else { return [] }
+        func lines(_ text: String, _ style: Style) -> [StyledText] { Self.wrapped(text, columns: columns, style) }
+        if lecture.isRestoring {
+            return lines("\(symbols.ellipsis) preparing step \(lecture.place.number) on a fresh cluster", .faint)
+                + lines(missingPhones ?? "", .plain)
+        }
+        if lecture.isAtLatest, let ending = lecture.ending {
+            return lines(ending.text, ending.isTrouble ? .fault : .plain.bold)
+                + lines(afterEnding(of: lecture), .faint)
+        }
+        let work =
+            lecture.isAtLatest && lecture.isDisturbed
+            ? lines("You changed the cluster. n: take this step again, on a fresh one.", .plain)
+            : lecture.isWorking
+                ? missingPhones.map { lines($0, .plain) } ?? lines(workLine(of: lecture), .faint) : []
+        return (lecture.slide.map { self.lines(of: $0, columns: columns) } ?? []) + work
+    }
+
+    private func lines(of slide: Slide, columns: Int) -> [StyledText] {
+        switch slide {
+        case .sentence(let text): Self.wrapped(text, columns: columns, .plain.bold)
+        case .question(let question, let isAnswered):
+            Self.wrapped(question.sentence, columns: columns, .plain.bold)
+                + lines(ofChoicesOf: question, isAnswered: isAnswered, columns: columns)
+                + Self.wrapped(isAnswered ? moment.outcome(of: question) ?? "" : "", columns: columns, .plain.bold)
+        }
+    }
+
+    private func workLine(of lecture: Lecture) -> String {
+        moment.isFrozen
+            ? "The clock is frozen. n or Space lets it run." : "\(symbols.ellipsis) \(lecture.work ?? "")"
+    }
+
+    /// Returns what the user can do after the lesson has ended.
+    private func afterEnding(of lecture: Lecture) -> String {
+        if lecture.ending?.isTrouble == true { return "n: take this step again, on a fresh cluster." }
+        if lecture.isSilent { return "n closes the lesson. The cluster keeps running." }
+        if lecture.isAnswer { return "n: more questions. Any command: use this cluster freely." }
+        let next = moment.plan.part(after: lecture.name).map { "n: next lesson, \"\($0.title)\"." }
+        return (next ?? "n: what happened in this room.") + " Any command: use this cluster freely."
+    }
+
+    /// The phones that the lesson waits for, as a sentence; `nil` if it waits for something else.
+    var missingPhones: String? {
+        guard moment.setup.hasPhones, moment.run.present.rate > 0, lecture?.work?.isEmpty == false else { return nil }
+        let paused = moment.run.present.nodes.filter { $0.isPaused }
+        let absent = paused.filter { $0.term == .zero }.map { "\($0.id)" }.joined(separator: ", ")
+        if !absent.isEmpty { return "Waiting for \(absent): unlock the phone, or tap \"be a node\"." }
+        return 2 * paused.count > moment.run.present.nodes.count
+            ? "Waiting for a majority: wake the phones that fell asleep." : nil
+    }
+
+    /// The number of votes and the time left; `nil` if the audience's page is closed or no question is open.
+    var voteLine: String? {
+        if moment.audience != nil, moment.poll == nil, moment.isAsking, lecture?.isAtLatest == true {
+            return "ask aloud (v: vote)"
+        }
+        guard let audience = moment.audience, moment.poll?.isAnswered == false else { return nil }
+        let state =
+            !audience.isVoting ? "v: vote again" : audience.endsIn.map { "\($0) s left" } ?? "v: 20 seconds more"
+        return "\(audience.votes.reduce(0, +)) of \(audience.present) have voted (\(state))"
+    }
+}

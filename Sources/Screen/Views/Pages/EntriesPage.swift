@@ -1,0 +1,56 @@
+import Canvas
+import Explanations
+import Moment
+import Painter
+import RaftCore
+import RaftEvents
+
+/// The entries, the latest first: which nodes store an entry, and which know that it is committed. If logs differ at an
+/// index, each entry there has its own line.
+struct EntriesPage: View {
+    let moment: Moment
+
+    var lines: [Page.Line] {
+        let last = moment.run.longestLog
+        let first = clusterState.nodes.map { $0.log.base.index.rawValue }.min() ?? 0
+        guard last > first else { return [] }
+        let shown = max(first + 1, last > Self.entriesMax ? last - Self.entriesMax + 1 : 1)
+        var lines = [
+            Page.Line(
+                Page.padded("index", to: 8) + Page.padded("term", to: 6)
+                    + Page.padded(clusterState.isDerived ? "in the log of" : "on disk at", to: 22)
+                    + Page.padded("committed at", to: 22) + "command", .faint)
+        ]
+        for raw in (shown...last).reversed() { lines += variants(at: LogIndex(raw)) }
+        return lines
+    }
+
+    private static let entriesMax: UInt64 = 200
+
+    private func variants(at index: LogIndex) -> [Page.Line] {
+        let terms = Set(clusterState.nodes.compactMap { $0.log.term(at: index) })
+        return terms.sorted(by: >).map { term in
+            let holders = clusterState.nodes.filter { $0.log.term(at: index) == term }
+            let what = holders.lazy.compactMap { $0.log.entry(at: index)?.summary }.first ?? "?"
+            let waiting = clusterState.isDerived ? [] : holders.filter { $0.durable < index }
+            let committed = holders.filter { $0.isRunning && $0.commit >= index }
+            let style =
+                clusterState.nodes.contains { moment.isAtFault(index, of: $0.id) }
+                ? Style(.red, isBold: true, isReversed: true, isUnderlined: true)
+                : Style(Ink(term), isReversed: !committed.isEmpty)
+            let stored =
+                Self.names(clusterState.isDerived ? holders : holders.filter { $0.durable >= index })
+                + (waiting.isEmpty ? "" : " (+\(waiting.count) not yet)")
+            return Page.Line([
+                (Page.padded("\(index)", to: 8), .plain), (" \(term) ", style), (Page.padded("", to: 3), .plain),
+                (Page.padded(stored, to: 22), .plain),
+                (Page.padded(committed.isEmpty ? "none" : Self.names(committed), to: 22), .plain),
+                (what, committed.isEmpty ? .plain : .plain.bold),
+            ])
+        }
+    }
+
+    private static func names(_ nodes: [NodeState]) -> String {
+        nodes.isEmpty ? "none" : "n" + nodes.map { "\($0.id.rawValue)" }.joined(separator: ",")
+    }
+}

@@ -1,0 +1,124 @@
+import Canvas
+import KeyValue
+import Moment
+import Painter
+import RaftCore
+import RaftEvents
+
+/// A node's state as in Figure 2 of the paper, its disk, its timer, and its followers' progress.
+struct NodePage: View {
+    let moment: Moment
+
+    func lines(of id: NodeID) -> [Page.Line] {
+        guard let node = clusterState[id] else { return [] }
+        return standingLines(node) + reportLines(node) + persistentLines(node) + volatileLines(node) + leaderLines(node)
+            + storeLines(node)
+    }
+
+    private func standingLines(_ node: NodeState) -> [Page.Line] {
+        let (sign, word, style) = symbols.appearance(of: node)
+        var lines = [Page.Line.fact("role", "\(sign) \(word)" + (node.isPaused ? ", paused" : ""), style)]
+        if let halted = node.halted { lines.append(.fact("halted", halted, Style(.red, isBold: true))) }
+        if let failure = node.failure { lines.append(.fact("failed", failure, Style(.red, isBold: true))) }
+        lines.append(.fact("leader", node.leader?.description ?? "unknown"))
+        lines.append(.fact("members", node.members?.description ?? "as the cluster began"))
+        if let port = node.port { lines.append(.fact("listens on", "127.0.0.1:\(port)")) }
+        lines.append(.fact("election timer", timerText(node)))
+        return lines
+    }
+
+    private func timerText(_ node: NodeState) -> String {
+        guard node.isRunning else { return "none: the node is down" }
+        if node.isTimerHeld { return "held: it never expires" }
+        if clusterState.isForeign, node.standing != .leader {
+            let silence = moment.silence(of: node).flatMap { NodesPane(moment: moment).silenceTexts($0).first }
+            return "can't be seen; " + (silence ?? "the leader is heard")
+        }
+        guard let timer = node.timer else { return "none: the node leads" }
+        let left = max(0, (timer.deadline - now).nanoseconds / 1_000_000)
+        return "\(left) of \(timer.timeout.nanoseconds / 1_000_000) ms left"
+    }
+
+    private func persistentLines(_ node: NodeState) -> [Page.Line] {
+        var lines = [Page.Line.heading("Persistent state, on disk before the node answers (Figure 2)")]
+        if node.isWiped { return lines + [.fact("disk", "wiped: no term, vote or log", Style(.red))] }
+        lines.append(.fact("currentTerm", "\(node.term)", Style(Ink(node.term))))
+        lines.append(.fact("votedFor", node.vote?.description ?? "none in this term"))
+        lines.append(
+            .fact(
+                "log",
+                clusterState.isOnlyAsked
+                    ? "up to \(node.log.last); entries aren't read"
+                    : node.log.last == node.log.base.index
+                        ? "empty after \(node.log.base)"
+                        : "\(node.log.base.index.next) to \(node.log.last), "
+                            + (clusterState.isDerived ? "as its messages say" : "on disk up to \(node.durable)"),
+                link: .open(.entries)))
+        if let snapshot = node.snapshot {
+            lines.append(.fact("snapshot", "covers entries up to \(snapshot.index), term \(snapshot.term)"))
+        }
+        if let taking = node.isTakingSnapshot { lines.append(.fact("", "writing one up to \(taking.index)")) }
+        if let incoming = node.incoming {
+            lines.append(.fact("", "receiving the leader's: \(incoming.received) of \(incoming.size) bytes"))
+        }
+        lines.append(.fact("incarnation", "\(node.incarnation)"))
+        if node.disk != .ok { lines.append(.fact("disk", node.disk.rawValue, Style(.red, isBold: true))) }
+        return lines
+    }
+
+    private func volatileLines(_ node: NodeState) -> [Page.Line] {
+        guard node.isRunning else { return [.heading("Volatile state: lost, the node is down")] }
+        return [
+            .heading("Volatile state, in memory"), .fact("commitIndex", "\(node.commit)"),
+            .fact("lastApplied", clusterState.isDerived ? "can't be seen" : "\(node.applied)"),
+        ] + (node.votes.map { [.fact($0.isPreVote ? "pre-votes" : "votes", "\($0.votes), needs \($0.needed)")] } ?? [])
+    }
+
+    private func leaderLines(_ node: NodeState) -> [Page.Line] {
+        guard node.isRunning, node.standing == .leader else { return [] }
+        var lines = [Page.Line.heading("Leader state: nextIndex and matchIndex of each follower")]
+        for peer in node.peers.values.sorted(by: { $0.peer < $1.peer }) {
+            var text = "next \(peer.next), match \(peer.match)"
+            if peer.isProbing { text += ", looking for the last shared entry" }
+            if let transfer = peer.installing { text += ", snapshot \(transfer.received) of \(transfer.size) bytes" }
+            if !peer.isCounted { text += ", no vote" }
+            let lag = node.log.last.rawValue - min(node.log.last.rawValue, peer.match.rawValue)
+            if lag > 0 { text += ", \(lag) behind" }
+            lines.append(.fact("\(peer.peer)", text, link: .open(.node(peer.peer))))
+        }
+        if let lease = node.lease, let until = lease.until {
+            lines.append(.fact("lease", "\(milliseconds(until: until)) left"))
+        }
+        if let round = node.readRound {
+            lines.append(
+                .fact(
+                    "read round", "\(round.round.rawValue), confirmed by \(round.confirmedBy.count) of \(round.voters)")
+            )
+        }
+        if let target = node.transferTarget { lines.append(.fact("transfers to", "\(target)")) }
+        return lines
+    }
+
+    private func storeLines(_ node: NodeState) -> [Page.Line] {
+        guard node.isRunning, !clusterState.isOnlyAsked, !clusterState.isDerived else { return [] }
+        let keys = node.store.keys(limit: NodeKeyframe.storeMax)
+        let part = keys.count < node.store.count ? ", of which \(keys.count) are shown" : ""
+        return [.heading("State machine: \(node.store.size)\(part)")]
+            + keys.map {
+                let isForeign = clusterState.foreignKeys.contains($0)
+                return .fact(
+                    Word.shown($0),
+                    Word.shown(node.store[$0] ?? []) + (isForeign ? "  changed by another client: not checked" : ""))
+            }
+    }
+
+    /// Returns what the cluster reports about the node.
+    func reportLines(_ node: NodeState) -> [Page.Line] {
+        guard let report = node.report else { return [] }
+        let alarms = report.alarms.joined(separator: ", ")
+        return [
+            .fact("name", report.name), .fact("address", report.address), .fact("version", report.version),
+            .fact("database", report.database),
+        ] + (alarms.isEmpty ? [] : [.fact("alarms", alarms, Style(.red, isBold: true))])
+    }
+}

@@ -1,0 +1,130 @@
+import Canvas
+import ClusterControl
+import Moment
+import RaftCore
+
+/// A list of lines about one subject. Each drawing computes them again, from the moment on the screen.
+package enum Page: Hashable, Sendable {
+    case node(NodeID)
+    /// All messages in flight.
+    case messages
+    /// A message, field by field. `sentAt` is its event's timeline index; `nil` if the event is no longer kept.
+    case message(UInt64, sentAt: Int?)
+    /// The entries of all logs, and the nodes that have them.
+    case entries
+    /// The clients' calls and their answers.
+    case operations
+    /// The keys of the store that a client listed last.
+    case keys
+    /// The options of the protocol.
+    case options
+    /// The rules of the protocol, and the last use of each.
+    case rules
+    /// The audience's web page: its address, and what the audience may do.
+    case audience
+    /// The summary of this lecture's lessons.
+    case summary
+    /// The timeline indices of an event and of its causes, the latest first.
+    case why([Int])
+
+    package struct Line: Sendable {
+        package var pieces: StyledText
+        /// The effect of Enter; `nil` if Enter does nothing.
+        package var link: Link?
+
+        init(_ text: String, _ style: Style = .plain, link: Link? = nil) {
+            pieces = [(text, style)]
+            self.link = link
+        }
+
+        init(_ pieces: StyledText, link: Link? = nil) {
+            self.pieces = pieces
+            self.link = link
+        }
+
+        /// The line without styles and trailing blanks.
+        package var text: String {
+            var text = pieces.map { $0.text }.joined()
+            while text.last == " " { text.removeLast() }
+            return text
+        }
+
+        static func heading(_ text: String) -> Line { Line(text, Style(.sky, isBold: true)) }
+
+        /// Returns a line with a name and its value.
+        static func fact(_ name: String, _ value: String, _ style: Style = .plain, link: Link? = nil) -> Line {
+            Line([(Page.padded(name, to: 18), .faint), (value, style)], link: link)
+        }
+    }
+
+    /// The effect of Enter on a line.
+    package enum Link: Hashable, Sendable {
+        case open(Page)
+        /// Open the page of the message with this number.
+        case inspect(UInt64)
+        /// Explain the event at this timeline index.
+        case explain(Int)
+        /// Show the checks to which the event at this timeline index belongs.
+        case showChecks(Int)
+        /// Show the moment after the event at this timeline index.
+        case showMoment(Int)
+        case perform(Command)
+        /// Open the prompt with this unfinished line.
+        case type(String)
+        case audience(AudienceOrder)
+        case lesson(String)
+    }
+
+    package func lines(at moment: Moment, columns: Int) -> [Line] {
+        switch self {
+        case .node(let node): NodePage(moment: moment).lines(of: node)
+        case .messages: MessagePages(moment: moment).list
+        case .message(let number, let index):
+            MessagePages(moment: moment).lines(of: number, sentAt: index, columns: columns)
+        case .entries: EntriesPage(moment: moment).lines
+        case .operations: ClientsPage(moment: moment).lines(columns: columns)
+        case .keys: ClientsPage(moment: moment).keysLines
+        case .options:
+            (moment.setup.limits[.options].map { [Line($0, .faint)] } ?? []) + OptionsPage(moment: moment).lines
+        case .rules: RulesPage(moment: moment).lines
+        case .audience: AudiencePage(moment: moment).lines(columns: columns)
+        case .summary: SummaryPage(moment).lines(columns: columns)
+        case .why(let indices): WhyPage(moment).lines(of: indices, columns: columns)
+        }
+    }
+
+    static func padded(_ text: String, to width: Int) -> String {
+        text + String(repeating: " ", count: max(1, width - Glyph.width(of: text)))
+    }
+
+    package var title: String {
+        switch self {
+        case .node(let node): "\(node)"
+        case .messages: "Messages in flight"
+        case .message(let number, _): "Message #\(number)"
+        case .entries: "Entries"
+        case .operations: "Clients"
+        case .keys: "Keys"
+        case .options: "Options"
+        case .rules: "Rules"
+        case .audience: "Audience"
+        case .summary: "The end of the lecture"
+        case .why: "Why"
+        }
+    }
+
+    /// The effect of Enter on a line of the page; `nil` if it has none.
+    package var effectOfEnter: String? {
+        switch self {
+        case .node: "open"
+        case .messages, .message: "details"
+        case .operations: "the cause"
+        case .keys: "read its value"
+        case .options: "change"
+        case .rules: "last use"
+        case .why: "go to that moment"
+        case .summary: "do it"
+        case .entries, .audience: nil
+        }
+    }
+}

@@ -1,0 +1,89 @@
+import Canvas
+import Explanations
+import Moment
+import Painter
+import RaftAudit
+import RaftCore
+import RaftEvents
+
+/// An event, and the chain of its causes, back to a command if possible.
+package struct WhyPage: View {
+    package let moment: Moment
+
+    package init(_ moment: Moment) { self.moment = moment }
+
+    /// The timeline index of the last event in the events pane, at its current scroll position.
+    package var lastEvent: Int? {
+        let lines = moment.run.scrolledLines
+        // Printed lines have no cause, so explain the last event before them.
+        let last = lines.last { line in
+            guard !line.isAside, timeline.indices.contains(line.index) else { return false }
+            if case .printed = timeline[line.index].kind { return false }
+            return true
+        }
+        let chosen = viewport.eventsBack > 0 ? lines.last : last ?? lines.last
+        return chosen.flatMap { timeline.indices.contains($0.index) ? $0.index : nil }
+    }
+
+    func lines(of indices: [Int], columns: Int) -> [Page.Line] {
+        var lines: [Page.Line] = []
+        let event = indices.first.flatMap { timeline.indices.contains($0) ? timeline[$0] : nil }
+        for finding in audit.findings where finding.sequence == event?.sequence {
+            for text in Glyph.wrapped("\(finding)", columns: columns) {
+                lines.append(Page.Line(text, Style(.red, isBold: true)))
+            }
+        }
+        for (step, index) in indices.enumerated() where timeline.indices.contains(index) {
+            let event = timeline[index]
+            let head = event.at.clockText + (step == 0 ? "  " : "  because ")
+            let style: Style = event.isCommand ? Style(.green, isBold: true) : step == 0 ? .plain.bold : .plain
+            let room = max(20, columns - Glyph.width(of: head))
+            for (number, text) in Glyph.wrapped(event.screenLine, columns: room).enumerated() {
+                let start = number == 0 ? head : String(repeating: " ", count: Glyph.width(of: head))
+                lines.append(Page.Line([(start, .faint), (text, style)], link: .showMoment(index)))
+            }
+            if step == 0, event.isDecision { lines += checkLines(at: index, columns: columns) }
+        }
+        if clusterState.isForeign, let first = indices.last, timeline.indices.contains(first),
+            timeline[first].hasCause
+        {
+            lines.append(Page.Line("what led to this is not visible from outside", .faint))
+        }
+        return lines
+    }
+
+    /// Returns the timeline indices of an event and of its causes, the latest first.
+    package func causes(of index: Int) -> [Int] {
+        // The search reads many events, which is faster in one array than in the timeline's chapters.
+        let row = Array(timeline[..<index])
+        let chain = timeline[index].chain(among: row, limit: Self.causesMax, isForeign: moment.run.present.isForeign)
+        return chain.dropFirst().reduce(into: [index]) { indices, cause in
+            if let found = row.lastIndex(where: { $0.sequence == cause.sequence && $0.kind == cause.kind }) {
+                indices.append(timeline.startIndex + found)
+            }
+        }
+    }
+
+    private static let causesMax = 40
+
+    /// Returns the checks to which the event at `index` belongs, if there are any.
+    func checkLines(at index: Int, columns: Int) -> [Page.Line] {
+        guard let checks = moment.run.checks(at: index) else { return [] }
+        return ChecksPainter.blocks(of: checks, columns: columns).flatMap { block in
+            block.map { Page.Line($0, link: .showChecks(index)) }
+        }
+    }
+}
+
+extension Event {
+    /// Whether the event is the result of checks, and not just in the same turn.
+    fileprivate var isDecision: Bool {
+        guard case .node(_, _, .raft(let report)) = kind else { return false }
+        switch report {
+        case .voteCast, .appendRejected, .truncated, .committed, .heldBack, .skipped: return true
+        default: return false
+        }
+    }
+
+    fileprivate var isCommand: Bool { if case .command = kind { true } else { false } }
+}

@@ -1,0 +1,94 @@
+import Canvas
+import KeyValue
+import Moment
+import Painter
+import RaftEvents
+
+/// The picture, with a lesson's counter of promised writes below it.
+package struct PictureView: View {
+    package let moment: Moment
+    let room: Rect
+
+    /// The part of the screen that the picture itself takes.
+    package var area: Rect {
+        var room = room
+        return room.takeTop(room.size.rows - moment.counterRows)
+    }
+
+    func draw(on canvas: inout Canvas) {
+        canvas.draw(painter(size: area.size).paint(), row: area.row, column: 0)
+        if moment.counterRows > 0 { drawPromises(row: area.rows.upperBound, on: &canvas) }
+    }
+
+    func target(row: Int, column: Int) -> MouseTarget? {
+        guard area.contains(row: row, column: column) else { return nil }
+        return switch painter(size: area.size).target(row: row - area.row, column: column) {
+        case .node(let node)?: .node(node, nil)
+        case .link(let one, let other)?: .link(one, other)
+        case .wall?: .wall
+        case .story(let index)?: .event(index)
+        case nil: nil
+        }
+    }
+
+    /// The picture for the summary of a lecture.
+    package var svg: String { painter(size: Size(rows: 19, columns: 80)).paint().svg(.light) }
+
+    private func painter(size: Size) -> Painter {
+        var options = Painter.Options()
+        options.isASCII = symbols.isASCII
+        options.selected = viewport.selected
+        // A lesson's own sentence comes first where there is room for only one.
+        options.hasSentence = moment.display.hasSentence && (lecture?.isSilent != false || size.rows >= 26)
+        options.isSentenceBlank = lecture?.isBeforeQuestion == true
+        let hasCounter = moment.counterRows > 0
+        options.hasCalls = lecture.map { $0.isSilent || !hasCounter && ($0.hasCalls || $0.promises != nil) } ?? true
+        options.callsNote = hasCounter ? "" : moment.promiseLine ?? moment.loadNote
+        options.glide = moment.run.glide.way.map { ($0.from, $0.share * $0.share * (3 - 2 * $0.share)) }
+        return Painter(moment.picture, size: size, options: options)
+    }
+
+    /// Draws the counter, readable from the last row.
+    private func drawPromises(row: Int, on canvas: inout Canvas) {
+        guard let count = lecture?.promises?.count(at: moment.run.past?.index ?? .max) else { return }
+        var column = 1
+        let parts = [
+            ("promised", count.promised, Style.plain.bold),
+            ("lost", count.lost, Style(count.lost > 0 ? .red : .plain, isBold: true)),
+        ]
+        for (name, number, style) in parts {
+            column = canvas.write(name, row: row + 2, column: column, style: style)
+            column += (symbols.isASCII ? 1 : 4) * "\(number)".count + (symbols.isASCII ? 2 : 1)
+            canvas.writeLarge("\(number)", row: row, before: column, style: style, isASCII: symbols.isASCII)
+            column += 2
+        }
+    }
+}
+
+extension Moment {
+    /// The height of the counter in large digits; 0 if the lesson has none, or if there is no room for them.
+    var counterRows: Int {
+        lecture?.promises != nil && size.rows >= Moment.fullSize.rows && !display.showsDetails ? 3 : 0
+    }
+
+    /// The counter as words, for screens without room for large digits; `nil` if the lesson has none.
+    package var promiseLine: String? {
+        lecture?.promises.map { $0.count(at: run.past?.index ?? .max) }.map {
+            "promised \($0.promised), lost \($0.lost)"
+        }
+    }
+
+    /// The target rate of the load (steady writes by clients), and its actual rate.
+    package var loadNote: String {
+        guard let load = clusterState.load else { return "" }
+        let through = Int(run.chronicle.statistics.perSecond({ $0.loaded }, at: run.now).rounded())
+        return "load \(load.rate.grouped)/s: \(through.grouped)/s done"
+    }
+}
+
+extension Int {
+    /// The number with separated thousands: `10,000`.
+    fileprivate var grouped: String {
+        self < 1_000 ? "\(self)" : (self / 1_000).grouped + "," + String("\(1_000 + self % 1_000)".dropFirst())
+    }
+}

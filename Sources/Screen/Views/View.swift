@@ -1,0 +1,54 @@
+import Canvas
+import Moment
+import RaftAudit
+import RaftCore
+import RaftEvents
+
+/// A part of the screen. It draws a moment, and can't change anything.
+package protocol View {
+    var moment: Moment { get }
+}
+
+extension View {
+    package var clusterState: ClusterState { moment.clusterState }
+    package var lecture: Lecture? { moment.run.lecture }
+    package var symbols: Symbols { moment.symbols }
+    package var timeline: Timeline { moment.run.chronicle.timeline }
+    var viewport: Viewport { moment.run.viewport }
+    var audit: Audit { moment.run.audit }
+    var now: Instant { moment.run.now }
+}
+
+extension Moment {
+    /// The minimum terminal size for all panes, and the minimum size for drawing anything but a notice.
+    static let fullSize = Size(rows: 24, columns: 80)
+    package static let leastSize: Size = Size(rows: 12, columns: 40)
+
+    package var symbols: Symbols { Symbols(isASCII: setup.isASCII) }
+
+    /// Whether the terminal has the minimum size.
+    package var isLargeEnough: Bool { size.rows >= Moment.leastSize.rows && size.columns >= Moment.leastSize.columns }
+
+    /// True if the screen is high but narrow, like an upright phone.
+    package var isNarrow: Bool { size.rows >= Moment.fullSize.rows && size.columns < Moment.fullSize.columns }
+
+    /// The size of the area between the status line and the lines at the bottom.
+    package var body: Size { Size(rows: size.rows - (hasTimelineBar ? 4 : 3), columns: size.columns) }
+
+    /// Whether the timeline bar has a row of its own. Otherwise it shares the prompt's row.
+    package var hasTimelineBar: Bool {
+        guard size.columns >= Moment.fullSize.columns else { return false }
+        let isSpare = size.rows >= Moment.fullSize.rows && clusterState.nodes.count <= 5 && lecture == nil
+        return size.rows >= 28 || isSpare && !display.showsDetails && !display.hasButtons
+    }
+
+    /// Returns an empty pane with its frame.
+    package func framed(_ pane: Pane?, _ size: Size, title: String, note: String = "") -> Canvas {
+        var canvas = Canvas(size)
+        let hasFocus = pane == run.viewport.focus
+        canvas.frame(
+            hasFocus ? symbols.focusFrame : symbols.frame, title: title, note: note, style: hasFocus ? .plain : .faint,
+            titleStyle: hasFocus ? .plain.bold : .plain)
+        return canvas
+    }
+}
