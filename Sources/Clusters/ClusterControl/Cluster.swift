@@ -39,6 +39,10 @@ package protocol Cluster: AnyObject {
     /// are down stay down.
     var restoringCommands: [Command] { get }
 
+    // Embedded Swift can call only requirements on `any Cluster`. No cluster replaces the defaults of these two.
+    var limits: [Capability: String] { get }
+    func restore(given clusterState: ClusterState)
+
     /// Whether each node pauses after every step, before it sends its messages and replies and writes to its disk. The
     /// node continues when its events were taken, all commands have taken effect, and the caller waits for events
     /// again.

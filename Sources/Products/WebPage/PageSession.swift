@@ -11,7 +11,7 @@ import RaftSimulator
 import Script
 
 /// Simulated nodes with their user in a browser. The browser calls it; it never waits, and has no files or sockets.
-final class PageSession {
+final class PageSession: Conductor {
     var model: Model
     var frames = Frames()
     /// The time of day, for the first line of saved scripts.
@@ -19,7 +19,7 @@ final class PageSession {
     /// The task that is being solved; `nil` without one. The cluster doesn't start while there is one.
     private(set) var workbench: Workbench?
     private var cluster: PacedCluster
-    private var conductor: Conductor
+    var stage: Stage
     /// The link that the session was opened with, and its script.
     private let origin: (link: PageLink, script: Script?)
 
@@ -31,7 +31,7 @@ final class PageSession {
         let script = try link.script()
         origin = (link, script)
         cluster = PageSession.cluster(nodes: script?.nodes, seed: link.seed, isLesson: false)
-        conductor = Conductor(cluster)
+        stage = Stage(cluster)
         model = Model(Setup(size: size, speed: 1))
         model.setup.limits = cluster.limits
         model.setup.slowsTo = Performance.defaultPace
@@ -62,10 +62,10 @@ final class PageSession {
     }
 
     private static func cluster(nodes: Int?, seed: UInt64?, isLesson: Bool) -> PacedCluster {
-        var options = SimulatedCluster.Options(latency: Conductor.latency)
+        var options = SimulatedCluster.Options(latency: Stage.latency)
         (options.nodes, options.seed) = (nodes ?? options.nodes, seed ?? options.seed)
         // Free play always has the Raft that the lessons teach. A script begins with the defaults, as it does everywhere.
-        if isLesson { options.callTimeout = Conductor.callTimeout } else { options.settings = .paper }
+        if isLesson { options.callTimeout = Stage.callTimeout } else { options.settings = .paper }
         options.restoredSettings = .paper
         return PacedCluster(options)
     }
@@ -89,12 +89,12 @@ final class PageSession {
         if let deadline = model.keyDeadline, RealTime.now >= deadline { update(.silence) }
         let keys = model.keyDeadline.map { max(0, $0 - RealTime.now) }
         guard workbench == nil else { return keys }
-        update(.events(conductor.takeEvents(after: model.auditedState), now: cluster.now))
-        for message in conductor.advance(given: model.auditedState) { update(message) }
+        update(.events(takeEvents(), now: cluster.now))
+        advanceLesson()
         if model.keepPace(at: RealTime.now) { frames.noteChange() }
-        conductor.slowdown = model.slowdown
+        stage.slowdown = model.slowdown
         let subtitle = model.paceDeadline.map { max(0, $0 - RealTime.now) }
-        return [keys, subtitle, conductor.delay(at: model.present.rate)].compactMap { $0 }.min()
+        return [keys, subtitle, stage.delay(at: model.present.rate)].compactMap { $0 }.min()
     }
 
     /// Moves the cards that change their seats. In a scene, the browser does that.
@@ -106,75 +106,61 @@ final class PageSession {
         if wasMoving, !model.moment.isMoving { frames.noteChange() }
     }
 
-    func update(_ message: DashboardMessage) {
+    // MARK: - Conductor
+
+    var auditedState: AuditedState { model.auditedState }
+    var pace: Double? { model.setup.speed }
+    var hasSlowMotion: Bool { true }
+
+    func show(_ message: DashboardMessage) -> [Effect] {
         frames.note(message)
-        for effect in model.update(message) {
-            do { for message in try carryOut(effect) { update(message) } } catch { update(.refused(error.description)) }
+        return model.update(message)
+    }
+
+    func replaceCluster(nodes: Int) {
+        cluster = PageSession.cluster(nodes: nodes, seed: origin.link.seed, isLesson: false)
+        stage.replace(by: cluster)
+    }
+
+    func replaceCluster(forLesson name: String) throws(CommandError) -> Script {
+        guard let script = name == PageSession.linkedName ? origin.script : try PageLink(.lesson(name)).script() else {
+            throw CommandError(Lesson.unknown(name))
         }
-    }
-
-    private func carryOut(_ effect: Effect) throws(CommandError) -> [DashboardMessage] {
-        switch effect {
-        case .perform(let command) where workbench != nil:
-            try workbench?.add(command, in: &model)
-            return workbench?.problem != nil ? [] : [.done("")]
-        case .perform(let command): return try conductor.perform(command, given: model.present)
-        case .branch(let sequence, let restores, let command):
-            let call = try cluster.branch(
-                after: sequence, restoring: restores, then: command, given: model.run.clusterState)
-            return conductor.noteBranch(with: command, call: call)
-        case .lesson(let name, let step): try begin(name, from: step)
-        case .turnPage: conductor.turnPage()
-        case .hurry: conductor.hurry()
-        case .newCluster(let nodes):
-            cluster = PageSession.cluster(nodes: nodes, seed: origin.link.seed, isLesson: false)
-            conductor.replace(by: cluster)
-            conductor.endLesson()
-            cluster.start()
-            return [.newCluster(limits: cluster.limits)]
-        case .choose(let number): conductor.choose(number)
-        case .openSeats, .freeSeat: throw CommandError("phones as nodes need raft-tui in a terminal")
-        case .endLesson: conductor.endLesson()
-        case .restore: cluster.restore(given: model.present)
-        case .quit: return [.done("close the tab to quit; r r starts the cluster again")]
-        case .save(let name): return download(script(named: name), as: name)
-        case .screen(let effect): return try carryOut(effect)
-        }
-        return []
-    }
-
-    private func carryOut(_ effect: ScreenEffect) throws(CommandError) -> [DashboardMessage] {
-        switch effect {
-        case .copy(let text): frames.copied = text
-        case .redraw: frames.forget()
-        case .screenshot(let name):
-            let canvas = model.screen.screenshot
-            return download(name.hasSuffix(".svg") ? canvas.svg(model.setup.display.theme) : canvas.text, as: name)
-        case .summary(let name): return download(try SummaryFile(model.moment).html(), as: name)
-        case .record: throw CommandError("a browser can't record: use raft-tui in a terminal")
-        case .audience(.open):
-            return [.action("close"), .refused("a browser can't serve an audience: press L, and send them the link")]
-        case .audience, .remember: break
-        }
-        return []
-    }
-
-    private func download(_ text: String, as name: String) -> [DashboardMessage] {
-        frames.files.append((name, text))
-        return [.done("\(name) is offered as a download")]
-    }
-
-    /// Presents a lesson or the link's script from this step on, on a new cluster.
-    private func begin(_ name: String, from step: Int) throws(CommandError) {
-        let own = name == PageSession.linkedName ? origin.script : nil
-        guard let script = own != nil ? own : try PageLink(.lesson(name)).script() else { return }
         cluster = PageSession.cluster(nodes: script.nodes, seed: origin.link.seed, isLesson: true)
-        conductor.replace(by: cluster)
+        stage.replace(by: cluster)
         if workbench != nil {
             (workbench, model.setup.display.isWriting, model.setup.slowsTo) = (nil, false, Performance.defaultPace)
         }
-        let first = min(step, max(1, script.slideCount))
-        update(.presenting(script, name: name, step: first))
-        conductor.present(script, named: name, from: first, pace: model.setup.speed, slowsDown: true)
+        return script
+    }
+
+    func branchPoint() -> (cluster: any BranchingCluster, state: ClusterState) { (cluster, model.run.clusterState) }
+
+    func addToTask(_ command: Command) throws(CommandError) -> Bool {
+        try workbench?.add(command, in: &model)
+        if let workbench, workbench.problem == nil { update(.done("")) }
+        return workbench != nil
+    }
+
+    func carryOut(_ effect: SessionEffect) throws(CommandError) {
+        switch effect {
+        case .openSeats, .freeSeat: throw CommandError("phones as nodes need raft-tui in a terminal")
+        case .quit: update(.done("close the tab to quit; r r starts the cluster again"))
+        case .save(let name): download(script(named: name), as: name)
+        case .screen(.copy(let text)): frames.copied = text
+        case .screen(.redraw): frames.forget()
+        case .screen(.screenshot(let name)): download(model.screen.screenshot(named: name), as: name)
+        case .screen(.summary(let name)): download(try SummaryFile(model.moment).html(), as: name)
+        case .screen(.record): throw CommandError("a browser can't record: use raft-tui in a terminal")
+        case .screen(.audience(.open)):
+            update(.action("close"))
+            throw CommandError("a browser can't serve an audience: press L, and send them the link")
+        case .screen(.audience), .screen(.remember): break
+        }
+    }
+
+    private func download(_ text: String, as name: String) {
+        frames.files.append((name, text))
+        update(.done("\(name) is offered as a download"))
     }
 }

@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Conductor
 import Dashboard
 import Moment
 import Platform

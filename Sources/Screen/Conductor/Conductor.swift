@@ -5,88 +5,100 @@ import RaftCore
 import RaftEvents
 import Script
 
-/// A cluster with the lesson that plays on it. It carries out the dashboard's effects, in the terminal and in the
-/// browser, and returns messages for the dashboard.
-package struct Conductor {
-    package private(set) var cluster: any RunningCluster
-    package private(set) var presenter: Presenter?
-    /// The number by which slow motion divides the clock's rate.
-    package var slowdown: Int = 1 {
-        didSet { if slowdown != oldValue { cluster.slowDown(by: slowdown) } }
+/// A session that carries out the dashboard's effects. The terminal and the browser supply only what differs between
+/// them: new clusters, scripts, files and the screen.
+package protocol Conductor: AnyObject {
+    var stage: Stage { get set }
+    /// The cluster's current state, and the audit of its events.
+    var auditedState: AuditedState { get }
+    /// The pace of lessons; `nil` if they don't control the clock.
+    var pace: Double? { get }
+    /// True if lessons have slow motion on the current cluster.
+    var hasSlowMotion: Bool { get }
+
+    /// Shows a message. Returns the effects that it has.
+    func show(_ message: DashboardMessage) -> [Effect]
+    /// Puts a new cluster for free use on the stage. If that fails, the current one continues.
+    func replaceCluster(nodes: Int) throws(CommandError)
+    /// Puts a new cluster for a lesson on the stage. Returns the lesson's script.
+    func replaceCluster(forLesson name: String) throws(CommandError) -> Script
+    /// Returns the cluster that goes back in time, with its state at the moment on the screen.
+    func branchPoint() throws(CommandError) -> (cluster: any BranchingCluster, state: ClusterState)
+    /// Adds a command to a task's script instead of running it. Returns false if there is no task.
+    func addToTask(_ command: Command) throws(CommandError) -> Bool
+    func carryOut(_ effect: SessionEffect) throws(CommandError)
+}
+
+extension Conductor {
+    package var present: ClusterState { auditedState.clusterState }
+
+    /// Shows a message, and carries out its effects.
+    package func update(_ message: DashboardMessage) { for effect in show(message) { conduct(effect) } }
+
+    /// Carries out an effect, or shows why it has failed.
+    package func conduct(_ effect: Effect) {
+        do throws(CommandError) {
+            switch effect {
+            case .perform(let command): try perform(command)
+            case .lesson(let name, let step): try begin(name, from: step)
+            case .turnPage: stage.presenter?.turnPage()
+            case .hurry: stage.presenter?.hurry()
+            case .choose(let number): stage.presenter?.choose(number)
+            case .endLesson: stage.endLesson(given: present)
+            case .restore: stage.cluster.restore(given: present)
+            case .newCluster(let nodes):
+                try replaceCluster(nodes: nodes)
+                stage.endLesson(given: present)
+                update(.newCluster(limits: stage.cluster.limits))
+                stage.cluster.start()
+            case .branch(let sequence, let restores, let command):
+                let (cluster, state) = try branchPoint()
+                let call = try cluster.branch(after: sequence, restoring: restores, then: command, given: state)
+                stage.presenter = nil
+                update(.branched)
+                if let call { update(.called(call, line: command.description)) }
+            case .session(let effect): try carryOut(effect)
+            }
+        } catch {
+            update(.refused(error.description))
+        }
     }
 
-    /// The latency of links in a dashboard, at which messages can be seen.
-    package static let latency = Interval.milliseconds(10) ... .milliseconds(30)
-    /// The time that a client waits for its response in a lesson: a day, because the presenter may talk meanwhile.
-    package static let callTimeout = Interval.seconds(86_400)
+    private func perform(_ command: Command) throws(CommandError) {
+        if try addToTask(command) { return }
+        if case .speed(let rate) = command, stage.presenter?.play(at: rate) == true { return }
+        if let call = try stage.cluster.perform(command, given: present) {
+            update(.called(call, line: command.description))
+        }
+    }
 
-    package init(_ cluster: any RunningCluster) { self.cluster = cluster }
+    /// Presents a lesson from this step on, on a new cluster.
+    package func begin(_ name: String, from step: Int) throws(CommandError) {
+        let script = try replaceCluster(forLesson: name)
+        present(script, named: name, from: min(step, max(1, script.slideCount)))
+    }
 
-    /// Nanoseconds until the cluster or the lesson is due, at this rate of the clock; `nil` if neither will be.
-    package func delay(at rate: Double) -> Int64? {
-        [cluster.delay, presenter?.delay(at: cluster.now, rate: rate / Double(slowdown))].compactMap { $0 }.min()
+    /// Starts a script on the cluster, which must be new.
+    package func present(_ script: Script, named name: String, from step: Int) {
+        update(.presenting(script, name: name, step: step))
+        // If the same lesson is presented again, the same nodes should win its elections.
+        let before = stage.presenter?.name == name ? stage.presenter : nil
+        var performance = Performance(pace: pace, slowsDown: hasSlowMotion, from: step, leaders: before?.leaders ?? [:])
+        performance.choices = before?.choices ?? [:]
+        stage.presenter = Presenter(script, named: name, performance)
     }
 
     /// Returns the cluster's new events, after passing them to the lesson.
-    package mutating func takeEvents(after auditedState: @autoclosure () -> AuditedState) -> [Event] {
-        let events = cluster.takeEvents()
-        presenter?.handle(events, after: auditedState())
+    package func takeEvents() -> [Event] {
+        let events = stage.cluster.takeEvents()
+        stage.presenter?.handle(events, after: auditedState)
         return events
     }
 
     /// Plays the lesson as far as possible.
-    package mutating func advance(given auditedState: @autoclosure () -> AuditedState) -> [DashboardMessage] {
-        presenter?.advance(on: cluster, given: auditedState()) ?? []
-    }
-
-    package mutating func perform(
-        _ command: Command, given present: ClusterState
-    ) throws(CommandError) -> [DashboardMessage] {
-        if case .speed(let rate) = command, presenter?.play(at: rate) == true { return [] }
-        return messages(about: try cluster.perform(command, given: present), of: command)
-    }
-
-    /// Ends the lesson, because the cluster has returned to an earlier moment and carried out a command there.
-    package mutating func noteBranch(with command: Command, call: UInt64?) -> [DashboardMessage] {
-        presenter = nil
-        return [.branched] + messages(about: call, of: command)
-    }
-
-    private func messages(about call: UInt64?, of command: Command) -> [DashboardMessage] {
-        call.map { [.called($0, line: command.description)] } ?? []
-    }
-
-    // MARK: - Lessons
-
-    /// Closes the cluster, and continues with a new one.
-    package mutating func replace(by fresh: any RunningCluster) {
-        cluster.close()
-        cluster = fresh
-        slowdown = 1
-    }
-
-    /// Starts a script on the cluster, which must be new.
-    ///
-    /// - Parameter pace: The speed of the clock; `nil` if the script doesn't control it.
-    package mutating func present(
-        _ script: Script, named name: String, from step: Int, pace: Double?, slowsDown: Bool
-    ) {
-        // If the same lesson is presented again, the same nodes should win its elections.
-        let before = presenter?.name == name ? presenter : nil
-        var performance = Performance(pace: pace, slowsDown: slowsDown, from: step, leaders: before?.leaders ?? [:])
-        performance.choices = before?.choices ?? [:]
-        presenter = Presenter(script, named: name, performance)
-    }
-
-    package mutating func turnPage() { presenter?.turnPage() }
-
-    package mutating func hurry() { presenter?.hurry() }
-
-    package mutating func choose(_ number: Int) { presenter?.choose(number) }
-
-    package mutating func endLesson() {
-        presenter = nil
-        // For the lesson's `when` lines, nodes have paused after each step. These lines are gone now.
-        cluster.isWatched = false
+    package func advanceLesson() {
+        let cluster = stage.cluster
+        let messages = stage.presenter?.advance(on: cluster, given: auditedState) ?? []
+        for message in messages { update(message) }
     }
 }

@@ -9,7 +9,7 @@ import Script
 /// Plays a script for an audience, and reports its progress to the dashboard.
 package struct Presenter {
     /// The lesson's name, or the name of the script's file.
-    let name: String
+    package let name: String
     private var player: Player
     private var reported = LectureProgress(slides: [], work: nil, ending: nil)
     /// Whether the script has ended.

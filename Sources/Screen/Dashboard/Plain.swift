@@ -124,7 +124,7 @@ package struct Plain: Sendable {
         case .lesson(nil): (lessons.map { "\($0.name)  \($0.title)" }, [])
         case .faq(let words): (FrequentQuestion.matching(words).map { "lesson \($0.answer.name)  \($0.text)" }, [])
         case .next: ([], [.turnPage])
-        case .save(let path): ([], [.save(path)])
+        case .save(let path): ([], [.session(.save(path))])
         case .help(let filter): (Plain.help(matching: filter), [])
         case .quit: ([], [.quit])
         case .log, .why, .display, .previous, .hands, .presenter, .summary, .back, .live, .screenshot, .record:

@@ -11,7 +11,7 @@ import Testing
 struct CopyTests {
     /// Presses y. Returns the copied text; `nil` if nothing was copied.
     private func copied(_ stage: inout Stage) -> String? {
-        if case .screen(.copy(let text))? = stage.type("y").first { text } else { nil }
+        if case .session(.screen(.copy(let text)))? = stage.type("y").first { text } else { nil }
     }
 
     @Test("y copies the selected line of a page or list, or else the last event shown, and confirms it")
@@ -41,7 +41,7 @@ struct CopyTests {
     func page() {
         var stage = Stage.scene(rows: 24, columns: 80)
         stage.type("3\n")
-        guard case .screen(.copy(let text))? = stage.type("Y").first else {
+        guard case .session(.screen(.copy(let text)))? = stage.type("Y").first else {
             return #expect(Bool(false), "nothing is copied")
         }
         #expect(text.hasPrefix("n3\nrole              ★ LEADER\n"))
@@ -54,7 +54,7 @@ struct CopyTests {
     func hostile() {
         var stage = Stage(3)
         stage.emit(.command(CommandDone(text: "kill 1\u{1b}]52;c;\u{7}\n2")))
-        guard case .screen(.copy(let text))? = stage.type("y").first else {
+        guard case .session(.screen(.copy(let text)))? = stage.type("y").first else {
             return #expect(Bool(false), "nothing is copied")
         }
         #expect(text.contains("␛]52;c;␇"))

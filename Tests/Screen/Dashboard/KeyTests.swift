@@ -193,7 +193,8 @@ struct PromptTests {
         stage.emit(.returned(ClientReturn(client: "c1", call: 9, result: .ok)))
         #expect(stage.screen.contains("set x \"1 2\" → ok"))
         #expect(stage.type(":quit\n") == [.screen(.remember("quit")), .quit])
-        #expect(stage.type(":save demo.raft\n") == [.screen(.remember("save demo.raft")), .save("demo.raft")])
+        #expect(
+            stage.type(":save demo.raft\n") == [.screen(.remember("save demo.raft")), .session(.save("demo.raft"))])
         #expect(
             stage.type(":record demo.cast\n") == [
                 .screen(.remember("record demo.cast")), .screen(.record("demo.cast")),

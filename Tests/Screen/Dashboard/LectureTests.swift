@@ -162,7 +162,7 @@ struct LectureTests {
         var stage = stage()
         emit(.question(Self.question, isAnswered: false), &stage)
         stage.emit(.clock(rate: 0))
-        let effects = stage.type(keys).filter { if case .screen(.remember) = $0 { false } else { true } }
+        let effects = stage.type(keys).filter { if case .session(.screen(.remember)) = $0 { false } else { true } }
         #expect(effects.first == .perform(.thaw), "the command needs the clock that stands still for the presenter")
         #expect(effects.count == 2)
         #expect(stage.screen.contains("You changed"))

@@ -87,17 +87,17 @@ struct DashboardOptions: ParsableArguments {
         try request.check(dataDirectory: clusterOptions.dataDir)
         let nodes = request.nodes ?? (request.beginning == nil ? clusterOptions.nodes : LiveCluster.defaultSize)
         if simulated {
-            var options = clusterOptions.simulated(nodes: nodes, latency: Conductor.latency)
+            var options = clusterOptions.simulated(nodes: nodes, latency: Stage.latency)
             if request.isForScript {
-                options.callTimeout = Conductor.callTimeout
+                options.callTimeout = Stage.callTimeout
             } else {
                 options.settings = freeSettings
             }
             options.restoredSettings = freeSettings
             return PacedCluster(options)
         }
-        var options = clusterOptions.live(nodes: nodes, latency: Conductor.latency)
-        if request.isForScript { options.callTimeout = Conductor.callTimeout } else { options.settings = freeSettings }
+        var options = clusterOptions.live(nodes: nodes, latency: Stage.latency)
+        if request.isForScript { options.callTimeout = Stage.callTimeout } else { options.settings = freeSettings }
         options.restoredSettings = freeSettings
         if let beginning = request.beginning { (options.dataDirectory, options.beginning) = (nil, beginning) }
         return try LiveCluster(options)

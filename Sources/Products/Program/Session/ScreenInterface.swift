@@ -191,11 +191,9 @@ final class ScreenInterface: UserInterface {
     }
 
     private func saveScreen(to path: String) throws {
-        let canvas = model.screen.screenshot
-        let isPicture = path.hasSuffix(".svg")
-        try Files.requireReplaceable(
-            path, beginningWith: isPicture ? Canvas.svgMark : nil, "a picture that screenshot made")
-        try Files.write(isPicture ? canvas.svg(model.setup.display.theme) : canvas.text, to: path)
+        let mark = path.hasSuffix(".svg") ? Canvas.svgMark : nil
+        try Files.requireReplaceable(path, beginningWith: mark, "a picture that screenshot made")
+        try Files.write(model.screen.screenshot(named: path), to: path)
         show(.done("screenshot saved to \(path)"))
     }
 

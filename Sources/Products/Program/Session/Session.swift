@@ -20,9 +20,9 @@ import Terminal
 /// All subcommands that open a cluster for a user run this event loop, with a screen (``ScreenInterface``) or without
 /// one (``PlainInterface``). It sleeps until there is something to do.
 @MainActor
-final class Session {
-    private var conductor: Conductor
-    private var cluster: any RunningCluster { conductor.cluster }
+final class Session: @MainActor Conductor {
+    var stage: Stage
+    private var cluster: any RunningCluster { stage.cluster }
     private let interface: any UserInterface
     private let open: ClusterSource
     /// The scripts of the lecture that the program was started with, by name: lessons, and the user's own scripts.
@@ -31,11 +31,8 @@ final class Session {
     private let engine: Engine
     private let seats: PhoneSeats
     private let wantsPhones: Bool
-    private let isPaperMode: Bool
     /// The number of devices that show the audience's page.
     private var devices = 0
-    /// The name of the lesson that is presented.
-    private var lesson: String?
     private var trace: TraceWriter?
     /// The reasons why the trace has stopped, and why the last `save` has failed. The program ends with them.
     private var (traceError, saveError): ((any Error)?, (any Error)?) = (nil, nil)
@@ -79,10 +76,10 @@ final class Session {
     private init(
         _ options: Options, _ cluster: any RunningCluster, _ interface: any UserInterface, _ trace: TraceWriter?
     ) {
-        conductor = Conductor(cluster)
+        stage = Stage(cluster)
         self.interface = interface
         self.trace = trace
-        isPaperMode = options.isPaperMode
+        stage.isPaperMode = options.isPaperMode
         (open, engine, seats, wantsPhones) = (options.open, Engine(of: cluster), options.seats, options.wantsPhones)
         scripts = Dictionary(options.lecture.map { ($0.name, $0.script) }) { first, _ in first }
         httpServers = options.http.map { HTTPServers($0, of: cluster as? LiveCluster) }
@@ -98,10 +95,10 @@ final class Session {
         var standardInput: Int16 = 0
         while true {
             try handleEvents()
-            conductor.advance(given: interface.auditedState).forEach(update)
-            conductor.slowdown = interface.keepPace()
+            advanceLesson()
+            stage.slowdown = interface.keepPace()
             try interface.show()
-            let situation = InputContext(cluster: cluster, presenter: conductor.presenter, isStarting: isStarting)
+            let situation = InputContext(cluster: cluster, presenter: stage.presenter, isStarting: isStarting)
             try interface.takeInput(standardInput, in: situation).forEach(handle)
             if isOver { break }
             standardInput = wait()
@@ -124,14 +121,13 @@ final class Session {
         } else {
             cluster.start()
         }
-        if let file = options.screen.record { carryOut(.screen(.record(file))) }
+        if let file = options.screen.record { conduct(.screen(.record(file))) }
         if options.opensAudience { update(.action("audience")) }
-        if wantsPhones, lesson == nil || lesson == Lesson.onPhones.name { carryOut(.openSeats) }
+        if wantsPhones, stage.presenter == nil || isAboutPhones { conduct(.session(.openSeats)) }
     }
 
     private var hasPhones: Bool { (cluster as? ProgramCluster)?.hasPhones == true }
-    /// The cluster's current state.
-    private var present: ClusterState { interface.auditedState.clusterState }
+    private var isAboutPhones: Bool { stage.presenter?.name == Lesson.onPhones.name }
 
     // MARK: - Events
 
@@ -144,13 +140,13 @@ final class Session {
             let results = RealTime.wait(forReadable: descriptors, nanoseconds: Session.busyPause)
             if results.contains(where: { $0 != 0 }) { return results[0] }
         }
-        let delays = [interface.delay, conductor.delay(at: present.rate)]
+        let delays = [interface.delay, stage.delay(at: present.rate)]
         return RealTime.wait(
             forReadable: descriptors + [cluster.eventDescriptor ?? -1], nanoseconds: delays.compactMap { $0 }.min())[0]
     }
 
     private func handleEvents() throws {
-        let events = conductor.takeEvents(after: interface.auditedState)
+        let events = takeEvents()
         if events.count >= Session.busyCount { busyUntil = .now + .seconds(1) }
         httpServers?.handle(events)
         update(.events(events, now: cluster.now))
@@ -171,41 +167,8 @@ final class Session {
     private func handle(_ input: UserInput) {
         switch input {
         case .message(let message): update(message)
-        case .effect(let effect): carryOut(effect)
+        case .effect(let effect): conduct(effect)
         case .suspension(let suspend): update(withClockStopped(suspend))
-        }
-    }
-
-    /// Passes a message to the user interface, and carries out the resulting effects.
-    private func update(_ message: DashboardMessage) {
-        if case .audience(let status) = message { devices = status?.present ?? 0 }
-        for effect in interface.update(message) { carryOut(effect) }
-    }
-
-    /// Carries out an action of the user.
-    private func carryOut(_ effect: Effect) {
-        do {
-            switch effect {
-            case .perform(let command): try conductor.perform(command, given: present).forEach(update)
-            case .save(let path): try save(to: Files.expanded(path))
-            case .lesson(let name, let step): try begin(name, from: step)
-            case .turnPage: conductor.turnPage()
-            case .hurry: conductor.hurry()
-            case .newCluster(let nodes): try startCluster(of: nodes)
-            case .choose(let number): conductor.choose(number)
-            case .branch(let sequence, let restores, let command):
-                try branch(after: sequence, restoring: restores, then: command)
-            case .endLesson: endLesson()
-            case .openSeats: try openSeats()
-            case .freeSeat(let node):
-                guard seats.free(node) else { throw Failure("the seat of \(node) is free: select another node") }
-                update(.done("another phone can take the seat of \(node), with its log"))
-            case .restore: cluster.restore(given: present)
-            case .quit: isOver = true
-            case .screen(let effect): try interface.carryOut(effect)
-            }
-        } catch {
-            update(.refused("\(error)"))
         }
     }
 
@@ -237,33 +200,55 @@ final class Session {
         return true
     }
 
-    /// Returns the cluster to the moment after the event `sequence`, and carries out `command` there.
-    private func branch(after sequence: UInt64, restoring restores: Bool, then command: Command) throws {
-        if trace != nil { throw Failure("can't branch while --trace records: restart without --trace") }
-        let call = try (cluster as? any BranchingCluster)?.branch(
-            after: sequence, restoring: restores, then: command, given: interface.clusterState)
-        conductor.noteBranch(with: command, call: call).forEach(update)
+    // MARK: - Conductor
+
+    var auditedState: AuditedState { interface.auditedState }
+    var pace: Double? { interface.pace }
+    var hasSlowMotion: Bool { engine == .raft && !hasPhones }
+
+    func show(_ message: DashboardMessage) -> [Effect] {
+        if case .audience(let status) = message { devices = status?.present ?? 0 }
+        return interface.update(message)
     }
 
-    // MARK: - Lessons
-
-    /// Presents a lesson or the user's own script from this step on, on a new cluster.
-    private func begin(_ name: String, from step: Int) throws {
-        // The scene needs a phone for each of its five nodes.
-        if name == Lesson.onPhones.name, hasPhones || wantsPhones && devices >= 5 {
-            return try presentPhones(from: step)
+    func carryOut(_ effect: SessionEffect) throws(CommandError) {
+        switch effect {
+        case .save(let path): try refusing { try save(to: Files.expanded(path)) }
+        case .openSeats: try refusing(openSeats)
+        case .freeSeat(let node):
+            guard seats.free(node) else { throw CommandError("the seat of \(node) is free: select another node") }
+            update(.done("another phone can take the seat of \(node), with its log"))
+        case .quit: isOver = true
+        case .screen(let effect): try refusing { try interface.carryOut(effect) }
         }
-        let script = try scripts[name] ?? Lesson.read(name, on: engine)
-        try replaceCluster(nodes: script.nodes, isForScript: true)
-        present(script, named: name, from: min(step, max(1, script.slideCount)))
     }
 
-    private func startCluster(of nodes: Int) throws {
-        if !hasPhones, let reason = cluster.limits[.reset] { throw Failure(reason) }
-        try replaceCluster(nodes: nodes, isForScript: false)
-        endLesson()
-        update(.newCluster(limits: cluster.limits))
-        cluster.start()
+    func addToTask(_ command: Command) -> Bool { false }
+
+    func branchPoint() throws(CommandError) -> (cluster: any BranchingCluster, state: ClusterState) {
+        if trace != nil { throw CommandError("can't branch while --trace records: restart without --trace") }
+        guard let cluster = cluster as? any BranchingCluster else { throw CommandError("these nodes can't go back") }
+        return (cluster, interface.clusterState)
+    }
+
+    func replaceCluster(forLesson name: String) throws(CommandError) -> Script {
+        // The scene needs a phone for each of its five nodes.
+        let isOnPhones = name == Lesson.onPhones.name && (hasPhones || wantsPhones && devices >= 5)
+        return try refusing {
+            let script = try isOnPhones ? Lesson.onPhones.script() : scripts[name] ?? Lesson.read(name, on: engine)
+            try isOnPhones ? replaceByPhones() : replaceCluster(nodes: script.nodes, isForScript: true)
+            return script
+        }
+    }
+
+    func replaceCluster(nodes: Int) throws(CommandError) {
+        if !hasPhones, let reason = cluster.limits[.reset] { throw CommandError(reason) }
+        try refusing { try replaceCluster(nodes: nodes, isForScript: false) }
+    }
+
+    /// Runs `body`, and turns its error into a refusal.
+    private func refusing<Result>(_ body: () throws -> Result) throws(CommandError) -> Result {
+        do { return try body() } catch { throw CommandError("\(error)") }
     }
 
     /// Opens a new cluster. If it can't start, the present one continues.
@@ -275,40 +260,19 @@ final class Session {
 
     private func replace(by fresh: any RunningCluster) {
         let hadPhones = hasPhones
-        conductor.replace(by: fresh)
+        stage.replace(by: fresh)
         httpServers?.adopt(cluster as? LiveCluster)
         if hadPhones || hasPhones { update(.phones(hasPhones, limits: cluster.limits)) }
-    }
-
-    private func endLesson() {
-        lesson = nil
-        conductor.endLesson()
-        // A script runs without this option, and the settings of one without slides aren't restored after it.
-        guard isPaperMode, cluster.hasStarted, present.settings?.mode == .paper else { return }
-        _ = isDone(.option(.stayCandidate(true)))
-    }
-
-    private func present(_ script: Script, named name: String, from step: Int) {
-        update(.presenting(script, name: name, step: step))
-        lesson = name
-        let slowsDown = engine == .raft && !hasPhones
-        conductor.present(script, named: name, from: step, pace: interface.pace, slowsDown: slowsDown)
     }
 
     // MARK: - Phones
 
     /// Replaces the nodes by phones. The lesson about them begins again, and any other one ends.
     private func openSeats() throws {
-        if lesson == Lesson.onPhones.name { return try presentPhones(from: 1) }
         try replaceByPhones()
-        endLesson()
+        if isAboutPhones { return present(try Lesson.onPhones.script(), named: Lesson.onPhones.name, from: 1) }
+        stage.endLesson(given: present)
         cluster.start()
-    }
-
-    private func presentPhones(from step: Int) throws {
-        let script = try Lesson.onPhones.script()
-        try replaceByPhones()
-        present(script, named: Lesson.onPhones.name, from: min(step, script.slideCount))
     }
 
     private func replaceByPhones() throws {

@@ -68,7 +68,7 @@ extension Action {
             let isOpen = $0.classroom.audience != nil
             if !isOpen { $0.openAudience() }
             if $0.setup.isReplay { return }
-            $0.effects.append($0.setup.hasPhones && isOpen ? .freeSeat($0.run.viewport.selected) : .openSeats)
+            $0.effects.append(.session($0.setup.hasPhones && isOpen ? .freeSeat($0.run.viewport.selected) : .openSeats))
         },
         Action(
             "vote", keys: "v",

@@ -45,8 +45,6 @@ package enum DashboardMessage: Sendable {
 /// A request for the program to carry out, returned by ``Model/update(_:)``.
 package enum Effect: Hashable, Sendable {
     case perform(Command)
-    /// Save the commands so far to this file, as a script.
-    case save(String)
     /// Start the lesson with this name on a fresh cluster, at this step. A step beyond the last means the last.
     case lesson(String, step: Int)
     /// Continue the lesson that waits for the presenter.
@@ -55,10 +53,6 @@ package enum Effect: Hashable, Sendable {
     case hurry
     /// Replace the cluster by a new one of this size.
     case newCluster(Int)
-    /// Replace the nodes by phones, and open their seats.
-    case openSeats
-    /// Let another phone take this node's seat.
-    case freeSeat(NodeID)
     /// Make this choice of the open question the audience's.
     case choose(Int)
     case endLesson
@@ -67,10 +61,25 @@ package enum Effect: Hashable, Sendable {
     /// Return to the moment after the event with this sequence number, undo the lesson's faults if `restoring`, and
     /// carry out a command there.
     case branch(after: UInt64, restoring: Bool, then: Command)
-    case quit
-    case screen(ScreenEffect)
+    case session(SessionEffect)
+
+    package static let quit: Effect = .session(.quit)
+
+    package static func screen(_ effect: ScreenEffect) -> Effect { .session(.screen(effect)) }
 
     var command: Command? { if case .perform(let command) = self { command } else { nil } }
+}
+
+/// A request that a terminal and a browser carry out differently.
+package enum SessionEffect: Hashable, Sendable {
+    /// Save the commands so far to this file, as a script.
+    case save(String)
+    /// Replace the nodes by phones, and open their seats.
+    case openSeats
+    /// Let another phone take this node's seat.
+    case freeSeat(NodeID)
+    case quit
+    case screen(ScreenEffect)
 }
 
 /// A request for the screen to carry out. It doesn't concern the cluster.

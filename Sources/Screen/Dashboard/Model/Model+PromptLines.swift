@@ -51,7 +51,7 @@ extension Model {
             effects.append(.screen(.audience(.presenter(code))))
         case .live: run.returnToPresent()
         case .screenshot(let path): effects.append(.screen(.screenshot(path)))
-        case .save(let path): effects.append(.save(path))
+        case .save(let path): effects.append(.session(.save(path)))
         case .record(let path): effects.append(.screen(.record(path)))
         case .help(""): overlays.show(HelpOverlay.commands(at: moment))
         case .help(let filter): overlays.show(HelpOverlay(LineEditor(filter)))

@@ -38,6 +38,11 @@ package struct Screen: View {
         return canvas
     }
 
+    /// Returns the screenshot as SVG or as text, by the name of its file.
+    package func screenshot(named name: String) -> String {
+        name.hasSuffix(".svg") ? screenshot.svg(moment.display.theme) : screenshot.text
+    }
+
     /// The selected line of the top overlay; `nil` if it has none.
     package var chosenLine: String? { overlays.top?.chosenLine(at: moment) }
 
