@@ -1,6 +1,5 @@
 import KeyValue
 import RaftCore
-import RaftEvents
 
 // Entries of etcd's log. They are observed as text, in the form of etcdctl's commands.
 

@@ -1,5 +1,4 @@
 import RaftCore
-import RaftEvents
 
 /// A rule of Raft. The rules are those of the paper's Figure 2 and later sections, and of the thesis.
 package enum RuleLine: String, Hashable, Sendable, CaseIterable {

@@ -1,5 +1,4 @@
 import KeyValue
-import RaftEvents
 
 /// The history of one key's calls, checked for linearizability. There must be an order in which each call takes effect
 /// at a moment between its start and its end, and returns what a single store would return (Herlihy and Wing, 1990).

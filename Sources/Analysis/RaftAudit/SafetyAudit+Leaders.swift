@@ -1,5 +1,4 @@
 import RaftCore
-import RaftEvents
 
 // Election Safety and Leader Completeness (paper §5.2, §5.4).
 

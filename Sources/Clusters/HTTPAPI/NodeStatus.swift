@@ -1,4 +1,3 @@
-import NodeForHTTP
 import RaftCore
 import RaftEvents
 

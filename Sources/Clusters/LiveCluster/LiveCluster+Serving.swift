@@ -1,9 +1,6 @@
 import KeyValue
 import NIOCore
-import NodeForHTTP
 import RaftCore
-import RaftEvents
-import RaftReplica
 import RealNode
 import StandaloneNode
 

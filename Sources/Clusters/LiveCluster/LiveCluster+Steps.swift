@@ -1,4 +1,3 @@
-import ClusterControl
 import ClusterTime
 import NIOCore
 import RaftCore

@@ -1,9 +1,6 @@
 import KeyValue
-import LiveCluster
 import NIOCore
 import RaftCore
-import RaftEvents
-import RaftReplica
 import RealNode
 
 /// Clients that write without a pause: each has one open write, and starts the next when the open one is answered. They

@@ -1,9 +1,7 @@
 import LiveCluster
 import NIOCore
-import NodeForHTTP
 import RaftCore
 import RaftEvents
-import RaftReplica
 import RealNode
 
 /// The results of a load of clients that write without a pause.

@@ -1,4 +1,3 @@
-import RaftAudit
 import RaftCore
 
 /// A breadth-first search through all states of a small world, so that a broken property is found by a shortest way.

@@ -1,6 +1,5 @@
 import KeyValue
 import RaftCore
-import RaftEvents
 import RaftReplica
 
 /// A scheduled step of a simulated world. `run` is the number of a node's run: what was scheduled in an earlier run is

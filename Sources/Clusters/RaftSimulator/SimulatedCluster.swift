@@ -2,7 +2,6 @@ import ClusterControl
 import KeyValue
 import RaftCore
 import RaftEvents
-import RaftReplica
 
 /// The simulated cluster: the same nodes and commands as the live one, but time passes only in
 /// ``waitForEvents(until:)``, and the same seed and commands give the same events.

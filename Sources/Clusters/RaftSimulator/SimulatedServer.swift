@@ -1,6 +1,5 @@
 import KeyValue
 import RaftCore
-import RaftEvents
 import RaftReplica
 import RaftStorage
 

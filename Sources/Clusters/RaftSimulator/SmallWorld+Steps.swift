@@ -1,5 +1,4 @@
 import KeyValue
-import RaftAudit
 import RaftCore
 
 // The possible steps from each state of a small world.

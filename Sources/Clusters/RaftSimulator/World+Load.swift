@@ -1,8 +1,6 @@
-import ClusterTime
 import KeyValue
 import RaftCore
 import RaftEvents
-import RaftReplica
 
 // A steady load of client writes in a simulated world.
 

@@ -1,5 +1,4 @@
 import ClusterControl
-import ClusterTime
 import KeyValue
 import RaftAudit
 import RaftCore

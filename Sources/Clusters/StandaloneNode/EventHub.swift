@@ -1,8 +1,6 @@
 import NodeForHTTP
 import RaftCore
 import RaftEvents
-import RaftReplica
-import RealNode
 import Synchronization
 
 /// Publishes events to subscribers. A subscriber that is too slow is disconnected, because a stream with gaps would be

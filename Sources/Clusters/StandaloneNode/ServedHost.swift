@@ -2,9 +2,7 @@ import KeyValue
 import NIOCore
 import NodeForHTTP
 import RaftCore
-import RaftEvents
 import RaftReplica
-import RaftTransport
 import RealNode
 
 /// Gives a node's HTTP server access to the node, which is in the same process.

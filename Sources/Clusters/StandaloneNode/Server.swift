@@ -1,7 +1,6 @@
 import Basics
 import ClusterControl
 import ClusterTime
-import KeyValue
 import NIOCore
 import NIOPosix
 import Platform

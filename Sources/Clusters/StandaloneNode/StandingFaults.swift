@@ -3,7 +3,6 @@ import NodeForHTTP
 import RaftCore
 import RaftEvents
 import RaftReplica
-import RealNode
 
 extension Replica {
     /// Each lasting fault, as the command that causes it and the command that undoes it. Settings that differ from the

@@ -1,7 +1,6 @@
 import HTTP
 import KeyValue
 import NIOCore
-import RaftEvents
 
 /// Sends a client's request to one node after another, until one returns a result.
 struct CallAttempts: Sendable {

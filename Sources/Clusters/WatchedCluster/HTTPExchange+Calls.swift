@@ -3,7 +3,6 @@ import HTTP
 import HTTPAPI
 import KeyValue
 import NIOHTTP1
-import RaftEvents
 
 // Converts a client's request to HTTP, and the response to the client's result.
 

@@ -1,7 +1,6 @@
 import KeyValue
 import NIOCore
 import RaftCore
-import RaftEvents
 
 // The dashboard's own clients.
 

@@ -1,9 +1,7 @@
-import ClusterControl
 import ClusterTime
 import NIOCore
 import Platform
 import RaftCore
-import RaftEvents
 
 /// Observes each member from outside: reads its write-ahead log, requests its status up to five times a second, and
 /// follows the changes of its store.

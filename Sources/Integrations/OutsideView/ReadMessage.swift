@@ -1,5 +1,4 @@
 import RaftCore
-import RaftEvents
 
 /// A message of another program, in the terms of the paper's Figure 2. What isn't known is `nil`.
 package struct ReadMessage: Sendable {

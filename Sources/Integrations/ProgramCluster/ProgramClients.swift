@@ -1,7 +1,6 @@
 import KeyValue
 import OutsideView
 import RaftCore
-import RaftEvents
 
 /// The clients of a user's program, in the words of Maelstrom's workload `lin-kv`: `read`, `write` and `cas`.
 struct ProgramClients {

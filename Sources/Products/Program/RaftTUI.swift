@@ -19,7 +19,7 @@ package struct RaftTUI: ParsableCommand {
             CommandGroup(
                 name: "General",
                 subcommands: [
-                    Open.self, Lessons.self, PresentLesson.self, FAQ.self, Run.self, Rules.self, ShowHelp.self,
+                    Open.self, ListLessons.self, PresentLesson.self, FAQ.self, Run.self, Rules.self, ShowHelp.self,
                 ]),
             CommandGroup(
                 name: "Teachers'",

@@ -1,8 +1,7 @@
 import Canvas
 import Dashboard
+import Lessons
 import Moment
-import RaftEvents
-import Script
 import WebPicture
 
 extension Screen {

@@ -1,6 +1,7 @@
 import Dashboard
+import Homework
 import Moment
-import Script
+import PageLinks
 import Views
 import WebPicture
 

@@ -2,13 +2,17 @@ import Canvas
 import ClusterControl
 import Conductor
 import Dashboard
+import Homework
+import Lessons
 import Moment
+import PageLinks
 import Platform
 import RaftAudit
 import RaftCore
 import RaftEvents
 import RaftSimulator
 import Script
+import ScriptPlayer
 
 /// Simulated nodes with their user in a browser. The browser calls it; it never waits, and has no files or sockets.
 final class PageSession: Conductor {

@@ -2,12 +2,14 @@ import Canvas
 import ClusterControl
 import Conductor
 import Dashboard
+import Homework
 import Moment
+import PageLinks
 import Platform
 import RaftCore
-import RaftEvents
 import RaftSimulator
 import Script
+import ScriptPlayer
 import WebPicture
 
 /// Answers the browser's requests. A request is a line with a name and numbers, and then any text.

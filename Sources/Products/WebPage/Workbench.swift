@@ -1,5 +1,6 @@
 import ClusterControl
 import Dashboard
+import Homework
 import RaftEvents
 import RaftSimulator
 import Script

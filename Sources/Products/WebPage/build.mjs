@@ -13,7 +13,7 @@ const here = 'Sources/Products/WebPage', built = '.build/page', collections = '.
 const picture = 'Sources/Screen/WebPicture/Browser'
 const triple = 'wasm32-unknown-none-wasm', libc = '/usr/lib/wasm32-wasi'
 /** The files that need an operating system, or `Codable`. */
-const nativeOnly = /\+Codable\.swift$|\/DirectoryDisk[^/]*\.swift$|\/Platform\/|\/CSupport\/(?!Checksum|Width)/
+const nativeOnly = /\+(Codable|Signals)\.swift$|\/DirectoryDisk[^/]*\.swift$|\/Platform\/|\/CSupport\/(?!Checksum|Width)/
 /** The files that a module has only in the page. */
 const pageOnly = {
   Platform: [`${here}/Runtime/Platform.swift`], CSupport: [`${here}/Runtime/Runtime.c`],

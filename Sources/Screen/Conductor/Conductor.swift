@@ -4,6 +4,7 @@ import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
+import ScriptPlayer
 
 /// A session that carries out the dashboard's effects. The terminal and the browser supply only what differs between
 /// them: new clusters, scripts, files and the screen.

@@ -5,6 +5,7 @@ import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
+import ScriptPlayer
 
 /// Plays a script for an audience, and reports its progress to the dashboard.
 package struct Presenter {

@@ -3,6 +3,7 @@ import Picture
 import RaftCore
 import RaftEvents
 import Script
+import ScriptPlayer
 
 // The automatic pace on this screen: when it applies, and how it is shown.
 

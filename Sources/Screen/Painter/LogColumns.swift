@@ -1,4 +1,3 @@
-import Canvas
 import Picture
 import RaftCore
 

@@ -1,5 +1,4 @@
 import Canvas
-import Picture
 import RaftCore
 
 extension Ink {

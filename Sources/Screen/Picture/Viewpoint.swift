@@ -1,4 +1,3 @@
-import Explanations
 import RaftCore
 import RaftEvents
 

@@ -9,7 +9,7 @@ embed() { for file; do printf '{"%s", (const char[]){\n#embed "%s"\n, 0}},\n' "$
 
 table=$(
     echo "// Written by generate.sh."
-    embed ../../Teaching/Script/*/*.raft
+    embed ../../Teaching/*/*/*.raft
     echo "// The page in a browser serves no audience, and records no lab."
     echo "#ifndef __wasm__"
     embed ../../Integrations/GoLab/*.go ../../Integrations/Phones/*.js ../../Screen/Audience/*.html \

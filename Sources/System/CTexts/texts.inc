@@ -1,234 +1,234 @@
 // Written by generate.sh.
-{"commit-and-die.raft", (const char[]){
-#embed "../../Teaching/Script/Answers/commit-and-die.raft"
-, 0}},
-{"empty-entry.raft", (const char[]){
-#embed "../../Teaching/Script/Answers/empty-entry.raft"
-, 0}},
-{"even-number.raft", (const char[]){
-#embed "../../Teaching/Script/Answers/even-number.raft"
-, 0}},
-{"find-leader.raft", (const char[]){
-#embed "../../Teaching/Script/Answers/find-leader.raft"
-, 0}},
-{"half-copied.raft", (const char[]){
-#embed "../../Teaching/Script/Answers/half-copied.raft"
-, 0}},
-{"indices.raft", (const char[]){
-#embed "../../Teaching/Script/Answers/indices.raft"
-, 0}},
-{"joint-consensus.raft", (const char[]){
-#embed "../../Teaching/Script/Answers/joint-consensus.raft"
-, 0}},
-{"liar.raft", (const char[]){
-#embed "../../Teaching/Script/Answers/liar.raft"
-, 0}},
-{"lost-quorum.raft", (const char[]){
-#embed "../../Teaching/Script/Answers/lost-quorum.raft"
-, 0}},
-{"new-node.raft", (const char[]){
-#embed "../../Teaching/Script/Answers/new-node.raft"
-, 0}},
-{"paxos.raft", (const char[]){
-#embed "../../Teaching/Script/Answers/paxos.raft"
-, 0}},
-{"two-sites.raft", (const char[]){
-#embed "../../Teaching/Script/Answers/two-sites.raft"
-, 0}},
-{"basics.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/basics.raft"
-, 0}},
-{"break-it.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/break-it.raft"
-, 0}},
-{"cloudflare.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/cloudflare.raft"
-, 0}},
-{"commit.etcd.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/commit.etcd.raft"
-, 0}},
-{"commit.nodes.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/commit.nodes.raft"
-, 0}},
-{"commit.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/commit.raft"
-, 0}},
-{"copies.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/copies.raft"
-, 0}},
-{"deaf-leader.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/deaf-leader.raft"
-, 0}},
-{"disruptive-rejoin.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/disruptive-rejoin.raft"
-, 0}},
-{"election.etcd.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/election.etcd.raft"
-, 0}},
-{"election.nodes.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/election.nodes.raft"
-, 0}},
-{"election.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/election.raft"
-, 0}},
-{"exactly-once.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/exactly-once.raft"
-, 0}},
-{"false-acknowledgement.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/false-acknowledgement.raft"
-, 0}},
-{"figure-7.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/figure-7.raft"
-, 0}},
-{"figure-8.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/figure-8.raft"
-, 0}},
-{"leader-crash.etcd.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/leader-crash.etcd.raft"
-, 0}},
-{"leader-crash.nodes.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/leader-crash.nodes.raft"
-, 0}},
-{"leader-crash.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/leader-crash.raft"
-, 0}},
-{"leases.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/leases.raft"
-, 0}},
-{"minority.etcd.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/minority.etcd.raft"
-, 0}},
-{"minority.nodes.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/minority.nodes.raft"
-, 0}},
-{"minority.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/minority.raft"
-, 0}},
-{"nats.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/nats.raft"
-, 0}},
-{"phones.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/phones.raft"
-, 0}},
-{"phones.seats.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/phones.seats.raft"
-, 0}},
-{"snapshot.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/snapshot.raft"
-, 0}},
-{"split-brain.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/split-brain.raft"
-, 0}},
-{"split-vote.etcd.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/split-vote.etcd.raft"
-, 0}},
-{"split-vote.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/split-vote.raft"
-, 0}},
-{"stale-read.etcd.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/stale-read.etcd.raft"
-, 0}},
-{"stale-read.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/stale-read.raft"
-, 0}},
-{"timing.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/timing.raft"
-, 0}},
-{"vote-on-disk.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/vote-on-disk.raft"
-, 0}},
-{"who-may-lead.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/who-may-lead.raft"
-, 0}},
-{"zombie-leader.raft", (const char[]){
-#embed "../../Teaching/Script/Lessons/zombie-leader.raft"
-, 0}},
 {"blind-heartbeat.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/blind-heartbeat.raft"
+#embed "../../Teaching/Exam/Mistakes/blind-heartbeat.raft"
 , 0}},
 {"commit-unbounded.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/commit-unbounded.raft"
+#embed "../../Teaching/Exam/Mistakes/commit-unbounded.raft"
 , 0}},
 {"cut-always.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/cut-always.raft"
+#embed "../../Teaching/Exam/Mistakes/cut-always.raft"
 , 0}},
 {"early-answer.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/early-answer.raft"
+#embed "../../Teaching/Exam/Mistakes/early-answer.raft"
 , 0}},
 {"followers.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/followers.raft"
+#embed "../../Teaching/Exam/Mistakes/followers.raft"
 , 0}},
 {"forgetful.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/forgetful.raft"
+#embed "../../Teaching/Exam/Mistakes/forgetful.raft"
 , 0}},
 {"late-term.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/late-term.raft"
+#embed "../../Teaching/Exam/Mistakes/late-term.raft"
 , 0}},
 {"longest-log.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/longest-log.raft"
+#embed "../../Teaching/Exam/Mistakes/longest-log.raft"
 , 0}},
 {"lost-vote.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/lost-vote.raft"
+#embed "../../Teaching/Exam/Mistakes/lost-vote.raft"
 , 0}},
 {"match-by-length.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/match-by-length.raft"
+#embed "../../Teaching/Exam/Mistakes/match-by-length.raft"
 , 0}},
 {"no-retry.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/no-retry.raft"
+#embed "../../Teaching/Exam/Mistakes/no-retry.raft"
 , 0}},
 {"no-step-down.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/no-step-down.raft"
+#embed "../../Teaching/Exam/Mistakes/no-step-down.raft"
 , 0}},
 {"old-clients.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/old-clients.raft"
+#embed "../../Teaching/Exam/Mistakes/old-clients.raft"
 , 0}},
 {"old-copies.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/old-copies.raft"
+#embed "../../Teaching/Exam/Mistakes/old-copies.raft"
 , 0}},
 {"old-leader.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/old-leader.raft"
+#embed "../../Teaching/Exam/Mistakes/old-leader.raft"
 , 0}},
 {"old-term-commit.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/old-term-commit.raft"
+#embed "../../Teaching/Exam/Mistakes/old-term-commit.raft"
 , 0}},
 {"restless.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/restless.raft"
+#embed "../../Teaching/Exam/Mistakes/restless.raft"
 , 0}},
 {"second-vote.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/second-vote.raft"
+#embed "../../Teaching/Exam/Mistakes/second-vote.raft"
 , 0}},
 {"stale-replies.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/stale-replies.raft"
+#embed "../../Teaching/Exam/Mistakes/stale-replies.raft"
 , 0}},
 {"two-crashes.raft", (const char[]){
-#embed "../../Teaching/Script/Mistakes/two-crashes.raft"
+#embed "../../Teaching/Exam/Mistakes/two-crashes.raft"
 , 0}},
 {"figure-8c.raft", (const char[]){
-#embed "../../Teaching/Script/Tasks/figure-8c.raft"
+#embed "../../Teaching/Homework/Tasks/figure-8c.raft"
 , 0}},
 {"first-write.raft", (const char[]){
-#embed "../../Teaching/Script/Tasks/first-write.raft"
+#embed "../../Teaching/Homework/Tasks/first-write.raft"
 , 0}},
 {"last-copy.raft", (const char[]){
-#embed "../../Teaching/Script/Tasks/last-copy.raft"
+#embed "../../Teaching/Homework/Tasks/last-copy.raft"
 , 0}},
 {"longer-log.raft", (const char[]){
-#embed "../../Teaching/Script/Tasks/longer-log.raft"
+#embed "../../Teaching/Homework/Tasks/longer-log.raft"
 , 0}},
 {"lost-entry.raft", (const char[]){
-#embed "../../Teaching/Script/Tasks/lost-entry.raft"
+#embed "../../Teaching/Homework/Tasks/lost-entry.raft"
 , 0}},
 {"no-answer.raft", (const char[]){
-#embed "../../Teaching/Script/Tasks/no-answer.raft"
+#embed "../../Teaching/Homework/Tasks/no-answer.raft"
 , 0}},
 {"old-answer.raft", (const char[]){
-#embed "../../Teaching/Script/Tasks/old-answer.raft"
+#embed "../../Teaching/Homework/Tasks/old-answer.raft"
 , 0}},
 {"two-down.raft", (const char[]){
-#embed "../../Teaching/Script/Tasks/two-down.raft"
+#embed "../../Teaching/Homework/Tasks/two-down.raft"
 , 0}},
 {"two-leaders.raft", (const char[]){
-#embed "../../Teaching/Script/Tasks/two-leaders.raft"
+#embed "../../Teaching/Homework/Tasks/two-leaders.raft"
+, 0}},
+{"commit-and-die.raft", (const char[]){
+#embed "../../Teaching/Lessons/Answers/commit-and-die.raft"
+, 0}},
+{"empty-entry.raft", (const char[]){
+#embed "../../Teaching/Lessons/Answers/empty-entry.raft"
+, 0}},
+{"even-number.raft", (const char[]){
+#embed "../../Teaching/Lessons/Answers/even-number.raft"
+, 0}},
+{"find-leader.raft", (const char[]){
+#embed "../../Teaching/Lessons/Answers/find-leader.raft"
+, 0}},
+{"half-copied.raft", (const char[]){
+#embed "../../Teaching/Lessons/Answers/half-copied.raft"
+, 0}},
+{"indices.raft", (const char[]){
+#embed "../../Teaching/Lessons/Answers/indices.raft"
+, 0}},
+{"joint-consensus.raft", (const char[]){
+#embed "../../Teaching/Lessons/Answers/joint-consensus.raft"
+, 0}},
+{"liar.raft", (const char[]){
+#embed "../../Teaching/Lessons/Answers/liar.raft"
+, 0}},
+{"lost-quorum.raft", (const char[]){
+#embed "../../Teaching/Lessons/Answers/lost-quorum.raft"
+, 0}},
+{"new-node.raft", (const char[]){
+#embed "../../Teaching/Lessons/Answers/new-node.raft"
+, 0}},
+{"paxos.raft", (const char[]){
+#embed "../../Teaching/Lessons/Answers/paxos.raft"
+, 0}},
+{"two-sites.raft", (const char[]){
+#embed "../../Teaching/Lessons/Answers/two-sites.raft"
+, 0}},
+{"basics.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/basics.raft"
+, 0}},
+{"break-it.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/break-it.raft"
+, 0}},
+{"cloudflare.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/cloudflare.raft"
+, 0}},
+{"commit.etcd.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/commit.etcd.raft"
+, 0}},
+{"commit.nodes.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/commit.nodes.raft"
+, 0}},
+{"commit.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/commit.raft"
+, 0}},
+{"copies.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/copies.raft"
+, 0}},
+{"deaf-leader.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/deaf-leader.raft"
+, 0}},
+{"disruptive-rejoin.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/disruptive-rejoin.raft"
+, 0}},
+{"election.etcd.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/election.etcd.raft"
+, 0}},
+{"election.nodes.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/election.nodes.raft"
+, 0}},
+{"election.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/election.raft"
+, 0}},
+{"exactly-once.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/exactly-once.raft"
+, 0}},
+{"false-acknowledgement.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/false-acknowledgement.raft"
+, 0}},
+{"figure-7.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/figure-7.raft"
+, 0}},
+{"figure-8.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/figure-8.raft"
+, 0}},
+{"leader-crash.etcd.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/leader-crash.etcd.raft"
+, 0}},
+{"leader-crash.nodes.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/leader-crash.nodes.raft"
+, 0}},
+{"leader-crash.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/leader-crash.raft"
+, 0}},
+{"leases.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/leases.raft"
+, 0}},
+{"minority.etcd.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/minority.etcd.raft"
+, 0}},
+{"minority.nodes.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/minority.nodes.raft"
+, 0}},
+{"minority.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/minority.raft"
+, 0}},
+{"nats.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/nats.raft"
+, 0}},
+{"phones.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/phones.raft"
+, 0}},
+{"phones.seats.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/phones.seats.raft"
+, 0}},
+{"snapshot.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/snapshot.raft"
+, 0}},
+{"split-brain.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/split-brain.raft"
+, 0}},
+{"split-vote.etcd.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/split-vote.etcd.raft"
+, 0}},
+{"split-vote.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/split-vote.raft"
+, 0}},
+{"stale-read.etcd.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/stale-read.etcd.raft"
+, 0}},
+{"stale-read.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/stale-read.raft"
+, 0}},
+{"timing.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/timing.raft"
+, 0}},
+{"vote-on-disk.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/vote-on-disk.raft"
+, 0}},
+{"who-may-lead.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/who-may-lead.raft"
+, 0}},
+{"zombie-leader.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/zombie-leader.raft"
 , 0}},
 // The page in a browser serves no audience, and records no lab.
 #ifndef __wasm__

@@ -3,7 +3,6 @@ import Essentials
 import Platform
 import ProgramCluster
 import Scratch
-import Script
 
 /// Where an exam keeps its results, with the runs that prove them: the user's folder, or a temporary one that exists
 /// only if something was found.

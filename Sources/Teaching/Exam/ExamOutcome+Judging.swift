@@ -6,6 +6,7 @@ import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
+import ScriptPlayer
 
 extension ExamOutcome {
     /// Judges a scenario that was played.

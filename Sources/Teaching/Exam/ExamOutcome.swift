@@ -1,6 +1,5 @@
 import RaftAudit
 import RaftCore
-import Script
 
 /// The outcome of a scenario, which determines the verdict and its text.
 enum ExamOutcome {

@@ -1,5 +1,3 @@
-import Script
-
 /// A scenario of the exam.
 package struct ExamQuestion {
     package let name: String

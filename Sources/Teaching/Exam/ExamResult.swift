@@ -1,5 +1,6 @@
-import Shell
 import Essentials
+import Explanations
+import OutsideView
 import RaftAudit
 
 /// The result of a scenario, as `--json` prints it and a folder of results keeps it.

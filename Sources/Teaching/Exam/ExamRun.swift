@@ -1,13 +1,14 @@
-import Shell
 import ClusterControl
 import Essentials
 import OutsideView
+import Platform
 import ProgramCluster
 import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
-import Terminal
+import ScriptPlayer
+import Shell
 
 /// How the nodes take part in an exam.
 struct ExamPace {

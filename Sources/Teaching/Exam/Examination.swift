@@ -1,12 +1,14 @@
-import Shell
 import Essentials
+import Explanations
 import OutsideView
+import Platform
 import ProgramCluster
 import RaftAudit
 import RaftCore
-import RaftEvents
 import Script
-import Terminal
+import ScriptPlayer
+import Shell
+import TraceFiles
 
 /// The exam of one program.
 package struct Examination {

@@ -1,7 +1,8 @@
 import Essentials
-import Shell
+import Homework
 import RaftSimulator
 import Script
+import Shell
 
 /// A task that is named on the command line.
 package struct ChosenTask: Sendable {

@@ -1,7 +1,8 @@
-import Shell
 import Canvas
 import Essentials
+import Homework
 import Script
+import Shell
 
 /// Grades the files of a whole class, and writes the results to a folder.
 package struct ClassGrading {

@@ -1,6 +1,5 @@
 import Shell
 import Essentials
-import RaftEvents
 
 // The files that a course's system imports: the grades, and the feedback.
 

@@ -1,8 +1,8 @@
-import Shell
 import Canvas
 import Essentials
+import Homework
 import RaftEvents
-import Script
+import Shell
 
 /// The marks of a class: a table for the screen, one for a spreadsheet, and a page for each student.
 struct GradeBook {

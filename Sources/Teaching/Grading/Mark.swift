@@ -1,3 +1,4 @@
+import Homework
 import RaftSimulator
 import Script
 

@@ -35,7 +35,7 @@ extension BuiltInScript {
     package var description: String { name }
 
     /// Returns the contents of a file in `Answers`, `Lessons`, `Tasks` or `Mistakes`. Stops the process if `CTexts` lacks it.
-    static func text(ofFile name: String) -> String {
+    package static func text(ofFile name: String) -> String {
         guard let text = text_of_file(name) else { preconditionFailure("texts.inc lacks '\(name)'") }
         return String(cString: text)
     }

@@ -203,7 +203,7 @@ extension Statement.Kind {
     }
 
     /// Whether the line could wait forever while the clock is frozen.
-    var takesTime: Bool {
+    package var takesTime: Bool {
         switch self {
         case .sleep, .wait: true
         case .command(.client(let command)): !command.isBackground
@@ -299,7 +299,7 @@ extension Statement.Kind: CustomStringConvertible {
 
 extension Statement {
     /// Returns `text` in quotes, as it is written in a script.
-    static func quoted(_ text: String) -> String {
+    package static func quoted(_ text: String) -> String {
         let word = Word.quoted(Array(text.utf8))
         return word.utf8.first == UInt8(ascii: "\"") ? word : "\"\(word)\""
     }
@@ -308,4 +308,12 @@ extension Statement {
 extension Script: CustomStringConvertible {
     /// The script as text, one statement a line.
     package var description: String { statements.map { "\($0.kind)\n" }.joined() }
+}
+
+extension Script {
+    /// The script's title, if it has one.
+    package var title: String? { first { if case .title(let text) = $0 { text } else { nil } } }
+
+    /// Where the script's story comes from, if the script names it.
+    package var source: String? { first { if case .source(let text) = $0 { text } else { nil } } }
 }

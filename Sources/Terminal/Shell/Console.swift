@@ -1,6 +1,6 @@
+import Basics
 import Canvas
 import Platform
-import Basics
 import Synchronization
 
 /// The program's output without a screen: lines on standard output, and messages on standard error.

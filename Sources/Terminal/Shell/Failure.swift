@@ -1,5 +1,8 @@
 import Platform
 
+/// An error whose sentence was printed already. The program exits with status 2.
+package struct ReportedFailure: Error { package init() {} }
+
 /// An error that ends the program with one sentence on standard error and exit status 2.
 package struct Failure: Error, CustomStringConvertible {
     package let description: String

@@ -1,9 +1,10 @@
-import TestSupport
 import ClusterControl
+import Lessons
 import LiveCluster
 import RaftCore
 import RaftSimulator
 import Script
+import TestSupport
 import Testing
 
 /// The lessons, played on live and simulated clusters like the test scripts, because a lesson's claims must always

@@ -3,6 +3,7 @@ import Explanations
 import RaftCore
 import RaftEvents
 import Script
+import ScriptPlayer
 import Testing
 
 /// The result of playing a script to its end.

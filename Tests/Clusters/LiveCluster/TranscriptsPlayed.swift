@@ -1,10 +1,11 @@
-import TestSupport
 import ClusterControl
 import RaftAudit
 import RaftCore
 import RaftEvents
 import RaftSimulator
 import Script
+import ScriptPlayer
+import TestSupport
 import Testing
 
 /// A saved transcript repeats what was done to a cluster.

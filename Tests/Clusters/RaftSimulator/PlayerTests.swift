@@ -3,6 +3,7 @@ import KeyValue
 import RaftCore
 import RaftEvents
 import Script
+import ScriptPlayer
 import Testing
 
 @testable import RaftSimulator

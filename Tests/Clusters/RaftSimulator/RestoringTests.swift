@@ -1,7 +1,9 @@
 import ClusterControl
+import Lessons
 import RaftCore
 import RaftEvents
 import Script
+import ScriptPlayer
 import Testing
 
 @testable import RaftSimulator

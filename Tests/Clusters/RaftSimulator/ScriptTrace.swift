@@ -1,10 +1,11 @@
-import TestSupport
 import ClusterControl
 import RaftCore
 import RaftEvents
 import RaftSimulator
 import Script
+import ScriptPlayer
 import Synchronization
+import TestSupport
 import Testing
 
 /// Scripts played in simulated worlds, and their events.

@@ -1,3 +1,4 @@
+import Lessons
 import Script
 import Testing
 

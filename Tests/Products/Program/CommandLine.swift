@@ -1,6 +1,7 @@
-import TestSupport
 import Foundation
+import Lessons
 import Script
+import TestSupport
 import Testing
 
 /// The program's errors: one sentence with what, where and what to do, and the right exit status.

@@ -1,4 +1,5 @@
 import Foundation
+import Lessons
 import Script
 import Testing
 

@@ -1,6 +1,7 @@
-import TestSupport
 import Foundation
+import Lessons
 import Script
+import TestSupport
 import Testing
 
 /// The program without a screen.

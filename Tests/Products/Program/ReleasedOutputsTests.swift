@@ -1,7 +1,9 @@
+import Foundation
+import Homework
+import PageLinks
+import Script
 import Shell
 import TestSupport
-import Foundation
-import Script
 import Testing
 
 @testable import Grading

@@ -1,4 +1,5 @@
 import Canvas
+import Lessons
 import RaftCore
 import RaftEvents
 import Script

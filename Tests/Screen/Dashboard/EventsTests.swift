@@ -1,8 +1,9 @@
-import TestSupport
 import ClusterControl
 import Explanations
 import KeyValue
 import RaftEvents
+import Session
+import TestSupport
 import Testing
 
 @testable import Dashboard

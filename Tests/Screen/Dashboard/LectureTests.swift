@@ -1,10 +1,12 @@
-import TestSupport
 import Canvas
 import ClusterControl
 import KeyValue
+import Lessons
 import RaftCore
 import RaftEvents
 import Script
+import Session
+import TestSupport
 import Testing
 
 @testable import Dashboard

@@ -1,13 +1,14 @@
-import TestSupport
 import Canvas
 import Explanations
 import Foundation
 import KeyValue
+import Lessons
 import Painter
 import Picture
 import RaftCore
 import RaftEvents
 import Script
+import TestSupport
 import Testing
 
 @testable import Dashboard

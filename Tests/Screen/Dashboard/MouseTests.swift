@@ -1,11 +1,12 @@
-import TestSupport
 import Canvas
 import ClusterControl
-import KeyValue
 import Explanations
+import KeyValue
+import Lessons
 import RaftCore
 import RaftEvents
 import Script
+import TestSupport
 import Testing
 
 @testable import Dashboard

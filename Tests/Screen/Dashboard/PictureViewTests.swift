@@ -1,10 +1,11 @@
-import TestSupport
 import Canvas
 import KeyValue
+import Lessons
 import Picture
 import RaftCore
 import RaftEvents
 import Script
+import TestSupport
 import Testing
 
 @testable import Dashboard

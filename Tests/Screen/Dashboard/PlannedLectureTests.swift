@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Lessons
 import RaftAudit
 import RaftCore
 import RaftEvents

@@ -1,10 +1,12 @@
 import Canvas
 import ClusterControl
 import Foundation
+import Lessons
 import RaftCore
 import RaftEvents
 import RaftSimulator
 import Script
+import ScriptPlayer
 
 @testable import Dashboard
 @testable import Moment

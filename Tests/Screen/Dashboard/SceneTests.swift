@@ -1,6 +1,8 @@
 import Canvas
 import ClusterControl
 import Foundation
+import Lessons
+import PageLinks
 import RaftCore
 import RaftEvents
 import Script

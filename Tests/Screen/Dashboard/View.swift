@@ -1,10 +1,11 @@
-import TestSupport
 import Canvas
 import KeyValue
+import Lessons
 import RaftCore
 import RaftEvents
 import RaftReplica
 import Script
+import TestSupport
 
 @testable import Dashboard
 @testable import Moment

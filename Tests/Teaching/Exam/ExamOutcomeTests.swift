@@ -1,4 +1,5 @@
 import ClusterControl
+import Explanations
 import KeyValue
 import OutsideView
 import RaftAudit
@@ -6,6 +7,7 @@ import RaftCore
 import RaftEvents
 import RaftSimulator
 import Script
+import ScriptPlayer
 import Testing
 
 @testable import Exam

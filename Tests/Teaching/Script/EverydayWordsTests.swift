@@ -1,4 +1,5 @@
 import ClusterControl
+import Lessons
 import RaftEvents
 import Testing
 

@@ -1,3 +1,6 @@
+import Homework
+import Lessons
+import PageLinks
 import TestSupport
 import Testing
 

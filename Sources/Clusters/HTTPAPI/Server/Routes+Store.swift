@@ -3,7 +3,6 @@ import KeyValue
 import NIOCore
 import NIOHTTP1
 import NodeForHTTP
-import RaftEvents
 
 // Routes of the store. `/set`, `/get` and `/del` are easy to type: keys are in the query or in JSON. With `/kv/{key}`,
 // keys and values may be any bytes.

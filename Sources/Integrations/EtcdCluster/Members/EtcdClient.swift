@@ -3,7 +3,6 @@ import HTTP
 import KeyValue
 import NIOCore
 import RaftCore
-import RaftEvents
 
 /// Sends requests to members of etcd over HTTP.
 struct EtcdClient: Sendable {

@@ -1,5 +1,4 @@
 import DequeModule
-import KeyValue
 import RaftCore
 import RaftEvents
 

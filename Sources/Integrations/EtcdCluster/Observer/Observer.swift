@@ -1,4 +1,3 @@
-import KeyValue
 import OutsideView
 import RaftCore
 import RaftEvents

@@ -1,4 +1,3 @@
-import ClusterControl
 import ClusterTime
 import HTTP
 import NIOCore

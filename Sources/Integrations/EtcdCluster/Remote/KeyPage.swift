@@ -1,5 +1,4 @@
 import KeyValue
-import RaftEvents
 
 /// A page of the list of all keys with a prefix, in ascending order.
 struct KeyPage: Hashable, Sendable {

@@ -5,7 +5,6 @@ import KeyValue
 import NIOCore
 import Platform
 import RaftCore
-import RaftEvents
 
 /// A response from a running cluster, or its failure to respond.
 enum MemberAnswer: Sendable {

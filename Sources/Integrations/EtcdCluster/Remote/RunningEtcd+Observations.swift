@@ -1,4 +1,3 @@
-import ClusterControl
 import OutsideView
 import RaftCore
 import RaftEvents

@@ -1,5 +1,4 @@
 import RaftCore
-import RaftEvents
 
 /// A description of another program's messages, whose names and numbers follow no standard.
 ///

@@ -1,6 +1,5 @@
 import Essentials
 import RaftCore
-import RaftEvents
 
 /// An entry of another program's log.
 struct ShapedEntry {

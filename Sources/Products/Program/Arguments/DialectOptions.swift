@@ -1,4 +1,3 @@
-import Shell
 import ArgumentParser
 import OutsideView
 

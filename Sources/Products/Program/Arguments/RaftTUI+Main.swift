@@ -1,7 +1,7 @@
-import Basics
-import Shell
 import ArgumentParser
+import Basics
 import Platform
+import Shell
 
 extension ParsableArguments {
     /// Checks the value of an option, such as `--nodes`.
@@ -47,6 +47,9 @@ extension RaftTUI {
             var command = try parseAsRoot(arguments)
             try command.run()
             try Console.flush()
+        } catch is ReportedFailure {
+            try Console.flush()
+            throw ExitCode(2)
         } catch let status as ExitCode {
             try Console.flush()
             throw status

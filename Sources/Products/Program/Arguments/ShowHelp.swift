@@ -1,4 +1,3 @@
-import Shell
 import ArgumentParser
 import Canvas
 import ClusterControl
@@ -6,6 +5,8 @@ import Dashboard
 import Platform
 import RaftEvents
 import Script
+import Session
+import Shell
 
 /// `raft-tui help`: the help of a subcommand, or of a key, command or condition of the dashboard.
 struct ShowHelp: ParsableCommand {

@@ -1,4 +1,3 @@
-import Shell
 import ArgumentParser
 import CSupport
 import ClusterControl
@@ -8,7 +7,7 @@ import Platform
 import RaftCore
 import RaftEvents
 import Script
-import Terminal
+import Shell
 
 /// `raft-tui bench`: measures how fast a real cluster writes.
 struct Bench: ParsableCommand {

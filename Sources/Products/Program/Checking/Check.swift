@@ -1,7 +1,8 @@
-import Shell
 import ArgumentParser
 import RaftAudit
 import RaftEvents
+import Shell
+import TraceFiles
 
 /// `raft-tui check`: audits a trace.
 struct Check: ParsableCommand {

@@ -1,4 +1,3 @@
-import Shell
 import ArgumentParser
 import Explanations
 import Platform
@@ -6,6 +5,7 @@ import RaftAudit
 import RaftCore
 import RaftEvents
 import RaftSimulator
+import Shell
 
 /// `raft-tui explore`: tests the node by going through every state of a small cluster.
 struct Explore: ParsableCommand {

@@ -2,7 +2,6 @@ import Shell
 import ArgumentParser
 import Explanations
 import RaftCore
-import RaftEvents
 
 /// `raft-tui rules`: lists the safety rules.
 struct Rules: ParsableCommand {

@@ -1,12 +1,12 @@
-import Shell
 import ArgumentParser
 import ClusterControl
 import Platform
-import RaftAudit
 import RaftCore
 import RaftSimulator
 import Script
+import Shell
 import Synchronization
+import TraceFiles
 
 /// `raft-tui simulate`: runs a simulated cluster with random faults for each seed, and checks Raft's properties.
 struct Simulate: ParsableCommand {

@@ -1,10 +1,11 @@
-import Shell
 import ArgumentParser
 import ClusterControl
 import LiveCluster
+import LoadMeter
+import Platform
 import RaftCore
-import RaftEvents
-import Terminal
+import Shell
+import TraceFiles
 
 /// `raft-tui soak`: runs real nodes and clients under random faults, and checks Raft's properties.
 struct Soak: ParsableCommand {

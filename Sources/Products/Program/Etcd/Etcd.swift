@@ -1,7 +1,7 @@
-import Shell
 import ArgumentParser
 import EtcdCluster
-import Script
+import Session
+import Shell
 
 /// `raft-tui etcd`: the dashboard on real etcd.
 struct Etcd: ParsableCommand {
@@ -33,7 +33,7 @@ struct Etcd: ParsableCommand {
             if let running = try remote.options() { RunningEtcd.source(running) } else {
                 EtcdCluster.source(try cluster.options(flags))
             }
-        try Session.run(Session.Options(open: source, screen: screen, trace: trace))
+        try Session.run(screen.session(on: source, trace: trace))
     }
 }
 

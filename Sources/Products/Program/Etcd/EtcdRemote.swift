@@ -1,6 +1,5 @@
 import Shell
 import ArgumentParser
-import ClusterControl
 import EtcdCluster
 import Platform
 

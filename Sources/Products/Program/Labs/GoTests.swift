@@ -6,7 +6,6 @@ import GoLab
 import OutsideView
 import Platform
 import Scratch
-import Terminal
 
 /// `raft-tui go test`: runs the tests of a lab in Go, and audits the messages between its nodes.
 struct GoTests: ParsableCommand {

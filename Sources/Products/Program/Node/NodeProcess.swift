@@ -1,4 +1,3 @@
-import Shell
 import ArgumentParser
 import ClusterControl
 import HTTP
@@ -6,6 +5,8 @@ import Platform
 import RaftCore
 import RaftTransport
 import Script
+import Session
+import Shell
 import StandaloneNode
 import Synchronization
 import Terminal

@@ -1,5 +1,6 @@
-import Shell
 import ArgumentParser
+import Shell
+import StandaloneNode
 
 /// `raft-tui log`: prints the content of a node's disk.
 struct ShowLog: ParsableCommand {

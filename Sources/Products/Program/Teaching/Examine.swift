@@ -1,11 +1,11 @@
-import Shell
 import ArgumentParser
 import Essentials
 import Exam
+import OutsideView
 import Platform
 import ProgramCluster
 import Script
-import Terminal
+import Shell
 
 /// `raft-tui exam`: provokes the mistakes that students make most in their own Raft.
 struct Examine: ParsableCommand {

@@ -1,7 +1,8 @@
-import Shell
 import ArgumentParser
 import Essentials
-import Script
+import Lessons
+import Session
+import Shell
 
 /// `raft-tui faq`: lists the frequent questions, or presents the answer to one.
 struct FAQ: ParsableCommand {

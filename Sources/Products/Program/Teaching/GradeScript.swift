@@ -1,8 +1,9 @@
-import Shell
 import ArgumentParser
-import Grading
 import Essentials
+import Grading
+import Homework
 import Script
+import Shell
 
 /// `raft-tui grade`: checks the script of a student, or those of a class, with a task.
 struct GradeScript: ParsableCommand {

@@ -1,7 +1,10 @@
-import Shell
 import ArgumentParser
 import Essentials
+import Homework
+import Lessons
+import PageLinks
 import Script
+import Shell
 
 /// `raft-tui link`: prints a link to the browser's dashboard.
 struct MakeLink: ParsableCommand {

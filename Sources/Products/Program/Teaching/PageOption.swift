@@ -1,7 +1,8 @@
 import ArgumentParser
 import Essentials
+import PageLinks
 import Platform
-import Script
+import Session
 
 /// The option that says where links lead.
 struct PageOption: ParsableArguments {
@@ -11,18 +12,8 @@ struct PageOption: ParsableArguments {
     var page: String?
 
     func address(of link: PageLink) -> String {
-        let page = page ?? PageOption.localPage?.absoluteString ?? PageOption.name
+        let page = page ?? PageFile.local?.absoluteString ?? PageFile.name
         return "\(page.prefix { $0 != "#" })#\(link)"
     }
 
-    private static let name = "raft-tui.html"
-
-    /// The page in the current directory, or the installed one.
-    static var localPage: URL? {
-        let program = URL(filePath: System.programPath ?? "/").deletingLastPathComponent()
-        let places = [
-            URL(filePath: name), program.deletingLastPathComponent().appending(path: "share/raft-tui/\(name)"),
-        ]
-        return places.first { FileManager.default.fileExists(atPath: $0.path) }
-    }
 }

@@ -1,8 +1,10 @@
-import Shell
 import ArgumentParser
+import Lessons
 import LiveCluster
+import PageLinks
 import RaftSimulator
 import Script
+import Shell
 
 /// The options that print a lesson's worksheet or answers instead of presenting the lesson.
 struct Paper: ParsableArguments {

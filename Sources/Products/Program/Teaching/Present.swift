@@ -1,7 +1,9 @@
-import Shell
 import ArgumentParser
+import Lessons
 import LiveCluster
 import Script
+import Session
+import Shell
 
 /// `raft-tui lecture`: presents lessons one after the other.
 struct PresentLecture: ParsableCommand {

@@ -1,15 +1,18 @@
-import Shell
 import ArgumentParser
 import ClusterControl
 import EtcdCluster
+import Lessons
 import LiveCluster
+import Platform
 import ProgramCluster
 import RaftAudit
 import RaftCore
-import RaftEvents
 import RaftSimulator
 import Script
-import Terminal
+import ScriptPlayer
+import Session
+import Shell
+import TraceFiles
 
 /// `raft-tui run`: plays a script without a screen.
 struct Run: ParsableCommand {

@@ -1,7 +1,9 @@
-import Shell
 import ArgumentParser
 import Grading
+import Homework
+import PageLinks
 import Script
+import Shell
 
 /// `raft-tui tasks`: lists the tasks for students, or prints one.
 struct Tasks: ParsableCommand {

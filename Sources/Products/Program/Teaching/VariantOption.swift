@@ -1,7 +1,8 @@
-import Shell
 import ArgumentParser
 import Grading
+import Homework
 import Script
+import Shell
 
 /// The option that chooses a task's variant.
 struct VariantOption: ParsableArguments {

@@ -2,6 +2,7 @@ import ClusterControl
 import Moment
 import RaftEvents
 import Script
+import ScriptPlayer
 import Views
 
 // The user's commands, and the replacement of the cluster by another one.
@@ -79,5 +80,5 @@ extension Model {
 extension Command {
     /// Whether the command changes the clock's rate. Such a command acts on the present, whatever moment is on the
     /// screen.
-    var isOfClock: Bool { capability == .clock }
+    package var isOfClock: Bool { capability == .clock }
 }

@@ -1,5 +1,6 @@
 import ClusterControl
 import Explanations
+import Lessons
 import Moment
 import Picture
 import RaftEvents

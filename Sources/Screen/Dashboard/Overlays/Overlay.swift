@@ -1,7 +1,7 @@
 import Canvas
+import Lessons
 import Moment
 import RaftCore
-import Script
 import Views
 
 /// Something that opens over the cluster and gets the input first: the prompt, a list, a choice or a page.

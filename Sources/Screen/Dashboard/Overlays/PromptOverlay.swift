@@ -1,4 +1,5 @@
 import Canvas
+import Lessons
 import Moment
 import RaftEvents
 import Script

@@ -1,6 +1,6 @@
 import Canvas
+import Lessons
 import Moment
-import Script
 import Views
 
 /// The list of frequent questions, which typing filters. Enter plays the chosen answer.

@@ -1,3 +1,4 @@
+import Lessons
 import Moment
 import RaftEvents
 import Script

@@ -1,3 +1,4 @@
+import Lessons
 import Moment
 import RaftCore
 import RaftEvents

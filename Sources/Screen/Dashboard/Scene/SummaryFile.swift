@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Lessons
 import Moment
 import RaftEvents
 import Script

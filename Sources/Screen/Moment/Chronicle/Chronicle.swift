@@ -2,6 +2,7 @@ import Picture
 import RaftAudit
 import RaftEvents
 import Script
+import ScriptPlayer
 
 /// Everything that the dashboard derives from the cluster's events.
 package struct Chronicle: Sendable {

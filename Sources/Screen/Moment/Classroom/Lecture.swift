@@ -1,4 +1,5 @@
 import ClusterControl
+import Lessons
 import RaftCore
 import RaftEvents
 import Script

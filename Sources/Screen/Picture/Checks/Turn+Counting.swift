@@ -1,6 +1,4 @@
-import Explanations
 import RaftCore
-import RaftEvents
 
 // The checks of a node that counts: a leader its copies (paper §5.3, §5.4.2), and a candidate its votes (§5.2).
 

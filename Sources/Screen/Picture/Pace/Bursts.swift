@@ -1,6 +1,5 @@
 import KeyValue
 import RaftCore
-import RaftEvents
 
 /// Detects commands and calls in such quick succession that slow motion would get in their way. All times are real
 /// times.

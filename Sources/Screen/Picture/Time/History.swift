@@ -1,4 +1,3 @@
-import Explanations
 import KeyValue
 import RaftAudit
 import RaftCore

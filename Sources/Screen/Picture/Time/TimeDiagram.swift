@@ -1,5 +1,4 @@
 import RaftCore
-import RaftEvents
 
 /// The latest part of a cluster's history as a space-time diagram, without cells or pixels. It ends at one moment.
 ///

@@ -39,7 +39,7 @@ says() {
 # holds COMMAND: every scenario of a whole exam holds.
 holds() {
     "$binary" exam "$1" --random 1 "${simulated[@]}" | tee "$TMPDIR/exam" &&
-        [ "$(grep -c ' held$' "$TMPDIR/exam")" = $(($(ls ../../../../Sources/Teaching/Script/Mistakes | wc -l) + 1)) ]
+        [ "$(grep -c ' held$' "$TMPDIR/exam")" = $(($(ls ../../../../Sources/Teaching/Exam/Mistakes | wc -l) + 1)) ]
 }
 
 # The same seed gives the same trace, and another seed another one.
@@ -94,7 +94,7 @@ for scenario in lost-vote old-term-commit early-answer restless; do
     report "a correct node in $scenario" says held $scenario "$python"
 done
 report "a node without ticks is told so" lacks_ticks
-for lesson in ../../../../Sources/Teaching/Script/Lessons/*.nodes.raft; do
+for lesson in ../../../../Sources/Teaching/Lessons/Scripts/*.nodes.raft; do
     report "${lesson##*/}" "$binary" run --on "$python" "${simulated[@]}" "$lesson"
 done
 FORM=unpaired report flood.raft "$binary" run --on "$python" "${simulated[@]}" flood.raft

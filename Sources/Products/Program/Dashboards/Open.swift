@@ -1,0 +1,123 @@
+import ArgumentParser
+import CSupport
+import ClusterControl
+import Conductor
+import EtcdCluster
+import LiveCluster
+import ProgramCluster
+import RaftCore
+import RaftSimulator
+import Script
+import ScriptPlayer
+import Session
+import Shell
+
+/// `raft-tui` without a subcommand: opens the dashboard on new nodes.
+struct Open: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "Open the dashboard on new nodes.")
+
+    @OptionGroup var dashboard: DashboardOptions
+
+    func run() throws { try dashboard.open([]) }
+}
+
+/// The options of all subcommands that open the dashboard on new nodes.
+struct DashboardOptions: ParsableArguments {
+    @OptionGroup var clusterOptions: ClusterOptions
+
+    @OptionGroup var engine: EngineOption
+
+    var on: Engine { engine.on }
+
+    @Flag(help: "Use simulated nodes. You can go back to any moment, and continue differently from there.")
+    var simulated = false
+
+    @Option(
+        help:
+            "Serve each node's store over HTTP: the first node on this port of 127.0.0.1, the others on the next ones.")
+    var http: Int?
+
+    @Flag(help: "Open --http to other machines. Anyone who can reach this machine can then read and write all keys.")
+    var share = false
+
+    @Flag(help: "Open a page for phones and laptops in the room: to follow, to vote, and to try things.")
+    var audience = false
+
+    @Flag(help: "Open that page, and let five phones be the nodes: in a lecture, at its encore.")
+    var phones = false
+
+    @OptionGroup var trace: TraceOption
+
+    @OptionGroup var screen: ScreenOptions
+
+    /// Opens the dashboard. Presents `lecture`, if it isn't empty, beginning at `step` of its first script.
+    /// - Parameter isPlan: Whether the lecture ends with the last part. Otherwise, the next lesson follows.
+    func open(_ lecture: [Session.Part], from step: Int = 1, isPlan: Bool = false, encores: [String] = []) throws {
+        _ = allocator_keep_little()
+        let source: ClusterSource =
+            switch on {
+            case .raft: openCluster
+            case .etcd: EtcdCluster.source(try clusterOptions.etcd())
+            case .program(let command): ProgramCluster.source(command, clusterOptions)
+            }
+        var options = screen.session(on: source, trace: trace)
+        (options.lecture, options.firstStep) = (lecture, step)
+        options.dataDirectory = clusterOptions.dataDir
+        options.isPaperMode = clusterOptions.paper
+        if on == .raft {
+            // Without `--speed`, the clock starts at full speed, and slows down once a leader is elected.
+            options.speed = clusterOptions.speed?.rate ?? 1
+            options.slowsTo = clusterOptions.speed?.rate == nil ? Performance.defaultPace : nil
+            // Clients over HTTP wait in real time.
+            options.hasAutomaticPace = clusterOptions.speed?.rate == nil && http == nil
+        }
+        options.http = http.map { HTTPServers.Options(firstPort: $0, isShared: share) }
+        (options.opensAudience, options.wantsPhones) = (audience || phones, phones)
+        (options.isPlan, options.encores) = (isPlan, encores)
+        try Session.run(options)
+    }
+
+    /// The protocol's settings while no script plays.
+    private var freeSettings: Settings { clusterOptions.paper ? .paper : Settings() }
+
+    /// Opens a cluster of this program's own nodes, as a ``ClusterSource``.
+    private func openCluster(_ request: ClusterRequest) throws -> any RunningCluster {
+        if simulated, trace.path != nil, request.beginning != nil {
+            let wish = request.isForScript ? "lesson" : "new cluster"
+            throw Failure("no \(wish) while --trace records a simulated cluster: restart without --trace")
+        }
+        try request.check(dataDirectory: clusterOptions.dataDir)
+        let nodes = request.nodes ?? (request.beginning == nil ? clusterOptions.nodes : LiveCluster.defaultSize)
+        if simulated {
+            var options = clusterOptions.simulated(nodes: nodes, latency: Stage.latency)
+            if request.isForScript {
+                options.callTimeout = Stage.callTimeout
+            } else {
+                options.settings = freeSettings
+            }
+            options.restoredSettings = freeSettings
+            return PacedCluster(options)
+        }
+        var options = clusterOptions.live(nodes: nodes, latency: Stage.latency)
+        if request.isForScript { options.callTimeout = Stage.callTimeout } else { options.settings = freeSettings }
+        options.restoredSettings = freeSettings
+        if let beginning = request.beginning { (options.dataDirectory, options.beginning) = (nil, beginning) }
+        return try LiveCluster(options)
+    }
+
+    func validate() throws {
+        try clusterOptions.check(simulated: simulated, on: on)
+        if on == .etcd, http != nil { throw ValidationError("--on etcd has an HTTP API of its own: leave out --http.") }
+        if on != .raft, http != nil { throw ValidationError("your own program has no HTTP API: leave out --http.") }
+        if let http, !(1...65_526).contains(http) {
+            throw ValidationError("--http is a port from 1 to 65526, not \(http).")
+        }
+        if http != nil, simulated { throw ValidationError("--simulated has no HTTP API: leave out --http.") }
+        if http != nil, screen.plain { throw ValidationError("--plain has no HTTP API: leave out --http.") }
+        if audience || phones, screen.plain {
+            throw ValidationError("--plain has no page for an audience: leave out --\(phones ? "phones" : "audience").")
+        }
+        if share, http == nil { throw ValidationError("--share needs --http with the first port.") }
+    }
+}

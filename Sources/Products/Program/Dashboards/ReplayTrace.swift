@@ -1,0 +1,57 @@
+import ArgumentParser
+import ClusterControl
+import GoLab
+import RaftAudit
+import RaftEvents
+import Session
+import Shell
+import TraceFiles
+
+/// `raft-tui replay`: opens a trace in the dashboard.
+struct ReplayTrace: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "replay",
+        abstract: "Open a trace in the dashboard, at the first broken property.",
+        discussion: """
+            If no property is broken, it opens where a recorded test has failed, or else at the beginning. \
+            Space starts and stops it, [ and ] change its speed, and r r returns to the beginning. Exit status: 2 if the trace can't be read.
+            """)
+
+    @Argument(help: "The trace that --trace wrote.", completion: .file())
+    var file: String
+
+    @Option(help: "A fixed speed, from 1/1000 to 4, instead of the automatic pace.")
+    var speed: Speed?
+
+    @OptionGroup var screen: ScreenOptions
+
+    /// Whether the events can be followed at their original speed. Those of etcd can, because its timeouts are long.
+    private static func isSlow(_ events: [Event]) -> Bool {
+        if case .began(let began)? = events.first?.kind { began.engine != nil } else { false }
+    }
+
+    func run() throws {
+        var events: [Event] = []
+        var audit = Audit()
+        let trace = try TraceReader.read(file) { event in
+            events.append(event)
+            audit.check(event.kind, sequence: event.sequence)
+        }
+        audit.finish()
+        // Text can be read at any pace, so without a screen the replay doesn't stop at a broken property.
+        let stop =
+            screen.plain
+            ? events.last?.sequence : (audit.firstFinding(besides: [])?.sequence ?? events.lastMoment?.sequence)
+        let rate = screen.plain ? 1 : speed?.rate ?? (ReplayTrace.isSlow(events) ? 1 : 0.1)
+        let source: ClusterSource = { [events] request in
+            guard request.beginning == nil else {
+                throw Failure("a replay has no lessons: start raft-tui without a trace")
+            }
+            return Replay(events, stoppingAt: stop, speed: rate)
+        }
+        var options = screen.session(on: source)
+        (options.speed, options.warning) = (rate, trace.cut)
+        options.hasAutomaticPace = speed?.rate == nil
+        try Session.run(options)
+    }
+}

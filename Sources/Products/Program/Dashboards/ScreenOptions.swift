@@ -1,0 +1,53 @@
+import ArgumentParser
+import Canvas
+import Moment
+import Platform
+import Session
+import TraceFiles
+
+/// The options of all commands that open the dashboard.
+struct ScreenOptions: ParsableArguments {
+    @Option(help: "Record the screen in this file, for asciinema.", completion: .file())
+    var record: String?
+
+    @Flag(help: "Start with the details, which have five panes, instead of the picture.")
+    var details = false
+
+    @Flag(help: "Use only ASCII characters.")
+    var ascii = false
+
+    @Option(help: "The colours (default: dark or light, like the terminal; mono if NO_COLOR is set).")
+    var theme: Theme?
+
+    @Flag(help: "Run without a screen: print a line for each event, and read commands from standard input.")
+    var plain = false
+
+    func validate() throws {
+        if plain, record != nil { throw ValidationError("--plain has no screen to record: leave out --record.") }
+    }
+
+    /// Returns the options of a session with this screen.
+    func session(on source: @escaping ClusterSource, trace: TraceOption? = nil) -> Session.Options {
+        var options = Session.Options(open: source)
+        (options.isPlain, options.isASCII, options.recordingPath) = (plain, ascii, record)
+        options.tracePath = trace?.path
+        options.display.chosenTheme = theme ?? (Self.wantsNoColor ? .mono : nil)
+        options.display.showsDetails = details
+        return options
+    }
+
+    /// Whether the environment turns colours off (no-color.org).
+    private static var wantsNoColor: Bool { getenv("NO_COLOR").map { $0.pointee != 0 } ?? false }
+}
+
+/// The option of all commands that can write a trace of their cluster.
+struct TraceOption: ParsableArguments {
+    @Option(
+        name: .customLong("trace"), help: "Write the events to this file, one JSON object a line.", completion: .file())
+    var path: String?
+
+    /// Opens the file; `nil` without the option.
+    func writer() throws -> TraceWriter? { try path.map { try TraceWriter(path: $0) } }
+}
+
+extension Theme: ExpressibleByArgument {}

@@ -1,0 +1,162 @@
+import ClusterControl
+import Dashboard
+import Explanations
+import Lessons
+import Moment
+import RaftAudit
+import RaftCore
+import RaftEvents
+import Script
+import ScriptPlayer
+
+/// The `--plain` mode: events and typed commands as lines of text, for screen readers and other programs.
+///
+/// An error begins with `! `, a lesson's sentence with `» `, and its question with `? `.
+package struct Plain: Sendable {
+    package private(set) var auditedState: AuditedState = AuditedState()
+    /// The commands since the cluster's start or last reset, as a script that repeats them.
+    package private(set) var transcript: Transcript = Transcript()
+    private var reportedFindings = 0
+    private var preVoteRepeats = PreVoteRepeats()
+    private var slide: Slide?
+    /// The clock's rate while it isn't frozen.
+    private var speed = 1.0
+    /// Whether a lesson has ended but its faults still stand. The next command undoes them first, unless it is
+    /// `freeze`, `thaw` or `speed`.
+    private var isLessonOver = false
+
+    /// The lessons that the cluster can play.
+    private let lessons: [Lesson]
+
+    package init(lessons: [Lesson] = Lesson.all) { self.lessons = lessons }
+
+    /// The cluster's current state.
+    package var clusterState: ClusterState { auditedState.clusterState }
+    /// The audit of Raft's safety properties and of the clients' results.
+    package var audit: Audit { auditedState.audit }
+
+    // MARK: - Events
+
+    /// Processes new events. Returns the lines to print.
+    package mutating func apply(_ events: [Event]) -> [String] {
+        var lines: [String] = []
+        for event in events {
+            auditedState.apply(event)
+            transcript.apply(event, given: clusterState)
+            if case .clock(let rate) = event.kind, rate > 0 { speed = rate }
+            if !preVoteRepeats.apply(event), Plain.isPrinted(event) {
+                lines.append("\(event.at.clockText)  \(event.explanation.line)")
+            }
+            let findings = audit.findings
+            if findings.count > reportedFindings { lines += findings[reportedFindings...].map { Plain.error("\($0)") } }
+            reportedFindings = findings.count
+        }
+        return lines
+    }
+
+    /// Whether to print an event. Routine events are skipped, and so are vote responses and violations: the voter's own
+    /// event and this program's audit report them.
+    private static func isPrinted(_ event: Event) -> Bool {
+        switch event.kind {
+        case .violation: return false
+        case .sent(let sent): if sent.message.kind == .voteResponse { return false }
+        default: break
+        }
+        return !event.isFrequent && event.explanation.weight >= .normal
+    }
+
+    /// Discards the state of the previous cluster, because a script starts on a fresh one. Returns the lines to print.
+    package mutating func begin(_ script: Script, named name: String) -> [String] {
+        restart()
+        return ["\(script.title ?? name): send an empty line to continue"]
+    }
+
+    /// Discards the state of the previous cluster.
+    package mutating func restart() { self = Plain(lessons: lessons) }
+
+    /// Updates the progress of the script. Returns the lines to print.
+    package mutating func apply(_ progress: LectureProgress) -> [String] {
+        var lines: [String] = []
+        if progress.slides.last != slide {
+            slide = progress.slides.last
+            lines += slide.map(Plain.lines) ?? []
+        }
+        isLessonOver = progress.ending != nil && slide != nil
+        if let ending = progress.ending { lines.append(ending.isTrouble ? Plain.error(ending.text) : ending.text) }
+        return lines
+    }
+
+    private static func lines(of slide: Slide) -> [String] {
+        switch slide {
+        case .sentence(let sentence): ["» \(sentence)"]
+        case .question(let question, isAnswered: false):
+            ["? \(question.sentence)"] + question.lines.map { "    \($0)" }
+        case .question(let question, isAnswered: true): ["  answer: \(question.solution)"]
+        }
+    }
+
+    /// Returns the line to print for an error.
+    package static func error(_ sentence: String) -> String { "! \(sentence)" }
+
+    // MARK: - Input
+
+    /// Handles a line of input. An empty line continues the lesson. Returns the lines to print and the actions to carry
+    /// out.
+    package mutating func enter(_ text: String) -> (lines: [String], effects: [Effect]) {
+        do throws(ScriptError) {
+            guard let line = try PromptLine(parsing: text, nodes: clusterState.nodes.count) else {
+                return ([], text.contains("#") ? [] : [.turnPage])
+            }
+            return carryOut(line)
+        } catch {
+            return ([Plain.error(error.description)], [])
+        }
+    }
+
+    private mutating func carryOut(_ line: PromptLine) -> (lines: [String], effects: [Effect]) {
+        switch line {
+        case .command(let command): perform(command)
+        case .shorthand(let shorthand): perform(shorthand)
+        case .status: (clusterState.table, [])
+        case .nodes(let count):
+            clusterState.hasData
+                ? ([Plain.error("a new cluster deletes all data: run reset first")], []) : ([], [.newCluster(count)])
+        case .expect(let condition): ([condition.answer(for: auditedState)], [])
+        case .say(let sentence): (["» \(sentence)"], [])
+        case .lesson(let name?): ([], [.lesson(name, step: Lesson.firstStep(of: name))])
+        case .lesson(nil): (lessons.map { "\($0.name)  \($0.title)" }, [])
+        case .faq(let words): (FrequentQuestion.matching(words).map { "lesson \($0.answer.name)  \($0.text)" }, [])
+        case .next: ([], [.turnPage])
+        case .save(let path): ([], [.session(.save(path))])
+        case .help(let filter): (Plain.help(matching: filter), [])
+        case .quit: ([], [.quit])
+        case .log, .why, .display, .previous, .hands, .presenter, .summary, .back, .live, .screenshot, .record:
+            ([Plain.error("this needs a screen: start raft-tui without --plain")], [])
+        }
+    }
+
+    private mutating func perform(_ shorthand: Shorthand) -> (lines: [String], effects: [Effect]) {
+        do { return perform(try shorthand.command(in: clusterState, speed: speed)) } catch {
+            return ([Plain.error(error.description)], [])
+        }
+    }
+
+    private mutating func perform(_ command: Command) -> (lines: [String], effects: [Effect]) {
+        guard isLessonOver, !command.isOfClock else { return ([], [.perform(command)]) }
+        isLessonOver = false
+        return (
+            [Lecture.farewell(clusterState)],
+            [.endLesson, .restore] + (command.isDoneByRestoring ? [] : [.perform(command)])
+        )
+    }
+
+    private static func help(matching filter: String) -> [String] {
+        let wanted = filter.lowercased()
+        let entries = (Catalogue.commands + [Catalogue.suffixes, Catalogue.prompt, Catalogue.conditions]).flatMap(
+            { $0.entries })
+        let lines = entries.map { "\($0.form)  \($0.sentence)" }.filter {
+            wanted.isEmpty || $0.lowercased().contains(wanted)
+        }
+        return lines.isEmpty ? [error("no such command")] : lines
+    }
+}

@@ -1,0 +1,138 @@
+import ClusterControl
+import Conductor
+import Dashboard
+import KeyValue
+import Platform
+import RaftAudit
+import RaftEvents
+import ScriptPlayer
+import Shell
+
+/// Prints each event as a line, and runs commands from standard input. It needs no terminal.
+///
+/// The session ends at `quit`, or at the end of the input, when all client calls have their responses and the lesson
+/// can't continue by itself. If the input is a terminal, lines run at once, because the user sees the events. Otherwise
+/// each line waits for the response to the client call before it, as in a script.
+final class PlainInterface: UserInterface {
+    private var plain: Plain
+    private let signals: SignalPipe
+    private var input = InputLines()
+    /// Lines that were read, but not run yet; `nil` for one that is too long or not UTF-8.
+    private var lines: [String?] = []
+    /// The client call for whose response the next line waits.
+    private var openCall: UInt64?
+    /// True if the next line waits for the response to the client call that was entered last.
+    private var awaitsCall = false
+    private let waitsForResponses = isatty(STDIN_FILENO) == 0
+    /// Number of steps that the user has requested, and that the lesson hasn't begun yet.
+    private var requestedSteps = 0
+    private var isReading = false
+    /// Whether the last ``takeInput(_:in:)`` did something, after which it may be able to continue.
+    private var mayContinue = false
+
+    /// While the lesson is this many steps behind, no input is read. Each empty line requests a step.
+    private static let requestedStepsMax = 1_000
+
+    init(for cluster: any RunningCluster, _ signals: SignalPipe) {
+        plain = Plain(lessons: Engine(of: cluster).lessons)
+        self.signals = signals
+    }
+
+    var auditedState: AuditedState { plain.auditedState }
+    var clusterState: ClusterState { plain.clusterState }
+    var transcript: Transcript { plain.transcript }
+    var pace: Double? { nil }
+
+    func keepPace() -> Int { 1 }
+    var writeError: WriteError? { nil }
+
+    var descriptors: [Int32] { [isReading ? STDIN_FILENO : -1, signals.descriptor] }
+    var delay: Int64? { mayContinue ? 0 : nil }
+
+    func close() {}
+
+    // MARK: - Output
+
+    func update(_ message: DashboardMessage) -> [Effect] {
+        switch message {
+        case .events(let events, _):
+            Console.print(plain.apply(events))
+            if hasResponse(in: events) { openCall = nil }
+        case .refused(let reason): Console.print(Plain.error(reason))
+        case .done(let sentence): Console.print(sentence)
+        case .called(let call, _): openCall = awaitsCall ? call : nil
+        case .presenting(let script, let name, _):
+            requestedSteps = 0
+            Console.print(plain.begin(script, named: name))
+        case .progress(let progress): Console.print(plain.apply(progress))
+        case .newCluster: plain.restart()
+        case .key, .action, .pointed, .typed, .silence, .resized, .branched, .restarted, .phones, .audience, .planned:
+            break
+        }
+        return []
+    }
+
+    private func hasResponse(in events: [Event]) -> Bool {
+        // While the clock is frozen, no client gets a response, so the next line must not wait for one.
+        clusterState.rate == 0
+            || events.contains { event in
+                switch event.kind {
+                case .returned(let answer): answer.call == openCall
+                case .began: true
+                default: false
+                }
+            }
+    }
+
+    func show() throws { try Console.flush() }
+
+    /// Does nothing: there is no screen.
+    func carryOut(_ effect: ScreenEffect) {}
+
+    // MARK: - Input
+
+    /// Returns a requested step of the lesson, or the effects of one line. The results are printed before the next one.
+    func takeInput(_ standardInput: Int16, in situation: InputContext) throws -> [UserInput] {
+        try signals.check()
+        if standardInput != 0 { lines += input.takeLines() }
+        var effects: [Effect] = []
+        mayContinue = true
+        if requestedSteps > 0, situation.presenter?.isWaiting == true {
+            requestedSteps -= 1
+            effects = [.turnPage]
+        } else if isDone(situation) {
+            effects = [.quit]
+        } else if openCall == nil, !lines.isEmpty {
+            effects = enter(lines.removeFirst())
+        } else {
+            mayContinue = false
+        }
+        if situation.presenter?.isOver ?? true { requestedSteps = 0 }
+        isReading =
+            !input.isAtEnd && lines.isEmpty && !situation.isStarting
+            && requestedSteps < PlainInterface.requestedStepsMax
+        return effects.map(UserInput.effect)
+    }
+
+    private func enter(_ line: String?) -> [Effect] {
+        guard let line else {
+            Console.print(Plain.error("this line is longer than 4 MiB, or isn't valid UTF-8"))
+            return []
+        }
+        let (answers, effects) = plain.enter(line)
+        Console.print(answers)
+        requestedSteps += effects.count { $0 == .turnPage }
+        for case .perform(.client(let client)) in effects { awaitsCall = waitsForResponses && !client.isBackground }
+        return effects.filter { $0 != .turnPage }
+    }
+
+    /// Whether the input has ended, and nothing more can come of it: all client calls have their responses, and the
+    /// lesson has ended or waits for a line. While the clock is frozen, neither can change.
+    private func isDone(_ situation: InputContext) -> Bool {
+        guard input.isAtEnd, lines.isEmpty, !situation.isStarting, situation.cluster.isSettled else { return false }
+        let isPlaying = situation.presenter.map { !$0.isOver && !$0.isWaiting } ?? false
+        // The calls of a `load` don't count, because it never ends by itself.
+        let isAnswered = clusterState.openCalls.allSatisfy { Load.number(of: $0.client) != nil }
+        return clusterState.rate == 0 || isAnswered && !isPlaying
+    }
+}

@@ -1,0 +1,38 @@
+import Shell
+import Canvas
+import Platform
+import Terminal
+
+/// Records the screen in a file for asciinema.
+@MainActor
+final class Recorder {
+    private let file: LineFile
+    private let beginning = RealTime.now
+    private var cast: Cast
+
+    var path: String { file.path }
+
+    /// Starts a recording.
+    ///
+    /// - Throws: ``Failure`` if the file can't be written, or exists and isn't a recording.
+    init(path: String, size: Size) throws {
+        try Files.requireReplaceable(path, beginningWith: Cast.mark, "a recording")
+        file = try LineFile(path)
+        let terminal = getenv("TERM").map { String(cString: $0) } ?? ""
+        cast = Cast(size: size, timestamp: time(nil), terminal: terminal)
+        try write(cast.header)
+    }
+
+    /// Writes the changes since the last canvas.
+    func record(_ canvas: Canvas, _ theme: Theme) throws {
+        try write(cast.record(canvas, theme, at: (RealTime.now - beginning) / 1_000))
+    }
+
+    /// Ends the recording.
+    func close() throws { try file.close() }
+
+    private func write(_ text: String) throws {
+        try file.write(Array(text.utf8))
+        try file.flush()
+    }
+}

@@ -1,0 +1,21 @@
+import Platform
+import ProgramCluster
+import RaftAudit
+import ScriptPlayer
+import Shell
+
+/// Saves the commands so far as a script that repeats them.
+enum Saving {
+    /// Writes the script. Returns a message for the user.
+    ///
+    /// - Throws: ``Failure`` if the file can't be written, or exists and isn't a saved script.
+    static func save(
+        _ transcript: Transcript, of engine: Engine, breaking audit: Audit, to path: String
+    ) throws -> String {
+        try Files.requireReplaceable(path, beginningWith: Transcript.mark, "a script that save wrote")
+        let time = LocalTime.now("%Y-%m-%d %H:%M:%S %z")
+        try Files.write(transcript.text(for: path, savedAt: time, after: audit), to: path)
+        let option = if case .program(let command) = engine { command.quoted } else { "\(engine)" }
+        return "saved to \(path). Replay it with raft-tui run \(path)\(engine == .raft ? "" : " --on \(option)")"
+    }
+}

@@ -1,0 +1,236 @@
+import Canvas
+import ClusterControl
+import Dashboard
+import EtcdCluster
+import Moment
+import Phones
+import Platform
+import RaftAudit
+import RaftEvents
+import RaftTransport
+import ScriptPlayer
+import Shell
+import Terminal
+
+/// The dashboard: passes keys and events to the model, and shows the canvases that it draws.
+///
+/// It draws only what has changed: at once after a key, otherwise at most once every 50 ms (`frame`).
+final class ScreenInterface: UserInterface {
+    private let terminal: Terminal
+    private var model: Model
+    private let history = HistoryFile()
+    /// Commands for an etcd cluster that runs already may contain secrets, so they aren't saved in the history.
+    private let savesHistory: Bool
+    private var recorder: Recorder?
+    private(set) var writeError: WriteError?
+    /// The audience's web page; `nil` while it is closed.
+    private var audience: AudienceHost?
+    private let seats: PhoneSeats
+    private var isTraceOver = true
+    /// Whether something has changed since the last drawing.
+    private var isStale = true
+    /// The earliest time of the next drawing, in nanoseconds.
+    private var nextDrawing: Int64 = 0
+
+    /// Minimum time between two drawings, in nanoseconds.
+    private static let frame: Int64 = 50_000_000
+
+    /// Opens the screen.
+    ///
+    /// - Parameter asciiReason: Why the terminal shows only ASCII; `nil` if it shows all characters.
+    init(for cluster: any RunningCluster, _ options: Session.Options, _ asciiReason: String?) throws {
+        savesHistory = !(cluster is RunningEtcd)
+        seats = options.seats
+        var display = options.display
+        terminal = try Terminal(theme: display.theme)
+        display.mouse = terminal.hasMouse ? .on : .none
+        display.background = terminal.background
+        if !options.isASCII { display.asciiReason = asciiReason }
+        var setup = Setup(size: terminal.size, speed: options.speed)
+        setup.isASCII = options.isASCII || asciiReason != nil
+        setup.display = display
+        setup.history = history.lines
+        setup.isReplay = cluster is Replay
+        setup.limits = cluster.limits
+        setup.sizeLimit = options.dataDirectory.map(ClusterRequest.sizeLimit)
+        setup.frameBytes = { $0.frame(number: $1) }
+        setup.slowsTo = options.slowsTo
+        setup.hasAutomaticPace = options.hasAutomaticPace
+        model = Model(setup)
+    }
+
+    var auditedState: AuditedState { model.auditedState }
+    var clusterState: ClusterState { model.run.clusterState }
+    var transcript: Transcript { model.run.chronicle.transcript }
+    var pace: Double? { model.setup.speed }
+
+    func close() {
+        terminal.close()
+        audience?.close()
+        try? recorder?.close()
+    }
+
+    func update(_ message: DashboardMessage) -> [Effect] {
+        guard case .events(let events, _) = message else {
+            isStale = true
+            return model.update(message)
+        }
+        if !events.isEmpty { isStale = true }
+        audience?.handle(events)
+        let startingCount = model.present.nodes.count(where: \.isStarting)
+        let effects = model.update(message)
+        // Show a node that has just started at once, not with the next frame.
+        if model.present.nodes.count(where: \.isStarting) < startingCount { nextDrawing = 0 }
+        return effects
+    }
+
+    func keepPace() -> Int {
+        if model.keepPace(at: RealTime.now) { isStale = true }
+        return model.slowdown
+    }
+
+    // MARK: - Input
+
+    var descriptors: [Int32] { terminal.descriptors + (audience?.descriptors ?? []) }
+
+    var delay: Int64? {
+        let drawing = isStale || model.moment.isMoving ? max(0, nextDrawing - RealTime.now) : nil
+        let keys = model.keyDeadline.map { max(0, $0 - RealTime.now) }
+        let subtitle = model.paceDeadline.map { max(0, $0 - RealTime.now) }
+        return [drawing, keys, subtitle, terminal.delay, audience?.delay].compactMap { $0 }.min()
+    }
+
+    func takeInput(_ standardInput: Int16, in situation: InputContext) throws -> [UserInput] {
+        var inputs: [UserInput] = []
+        if let replay = situation.cluster as? Replay {
+            if replay.isOver, !isTraceOver { inputs.append(.message(.done(Replay.end))) }
+            isTraceOver = replay.isOver
+        }
+        if let status = updateAudience(of: situation.cluster) { inputs.append(.message(.audience(status))) }
+        for signalEvent in terminal.takeSignalEvents() {
+            switch signalEvent {
+            case .resized: inputs.append(.message(.resized(terminal.size)))
+            case .suspended: inputs.append(.suspension(suspend))
+            case .ended(let signal): throw Interruption(signal: signal)
+            }
+            nextDrawing = 0
+        }
+        let now = RealTime.now
+        var keys: [DashboardMessage] = terminal.takeKeys().map { .typed($0, at: now) }
+        if keys.isEmpty, let deadline = model.keyDeadline, now >= deadline { keys.append(.silence) }
+        keys += audience?.takeKeys().map { .key($0) } ?? []
+        if terminal.background != model.setup.display.background {
+            model.setup.display.background = terminal.background
+            isStale = true
+            nextDrawing = 0
+        }
+        // Show the result at once, with the events that have arrived by then.
+        if !keys.isEmpty { nextDrawing = 0 }
+        return inputs + keys.map { .message($0) }
+    }
+
+    private func suspend() -> DashboardMessage {
+        terminal.suspend()
+        return .resized(terminal.size)
+    }
+
+    /// Updates the question on the audience's web page, and runs the audience's client calls. Returns the page's state
+    /// if it has changed.
+    private func updateAudience(of cluster: any Cluster) -> AudienceStatus? {
+        audience?.follow(model.moment)
+        audience?.perform(on: cluster, given: model.present)
+        return audience?.takeStatus()
+    }
+
+    // MARK: - Drawing
+
+    func show() {
+        guard isStale || model.moment.isMoving, RealTime.now >= nextDrawing else { return }
+        model.animate(at: RealTime.now)
+        let canvas = model.view()
+        terminal.theme = model.setup.display.theme
+        terminal.reportsMouse = model.setup.display.mouse == .on
+        terminal.draw(canvas)
+        audience?.show(canvas, of: model.screen)
+        nextDrawing = RealTime.now + ScreenInterface.frame
+        isStale = false
+        do { try recorder?.record(canvas, model.setup.display.theme) } catch {
+            (recorder, writeError) = (nil, error as? WriteError)
+            show(.refused("recording stopped: \(error)"))
+        }
+    }
+
+    // MARK: - Actions
+
+    /// Shows a message that has no effects.
+    private func show(_ message: DashboardMessage) {
+        let effects = update(message)
+        assert(effects.isEmpty)
+    }
+
+    func carryOut(_ effect: ScreenEffect) throws {
+        switch effect {
+        case .remember(let line): if savesHistory { history.add(line) }
+        case .screenshot(let path): try writing { try saveScreen(to: Files.expanded(path)) }
+        case .summary(let path): try writing { try saveSummary(to: Files.expanded(path)) }
+        case .copy(let text): terminal.copy(text)
+        case .record(let path): try writing { try record(to: path.map(Files.expanded)) }
+        case .audience(let order): try carryOut(order)
+        case .redraw: terminal.forget()
+        }
+    }
+
+    private func writing(_ body: () throws -> Void) throws {
+        do {
+            try body()
+            writeError = nil
+        } catch let error as WriteError {
+            writeError = error
+            throw error
+        }
+    }
+
+    private func saveScreen(to path: String) throws {
+        let mark = path.hasSuffix(".svg") ? Canvas.svgMark : nil
+        try Files.requireReplaceable(path, beginningWith: mark, "a picture that screenshot made")
+        try Files.write(model.screen.screenshot(named: path), to: path)
+        show(.done("screenshot saved to \(path)"))
+    }
+
+    private func saveSummary(to path: String) throws {
+        let html = try SummaryFile(model.moment).html()
+        try Files.requireReplaceable(path, beginningWith: SummaryFile.mark, "a page that summary made")
+        try Files.write(html, to: path)
+        show(.done("summary saved to \(path)"))
+    }
+
+    /// Starts to record the screen in the file at `path`. If `path` is `nil`, stops the recording.
+    private func record(to path: String?) throws {
+        let former = recorder
+        if let path {
+            recorder = try Recorder(path: path, size: model.setup.size)
+            try former?.close()
+            let ended = former.map { "recording saved to \($0.path); " } ?? ""
+            show(.done("\(ended)recording to \(path): record off stops it"))
+        } else if let former {
+            recorder = nil
+            try former.close()
+            show(.done("recording saved to \(former.path)"))
+        } else {
+            throw Failure("no recording is running: record FILE starts one")
+        }
+    }
+
+    /// Carries out the lecturer's command for the audience's web page.
+    private func carryOut(_ order: AudienceOrder) throws {
+        switch order {
+        case .open: audience = audience ?? AudienceHost(seats: seats)
+        case .close:
+            audience?.close()
+            audience = nil
+            show(.audience(nil))
+        case .presenter(let code): if let audience { show(.done(try audience.confirmPresenter(code))) }
+        case .vote, .play, .free: audience?.carryOut(order)
+        }
+    }
+}

@@ -1,0 +1,77 @@
+import ClusterControl
+import Moment
+import Phones
+import RaftCore
+import Script
+import Shell
+
+/// Opens a cluster. If it can't replace the present one, it throws an error with the reason.
+package typealias ClusterSource = (ClusterRequest) throws -> any RunningCluster
+
+/// The cluster that a session needs.
+package struct ClusterRequest {
+    /// The number of nodes; `nil` for the default.
+    package var nodes: Int?
+    /// Whether a script will be presented on it.
+    package var isForScript: Bool
+    /// `nil` for the session's first cluster. A later one needs empty disks, and must not change existing data.
+    package var beginning: ClusterBeginning?
+
+    /// Throws if the user would go on without the data directory, and lose what seems to be kept there.
+    package func check(dataDirectory: String?) throws {
+        guard let dataDirectory, beginning != nil, !isForScript else { return }
+        throw Failure(ClusterRequest.sizeLimit(of: dataDirectory))
+    }
+
+    /// Why nodes with a data directory aren't replaced by another number of nodes.
+    static func sizeLimit(of dataDirectory: String) -> String {
+        "the nodes belong to \(dataDirectory): use add and remove, or start raft-tui with -n and another --data-dir"
+    }
+}
+
+/// The number and the time of a cluster's first event.
+package typealias ClusterBeginning = (sequence: UInt64, at: Instant)
+
+extension Session {
+    /// A lesson or the user's own script, with the name under which the dashboard lists it.
+    package typealias Part = (name: String, script: Script)
+
+    /// The cluster to open, the scripts to present, and the output.
+    package struct Options {
+        package var open: ClusterSource
+        /// True for lines of text instead of a screen.
+        package var isPlain = false
+        package var isASCII = false
+        package var display = DisplaySettings()
+        /// The files for the screen's recording, and for the events.
+        package var recordingPath: String?
+        package var tracePath: String?
+        /// The scripts to present, and the step of the first one to begin with.
+        package var lecture: [Part] = []
+        package var firstStep = 1
+        /// Whether the lecture has these parts only. Otherwise, the next lesson follows.
+        package var isPlan = false
+        /// The names of the lessons that the summary offers.
+        package var encores: [String] = []
+        /// The rate of the cluster's clock at the start, and after the first election.
+        package var speed = 1.0
+        package var slowsTo: Double?
+        /// True if the clock slows down further while something happens.
+        package var hasAutomaticPace = false
+        /// The directory in which the nodes' disks outlast the session.
+        package var dataDirectory: String?
+        /// True if the user has asked for the paper's Raft.
+        package var isPaperMode = false
+        /// A sentence to show at the start.
+        package var warning: String?
+        /// The nodes' HTTP servers.
+        package var http: HTTPServers.Options?
+        /// Whether the audience's page opens at the start.
+        package var opensAudience = false
+        /// Whether phones become the nodes: in the lesson `phones`, or at once without a lesson.
+        package var wantsPhones = false
+        let seats = PhoneSeats()
+
+        package init(open: @escaping ClusterSource) { self.open = open }
+    }
+}

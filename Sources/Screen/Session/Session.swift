@@ -1,0 +1,285 @@
+import ClusterControl
+import Conductor
+import Dashboard
+import Lessons
+import LiveCluster
+import Moment
+import Phones
+import Platform
+import ProgramCluster
+import RaftAudit
+import RaftCore
+import RaftEvents
+import Script
+import Shell
+import Terminal
+import TraceFiles
+
+/// A cluster with its user: passes events and input to the user interface, and carries out the user's commands.
+///
+/// All subcommands that open a cluster for a user run this event loop, with a screen (``ScreenInterface``) or without
+/// one (``PlainInterface``). It sleeps until there is something to do.
+@MainActor
+package final class Session: @MainActor Conductor {
+    package var stage: Stage
+    private var cluster: any RunningCluster { stage.cluster }
+    private let interface: any UserInterface
+    private let open: ClusterSource
+    /// The scripts of the lecture that the program was started with, by name: lessons, and the user's own scripts.
+    private let scripts: [String: Script]
+    /// The implementation of the nodes, apart from phones.
+    private let engine: Engine
+    private let seats: PhoneSeats
+    private let wantsPhones: Bool
+    /// The number of devices that show the audience's page.
+    private var devices = 0
+    private var trace: TraceWriter?
+    /// The reasons why the trace has stopped, and why the last `save` has failed. The program ends with them.
+    private var (traceError, saveError): ((any Error)?, (any Error)?) = (nil, nil)
+    /// The nodes' HTTP servers; `nil` without `--http`.
+    private let httpServers: HTTPServers?
+    /// Whether the first nodes are still starting.
+    private var isStarting = true
+    private var isOver = false
+    /// Until then, events are read in batches, because many have arrived.
+    private var busyUntil = ContinuousClock.now
+
+    /// If `busyCount` events arrive at once, there is a pause of `busyPause` nanoseconds before each reading for the
+    /// next second. Without it, the program would wake up for every few events.
+    private static let busyCount = 50
+    private static let busyPause: Int64 = 5_000_000
+
+    /// Opens a cluster, and runs until the user quits.
+    ///
+    /// - Throws: An error if the cluster can't be opened or a node can't start with it. An ``Interruption`` after a
+    ///   signal, or if the terminal or the reader of the output is gone.
+    package nonisolated static func run(_ options: Options) throws {
+        signal(SIGPIPE, SIG_IGN)
+        // This is the main thread already, so the options aren't sent to another one.
+        nonisolated(unsafe) let options = options
+        try MainActor.assumeIsolated {
+            // Check the terminal and the files first, because opening a cluster takes time.
+            if !options.isPlain { try Terminal.require() }
+            let lettering = options.isPlain ? nil : Lettering.prepare()
+            let trace = try options.tracePath.map { try TraceWriter(path: $0) }
+            // Without a screen, signals are handled from here on. The terminal handles them otherwise.
+            let signals = options.isPlain ? SignalPipe() : nil
+            let script = options.lecture.first?.script
+            let cluster = try options.open(ClusterRequest(nodes: script?.nodes, isForScript: script != nil))
+            let interface: any UserInterface =
+                if let signals { PlainInterface(for: cluster, signals) } else {
+                    try ScreenInterface(for: cluster, options, lettering?.reason)
+                }
+            try Session(options, cluster, interface, trace).run(options)
+        }
+    }
+
+    private init(
+        _ options: Options, _ cluster: any RunningCluster, _ interface: any UserInterface, _ trace: TraceWriter?
+    ) {
+        stage = Stage(cluster)
+        self.interface = interface
+        self.trace = trace
+        stage.isPaperMode = options.isPaperMode
+        (open, engine, seats, wantsPhones) = (options.open, Engine(of: cluster), options.seats, options.wantsPhones)
+        scripts = Dictionary(options.lecture.map { ($0.name, $0.script) }) { first, _ in first }
+        httpServers = options.http.map { HTTPServers($0, of: cluster as? LiveCluster) }
+    }
+
+    private func run(_ options: Options) throws {
+        defer {
+            interface.close()
+            httpServers?.close()
+            cluster.close()
+        }
+        begin(options)
+        var standardInput: Int16 = 0
+        while true {
+            try handleEvents()
+            advanceLesson()
+            stage.slowdown = interface.keepPace()
+            try interface.show()
+            let situation = InputContext(cluster: cluster, presenter: stage.presenter, isStarting: isStarting)
+            try interface.takeInput(standardInput, in: situation).forEach(handle)
+            if isOver { break }
+            standardInput = wait()
+        }
+        try interface.show()
+        try trace?.close()
+        guard let error = traceError ?? saveError ?? interface.writeError else { return }
+        // An error on the screen disappears with it, and is repeated.
+        throw options.isPlain ? ReportedFailure() : error
+    }
+
+    /// Starts the cluster or the lecture, and what else the options ask for.
+    private func begin(_ options: Options) {
+        let parts = options.lecture.map { LecturePlan.Part(name: $0.name, title: $0.script.title ?? $0.name) }
+        update(.planned(LecturePlan(options.isPlan ? parts : [], among: engine.lessons, encores: options.encores)))
+        if let warning = options.warning { update(.refused(warning)) }
+        if let http = options.http { update(.done(http.sentence(nodes: cluster.members.count))) }
+        if let first = options.lecture.first {
+            present(first.script, named: first.name, from: options.firstStep)
+        } else {
+            cluster.start()
+        }
+        if let file = options.recordingPath { conduct(.screen(.record(file))) }
+        if options.opensAudience { update(.action("audience")) }
+        if wantsPhones, stage.presenter == nil || isAboutPhones { conduct(.session(.openSeats)) }
+    }
+
+    private var hasPhones: Bool { (cluster as? ProgramCluster)?.hasPhones == true }
+    private var isAboutPhones: Bool { stage.presenter?.name == Lesson.onPhones.name }
+
+    // MARK: - Events
+
+    /// Sleeps until there is input, such as a key, a signal or an event, or until something is due, such as the next
+    /// drawing. Returns what `poll` reports about standard input.
+    private func wait() -> Int16 {
+        let descriptors = interface.descriptors + [httpServers?.descriptor ?? -1]
+        if !cluster.isWatched, .now < busyUntil {
+            // During the pause, only the cluster's events are ignored.
+            let results = RealTime.wait(forReadable: descriptors, nanoseconds: Session.busyPause)
+            if results.contains(where: { $0 != 0 }) { return results[0] }
+        }
+        let delays = [interface.delay, stage.delay(at: present.rate)]
+        return RealTime.wait(
+            forReadable: descriptors + [cluster.eventDescriptor ?? -1], nanoseconds: delays.compactMap { $0 }.min())[0]
+    }
+
+    private func handleEvents() throws {
+        let events = takeEvents()
+        if events.count >= Session.busyCount { busyUntil = .now + .seconds(1) }
+        httpServers?.handle(events)
+        update(.events(events, now: cluster.now))
+        for refusal in cluster.takeRefusals() { update(.refused(refusal.description)) }
+        for sentence in httpServers?.takeErrors() ?? [] { update(.refused(sentence)) }
+        do { try trace?.write(events, interface.auditedState.audit) } catch {
+            (trace, traceError) = (nil, error)
+            update(.refused("the trace has stopped: \(error)"))
+        }
+        guard isStarting, cluster.isSettled else { return }
+        isStarting = false
+        // If a node can't start with the cluster, end the program.
+        if let failure = present.nodes.compactMap(\.failure).first { throw Failure(failure) }
+    }
+
+    // MARK: - Commands
+
+    private func handle(_ input: UserInput) {
+        switch input {
+        case .message(let message): update(message)
+        case .effect(let effect): conduct(effect)
+        case .suspension(let suspend): update(withClockStopped(suspend))
+        }
+    }
+
+    private func save(to path: String) throws {
+        let (transcript, audit) = (interface.transcript, interface.auditedState.audit)
+        do {
+            update(.done(try Saving.save(transcript, of: engine, breaking: audit, to: path)))
+            saveError = nil
+        } catch let error as WriteError {
+            saveError = error
+            throw error
+        }
+    }
+
+    /// Runs `body`, which suspends this process, while the cluster's clock stands still. Otherwise the nodes' timers
+    /// would all expire at once afterwards.
+    private func withClockStopped(_ body: () -> DashboardMessage) -> DashboardMessage {
+        guard present.rate > 0, cluster.limits[.clock] == nil, isDone(.freeze) else { return body() }
+        for _ in 0..<100 where !cluster.isSettled {
+            RealTime.sleep(nanoseconds: 1_000_000)
+            try? handleEvents()
+        }
+        defer { _ = isDone(.thaw) }
+        return body()
+    }
+
+    private func isDone(_ command: Command) -> Bool {
+        do { _ = try cluster.perform(command, given: present) } catch { return false }
+        return true
+    }
+
+    // MARK: - Conductor
+
+    package var auditedState: AuditedState { interface.auditedState }
+    package var pace: Double? { interface.pace }
+    package var hasSlowMotion: Bool { engine == .raft && !hasPhones }
+
+    package func show(_ message: DashboardMessage) -> [Effect] {
+        if case .audience(let status) = message { devices = status?.present ?? 0 }
+        return interface.update(message)
+    }
+
+    package func carryOut(_ effect: SessionEffect) throws(CommandError) {
+        switch effect {
+        case .save(let path): try refusing { try save(to: Files.expanded(path)) }
+        case .openSeats: try refusing(openSeats)
+        case .freeSeat(let node):
+            guard seats.free(node) else { throw CommandError("the seat of \(node) is free: select another node") }
+            update(.done("another phone can take the seat of \(node), with its log"))
+        case .quit: isOver = true
+        case .screen(let effect): try refusing { try interface.carryOut(effect) }
+        }
+    }
+
+    package func addToTask(_ command: Command) -> Bool { false }
+
+    package func branchPoint() throws(CommandError) -> (cluster: any BranchingCluster, state: ClusterState) {
+        if trace != nil { throw CommandError("can't branch while --trace records: restart without --trace") }
+        guard let cluster = cluster as? any BranchingCluster else { throw CommandError("these nodes can't go back") }
+        return (cluster, interface.clusterState)
+    }
+
+    package func replaceCluster(forLesson name: String) throws(CommandError) -> Script {
+        // The scene needs a phone for each of its five nodes.
+        let isOnPhones = name == Lesson.onPhones.name && (hasPhones || wantsPhones && devices >= 5)
+        return try refusing {
+            let script = try isOnPhones ? Lesson.onPhones.script() : scripts[name] ?? Lesson.read(name, on: engine)
+            try isOnPhones ? replaceByPhones() : replaceCluster(nodes: script.nodes, isForScript: true)
+            return script
+        }
+    }
+
+    package func replaceCluster(nodes: Int) throws(CommandError) {
+        if !hasPhones, let reason = cluster.limits[.reset] { throw CommandError(reason) }
+        try refusing { try replaceCluster(nodes: nodes, isForScript: false) }
+    }
+
+    /// Runs `body`, and turns its error into a refusal.
+    private func refusing<Result>(_ body: () throws -> Result) throws(CommandError) -> Result {
+        do { return try body() } catch { throw CommandError("\(error)") }
+    }
+
+    /// Opens a new cluster. If it can't start, the present one continues.
+    private func replaceCluster(nodes: Int?, isForScript: Bool) throws {
+        try handleEvents()
+        let beginning = (present.sequence + 1, cluster.now)
+        replace(by: try open(ClusterRequest(nodes: nodes, isForScript: isForScript, beginning: beginning)))
+    }
+
+    private func replace(by fresh: any RunningCluster) {
+        let hadPhones = hasPhones
+        stage.replace(by: fresh)
+        httpServers?.adopt(cluster as? LiveCluster)
+        if hadPhones || hasPhones { update(.phones(hasPhones, limits: cluster.limits)) }
+    }
+
+    // MARK: - Phones
+
+    /// Replaces the nodes by phones. The lesson about them begins again, and any other one ends.
+    private func openSeats() throws {
+        try replaceByPhones()
+        if isAboutPhones { return present(try Lesson.onPhones.script(), named: Lesson.onPhones.name, from: 1) }
+        stage.endLesson(given: present)
+        cluster.start()
+    }
+
+    private func replaceByPhones() throws {
+        try handleEvents()
+        var options = try ProgramCluster.Options(phones: seats)
+        options.beginning = (present.sequence + 1, cluster.now)
+        replace(by: try ProgramCluster(options))
+    }
+}

@@ -1,0 +1,58 @@
+import ClusterControl
+import Conductor
+import Dashboard
+import RaftAudit
+import RaftEvents
+import ScriptPlayer
+import Shell
+
+/// The input and output of a ``Session``: the dashboard, or lines of text.
+@MainActor
+protocol UserInterface: AnyObject {
+    /// The cluster's current state, and the audit of its events.
+    var auditedState: AuditedState { get }
+    /// The cluster's state at the moment that the user sees.
+    var clusterState: ClusterState { get }
+    /// The commands since the cluster's start or last reset.
+    var transcript: Transcript { get }
+    /// The pace of presentations; `nil` if they don't control the clock.
+    var pace: Double? { get }
+    /// The reason why the last picture, summary or recording wasn't written; `nil` if it was.
+    var writeError: WriteError? { get }
+
+    /// The descriptors to wait for. The first one is standard input, or -1 while it isn't read.
+    var descriptors: [Int32] { get }
+    /// Nanoseconds until the next call of ``takeInput(_:in:)``, even without input; `nil` if it needs input.
+    var delay: Int64? { get }
+
+    /// Shows a message. Returns the actions to carry out.
+    func update(_ message: DashboardMessage) -> [Effect]
+    /// Brings the automatic pace up to date. Returns the number by which it divides the clock's rate.
+    func keepPace() -> Int
+    /// Draws or prints what has changed.
+    func show() throws
+    /// Returns the input since the last call.
+    ///
+    /// - Parameter standardInput: What `poll` has reported about standard input.
+    func takeInput(_ standardInput: Int16, in situation: InputContext) throws -> [UserInput]
+    /// Carries out an action that concerns only the screen.
+    func carryOut(_ effect: ScreenEffect) throws
+    func close()
+}
+
+/// An input that a user interface returns to its session.
+enum UserInput {
+    /// A key, or another change that the dashboard has to know.
+    case message(DashboardMessage)
+    case effect(Effect)
+    /// A closure that suspends this process, and returns a message when it continues.
+    case suspension(() -> DashboardMessage)
+}
+
+/// The parts of a session on which the input depends.
+struct InputContext {
+    let cluster: any RunningCluster
+    let presenter: Presenter?
+    /// True while the first nodes are starting.
+    let isStarting: Bool
+}

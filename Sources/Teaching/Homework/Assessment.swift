@@ -1,0 +1,61 @@
+import ClusterControl
+import Script
+
+/// The result of a student's script with several seeds, so that luck is not enough.
+package struct Assessment: Sendable {
+    /// For each expectation of the task, whether it is true with all seeds.
+    package private(set) var points: [Bool]
+    /// The lines that the task forbids. A script with any isn't played.
+    private let offences: [String]
+    /// The grade of the first seed that fails, with the failures that only later seeds show.
+    private var grade = Grade()
+    /// That seed; `nil` if none fails, or the script wasn't played.
+    package private(set) var failedSeed: UInt64?
+
+    package static let seeds: ClosedRange<UInt64> = 1...5
+
+    /// - Parameter cluster: Returns a simulated cluster of a size, with a seed.
+    /// - Throws: ``CommandError`` if the task itself can't be played.
+    package init(
+        of student: Script, by task: Script, on cluster: (Int, UInt64) -> some Cluster
+    ) throws(CommandError) {
+        let grader = Grader(task, for: student)
+        offences = grader.offences
+        points = task.goals.map { [offences] _ in offences.isEmpty }
+        for seed in Assessment.seeds where offences.isEmpty {
+            let next = try grader.grade(on: cluster(grader.nodes ?? Script.defaultNodes, seed))
+            add(next, of: seed)
+            // A script that stops early has no points left to lose.
+            if next.verdicts.isEmpty { break }
+        }
+    }
+
+    private mutating func add(_ next: Grade, of seed: UInt64) {
+        for index in points.indices where index >= next.verdicts.count || next.verdicts[index].actual != nil {
+            points[index] = false
+        }
+        guard failedSeed != nil else { return (grade, failedSeed) = (next, next.isPassed ? nil : seed) }
+        if next.verdicts.isEmpty { (grade, failedSeed) = (next, seed) }
+        for (index, verdict) in zip(grade.verdicts.indices, next.verdicts) where grade.verdicts[index].actual == nil {
+            grade.verdicts[index].actual = verdict.actual.map { "\($0) (with seed \(seed))" }
+        }
+    }
+
+    package var isPassed: Bool { offences.isEmpty && failedSeed == nil }
+
+    /// The first forbidden line or error.
+    package var error: String? { (offences + grade.errors).first }
+
+    /// The result as lines for a student. The last one is the verdict.
+    package var lines: [String] {
+        guard offences.isEmpty else { return offences.map { "error   \($0)" } + ["", "Not passed."] }
+        let results = grade.verdicts.flatMap { verdict in
+            guard let actual = verdict.actual else { return ["yes     \(verdict.sentence)"] }
+            return ["NO      \(verdict.sentence)", "        instead: \(actual)"]
+        }
+        guard let failedSeed else { return results + ["Passed, with \(Assessment.seeds.count) different seeds."] }
+        let nodes = ["", "The nodes at the end of the script:"] + grade.nodes
+        return grade.errors.map { "error   \($0)" } + results + grade.hints.map { "hint    \($0)" } + nodes
+            + ["", "Not passed, with seed \(failedSeed)."]
+    }
+}

@@ -1,0 +1,62 @@
+import Basics
+import ClusterControl
+import KeyValue
+import RaftCore
+import Script
+
+/// Other nodes, keys and values for a task, which a teacher's word determines.
+///
+/// Words stand in links and on sheets: a word must give the same variant in every later version.
+package struct TaskVariant: Hashable, Sendable {
+    /// The word in small letters, with single blanks.
+    package let word: String
+
+    private static let bytesMax = 100
+
+    package init(_ text: String) throws(CommandError) {
+        word = text.lowercased().split { $0.isWhitespace }.joined(separator: " ")
+        guard (1...TaskVariant.bytesMax).contains(word.utf8.count) else {
+            throw CommandError("a variant has 1 to \(TaskVariant.bytesMax) bytes: use a word such as \"spring 27\"")
+        }
+    }
+
+    /// Returns a built-in task in this variant. One without a key gets a write, because five nodes allow only a few
+    /// variants.
+    package func of(_ task: HomeworkTask) throws(CommandError) -> Script {
+        var script: Script
+        do { script = try task.script() } catch { throw CommandError("\(error)") }
+        if script.writes.isEmpty {
+            let write = Condition.key(Bytes("x".utf8), isEqual: true, Bytes("1".utf8), .entry, on: .any)
+            script.statements.append(Statement(line: script.statements.count + 1, kind: .once(write)))
+        }
+        return try of(script)
+    }
+
+    /// Returns a task in this variant.
+    ///
+    /// - Throws: ``CommandError`` if the variant would have the same solutions.
+    package func of(_ task: Script) throws(CommandError) -> Script {
+        let varied = renaming(nodes: task.nodes ?? Script.defaultNodes)(task)
+        guard varied.checks != task.checks || varied.milestones != task.milestones else {
+            throw CommandError("the task names no node and no key, so it has no variants: add one to an expect line")
+        }
+        return varied
+    }
+
+    /// Each node gets another number (Sattolo's algorithm). Keys and values get two more digits, so numbers stay
+    /// numbers.
+    func renaming(nodes count: Int) -> Renaming {
+        var numbers = Array(1...count)
+        for index in numbers.indices.dropFirst() { numbers.swapAt(index, number(index, below: index)) }
+        let (key, value) = ("\(10 + number(10, below: 90))", "\(10 + number(11, below: 90))")
+        return Renaming(
+            node: { [numbers] in Int($0.rawValue) <= count ? NodeID(numbers[Int($0.rawValue) - 1]) : $0 },
+            key: { $0 + key.utf8 }, value: { $0 + value.utf8 })
+    }
+
+    /// Returns one of the word's numbers.
+    private func number(_ index: Int, below limit: Int) -> Int {
+        let hash = FNV1a.hash([UInt8(index)] + ArraySlice((word + "raft").utf8))
+        return Int((hash >> 32) % UInt64(limit))
+    }
+}

@@ -1,0 +1,410 @@
+import Basics
+import ClusterControl
+import Explanations
+import KeyValue
+import RaftAudit
+import RaftCore
+import RaftEvents
+import Script
+
+/// Plays a script on a cluster, step by step.
+///
+/// Its host (the dashboard, or `raft-tui run`) passes the cluster's events to ``handle(_:)`` and calls ``advance(on:)``
+/// until the script is finished. The nodes start at the first line that needs them.
+package struct Player {
+    package typealias Step = LoopStep<Outcome>
+
+    /// The result of a script.
+    package enum Outcome: Hashable, Sendable {
+        /// All expectations were met.
+        case passed(expectations: Int)
+        /// The script failed at this line, for this reason.
+        case failed(line: Int, String)
+        /// The script or a node can't start, for this reason.
+        case unstartable(String)
+    }
+
+    /// A command of the script that wasn't carried out.
+    package struct Omission: Sendable {
+        /// The rejected command; `nil` for a `when` line that never ran, and for a short form.
+        package var rejected: Command?
+        package var sentence: String
+    }
+
+    /// The result of an `expect` line.
+    package struct Check {
+        package var line: Int
+        package var condition: Condition
+        /// The actual state as a sentence; `nil` if the condition was true.
+        package var actual: String?
+    }
+
+    /// Whether the script continues after a failed `expect`.
+    var continuesAfterFailures = false
+    /// The results of the `expect` lines so far.
+    package private(set) var checks: [Check] = []
+    /// Rejected commands, and `when` lines that never ran.
+    package private(set) var omissions: [Omission] = []
+    /// The same, a sentence each.
+    package var hints: [String] { omissions.map { $0.sentence } }
+    /// Whether ``scenes`` are kept.
+    var keepsScenes = false
+    /// The cluster's state at each sentence and question; empty unless ``keepsScenes`` is true.
+    package private(set) var scenes: [ClusterState] = []
+
+    /// The presentation's state; `nil` without a presenter. A presented script waits for its presenter after each
+    /// sentence and question, and while the clock is frozen.
+    package var performance: Performance?
+    /// Whether the script has frozen the clock.
+    var hasFrozenClock = false
+    /// The clock's rate while it isn't frozen.
+    private var speed = 1.0
+    /// The latest sentence or question for the audience.
+    package var slide: Slide? { performance?.slides.last }
+    /// The cluster's state and the audit of its events so far.
+    package private(set) var auditedState = AuditedState()
+    /// The output lines since the last ``takeLines()``.
+    private var lines: [String] = []
+    /// Those of them that report a rejected command.
+    package private(set) var refusals: [String] = []
+    package let script: Script
+    var index = 0
+    private var expectations = 0
+    var state = State.ready
+    private var armed = ArmedLines()
+    /// The command that the audience has chosen, until it is carried out.
+    var chosen: Command?
+    private var tolerated: Set<Property> = []
+
+    enum State {
+        /// The next line can begin.
+        case ready
+        /// The nodes are starting.
+        case starting
+        /// A command is taking effect.
+        case settling(String)
+        /// A client waits for its response.
+        case awaiting(call: UInt64, String)
+        /// The script waits for a condition.
+        case waiting(Condition, since: Instant, until: Instant)
+        case sleeping(until: Instant)
+        /// The script waits for its presenter.
+        case presenting
+    }
+
+    /// A player at the beginning of a script.
+    package init(_ script: Script, performance: Performance? = nil) {
+        self.script = script
+        self.performance = performance
+    }
+
+    private var isPresented: Bool { performance != nil }
+
+    /// The condition or client's response that the script waits for, in words; empty if it waits for neither. `nil`
+    /// before the first line, and while the script waits for the presenter.
+    package var work: String? {
+        switch state {
+        case .presenting: nil
+        case .waiting(let condition, _, _): "until \(condition.sentence)"
+        case .awaiting: "until the client is answered"
+        case .ready, .starting, .settling, .sleeping: index > 0 ? "" : nil
+        }
+    }
+
+    package var clusterState: ClusterState { auditedState.clusterState }
+
+    /// Processes the cluster's events.
+    package mutating func handle(_ events: [Event]) {
+        for event in events {
+            auditedState.apply(event)
+            performance?.apply(event)
+            noteAnswer(event)
+            armed.check(auditedState, after: event)
+        }
+    }
+
+    /// Processes the cluster's events for a host that has an audited state of its own. The player doesn't keep a second
+    /// one, to save memory.
+    ///
+    /// - Parameter auditedState: The host's state before these events.
+    package mutating func handle(_ events: [Event], after auditedState: @autoclosure () -> AuditedState) {
+        guard !armed.waiting.isEmpty else {
+            for event in events {
+                performance?.apply(event)
+                noteAnswer(event)
+            }
+            return
+        }
+        self.auditedState = auditedState()
+        handle(events)
+        self.auditedState = AuditedState()
+    }
+
+    /// Plays as far as possible now, with the host's audited state.
+    package mutating func advance(on cluster: any Cluster, given auditedState: AuditedState) -> Step {
+        self.auditedState = auditedState
+        defer { self.auditedState = AuditedState() }
+        return advance(on: cluster)
+    }
+
+    /// Ends the script: reports armed lines that never ran, and ends the audit, which then also judges client calls
+    /// that are still open. Returns a failure if a property is broken.
+    private mutating func finish() -> Outcome? {
+        for trigger in armed.waiting {
+            let line = "when \(trigger.condition) do \(trigger.command)"
+            lines.append("\(line) → never happened")
+            omissions.append(Omission(sentence: "\(line) never happened"))
+        }
+        auditedState.finish()
+        return auditedState.audit.firstFinding(besides: tolerated).map { .failed(line: max(1, line), "\($0)") }
+    }
+
+    /// Returns the output lines since the last call.
+    package mutating func takeLines() -> [String] {
+        defer { (lines, refusals) = ([], []) }
+        return lines
+    }
+
+    /// Plays as far as possible now.
+    package mutating func advance(on cluster: any Cluster) -> Step {
+        while true {
+            if let finding = auditedState.audit.firstFinding(besides: tolerated) {
+                return .finished(.failed(line: max(1, line), "\(finding)"))
+            }
+            if let end = ownEnd { return .finished(end) }
+            // Nodes needn't wait for the player once no line is armed and all triggered commands have taken effect.
+            if cluster.isWatched, armed.isEmpty, cluster.isSettled { cluster.isWatched = false }
+            fire(on: cluster)
+            direct(cluster)
+            if let step = advanceOnce(on: cluster) { return step }
+        }
+    }
+
+    /// The outcome if a node of the user's own program has ended by itself.
+    private var ownEnd: Outcome? {
+        guard clusterState.isDerived, let node = clusterState.nodes.first(where: { $0.failure != nil }) else {
+            return nil
+        }
+        let reason = "\(node.id): \(node.failure ?? "")"
+        let hasWorked = clusterState.nodes.contains { $0.term > .zero }
+        return hasWorked ? .failed(line: max(1, line), reason) : .unstartable(reason)
+    }
+
+    /// Number of the current line.
+    var line: Int { index > 0 ? script.statements[index - 1].line : 0 }
+
+    /// Advances by one step. Returns what to wait for, or `nil` if the next step is possible now.
+    private mutating func advanceOnce(on cluster: any Cluster) -> Step? {
+        switch state {
+        case .ready: return advanceReady(on: cluster)
+        case .presenting: return .waiting(until: nil)
+        case .starting:
+            guard cluster.isSettled else { return .waiting(until: nil) }
+            if let failure = clusterState.nodes.compactMap({ $0.failure }).first {
+                return .finished(.unstartable(failure))
+            }
+            state = .ready
+            armed.areServersUp = true
+            armed.check(auditedState)
+        case .settling(let text):
+            guard cluster.isSettled else { return .waiting(until: nil) }
+            lines.append(text)
+            state = .ready
+        case .awaiting: return clusterState.rate == 0 ? standstill : .waiting(until: nil)
+        case .waiting(let condition, let since, let deadline):
+            if condition.holds(for: auditedState) {
+                let length = Interval.milliseconds((cluster.now - since).nanoseconds / 1_000_000)
+                lines.append("wait \(condition) → after \(DurationText.text(of: length))")
+                endElection(on: cluster)
+                state = .ready
+            } else if cluster.now >= deadline {
+                return .finished(
+                    .failed(line: line, "waited for \(condition), but \(condition.actual(for: auditedState))"))
+            } else {
+                return clusterState.rate == 0 ? standstill : .waiting(until: deadline)
+            }
+        case .sleeping(let moment):
+            if cluster.now < moment { return clusterState.rate == 0 ? standstill : .waiting(until: moment) }
+            state = .ready
+        }
+        return nil
+    }
+
+    private mutating func advanceReady(on cluster: any Cluster) -> Step? {
+        guard cluster.isSettled else { return .waiting(until: nil) }
+        if let command = chosen {
+            chosen = nil
+            begin(command, on: cluster)
+            return nil
+        }
+        if index == 0, let refusal = script.refusal(by: cluster.refusal) { return .finished(.unstartable(refusal)) }
+        let next = index < script.statements.count ? script.statements[index] : nil
+        // If the script begins with `freeze`, the clock stands still while the nodes start, so that no timer fires
+        // early.
+        let mayStartLater = next?.kind.isPrologue == true || next?.kind == .command(.freeze)
+        if !cluster.hasStarted, !mayStartLater || clusterState.rate == 0 {
+            cluster.start()
+            state = .starting
+            return nil
+        }
+        guard let next else { return .finished(finish() ?? .passed(expectations: expectations)) }
+        // Wait until the presenter lets the clock run again.
+        if isPresented, clusterState.rate == 0, next.kind.takesTime { return .waiting(until: nil) }
+        index += 1
+        return begin(next, on: cluster).map { .finished($0) }
+    }
+
+    /// The next step if an armed line or the presenter has frozen the clock during a wait.
+    private var standstill: Step {
+        isPresented ? .waiting(until: nil) : .finished(.failed(line: line, Player.frozen))
+    }
+
+    private static let frozen =
+        "the clock is frozen, so this would wait forever: run thaw first, or end the line with &"
+
+    /// Starts a line. Returns an outcome if the script ends at it.
+    private mutating func begin(_ statement: Statement, on cluster: any Cluster) -> Outcome? {
+        switch statement.kind {
+        case .title, .source, .cluster: lines.append("\(statement.kind)")
+        case .display: break
+        case .say(let sentence):
+            lines.append("» \(sentence)")
+            if keepsScenes { scenes.append(clusterState) }
+            present(.sentence(sentence))
+        case .ask(let question):
+            lines.append("? \(question.sentence)")
+            if keepsScenes { scenes.append(clusterState) }
+            lines += question.lines.map { "    \($0)" }
+            if question.isPrediction { lines.append("  answer: \(question.solution)") }
+            if performance == nil { chosen = question.commands.first }
+            present(.question(question, isAnswered: false))
+        case .forbid, .once, .hint:
+            return .unstartable(
+                "line \(line): this line is for tasks: raft-tui grade TASK FILE checks a script with a task")
+        case .boot(let boot):
+            do throws(CommandError) {
+                try cluster.prepare(boot)
+                state = .settling("\(boot)")
+            } catch {
+                return .unstartable("line \(line): \(error)")
+            }
+        case .tolerate(let property):
+            tolerated.insert(property)
+            lines.append("\(statement.kind)")
+        case .when(let condition, let command):
+            armed.arm(command, when: condition)
+            cluster.isWatched = true
+            lines.append("\(statement.kind)")
+            armed.check(auditedState)
+        case .sleep where clusterState.rate == 0: return .failed(line: line, Player.frozen)
+        case .wait(let condition, _) where clusterState.rate == 0 && !condition.holds(for: auditedState):
+            return .failed(line: line, "\(condition) is false, and " + Player.frozen)
+        case .command(.client(let command)) where clusterState.rate == 0 && !command.isBackground:
+            return .failed(line: line, Player.frozen)
+        case .sleep(let length):
+            lines.append("\(statement.kind)")
+            state = .sleeping(until: cluster.now + length)
+        case .wait(let condition, let timeout):
+            let now = cluster.now
+            state = .waiting(condition, since: now, until: now + timeout)
+            repeatElection(on: cluster)
+        case .expect(let condition):
+            let actual = condition.holds(for: auditedState) ? nil : condition.actual(for: auditedState)
+            checks.append(Check(line: line, condition: condition, actual: actual))
+            if let actual {
+                return continuesAfterFailures
+                    ? nil : .failed(line: line, "expected \(condition), but \(actual)".abridged(to: 2_000))
+            }
+            expectations += 1
+            lines.append("\(statement.kind) → yes")
+        case .command(let command): begin(command, on: cluster)
+        case .shorthand(.automaticPace):
+            performance?.wantedSpeed = nil
+            lines.append("\(statement.kind)")
+        case .shorthand(let shorthand):
+            let speed = performance?.pace == nil ? speed : performance?.wantedSpeed ?? Performance.defaultPace
+            do throws(CommandError) {
+                begin(try shorthand.command(in: clusterState, speed: speed), on: cluster)
+            } catch {
+                refuse("\(shorthand)", for: error)
+            }
+        }
+        return nil
+    }
+
+    private mutating func begin(_ command: Command, on cluster: any Cluster) {
+        // The presenter's pace scales the speed that the script asks for.
+        if case .speed(let rate) = command, performance?.pace != nil {
+            performance?.wantedSpeed = rate
+            return lines.append("\(command)")
+        }
+        do throws(CommandError) {
+            let call = try order(command, on: cluster)
+            if case .client(let client) = command, let call {
+                if client.isBackground {
+                    lines.append("\(command)")
+                } else {
+                    state = .awaiting(call: call, "\(command)")
+                }
+            } else {
+                state = .settling("\(command)")
+            }
+        } catch {
+            refuse("\(command)", command, for: error)
+        }
+    }
+
+    private mutating func refuse(_ text: String, _ command: Command? = nil, for refusal: CommandError) {
+        note(refusal, of: text)
+        omissions.append(Omission(rejected: command, sentence: "line \(line): \(text) was refused: \(refusal)"))
+    }
+
+    private mutating func note(_ refusal: CommandError, of line: String) {
+        refusals.append("\(line) → refused: \(refusal)")
+        lines += refusals.suffix(1)
+    }
+
+    /// Runs a command of the script, and notes whether the script has frozen the clock.
+    @discardableResult
+    private mutating func order(_ command: Command, on cluster: any Cluster) throws(CommandError) -> UInt64? {
+        // Before `perform`, which throws if the presenter has thawed the clock already.
+        if command == .thaw { hasFrozenClock = false }
+        let call = try cluster.perform(command, given: clusterState)
+        if case .speed(let rate) = command { speed = rate }
+        if command == .freeze {
+            hasFrozenClock = true
+            // If the presenter thaws the clock by hand, it must run at the presentation's pace.
+            if let pace = performance?.pace { _ = try? cluster.perform(.speed(pace), given: clusterState) }
+        }
+        return call
+    }
+
+    /// Adds a command's result to its output line, and ends the wait for a client's response.
+    private mutating func noteAnswer(_ event: Event) {
+        if case .clock(let rate) = event.kind, rate > 0 { speed = rate }
+        if case .settling(let text) = state, case .stepped(let step) = event.kind, step.from == nil {
+            state = .settling("\(text) → \(step.sentence)")
+        }
+        guard case .awaiting(let call, let text) = state else { return }
+        if case .began = event.kind {
+            lines.append("\(text) → no answer: the cluster was reset")
+            state = .ready
+        }
+        guard case .returned(let answer) = event.kind, answer.call == call else { return }
+        lines.append("\(text) → \(answer.result)")
+        state = .ready
+    }
+
+    /// Runs the commands of triggered lines before the nodes continue.
+    private mutating func fire(on cluster: any Cluster) {
+        for trigger in armed.takeDue() {
+            let line = "when \(trigger.condition): \(trigger.command)"
+            do throws(CommandError) {
+                try order(trigger.command, on: cluster)
+                lines.append(line)
+            } catch {
+                note(error, of: line)
+            }
+        }
+    }
+}
