@@ -11,6 +11,7 @@ public struct NodeSet: Hashable, Sendable, Sequence, ExpressibleByArrayLiteral, 
     @inlinable
     public init() { bits = 0 }
 
+    @inlinable
     public init(_ nodes: some Sequence<NodeID>) {
         self.init()
         for node in nodes { insert(node) }

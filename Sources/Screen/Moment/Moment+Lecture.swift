@@ -1,5 +1,3 @@
-import Script
-
 // The lesson's question and its votes: from the audience's phones, or a show of hands that the lecturer has typed.
 
 extension Moment {

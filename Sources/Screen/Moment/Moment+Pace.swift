@@ -1,8 +1,4 @@
-import ClusterControl
 import Picture
-import RaftCore
-import RaftEvents
-import Script
 import ScriptPlayer
 
 // The automatic pace on this screen: when it applies, and how it is shown.

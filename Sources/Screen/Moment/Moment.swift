@@ -1,11 +1,5 @@
-import Canvas
-import ClusterControl
-import KeyValue
 import Picture
 import RaftAudit
-import RaftCore
-import RaftEvents
-import Script
 
 /// The dashboard's state at the moment on the screen, which is the present or an earlier one. Views read nothing else.
 ///

@@ -27,7 +27,7 @@ final class ScreenInterface: UserInterface {
     private var audience: AudienceHost?
     private let seats: PhoneSeats
     private var isTraceOver = true
-    /// Whether something has changed since the last drawing.
+    /// Whether something has changed since the last drawing, or was moving in it.
     private var isStale = true
     /// The earliest time of the next drawing, in nanoseconds.
     private var nextDrawing: Int64 = 0
@@ -75,7 +75,12 @@ final class ScreenInterface: UserInterface {
             isStale = true
             return model.update(message)
         }
-        if !events.isEmpty { isStale = true }
+        guard !events.isEmpty else {
+            // Time alone can start a movement, such as the count of a follower's silence.
+            defer { isStale = isStale || model.moment.isMoving }
+            return model.update(message)
+        }
+        isStale = true
         audience?.handle(events)
         let startingCount = model.present.nodes.count(where: \.isStarting)
         let effects = model.update(message)
@@ -94,7 +99,7 @@ final class ScreenInterface: UserInterface {
     var descriptors: [Int32] { terminal.descriptors + (audience?.descriptors ?? []) }
 
     var delay: Int64? {
-        let drawing = isStale || model.moment.isMoving ? max(0, nextDrawing - RealTime.now) : nil
+        let drawing = isStale ? max(0, nextDrawing - RealTime.now) : nil
         let keys = model.keyDeadline.map { max(0, $0 - RealTime.now) }
         let subtitle = model.paceDeadline.map { max(0, $0 - RealTime.now) }
         return [drawing, keys, subtitle, terminal.delay, audience?.delay].compactMap { $0 }.min()
@@ -145,15 +150,16 @@ final class ScreenInterface: UserInterface {
     // MARK: - Drawing
 
     func show() {
-        guard isStale || model.moment.isMoving, RealTime.now >= nextDrawing else { return }
+        guard isStale, RealTime.now >= nextDrawing else { return }
         model.animate(at: RealTime.now)
-        let canvas = model.view()
+        let screen = model.screen
+        let canvas = screen.draw()
         terminal.theme = model.setup.display.theme
         terminal.reportsMouse = model.setup.display.mouse == .on
         terminal.draw(canvas)
-        audience?.show(canvas, of: model.screen)
+        audience?.show(canvas, of: screen)
         nextDrawing = RealTime.now + ScreenInterface.frame
-        isStale = false
+        isStale = screen.moment.isMoving
         do { try recorder?.record(canvas, model.setup.display.theme) } catch {
             (recorder, writeError) = (nil, error as? WriteError)
             show(.refused("recording stopped: \(error)"))

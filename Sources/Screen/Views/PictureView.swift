@@ -1,8 +1,4 @@
-import Canvas
-import KeyValue
-import Moment
 import Painter
-import RaftEvents
 
 /// The picture, with a lesson's counter of promised writes below it.
 package struct PictureView: View {

@@ -1,5 +1,3 @@
-import Canvas
-
 /// A line of text, in pieces that each have a style.
 package typealias StyledText = [(text: String, style: Style)]
 

@@ -1,5 +1,3 @@
-import RaftCore
-
 /// Maps cluster time to columns of the screen.
 package struct TimeAxis {
     private let first: Instant

@@ -1,8 +1,4 @@
-import Canvas
-import Moment
 import RaftAudit
-import RaftCore
-import RaftEvents
 
 /// A part of the screen. It draws a moment, and can't change anything.
 package protocol View {

@@ -15,8 +15,11 @@ struct GoldenTests {
     private static let directory = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Goldens")
 
     static func check(_ model: Model, _ name: String) throws {
-        let text = model.view().text
-        let file = directory.appending(path: "\(name)-\(model.setup.size.columns)x\(model.setup.size.rows).txt")
+        try check(model.view().text, "\(name)-\(model.setup.size.columns)x\(model.setup.size.rows)")
+    }
+
+    private static func check(_ text: String, _ name: String) throws {
+        let file = directory.appending(path: "\(name).txt")
         if ProcessInfo.processInfo.environment["UPDATE_GOLDENS"] != nil {
             try text.write(to: file, atomically: true, encoding: .utf8)
         }
@@ -28,6 +31,48 @@ struct GoldenTests {
     func views(view: View) throws {
         let size = view.goldenSize
         try GoldenTests.check(view.stage(rows: size.rows, columns: size.columns).model, view.rawValue)
+    }
+
+    /// Each step is a key, or a click on a text of the key bar.
+    private static let walks: [String: [String]] = [
+        "choices": ["|", "1", "click apply", "c", "2", "click done", "#", "click three"],
+        "lists": ["?", "x", "Tab", "v", "Esc", "F", "Down", "Esc", "s", "Up", "click start the"],
+        "pages": ["Enter", "Down", ":", "Esc", "x", "o", "click change", "q", "/", "n", "Enter"],
+    ]
+
+    @Test(
+        "keys and clicks through the overlays have the expected effects, rows and styles",
+        arguments: walks.keys.sorted())
+    func walk(name: String) throws {
+        var stage = Stage.scene(rows: 12, columns: 60)
+        var lines: [String] = []
+        for step in try #require(Self.walks[name]) {
+            let before = stage.model.view()
+            let effects = stage.press(try Key(named: step) ?? click(on: step.dropFirst("click ".count), in: before))
+            lines += ["", "== \(step)"] + effects.map { "effect: \($0)" }
+            let after = stage.model.view()
+            let changed = (0..<after.size.rows).filter { after.row($0) != before.row($0) }
+            lines += changed.map { "\($0): " + styledText(ofRow: $0, in: after) }
+        }
+        try Self.check(lines.dropFirst().map { $0 + "\n" }.joined(), "walk-\(name)")
+    }
+
+    private func click(on text: Substring, in canvas: Canvas) throws -> Key {
+        let bar = try #require(canvas.text.split(separator: "\n").last)
+        let start = try #require(bar.firstRange(of: text)).lowerBound
+        return .mouse(Mouse(.press, row: canvas.size.rows - 1, column: bar[..<start].count))
+    }
+
+    /// Returns a row with its styles, such as `{red bold:text}`.
+    private func styledText(ofRow row: Int, in canvas: Canvas) -> String {
+        let runs = canvas.runs(ofRow: row).map { _, text, style in
+            let words = [
+                ("\(style.ink)", style.ink != .plain), ("bold", style.isBold), ("reversed", style.isReversed),
+                ("underlined", style.isUnderlined),
+            ]
+            return style == .plain ? text : "{\(words.filter(\.1).map(\.0).joined(separator: " ")):\(text)}"
+        }
+        return runs.joined() + "|"
     }
 
     // MARK: - All sizes
@@ -96,7 +141,7 @@ struct GoldenTests {
         var stage = Stage.scene(rows: 24, columns: 80)
         stage.type("+")
         for _ in Pane.allCases {
-            #expect(ClusterView(stage.model.moment).details.panes.map(\.0) == [stage.model.run.viewport.focus])
+            #expect(BodyView(stage.model.moment).details.panes.map(\.0) == [stage.model.run.viewport.focus])
             GoldenTests.checkRows(of: stage.model)
             stage.press(.tab)
         }

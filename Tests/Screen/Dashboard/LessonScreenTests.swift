@@ -48,7 +48,7 @@ struct LessonScreenTests {
             defer { asked = played.model }
             if played.model.moment.isAsking { #expect(played.model.moment.picture.claims.isEmpty) }
             guard case .question(let question, isAnswered: true) = slide, let asked else { continue }
-            #expect(ClusterView(asked.moment).picture.area == ClusterView(played.model.moment).picture.area)
+            #expect(BodyView(asked.moment).picture.area == BodyView(played.model.moment).picture.area)
             for text in question.lines.map({ String($0.prefix(12)) })
                 + played.model.moment.picture.cards.map({ "\($0.id) \($0.role.words[0])" })
             {

@@ -1,9 +1,4 @@
-import ClusterControl
-import KeyValue
-import Moment
 import Picture
-import RaftCore
-import RaftEvents
 
 // The actions on nodes, links and the store.
 

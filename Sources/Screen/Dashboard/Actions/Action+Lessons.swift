@@ -1,6 +1,3 @@
-import ClusterControl
-import Moment
-
 // The actions of a lesson, and of its audience.
 
 extension Action {

@@ -1,8 +1,3 @@
-import Canvas
-import Moment
-import RaftEvents
-import Views
-
 // The actions that change only the screen.
 
 extension Action {

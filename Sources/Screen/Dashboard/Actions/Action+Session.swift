@@ -1,7 +1,4 @@
-import ClusterControl
-import Moment
 import RaftAudit
-import RaftEvents
 
 // The prompt, undo, reset, the help, and quitting.
 

@@ -1,7 +1,3 @@
-import ClusterControl
-import Moment
-import Script
-
 // The actions on the clock, and the way through the past.
 
 extension Action {

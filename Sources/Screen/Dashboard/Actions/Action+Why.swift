@@ -1,10 +1,5 @@
-import ClusterControl
-import Moment
 import Picture
 import RaftAudit
-import RaftEvents
-import Script
-import Views
 
 // The actions that open a lens or a page.
 

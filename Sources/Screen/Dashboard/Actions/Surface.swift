@@ -1,6 +1,3 @@
-import Canvas
-import Moment
-
 /// A place that offers actions. Each action has its own labels, and this file has their order.
 package enum Surface: Hashable, Sendable, CaseIterable {
     /// The last row of the terminal, which shows as many as fit; and its right end, which is always shown.

@@ -1,8 +1,3 @@
-import ClusterControl
-import RaftCore
-import Script
-import Views
-
 extension HelpGroup {
     init(_ title: String, _ entries: HelpEntry...) { self.init(title, entries) }
 }

@@ -1,8 +1,4 @@
-import Canvas
-import ClusterControl
-import Moment
 import Picture
-import Script
 
 /// Tracks the timing of key presses, to detect held keys and commands that are typed without the colon. Terminals send no
 /// key-up event, so a silence counts as the release.

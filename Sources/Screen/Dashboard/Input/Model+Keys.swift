@@ -1,6 +1,3 @@
-import Canvas
-import Moment
-
 // The way from a key or a button to its action: to the top overlay first, and then to the table of actions.
 
 extension Model {

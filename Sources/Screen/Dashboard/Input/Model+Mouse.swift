@@ -1,10 +1,3 @@
-import Canvas
-import ClusterControl
-import Moment
-import RaftCore
-import RaftEvents
-import Views
-
 // The mouse: a click triggers a button's action, cuts or heals a link, or selects an item. A click on a selected item
 // opens it.
 

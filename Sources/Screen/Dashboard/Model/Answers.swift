@@ -1,8 +1,4 @@
-import ClusterControl
 import Picture
-import RaftCore
-import RaftEvents
-import Script
 
 extension Command {
     /// The command with its effect on this cluster: `kill leader → n2 is down`.

@@ -1,10 +1,3 @@
-import Canvas
-import ClusterControl
-import Moment
-import RaftCore
-import RaftEvents
-import Script
-
 /// The input of ``Model/update(_:)``.
 package enum DashboardMessage: Sendable {
     /// A key that acts at once, whatever its timing.

@@ -1,8 +1,3 @@
-import Moment
-import RaftEvents
-import Script
-import Views
-
 // The audience's web page, and the votes on a lesson's question.
 
 extension Model {

@@ -1,9 +1,4 @@
-import ClusterControl
-import Moment
-import RaftEvents
-import Script
 import ScriptPlayer
-import Views
 
 // The user's commands, and the replacement of the cluster by another one.
 

@@ -1,13 +1,6 @@
-import Canvas
-import ClusterControl
 import Explanations
-import KeyValue
-import Moment
 import Picture
 import RaftAudit
-import RaftCore
-import RaftEvents
-import Views
 
 // The cluster's events, and the notices that they cause.
 
@@ -47,7 +40,7 @@ extension Model {
         if let first = run.audit.findings[run.reportedFindings...].min(by: { $0.sequence < $1.sequence }) {
             reject("\(first)")
             if let entry = first.entry, setup.display.showsDetails,
-                let back = ClusterView(moment).details.entriesBack(toShow: entry)
+                let back = BodyView(moment).details.entriesBack(toShow: entry)
             {
                 run.viewport.entriesBack = back
             }

@@ -1,11 +1,6 @@
-import ClusterControl
 import Explanations
 import Lessons
-import Moment
 import Picture
-import RaftEvents
-import Script
-import Views
 
 // Presenting a lesson with a remote control: Page Down continues, Page Up shows the previous step and the cluster as it
 // was then. If a command has changed the cluster, the step is repeated on a fresh one, because running nodes can't
@@ -91,7 +86,7 @@ extension Model {
         if case .question(let question, isAnswered: false) = slide, !question.commands.isEmpty {
             classroom.plan.story[votesOn: question] = nil
         }
-        classroom.plan.story.show(slide, picture: ClusterView(moment).picture.svg, number: lecture.slides.count)
+        classroom.plan.story.show(slide, picture: BodyView(moment).picture.svg, number: lecture.slides.count)
         recordVotes()
     }
 

@@ -1,8 +1,4 @@
-import ClusterControl
 import Explanations
-import Moment
-import Script
-import Views
 
 // The lines that are entered at the prompt.
 

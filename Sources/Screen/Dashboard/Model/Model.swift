@@ -1,10 +1,6 @@
-import Canvas
 import Explanations
-import Moment
 import Picture
 import RaftAudit
-import RaftCore
-import RaftEvents
 
 /// The dashboard's state, as a value. ``update(_:)`` changes it, and ``view()`` draws it.
 package struct Model: Sendable {

@@ -1,6 +1,3 @@
-import Canvas
-import Moment
-
 /// The line in which the events' filter is typed.
 final class EventFilter: Overlay {
     private let line: LineEditor

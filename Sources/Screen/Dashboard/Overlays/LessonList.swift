@@ -1,7 +1,3 @@
-import Canvas
-import Moment
-import Views
-
 /// The list of lessons. Enter starts the chosen one.
 final class LessonList: Overlay {
     private let chosen: Int

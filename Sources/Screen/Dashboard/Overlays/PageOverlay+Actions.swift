@@ -1,10 +1,4 @@
-import Canvas
-import ClusterControl
 import Explanations
-import Moment
-import RaftCore
-import RaftEvents
-import Views
 
 // The keys of all pages, the letters of some, and the links on their lines.
 

@@ -1,8 +1,4 @@
-import Canvas
-import Moment
 import Painter
-import RaftEvents
-import Views
 
 /// A page over the cluster, with its selected line.
 final class PageOverlay: Overlay {
@@ -28,7 +24,7 @@ final class PageOverlay: Overlay {
     /// Returns the page's place and its lines. It covers as much of the panes as it needs. Of wide panes it covers only
     /// those on the right, and on a narrow screen it covers everything.
     func layout(at moment: Moment) -> Layout {
-        let below = ClusterView(moment)
+        let below = BodyView(moment)
         var area = below.area
         if area.size.columns >= 150, moment.display.showsDetails { _ = area.takeLeft(below.details.leftColumns) }
         let lines = page.lines(at: moment, columns: area.size.columns - 4)

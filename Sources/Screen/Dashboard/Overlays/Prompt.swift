@@ -1,9 +1,3 @@
-import Canvas
-import ClusterControl
-import RaftEvents
-import Script
-import Views
-
 /// The line that is typed at the prompt, with the lines typed before (Up, Down) and its completion (Tab).
 struct Prompt: Sendable {
     var line: LineEditor

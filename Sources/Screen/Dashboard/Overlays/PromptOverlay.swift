@@ -1,8 +1,4 @@
-import Canvas
 import Lessons
-import Moment
-import RaftEvents
-import Script
 
 /// The prompt for one command. A page may stay open below it.
 final class PromptOverlay: Overlay {

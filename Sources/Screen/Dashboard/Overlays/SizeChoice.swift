@@ -1,7 +1,3 @@
-import Canvas
-import Moment
-import RaftEvents
-
 /// The offer of a new cluster.
 final class SizeChoice: Overlay {
     let traits: OverlayTraits = OverlayTraits()

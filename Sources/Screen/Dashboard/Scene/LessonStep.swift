@@ -1,7 +1,4 @@
 import Lessons
-import Moment
-import RaftEvents
-import Script
 
 /// The step of a lesson on the screen, in words.
 package struct LessonStep: Hashable, Sendable {

@@ -1,8 +1,3 @@
-import Moment
-import RaftEvents
-import Script
-import Views
-
 /// The lecturer's own view of a step, which the audience doesn't see.
 package struct PresenterView: Hashable, Sendable {
     package var heading: String = "No lesson: s on the laptop lists them."

@@ -1,8 +1,4 @@
-import Moment
 import Picture
-import RaftCore
-import Script
-import Views
 
 /// The moment on the screen, for a browser: the picture or another view, and the lesson's step. It has no cells, and
 /// nothing that gives away the answer to an open question.

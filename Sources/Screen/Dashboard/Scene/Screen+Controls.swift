@@ -1,9 +1,4 @@
 import Lessons
-import Moment
-import RaftCore
-import RaftEvents
-import Script
-import Views
 
 // The buttons, lists and advice around a browser's scene.
 

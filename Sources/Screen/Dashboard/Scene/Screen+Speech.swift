@@ -1,8 +1,5 @@
-import Canvas
-import Moment
 import Painter
 import Picture
-import Views
 
 // The screen for screen readers.
 
@@ -18,11 +15,11 @@ extension Screen {
         }
         let isCovered = overlays.visible != nil || moment.lens != nil || !moment.isLargeEnough
         if !isCovered, !moment.display.showsDetails {
-            let area = ClusterView(moment).picture.area
+            let area = BodyView(moment).picture.area
             return lines(0..<area.row, 0..<moment.size.columns) + moment.picture.spokenLines
                 + lines(area.rows.upperBound..<moment.size.rows, 0..<moment.size.columns)
         }
-        let areas = isCovered ? [] : ClusterView(moment).details.panes.map { $0.1 }
+        let areas = isCovered ? [] : BodyView(moment).details.panes.map { $0.1 }
         let top = areas.map { $0.row }.min() ?? 0
         let bottom = min(moment.size.rows, areas.map { $0.rows.upperBound }.max() ?? 0)
         let middle = areas.flatMap { lines($0.rows, $0.columns) }

@@ -1,7 +1,3 @@
-import Canvas
-import Moment
-import Views
-
 /// The last lines of the screen: the timeline bar, the prompt or the notice, and the keys or the prompt's hints.
 struct Footer: View {
     let moment: Moment

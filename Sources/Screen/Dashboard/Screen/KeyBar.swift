@@ -1,7 +1,3 @@
-import Canvas
-import Moment
-import Views
-
 /// The rows of keys at the bottom of the terminal. Each key is a button, too.
 struct KeyBar {
     /// A button with the columns that it takes.
@@ -25,26 +21,31 @@ struct KeyBar {
         let left = overlay == nil && notice.lines(in: moment.size).count > 1 ? [] : buttons(on: .bar)
         let right = buttons(on: .barEnd)
         let edge = columns - right.reduce(0) { $0 + $1.width + 2 } + 2
-        lower = KeyBar.place(left, from: 0, to: edge - 2) + KeyBar.place(right, from: max(0, edge), to: columns)
+        let (placed, rest) = KeyBar.place(left, from: 0, to: edge - 2)
+        lower = placed + KeyBar.place(right, from: max(0, edge), to: columns).placed
         guard overlay == nil, notice.text.isEmpty else { return }
         if moment.run.showsNodeActions, !moment.isPast, !moment.isReplay {
-            upper = KeyBar.place(
-                [Button("", name: "\(moment.selected):")] + buttons(on: .nodeBar), from: 0, to: columns)
+            let heading = Button("", name: "\(moment.selected):")
+            upper = KeyBar.place([heading] + buttons(on: .nodeBar), from: 0, to: columns).placed
         } else if moment.hasTimelineBar, moment.lecture == nil {
-            let shown = lower.map { $0.button.action }
-            let rest = left.filter { !shown.contains($0.action) }
-            upper = KeyBar.place(buttons(on: .upperBar) + rest, from: 0, to: columns)
+            upper = KeyBar.place(buttons(on: .upperBar) + rest, from: 0, to: columns).placed
         }
     }
 
-    private static func place(_ buttons: [Button], from first: Int, to end: Int) -> [PlacedButton] {
-        var placed: [PlacedButton] = []
+    /// Returns the buttons that fit between two columns, and the others.
+    private static func place(_ buttons: [Button], from first: Int, to end: Int) -> (placed: [PlacedButton], [Button]) {
+        var (placed, rest): ([PlacedButton], [Button]) = ([], [])
+        var start = first
         for button in buttons {
-            let start = placed.last.map { $0.columns.upperBound + 2 } ?? first
             let columns = start..<start + button.width
-            if columns.upperBound <= end { placed.append((button: button, columns: columns)) }
+            guard columns.upperBound <= end else {
+                rest.append(button)
+                continue
+            }
+            placed.append((button: button, columns: columns))
+            start = columns.upperBound + 2
         }
-        return placed
+        return (placed, rest)
     }
 
     func draw(on canvas: inout Canvas) {

@@ -1,7 +1,4 @@
-import Canvas
-import Moment
 import Painter
-import Views
 
 /// The whole screen: the views of a moment, with the overlays over them.
 package struct Screen: View {
@@ -20,7 +17,7 @@ package struct Screen: View {
         }
         let showsCluster = overlays.visible?.traits.covers != .body
         StatusLine(moment).draw(on: &canvas)
-        if showsCluster { ClusterView(moment).draw(on: &canvas) }
+        if showsCluster { BodyView(moment).draw(on: &canvas) }
         overlays.visible?.draw(moment, on: &canvas)
         footer.draw(on: &canvas)
         if showsCluster { LessonText(moment).drawVoteCount(on: &canvas) }
@@ -61,7 +58,7 @@ package struct Screen: View {
             return TimelineBar(moment).index(atColumn: column, of: moment.size.columns).map { .moment($0) }
         }
         guard let top = overlays.top, top.traits.covers != .nothing else {
-            return ClusterView(moment).target(row: row, column: column, isTap: isTap)
+            return BodyView(moment).target(row: row, column: column, isTap: isTap)
         }
         return top.line(row: row, column: column, at: moment).map { .line($0) }
     }

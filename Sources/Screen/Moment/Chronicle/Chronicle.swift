@@ -1,7 +1,5 @@
 import Picture
 import RaftAudit
-import RaftEvents
-import Script
 import ScriptPlayer
 
 /// Everything that the dashboard derives from the cluster's events.

@@ -1,6 +1,4 @@
 import Explanations
-import RaftCore
-import RaftEvents
 
 /// The last use of each protocol rule: on which node, and when.
 package struct RulesAtWork: Sendable {

@@ -1,5 +1,4 @@
 import Picture
-import RaftEvents
 
 /// The latest events, from which the cluster's state after any of them can be rebuilt.
 ///

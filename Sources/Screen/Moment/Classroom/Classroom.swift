@@ -1,5 +1,3 @@
-import ClusterControl
-
 /// The state of a class, which outlasts each of its lessons.
 package struct Classroom: Sendable {
     package var plan: LecturePlan = LecturePlan()

@@ -1,8 +1,4 @@
-import ClusterControl
 import Lessons
-import RaftCore
-import RaftEvents
-import Script
 
 /// A lesson that is presented: its slides (sentences and questions) so far, and the one on the screen.
 package struct Lecture: Sendable {

@@ -1,5 +1,4 @@
 import Lessons
-import Script
 
 /// The order of the lessons, and which of them are finished.
 package struct LecturePlan: Sendable {

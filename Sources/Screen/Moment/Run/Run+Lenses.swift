@@ -1,6 +1,4 @@
 import Picture
-import RaftEvents
-import Script
 
 // The open lens, and the way from one decision to the next in the lens of the checks.
 

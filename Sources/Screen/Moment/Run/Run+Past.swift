@@ -1,6 +1,5 @@
 import Picture
 import RaftAudit
-import RaftEvents
 
 // Looking back: the screen shows an earlier moment, while the cluster itself continues.
 

@@ -1,8 +1,5 @@
-import KeyValue
 import Picture
 import RaftAudit
-import RaftCore
-import RaftEvents
 
 /// The state that belongs to one cluster. A lesson starts a new cluster, and replaces this value as a whole.
 package struct Run: Sendable {

@@ -1,8 +1,3 @@
-import Canvas
-import ClusterControl
-import RaftCore
-import RaftEvents
-
 /// The state that lasts as long as the dashboard: the terminal, the user's preferences, and the kind of cluster.
 package struct Setup: Sendable {
     /// The terminal's size.

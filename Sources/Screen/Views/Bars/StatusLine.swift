@@ -1,12 +1,6 @@
-import Canvas
-import ClusterControl
-import Moment
 import Painter
 import Picture
 import RaftAudit
-import RaftCore
-import RaftEvents
-import Script
 
 /// The first line of the screen.
 package struct StatusLine: View {

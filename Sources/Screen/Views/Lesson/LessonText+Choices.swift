@@ -1,7 +1,3 @@
-import Canvas
-import Moment
-import Script
-
 // The choices of a lesson's question. They have the same places before and after the answer.
 
 extension LessonText {

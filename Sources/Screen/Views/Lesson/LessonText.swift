@@ -1,9 +1,4 @@
-import Canvas
-import Moment
 import Painter
-import RaftCore
-import RaftEvents
-import Script
 
 /// The lesson's title and its sentence or question, below the status line.
 package struct LessonText: View {

@@ -1,7 +1,3 @@
-import Canvas
-import Moment
-import RaftEvents
-
 // The bytes of a message on the wire.
 
 extension MessagePages {

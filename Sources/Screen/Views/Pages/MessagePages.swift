@@ -1,8 +1,4 @@
-import Canvas
 import Explanations
-import Moment
-import RaftCore
-import RaftEvents
 
 /// The page of all messages in flight, and the page of one message.
 struct MessagePages: View {

@@ -1,7 +1,3 @@
-import Canvas
-import RaftCore
-import RaftEvents
-
 // The marks of links that are cut or held, and their direction.
 
 extension ClusterPane {

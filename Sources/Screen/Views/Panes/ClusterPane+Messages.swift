@@ -1,8 +1,3 @@
-import Canvas
-import Moment
-import RaftCore
-import RaftEvents
-
 // The messages in flight.
 
 extension ClusterPane {

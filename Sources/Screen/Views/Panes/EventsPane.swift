@@ -1,7 +1,4 @@
-import Canvas
 import Explanations
-import Moment
-import RaftEvents
 
 /// The latest events, as sentences.
 struct EventsPane: View {

@@ -1,7 +1,3 @@
-import Canvas
-import RaftCore
-import RaftEvents
-
 // The last column of the nodes pane for a leader: how many voters have its last entry, its lease, and the read round
 // that confirms its leadership. Other nodes have their election timer there.
 

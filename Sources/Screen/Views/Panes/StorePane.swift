@@ -1,8 +1,4 @@
-import Canvas
-import KeyValue
-import Moment
 import Picture
-import RaftEvents
 
 /// The keys and values of each node.
 struct StorePane: View {

@@ -1,9 +1,4 @@
-import Canvas
-import Moment
 import Painter
-import RaftCore
-import RaftEvents
-import Script
 
 /// The item under the mouse pointer.
 package enum MouseTarget: Hashable, Sendable {
@@ -23,7 +18,7 @@ package enum MouseTarget: Hashable, Sendable {
 }
 
 /// The body of the screen without overlays: the lesson's text, and below it the picture, a lens or the details.
-package struct ClusterView: View {
+package struct BodyView: View {
     package let moment: Moment
     /// The part of the screen below the lesson's text.
     package let area: Rect
