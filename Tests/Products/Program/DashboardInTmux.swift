@@ -57,10 +57,10 @@ struct DashboardInTmux {
 
         let first = try leader(in: screen)
         try tmux.type("X")
-        screen = try tmux.wait("another leader") {
+        try tmux.wait("another leader") {
             $0.contains("leader n") && !$0.contains("leader \(first)") && $0.contains("\(first) ✕ down")
         }
-        #expect(screen.contains("4 of 5"))
+        try tmux.wait(for: "4 of 5")
         try tmux.type(":get x\n", until: "get x → ok 5")
         try tmux.type("u")
         try tmux.wait("all servers") { !$0.contains("down") }
