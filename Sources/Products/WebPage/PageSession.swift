@@ -133,7 +133,9 @@ final class PageSession: Conductor {
         cluster = PageSession.cluster(nodes: script.nodes, seed: origin.link.seed, isLesson: true)
         stage.replace(by: cluster)
         if workbench != nil {
-            (workbench, model.setup.display.isWriting, model.setup.slowsTo) = (nil, false, Performance.defaultPace)
+            workbench = nil
+            model.setup.display.isWriting = false
+            model.setup.slowsTo = Performance.defaultPace
         }
         return script
     }

@@ -29,7 +29,9 @@ struct ScreenOptions: ParsableArguments {
     /// Returns the options of a session with this screen.
     func session(on source: @escaping ClusterSource, trace: TraceOption? = nil) -> Session.Options {
         var options = Session.Options(open: source)
-        (options.isPlain, options.isASCII, options.recordingPath) = (plain, ascii, record)
+        options.isPlain = plain
+        options.isASCII = ascii
+        options.recordingPath = record
         options.tracePath = trace?.path
         options.display.chosenTheme = theme ?? (Self.wantsNoColor ? .mono : nil)
         options.display.showsDetails = details

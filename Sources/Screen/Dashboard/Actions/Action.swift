@@ -40,7 +40,11 @@ struct Action: Sendable {
         // Many laptops have no Page Down.
         name = keys.first { !$0.hasPrefix("Page ") } ?? keys.first ?? form ?? ""
         help = HelpEntry(form ?? keys.joined(separator: " or "), needs: capability, does: sentence)
-        (self.id, self.reach, self.exists, self.warning, self.body) = (id, reach, exists, warning, body)
+        self.id = id
+        self.reach = reach
+        self.exists = exists
+        self.warning = warning
+        self.body = body
     }
 
     var namedKey: Key? { Key(named: name) ?? keys.first }
@@ -102,7 +106,10 @@ package struct Button: Hashable, Sendable {
     package let isPrimary: Bool
 
     init(_ effect: String, name: String = "", line: String? = nil, isEnabled: Bool = true, isPrimary: Bool = false) {
-        (self.effect, self.name, self.line) = (effect, name, line)
-        (self.isEnabled, self.isPrimary) = (isEnabled, isPrimary)
+        self.effect = effect
+        self.name = name
+        self.line = line
+        self.isEnabled = isEnabled
+        self.isPrimary = isPrimary
     }
 }

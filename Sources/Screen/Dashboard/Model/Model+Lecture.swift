@@ -82,7 +82,7 @@ extension Model {
 
     /// Records the step for the summary.
     private mutating func record(_ slide: Slide, in lecture: Lecture) {
-        // The audience chooses anew when the step is taken again.
+        // The audience votes again when the step is repeated.
         if case .question(let question, isAnswered: false) = slide, !question.commands.isEmpty {
             classroom.plan.story[votesOn: question] = nil
         }

@@ -4,7 +4,7 @@ package struct AudienceStatus: Hashable, Sendable {
     package var address: String = ""
     /// Other addresses under which it may be reached.
     package var otherAddresses: [String] = []
-    /// Whether this machine is in no network, so that nobody else reaches the page.
+    /// True if this machine has no network, so that no other device can open the page.
     package var isOffline: Bool = false
     /// The reason why the page can't be opened; `nil` if there is no error.
     package var error: String?

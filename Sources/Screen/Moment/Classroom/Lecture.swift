@@ -174,7 +174,9 @@ package struct EndedLesson: Sendable {
     package var isClusterUsed: Bool = false
 
     package init(_ lecture: Lecture) {
-        (name, step, isFinished) = (lecture.name, lecture.step, lecture.ending?.isTrouble == false)
+        name = lecture.name
+        step = lecture.step
+        isFinished = lecture.ending?.isTrouble == false
     }
 }
 

@@ -7,7 +7,7 @@ package struct TimelineBar: View {
     package init(_ moment: Moment) { self.moment = moment }
 
     /// Returns the axis from the first event that is kept to the present.
-    func timelineAxis(columns: Int) -> TimeAxis? {
+    private func timelineAxis(columns: Int) -> TimeAxis? {
         timeline.first.map { TimeAxis(from: $0.at, to: moment.run.presentNow, columns: columns) }
     }
 
@@ -29,7 +29,6 @@ package struct TimelineBar: View {
 
     /// Draws the bar for all events that are kept, and marks the moment on the screen.
     package func draw(row: Int, on canvas: inout Canvas) {
-        guard moment.lens?.hidesCluster != true else { return }
         guard let first = timeline.first?.at, let axis = timelineAxis(columns: moment.size.columns) else { return }
         canvas.fill(symbols.barLine, row: row, columns: 0..<moment.size.columns, style: Style(.shade))
         drawBands(axis, row: row, on: &canvas)
