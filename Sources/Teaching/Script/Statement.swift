@@ -213,9 +213,11 @@ extension Statement.Kind {
 
     /// Parses a line; `nil` if it is empty or a comment.
     package init?(parsing line: String, nodes: Int?) throws(ScriptError) {
-        var parser = try LineParser(line, nodes: nodes)
-        guard parser.next != nil else { return nil }
-        self = try parser.leniently { (parser) throws(ScriptError) in try parser.line(among: Catalogue.scriptNames) }
+        let kind = try LineParser.read(line, nodes: nodes) { (parser) throws(ScriptError) in
+            try parser.line(among: Catalogue.scriptNames)
+        }
+        guard let kind else { return nil }
+        self = kind
     }
 }
 

@@ -12,10 +12,26 @@ struct LineParser {
     /// The cluster's size, if known.
     let nodes: Int?
 
-    init(_ line: String, nodes: Int?) throws(ScriptError) {
-        tokens = try Token.all(in: line)
+    init(_ line: String, nodes: Int?, readsSingleQuotes: Bool = false) throws(ScriptError) {
+        tokens = try Token.all(in: line, readsSingleQuotes: readsSingleQuotes)
         endColumn = line.unicodeScalars.count + 1
         self.nodes = nodes
+    }
+
+    /// Reads a whole line; `nil` if it is empty or a comment.
+    ///
+    /// Single quotes count only if the line is invalid without them, because released versions read them as text.
+    static func read<Result>(
+        _ line: String, nodes: Int?, with read: (inout LineParser) throws(ScriptError) -> Result
+    ) throws(ScriptError) -> Result? {
+        func attempt(readsSingleQuotes: Bool) throws(ScriptError) -> Result? {
+            var parser = try LineParser(line, nodes: nodes, readsSingleQuotes: readsSingleQuotes)
+            return parser.next == nil ? nil : try parser.leniently(read)
+        }
+        do { return try attempt(readsSingleQuotes: false) } catch {
+            guard line.unicodeScalars.contains(where: { Typography.singleQuotes.contains($0) }) else { throw error }
+            return try attempt(readsSingleQuotes: true)
+        }
     }
 
     /// The next word, without consuming it; `nil` at the end of the line.

@@ -45,11 +45,11 @@ package struct ScriptError: Error, Hashable, Sendable, CustomStringConvertible {
 extension Token {
     /// Splits a line into words. A `#` at the beginning of a word starts a comment, but after a command for messages it
     /// starts a message's number. `|` is a word by itself.
-    static func all(in line: String) throws(ScriptError) -> [Token] {
+    static func all(in line: String, readsSingleQuotes: Bool = false) throws(ScriptError) -> [Token] {
         guard line.utf8.count <= lineBytesMax else {
             throw ScriptError("a line has at most \(lineBytesMax >> 20) MiB: shorten it", column: 1)
         }
-        var reader = LineReader(line)
+        var reader = LineReader(line, readsSingleQuotes: readsSingleQuotes)
         var tokens: [Token] = []
         while let token = try reader.next(namesMessage: tokens.last?.isMessageAction ?? false) {
             guard tokens.count < wordsMax else {
@@ -72,7 +72,12 @@ private struct LineReader {
     private let scalars: [Unicode.Scalar]
     private var index = 0
 
-    init(_ line: String) { scalars = Array(line.unicodeScalars) }
+    private let readsSingleQuotes: Bool
+
+    init(_ line: String, readsSingleQuotes: Bool) {
+        scalars = Array(line.unicodeScalars)
+        self.readsSingleQuotes = readsSingleQuotes
+    }
 
     mutating func next(namesMessage: Bool) throws(ScriptError) -> Token? {
         while index < scalars.count, scalars[index].properties.isWhitespace { index += 1 }
@@ -82,6 +87,9 @@ private struct LineReader {
         case "\"": return try quoted(from: start, to: ["\""])
         // Word processors and phones turn quotes into these.
         case "\u{201c}", "\u{201d}", "\u{201e}": return try quoted(from: start, to: ["\u{201c}", "\u{201d}"])
+        // As in shells, a backslash is an ordinary letter there.
+        case let quote where readsSingleQuotes && Typography.singleQuotes.contains(quote):
+            return try quoted(from: start, to: quote == "'" ? ["'"] : Typography.singleQuotes, hasEscapes: false)
         case "|":
             index += 1
             return Token(bytes: Bytes("|".utf8), column: start + 1, isQuoted: false)
@@ -102,11 +110,13 @@ private struct LineReader {
         scalars.flatMap { UTF8.encode($0) ?? .init() }
     }
 
-    private mutating func quoted(from start: Int, to ends: [Unicode.Scalar]) throws(ScriptError) -> Token {
+    private mutating func quoted(from start: Int, to ends: [Unicode.Scalar], hasEscapes: Bool = true)
+        throws(ScriptError) -> Token
+    {
         index += 1
         var bytes = Bytes()
         while index < scalars.count, !ends.contains(scalars[index]) {
-            if scalars[index] == "\\" {
+            if hasEscapes, scalars[index] == "\\" {
                 bytes.append(contentsOf: try escape())
             } else {
                 bytes.append(contentsOf: UTF8.encode(scalars[index]) ?? .init())

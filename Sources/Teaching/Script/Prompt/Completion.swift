@@ -16,6 +16,12 @@ package struct Completion: Hashable, Sendable {
         typed = words.last ?? ""
         let before = words.dropLast().filter { !$0.isEmpty }
         let prefix = typed
+        let name = before.count == 1 ? CommandName(rawValue: Vocabulary.name(of: before[0])) : nil
+        guard name?.capability != .calls || name == .keys else {
+            let keys = Completion.keys(beginningWith: prefix, in: clusterState)
+            candidates = keys == [prefix] ? [] : keys
+            return
+        }
         candidates = Completion.choices(after: before, in: clusterState).filter { $0.hasPrefix(prefix) && $0 != prefix }
     }
 
@@ -40,11 +46,10 @@ package struct Completion: Hashable, Sendable {
         let others = nodes.filter { !words.contains($0) }
         let isFirst = words.count == 1
         switch name {
-        case .set, .incr, .cas, .del: return isFirst ? keys(in: clusterState) : suffixes(after: words, nodes)
+        case .set, .incr, .cas, .del, .keys: return suffixes(after: words, nodes)
         case .get:
             let modes = words.count == 2 ? ReadMode.allCases.map { $0.rawValue } : []
-            return isFirst ? keys(in: clusterState) : modes + suffixes(after: words, nodes)
-        case .keys: return suffixes(after: words, nodes)
+            return modes + suffixes(after: words, nodes)
         case .kill, .power, .wipe, .pause, .snapshot:
             let running = clusterState.nodes.filter { $0.isRunning }.map(number)
             return running.filter(others.contains) + (words.contains("leader") ? [] : ["leader"])
@@ -88,9 +93,14 @@ package struct Completion: Hashable, Sendable {
         }
     }
 
-    private static func keys(in clusterState: ClusterState) -> [String] {
-        let node = clusterState.leader ?? clusterState.nodes.first { $0.isRunning }
-        return node?.store.keys(limit: 64).map { Word.quoted($0) }.sorted() ?? []
+    /// Returns the matching keys of the store that is furthest ahead, as they are typed.
+    private static func keys(beginningWith typed: String, in clusterState: ClusterState) -> [String] {
+        let prefix = Bytes(typed.drop { $0 == "\"" || $0 == "'" }.utf8)
+        let known = clusterState.nodes.max { $0.applied < $1.applied }?.store.someKeys ?? []
+        let keys = (known.isEmpty ? clusterState.clientStore.someKeys : known).filter { $0.starts(with: prefix) }
+            .sorted { $0.lexicographicallyPrecedes($1) }
+        // With the last key, the common prefix is that of all keys.
+        return (keys.prefix(63) + keys.dropFirst(63).suffix(1)).map { Word.quoted($0) }
     }
 
     private static func suffixes(after words: [String], _ nodes: [String]) -> [String] {

@@ -53,9 +53,11 @@ package enum PromptLine: Hashable, Sendable {
     /// - Parameter lessonRefusal: Returns why no lesson has a name; `nil` if one has it.
     /// - Throws: ``ScriptError`` if the line is invalid, or works only in a script.
     package init?(parsing line: String, nodes: Int, lessonRefusal: (String) -> String?) throws(ScriptError) {
-        var parser = try LineParser(line, nodes: nodes)
-        guard parser.next != nil else { return nil }
-        self = try parser.leniently { (parser) throws(ScriptError) in try PromptLine(&parser, lessonRefusal) }
+        let parsed = try LineParser.read(line, nodes: nodes) { (parser) throws(ScriptError) in
+            try PromptLine(&parser, lessonRefusal)
+        }
+        guard let parsed else { return nil }
+        self = parsed
     }
 
     private init(_ parser: inout LineParser, _ lessonRefusal: (String) -> String?) throws(ScriptError) {
