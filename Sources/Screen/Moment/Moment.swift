@@ -16,10 +16,14 @@ package final class Moment: Sendable {
     package let plannedSide: NodeSet?
     /// True while the screen shows something that only the terminal's cells can draw, such as the panes or a page.
     package let needsCells: Bool
+    /// True while the console is open.
+    package let hasConsole: Bool
 
     package init(
-        _ setup: Setup, _ classroom: Classroom, _ run: Run, lens: Lens?, plannedSide: NodeSet?, needsCells: Bool
+        _ setup: Setup, _ classroom: Classroom, _ run: Run, lens: Lens?, plannedSide: NodeSet?, needsCells: Bool,
+        hasConsole: Bool
     ) {
+        self.hasConsole = hasConsole
         self.setup = setup
         self.classroom = classroom
         self.run = run

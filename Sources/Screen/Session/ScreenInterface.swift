@@ -32,6 +32,11 @@ final class ScreenInterface: UserInterface {
     /// The earliest time of the next drawing, in nanoseconds.
     private var nextDrawing: Int64 = 0
 
+    /// The time of the last key if it was Ctrl-C; otherwise `nil`.
+    private var lastInterrupt: Int64?
+
+    /// The time after Ctrl-C has closed the prompt in which another one doesn't quit, in nanoseconds.
+    private static let interruptPause: Int64 = 1_000_000_000
     /// Minimum time between two drawings, in nanoseconds.
     private static let frame: Int64 = 50_000_000
 
@@ -121,7 +126,9 @@ final class ScreenInterface: UserInterface {
             nextDrawing = 0
         }
         let now = RealTime.now
-        var keys: [DashboardMessage] = terminal.takeKeys().map { .typed($0, at: now) }
+        let pressed = terminal.takeKeys()
+        noteInterrupt(among: pressed, at: now)
+        var keys: [DashboardMessage] = pressed.map { .typed($0, at: now) }
         if keys.isEmpty, let deadline = model.keyDeadline, now >= deadline { keys.append(.silence) }
         keys += audience?.takeKeys().map { .key($0) } ?? []
         if terminal.background != model.setup.display.background {
@@ -132,6 +139,14 @@ final class ScreenInterface: UserInterface {
         // Show the result at once, with the events that have arrived by then.
         if !keys.isEmpty { nextDrawing = 0 }
         return inputs + keys.map { .message($0) }
+    }
+
+    /// Turns Ctrl-C back into the terminal's signal, unless it is meant for a line that is being typed.
+    private func noteInterrupt(among keys: [Key], at time: Int64) {
+        guard let last = keys.last else { return }
+        let isRepeat = lastInterrupt.map { time - $0 < ScreenInterface.interruptPause } ?? false
+        if keys.first == .control("c"), !model.isAtPrompt, !isRepeat { kill(0, SIGINT) }
+        lastInterrupt = last == .control("c") ? time : nil
     }
 
     private func suspend() -> DashboardMessage {
@@ -150,6 +165,7 @@ final class ScreenInterface: UserInterface {
     // MARK: - Drawing
 
     func show() {
+        terminal.readsInterrupt = model.isAtPrompt || lastInterrupt != nil
         guard isStale, RealTime.now >= nextDrawing else { return }
         model.animate(at: RealTime.now)
         let screen = model.screen

@@ -40,6 +40,7 @@ package struct PictureView: View {
         let hasCounter = moment.counterRows > 0
         options.hasCalls = lecture.map { $0.isSilent || !hasCounter && ($0.hasCalls || $0.promises != nil) } ?? true
         options.callsNote = hasCounter ? "" : moment.promiseLine ?? moment.loadNote
+        if moment.hasConsole, options.callsNote.isEmpty { options.hasCalls = false }
         options.glide = moment.run.glide.way.map { ($0.from, $0.share * $0.share * (3 - 2 * $0.share)) }
         return Painter(moment.picture, size: size, options: options)
     }

@@ -29,11 +29,17 @@ extension Moment {
     package var isNarrow: Bool { size.rows >= Moment.fullSize.rows && size.columns < Moment.fullSize.columns }
 
     /// The size of the area between the status line and the lines at the bottom.
-    package var body: Size { Size(rows: size.rows - (hasTimelineBar ? 4 : 3), columns: size.columns) }
+    package var body: Size { Size(rows: size.rows - (hasTimelineBar ? 4 : 3) - consoleRows, columns: size.columns) }
+
+    /// The height of the console above the prompt, with its title. A browser draws the console itself.
+    package var consoleRows: Int {
+        guard hasConsole, !display.hasButtons else { return 0 }
+        return max(3, size.rows / (lecture == nil ? 4 : 6))
+    }
 
     /// Whether the timeline bar has a row of its own. Otherwise it shares the prompt's row.
     package var hasTimelineBar: Bool {
-        guard size.columns >= Moment.fullSize.columns else { return false }
+        guard size.columns >= Moment.fullSize.columns, consoleRows == 0 else { return false }
         let isSpare = size.rows >= Moment.fullSize.rows && clusterState.nodes.count <= 5 && lecture == nil
         return size.rows >= 28 || isSpare && !display.showsDetails && !display.hasButtons
     }

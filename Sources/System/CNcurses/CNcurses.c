@@ -37,6 +37,16 @@ static void turn_off_flow_control(void) {
     def_prog_mode();
 }
 
+void cn_read_interrupt(bool is_key) {
+    static cc_t usual = _POSIX_VDISABLE;
+    struct termios modes;
+    if (tcgetattr(STDIN_FILENO, &modes) != 0) return;
+    if (is_key) usual = modes.c_cc[VINTR];
+    modes.c_cc[VINTR] = is_key ? _POSIX_VDISABLE : usual;
+    tcsetattr(STDIN_FILENO, TCSANOW, &modes);
+    def_prog_mode();
+}
+
 bool cn_open(void) {
     // ncurses takes SIGTSTP over if it has its default action, and then discards each Ctrl-Z that comes while it draws.
     signal(SIGTSTP, SIG_IGN);

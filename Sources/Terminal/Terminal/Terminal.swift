@@ -91,6 +91,11 @@ package final class Terminal {
         didSet { if reportsMouse != oldValue { setMouse(reportsMouse) } }
     }
 
+    /// True while Ctrl-C is a key. Otherwise it is a signal, which also ends a program whose output is blocked.
+    package var readsInterrupt: Bool = false {
+        didSet { if readsInterrupt != oldValue { cn_read_interrupt(readsInterrupt) } }
+    }
+
     /// The descriptors to poll. One is readable when there is a key or a signal.
     package var descriptors: [Int32] { [keyboard.descriptor, signals.descriptor] }
 

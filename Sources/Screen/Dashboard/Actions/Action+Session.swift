@@ -4,15 +4,20 @@ import RaftAudit
 
 extension Action {
     static let session: [Action] = [
+        opening("console", key: ">", does: "Open the console, which stays open for commands and shows their answers.") {
+            $0.overlays.show(ConsoleOverlay(Prompt(after: $0.setup.history)))
+        }
+        .label(.bar) { $0.isLive ? "console" : nil }
+        .label(.help, text: "Open the console: set x 1, get x, del x")
+        .label(.browser, text: "console"),
         Action(
             "command", keys: ":", in: .pages(areClosed: false),
             does: """
-                Type a command. Typed quickly, it needs no colon. Tab completes it; Up and Down recall earlier ones. \
+                Type one command. It works without the colon, too. Tab completes it; Up and Down recall earlier ones. \
                 Pasted lines wait there, and Enter runs one after the other.
                 """
         ) { $0.openPrompt() }
-        .label(.bar) { $0.isLive ? "command" : nil }
-        .label(.help, text: "Type a command: set x 1, get x, del x"),
+        .label(.bar) { $0.isLive ? "one command" : nil },
         Action("undo", keys: "u", needs: .faults, in: .pages(areClosed: true), does: "Undo the last fault.") {
             $0.order(.undo)
         }

@@ -28,7 +28,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         case .nodeBar: ["kill", "pause", "isolate", "elect", "write-here", "cut", "inspect"]
         case .statusLine: ["now", "next", "freeze"]
         case .help: Surface.help(at: moment)
-        case .browser: ["write", "read", "kill-leader", "revive-all", "partition", "heal"]
+        case .browser: ["write", "read", "console", "kill-leader", "revive-all", "partition", "heal"]
         case .task: ["kill", "elect", "freeze", "undo"]
         case .lesson: ["end-lesson", "back", "questions", "lessons", "next"]
         case .clock: ["freeze", "slower", "faster", "earlier", "later", "now"]
@@ -39,15 +39,14 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     }
 
     private static let usualBar = [
-        "next", "back", "command", "write", "kill", "heal", "partition", "mode", "resize", "lessons", "freeze",
-        "earlier",
-        "later", "first", "now", "picture", "diagram", "slower", "faster", "reset", "filter", "undo", "node-view",
-        "checks",
+        "next", "back", "console", "write", "kill", "heal", "partition", "mode", "resize", "lessons", "freeze",
+        "earlier", "later", "first", "now", "picture", "diagram", "slower", "faster", "reset", "filter", "undo",
+        "node-view", "checks", "command",
     ]
 
     /// None of these labels reveals a fault, which a node's own view must hide.
     private static let lensBar = [
-        "next", "picture", "earlier", "later", "now", "diagram", "node-view", "checks", "freeze", "write", "command",
+        "next", "picture", "earlier", "later", "now", "diagram", "node-view", "checks", "freeze", "write", "console",
         "slower", "faster",
     ]
 
@@ -58,7 +57,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         } else if moment.isReplay {
             ids += ["freeze", "later", "earlier", "now", "reset"]
         } else {
-            ids += ["write", "write-here", "command", "next-node", "kill", "partition", "heal"]
+            ids += ["write", "write-here", "console", "next-node", "kill", "partition", "heal"]
             if moment.lecture == nil { ids += ["mode", "resize", "freeze", "slower", "earlier"] }
         }
         return ids + ["lessons", "diagram", "node-view", "checks", "explain", "picture", "end-lesson", "quit"]

@@ -6,6 +6,7 @@ extension Model {
         if case .paste(let text) = key { return paste(text) }
         if key == .pasteTooLong { return reject("the pasted text is too long: the limit is 1 MiB") }
         if case .alt = key, !overlays.isTyping { return }
+        if key == .control("c"), isAtPrompt, overlays.top?.traits.prompt == nil { return handle(.escape) }
         let action = Action.bound(to: key, at: moment)
         let isText = if case .character = key { overlays.isTyping } else { false }
         guard let top = overlays.top, isText || action?.reach != .everywhere else { return press(key) }

@@ -1,12 +1,8 @@
 import Picture
 
 extension Command {
-    /// The command with its effect on this cluster: `kill leader → n2 is down`.
-    func answer(in state: ClusterState, arrow: String) -> String {
-        description + (effect(in: state).map { " \(arrow) \($0)" } ?? "")
-    }
-
-    private func effect(in state: ClusterState) -> String? {
+    /// Returns the command's effect on this cluster, such as `n2 is down`; `nil` if it needs no words.
+    func effect(in state: ClusterState) -> String? {
         switch self {
         case .nodes(let action, let references):
             return references.isEmpty ? nil : action.effect(on: NodeSet(references.compactMap { state.node($0) }))

@@ -17,7 +17,9 @@ extension Model {
             setup.speed = rate
             setup.slowsTo = nil
         }
-        say(command.answer(in: run.clusterState, arrow: moment.symbols.arrow))
+        let effect = command.effect(in: run.clusterState)
+        let echo = command.description + (effect.map { " \(moment.symbols.arrow) \($0)" } ?? "")
+        say(overlays.hasConsole ? effect ?? "accepted" : echo)
         perform(command)
     }
 

@@ -7,6 +7,7 @@ import RaftAudit
 extension Model {
     mutating func apply(_ events: [Event], at now: Instant) {
         run.presentNow = now
+        run.console.endAnswer()
         for event in events {
             // A replay has returned to the start of the trace: discard what was derived from its events.
             if setup.isReplay, case .began = event.kind { (run.chronicle, run.past) = (run.chronicle.restarted, nil) }
@@ -55,9 +56,11 @@ extension Model {
         switch event.kind {
         case .returned(let answer):
             guard let call = run.openCall, call.call == answer.call else { return }
-            let words = answer.result.isAnswer ? answer.result.description : answer.result.wordsWithLeader
-            run.notice = Notice("\(call.line) \(moment.symbols.arrow) \(words)", isTrouble: !answer.result.isOK)
             run.openCall = nil
+            guard !overlays.hasConsole else { return }
+            let hint = call.hint.map { " (\($0))" } ?? ""
+            let words = answer.result.isAnswer ? answer.result.description : answer.result.wordsWithLeader
+            run.notice = Notice("\(call.line) \(moment.symbols.arrow) \(words)\(hint)", isTrouble: !answer.result.isOK)
             showKeys(answer.result)
         case .node(let node, _, .raft(.skipped(let skipped))): noteSkip(skipped, of: node)
         case .node(let node, _, .failed(let reason)):

@@ -14,12 +14,7 @@ extension Model {
         run.lecture = lecture
         (setup.speed, setup.slowsTo) = (setup.slowsTo ?? setup.speed, nil)
         keyboard.forgetScreen()
-        // A pasted line may follow the command that has started the lesson.
-        if let top = overlays.top, top.traits.prompt?.isPasted == true {
-            overlays.show(top)
-        } else {
-            overlays.closeAll()
-        }
+        overlays.closeAllButPrompt()
         classroom.plan.begin(name)
         if !lecture.isSilent { classroom.plan.story.begin(name, title: lecture.title, from: step) }
     }

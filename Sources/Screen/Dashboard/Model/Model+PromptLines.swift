@@ -9,6 +9,21 @@ extension Model {
         overlays.push(PromptOverlay(Prompt(text, after: setup.history)))
     }
 
+    /// Adds a line to the history.
+    mutating func remember(_ text: String) {
+        guard setup.history.last != text else { return }
+        setup.history.append(text)
+        effects.append(.screen(.remember(text)))
+    }
+
+    /// Shows that a command of the user has started a call.
+    mutating func noteCall(_ call: UInt64, line: String) {
+        // The prompt runs every command in the background, so the notice omits the `&`.
+        let line = line.hasSuffix(" &") ? String(line.dropLast(2)) : line
+        run.openCall = (call, line, run.console.add(call: call, line: line))
+        if !overlays.hasConsole { say("\(line) …") }
+    }
+
     mutating func carryOut(_ line: PromptLine) {
         say("")
         switch line {

@@ -23,8 +23,13 @@ package struct Model: Sendable {
         let traits = overlays.top?.traits
         let lens = traits?.choosesNodes == true ? nil : run.viewport.lens
         let needsCells = overlays.needsCells ?? (setup.display.showsDetails && lens == nil)
-        return Moment(setup, classroom, run, lens: lens, plannedSide: traits?.plannedSide, needsCells: needsCells)
+        return Moment(
+            setup, classroom, run, lens: lens, plannedSide: traits?.plannedSide, needsCells: needsCells,
+            hasConsole: overlays.hasConsole)
     }
+
+    /// True while a line is being typed: a command, a filter or a search.
+    package var isAtPrompt: Bool { overlays.top?.traits.field != nil }
 
     package var screen: Screen { Screen(moment: moment, overlays: overlays) }
 
@@ -42,11 +47,7 @@ package struct Model: Sendable {
         case .newCluster(let limits): adoptNewCluster(limits: limits)
         case .events(let events, let now): apply(events, at: now)
         case .resized(let size): setup.size = size
-        case .called(let call, let line):
-            // The prompt runs every command in the background, so the notice omits the `&`.
-            let line = line.hasSuffix(" &") ? String(line.dropLast(2)) : line
-            run.openCall = (call, line)
-            say("\(line) …")
+        case .called(let call, let line): noteCall(call, line: line)
         case .done(let sentence): say(sentence)
         case .branched:
             run.branch()
@@ -65,6 +66,11 @@ package struct Model: Sendable {
             run.chronicle.log.add(reason, at: run.presentNow, weight: .normal)
         }
         run.updateLens()
+        // The console's prompt has the row of notices.
+        if overlays.hasConsole, !run.notice.text.isEmpty {
+            run.console.add(run.notice)
+            say("")
+        }
         return effects
     }
 

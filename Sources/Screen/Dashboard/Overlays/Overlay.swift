@@ -70,6 +70,7 @@ struct OverlayTraits: Sendable {
     var plannedSide: NodeSet?
     var page: Page?
     var prompt: Prompt?
+    var isConsole: Bool = false
 }
 
 extension Action {

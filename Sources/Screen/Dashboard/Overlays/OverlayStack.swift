@@ -7,6 +7,9 @@ struct OverlayStack: Sendable {
     /// The overlay that is drawn over the cluster.
     var visible: (any Overlay)? { all.last { $0.traits.covers != .nothing } }
 
+    /// True while the console gets the input.
+    var hasConsole: Bool { top?.traits.isConsole == true }
+
     /// True while letters are text rather than keys.
     var isTyping: Bool { top?.traits.passes == .nothing }
 
@@ -19,8 +22,12 @@ struct OverlayStack: Sendable {
     /// Opens an overlay instead of all others.
     mutating func show(_ overlay: any Overlay) { all = [overlay] }
     mutating func push(_ overlay: any Overlay) { all.append(overlay) }
+    mutating func insertAtBottom(_ overlay: any Overlay) { all.insert(overlay, at: 0) }
     mutating func pop() { _ = all.popLast() }
     mutating func closeAll() { all = [] }
+
+    /// Closes all overlays but a prompt on top, whose next letters would otherwise act as keys.
+    mutating func closeAllButPrompt() { all = all.suffix(1).filter { $0.traits.prompt != nil } }
 
     mutating func replaceTop(by overlay: any Overlay) {
         pop()

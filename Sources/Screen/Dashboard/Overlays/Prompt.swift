@@ -12,8 +12,6 @@ struct Prompt: Sendable {
     private var candidate: Int?
     /// Whether the line was rejected, and no key was pressed since.
     var isRejected = false
-    /// Whether the line was pasted, and came after another one.
-    var isPasted = false
     /// Pasted lines that follow this one.
     var waiting: [String]
 
@@ -22,8 +20,43 @@ struct Prompt: Sendable {
         (self.history, self.waiting, index) = (history, waiting, history.count)
     }
 
-    /// Handles a key that edits the line.
-    mutating func handle(_ key: Key, in clusterState: ClusterState) {
+    /// Returns the prompt for the next line, which is empty unless it was pasted.
+    func next(after history: [String]) -> Prompt {
+        Prompt(waiting.first ?? "", after: history, waiting: Array(waiting.dropFirst()))
+    }
+
+    /// Returns the actions that the prompt and the console share.
+    ///
+    /// - Parameter overlay: Returns the overlay for a changed prompt.
+    func actions(at moment: Moment, overlay: @escaping @Sendable (Prompt) -> any Overlay) -> [Action] {
+        let completion = Completion(of: line.head, in: moment.run.present)
+        let words = completion.candidates.map { word in
+            Action("complete \(word)") {
+                var prompt = self
+                prompt.line.complete(replacing: completion.typed.count, with: word)
+                $0.overlays.replaceTop(by: overlay(prompt.edited(by: .character(" "), in: $0.present)))
+            }
+            .label(.browser, text: word)
+        }
+        return words + [
+            Action("up", keys: "Up") { $0.overlays.replaceTop(by: overlay(edited(by: .up, in: $0.present))) }
+                .label(.browser, text: "earlier"),
+            Action("drop", keys: "Ctrl-C") {
+                $0.say("")
+                $0.overlays.pop()
+                if !line.text.isEmpty { $0.overlays.push(overlay(Prompt(after: history))) }
+            },
+        ]
+    }
+
+    /// Returns the prompt after a key that edits the line.
+    func edited(by key: Key, in clusterState: ClusterState) -> Prompt {
+        var prompt = self
+        prompt.handle(key, in: clusterState)
+        return prompt
+    }
+
+    private mutating func handle(_ key: Key, in clusterState: ClusterState) {
         if key != .tab { (candidates, candidate) = ([], nil) }
         isRejected = false
         switch key {
@@ -64,13 +97,15 @@ struct Prompt: Sendable {
     }
 
     /// Returns examples for an empty prompt; later the command's form with its next argument, and the completions.
-    func hint(in clusterState: ClusterState) -> StyledText {
+    func hint(at moment: Moment) -> StyledText {
+        let clusterState = moment.clusterState
         if let next = waiting.first {
             let count = waiting.count
             return [("Enter: run, then \(count) more: \(next)\(count > 1 ? " …" : ""), Esc: cancel all", .faint)]
         }
         if line.line.isEmpty {
-            return [("Try: set x 1, get x, del x, kill 2, revive 2, split, heal, nodes 3. Esc: cancel", .faint)]
+            let end = moment.hasConsole ? "incr x 5, keys, help" : "nodes 3. Esc: cancel"
+            return [("Try: set x 1, get x, del x, kill 2, revive 2, split, heal, \(end)", .faint)]
         }
         let head = line.head
         let completion = Completion(of: head, in: clusterState)
@@ -93,5 +128,12 @@ struct Prompt: Sendable {
             text.append((candidate, index == self.candidate ? .plain.reversed : .plain))
         }
         return text
+    }
+}
+
+extension ScriptError {
+    /// Returns the command's form after a colon if the line ends too early; otherwise an empty text.
+    func form(of line: String) -> String {
+        (column > line.unicodeScalars.count ? Catalogue.entry(for: line) : nil).map { ": \($0.form)" } ?? ""
     }
 }

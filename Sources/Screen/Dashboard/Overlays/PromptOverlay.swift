@@ -9,15 +9,10 @@ final class PromptOverlay: Overlay {
     var traits: OverlayTraits { OverlayTraits(field: (":", "a command, such as set x 1", prompt.line), prompt: prompt) }
 
     func actions(at moment: Moment) -> [Action] {
-        let completion = Completion(of: prompt.line.head, in: moment.run.present)
-        let words = completion.candidates.map { word in
-            Action("complete \(word)") { self.edit(by: .paste(word.dropFirst(completion.typed.count) + " "), in: &$0) }
-                .label(.browser, text: word)
-        }
-        return [
+        [
             Action("close", keys: "Esc", "Ctrl-G") { $0.overlays.pop() }.label(.browser, text: "cancel"),
             Action("accept", keys: "Enter", body: submit).label(.browser, text: "run", isPrimary: true),
-        ] + words + [Action("up", keys: "Up") { self.edit(by: .up, in: &$0) }.label(.browser, text: "earlier")]
+        ] + prompt.actions(at: moment) { PromptOverlay($0) }
     }
 
     func handle(_ key: Key, in model: inout Model) -> Bool {
@@ -36,15 +31,9 @@ final class PromptOverlay: Overlay {
             model.say("")
             model.overlays.replaceTop(by: PromptOverlay(Prompt(after: model.setup.history, waiting: prompt.waiting)))
         } else {
-            edit(by: key, in: &model)
+            model.overlays.replaceTop(by: PromptOverlay(prompt.edited(by: key, in: model.present)))
         }
         return true
-    }
-
-    private func edit(by key: Key, in model: inout Model) {
-        var prompt = prompt
-        prompt.handle(key, in: model.present)
-        model.overlays.replaceTop(by: PromptOverlay(prompt))
     }
 
     /// Closes all overlays. Returns the pages that were below the prompt.
@@ -63,29 +52,23 @@ final class PromptOverlay: Overlay {
         }
         var pages = close(in: &model)
         if case .display = line { pages.closeAll() }
-        if line != nil, model.setup.history.last != text {
-            model.setup.history.append(text)
-            model.effects.append(.screen(.remember(text)))
+        if let line {
+            model.remember(text)
+            if let hint = line.hint(forText: text) { model.run.console.begin(text, hint: hint) }
+            model.carryOut(line)
         }
-        if let line { model.carryOut(line) }
         if model.overlays.top == nil { model.overlays = pages }
-        guard let waiting = prompt.waiting.first, model.screen.footer.question == nil, !model.effects.contains(.quit)
+        guard !prompt.waiting.isEmpty, model.screen.footer.question == nil, !model.effects.contains(.quit)
         else { return }
-        var next = Prompt(waiting, after: model.setup.history, waiting: Array(prompt.waiting.dropFirst()))
-        next.isPasted = true
         model.overlays = pages
-        model.overlays.push(PromptOverlay(next))
+        model.overlays.push(PromptOverlay(prompt.next(after: model.setup.history)))
     }
 
-    /// Keeps the line, with the cursor at the error, so that only the mistake has to be typed again.
+    /// Keeps the line, so that only the mistake has to be typed again.
     private func reject(_ text: String, for error: ScriptError, in model: inout Model) {
-        let head = String(String.UnicodeScalarView(text.unicodeScalars.prefix(error.column - 1)))
         var prompt = Prompt(text, after: model.setup.history, waiting: prompt.waiting)
-        while prompt.line.cursor > head.count { _ = prompt.line.handle(.left) }
         prompt.isRejected = true
         model.overlays.replaceTop(by: PromptOverlay(prompt))
-        let isIncomplete = error.column > text.unicodeScalars.count
-        let form = isIncomplete ? Catalogue.entry(for: text).map { ": \($0.form)" } : nil
-        model.reject(error.description + (form ?? ""))
+        model.reject(error.description + error.form(of: text))
     }
 }

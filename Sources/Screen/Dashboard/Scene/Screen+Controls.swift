@@ -32,7 +32,7 @@ extension Screen {
 
     /// The advice below the scene while there is no notice.
     package var advice: String {
-        if let prompt = overlays.top?.traits.prompt { return prompt.hint(in: clusterState).map { $0.text }.joined() }
+        if let prompt = overlays.top?.traits.prompt { return prompt.hint(at: moment).map { $0.text }.joined() }
         if moment.plannedSide != nil { return "Choose a node to move it across the wall." }
         guard overlays.top == nil, lecture == nil, moment.lens == nil else { return footer.question ?? "" }
         if moment.isPast {

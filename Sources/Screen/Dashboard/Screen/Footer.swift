@@ -40,7 +40,7 @@ struct Footer: View {
             let room = (keyBar.lower.first?.columns.lowerBound ?? size.columns) - 1
             if lines.count > 1 { write(lines[1], row: size.rows - 1, notice.style, limit: room) }
         }
-        guard let hint = overlay?.traits.prompt?.hint(in: clusterState) else { return }
+        guard let hint = overlay?.traits.prompt?.hint(at: moment) else { return }
         guard !notice.isTrouble else { return write(notice.text, row: size.rows - 1, notice.style) }
         canvas.write(hint, row: size.rows - 1, column: 0, limit: size.columns, cutMark: symbols.ellipsis)
     }

@@ -19,6 +19,7 @@ package struct Screen: View {
         StatusLine(moment).draw(on: &canvas)
         if showsCluster { BodyView(moment).draw(on: &canvas) }
         overlays.visible?.draw(moment, on: &canvas)
+        if moment.hasConsole { overlays.top?.draw(moment, on: &canvas) }
         footer.draw(on: &canvas)
         if showsCluster { LessonText(moment).drawVoteCount(on: &canvas) }
         return moment.setup.isASCII ? canvas.inASCII() : canvas
@@ -57,6 +58,7 @@ package struct Screen: View {
         if row == footer.timelineRow {
             return TimelineBar(moment).index(atColumn: column, of: moment.size.columns).map { .moment($0) }
         }
+        if moment.consoleRows > 0, row >= ConsoleView(moment).titleRow { return .line(0) }
         guard let top = overlays.top, top.traits.covers != .nothing else {
             return BodyView(moment).target(row: row, column: column, isTap: isTap)
         }

@@ -74,6 +74,7 @@ extension Run {
         (chronicle, past, openCall) = (Chronicle(), nil, nil)
         for event in events { chronicle.fold(event, isInLesson: lecture != nil) }
         presentNow = present.now
+        console.endCalls()
         pace = Pace()
         staleReads = staleReads.filter { $0.sequence <= present.sequence }
         reportedFindings = audit.findings.count

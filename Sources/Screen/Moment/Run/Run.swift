@@ -25,7 +25,8 @@ package struct Run: Sendable {
     /// The message to the user, shown below the panes.
     package var notice: Notice = Notice("")
     /// The client command that was typed last, and the number of its call; `nil` once it has its result.
-    package var openCall: (call: UInt64, line: String)?
+    package var openCall: (call: UInt64, line: String, hint: String?)?
+    package var console: ConsoleLog = ConsoleLog()
     /// The number that a key has written last.
     package var lastWritten: Int64 = 0
 
@@ -69,6 +70,8 @@ package struct Run: Sendable {
     package mutating func fold(_ event: Event) {
         pace.apply(event, before: present, chronicle.recent)
         chronicle.fold(event, isInLesson: lecture != nil)
+        if case .began = event.kind { console.endCalls() }
+        if case .returned(let answer) = event.kind, event.answeredCall != nil { console.apply(answer, chronicle) }
         lecture?.promises?.apply(
             event, index: chronicle.timeline.endIndex - 1, given: chronicle.auditedState.clusterState)
     }

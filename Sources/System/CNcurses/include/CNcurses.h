@@ -24,6 +24,9 @@ void cn_close(void);
 void cn_suspend(void);
 void cn_resume(void);
 
+/// Makes Ctrl-C a key, or a signal again. The calls must alternate.
+void cn_read_interrupt(bool is_key);
+
 /// How many colours the terminal has; 0 for none.
 int cn_colors(void);
 

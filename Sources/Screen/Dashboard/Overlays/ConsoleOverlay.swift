@@ -1,0 +1,88 @@
+import Lessons
+
+/// The prompt that stays open, below its commands and their answers.
+final class ConsoleOverlay: Overlay {
+    private let prompt: Prompt
+    /// The number of rows by which the answers are scrolled back.
+    private let rowsBack: Int
+
+    private static let overview = """
+        Keys:   set KEY VALUE, get KEY, del KEY, incr KEY -5, cas KEY OLD NEW, keys
+        Where:  set x 1 via 2 asks only n2; get x local via 2 reads n2's own store
+        Faults: kill 2, revive 2, partition, partition 1,2 | 3,4,5, heal, undo
+        More:   status, log, faq, clear; help WORD explains a command
+        """
+
+    init(_ prompt: Prompt, rowsBack: Int = 0) { (self.prompt, self.rowsBack) = (prompt, rowsBack) }
+
+    var traits: OverlayTraits {
+        OverlayTraits(field: ("> ", "a command, such as set x 1", prompt.line), prompt: prompt, isConsole: true)
+    }
+
+    func actions(at moment: Moment) -> [Action] {
+        [
+            Action("close", keys: "Esc", "Ctrl-G") { $0.overlays.pop() }.label(.browser, text: "close"),
+            Action("accept", keys: "Enter", body: submit).label(.browser, text: "run", isPrimary: true),
+        ] + prompt.actions(at: moment) { ConsoleOverlay($0) }
+    }
+
+    func handle(_ key: Key, in model: inout Model) -> Bool {
+        let isEmpty = prompt.line.text.isEmpty
+        switch key {
+        // A presenter's remote has no other keys: it must not stay stuck here.
+        case .pageDown where rowsBack == 0 && model.run.lecture != nil:
+            if !isEmpty { model.setup.history.append(prompt.line.line) }
+            model.overlays.pop()
+            model.press(key)
+        case .pageUp, .pageDown: scroll(by: (key == .pageUp ? -1 : 1) * ConsoleView(model.moment).height, in: &model)
+        case .control("d") where isEmpty: model.overlays.pop()
+        // These are typed out of habit.
+        case .character(":") where isEmpty, .character(">") where isEmpty: break
+        default: model.overlays.replaceTop(by: ConsoleOverlay(prompt.edited(by: key, in: model.present)))
+        }
+        return true
+    }
+
+    func draw(_ moment: Moment, on canvas: inout Canvas) { ConsoleView(moment).draw(rowsBack: rowsBack, on: &canvas) }
+
+    func scroll(by step: Int, in model: inout Model) {
+        let rowsBack = ConsoleView(model.moment).clamped(rowsBack - step)
+        model.overlays.replaceTop(by: ConsoleOverlay(prompt, rowsBack: rowsBack))
+    }
+
+    /// Runs the line. A list or a question that it opens lies over the console.
+    private func submit(in model: inout Model) {
+        let text = prompt.line.line
+        let words = text.lowercased().split(separator: " ")
+        if !words.isEmpty { model.remember(text) }
+        let next = ConsoleOverlay(prompt.next(after: model.setup.history))
+        model.overlays.show(next)
+        guard words != ["clear"] else { return model.run.console = ConsoleLog() }
+        do {
+            guard let line = try PromptLine(parsing: text, nodes: model.present.nodes.count) else { return }
+            guard line != .quit else {
+                model.overlays.pop()
+                return model.say("the console is closed: > opens it again")
+            }
+            model.run.console.begin(text, hint: line.hint(forText: text))
+            answer(line, in: &model)
+            if !model.overlays.hasConsole { model.overlays.insertAtBottom(next) }
+        } catch {
+            model.run.console.begin(text)
+            model.reject(error.message + error.form(of: text))
+        }
+    }
+
+    /// Carries out a line. The help and pages become its answer, because letters are keys on a page.
+    private func answer(_ line: PromptLine, in model: inout Model) {
+        if case .help(let word) = line {
+            let entry = Catalogue.entry(for: word)
+            return model.say(entry.map { "\($0.form)\n\($0.sentence)" } ?? ConsoleOverlay.overview)
+        }
+        model.carryOut(line)
+        guard let page = model.overlays.top?.traits.page else { return }
+        model.overlays.pop()
+        let lines = page.lines(at: model.moment, columns: model.setup.size.columns - 2)
+        model.say(lines.map { $0.text }.joined(separator: "\n"))
+    }
+}

@@ -1,0 +1,88 @@
+import Picture
+import RaftAudit
+
+/// The commands of the console with their answers, and the user's calls from elsewhere.
+package struct ConsoleLog: Sendable {
+    package struct Entry: Codable, Sendable {
+        /// The command as it was typed; empty for a notice.
+        package let line: String
+        /// The answer. It may have several lines.
+        package var result: String = ""
+        /// The part of Raft in the answer.
+        package var detail: String = ""
+        package var hint: String?
+        package var isTrouble: Bool = false
+        /// The number of the call while it has no answer.
+        package var openCall: UInt64?
+    }
+
+    /// The entries, the latest last.
+    package private(set) var entries: [Entry] = []
+    /// True from a command until the next events. Notices in that time are its answer.
+    private var isAnswering = false
+
+    private static let entriesMax = 200
+    /// The length at which an answer is cut, in letters. It is four times the longest line that can be typed.
+    private static let resultMax = 16_384
+
+    /// Starts with the entries of an earlier run, whose open calls have ended with it.
+    package init(_ entries: [Entry] = []) {
+        self.entries = entries
+        endCalls()
+    }
+
+    package mutating func begin(_ line: String, hint: String? = nil) {
+        entries = entries.suffix(ConsoleLog.entriesMax - 1) + [Entry(line: line, hint: hint)]
+        isAnswering = true
+    }
+
+    /// Sets the answer of the command that was just entered, or else adds a notice.
+    package mutating func add(_ notice: Notice) {
+        if !isAnswering || entries.last?.openCall != nil { begin("") }
+        entries[entries.count - 1].result = notice.text
+        entries[entries.count - 1].isTrouble = notice.isTrouble
+    }
+
+    /// Notes that a command has started a call. Returns the hint for its line.
+    package mutating func add(call: UInt64, line: String) -> String? {
+        if !isAnswering || entries.last?.line == "" { begin(line) }
+        entries[entries.count - 1].openCall = call
+        isAnswering = false
+        return entries.last?.hint
+    }
+
+    package mutating func endAnswer() { isAnswering = false }
+
+    /// Completes the entry of a call. `chronicle` must include the answer.
+    mutating func apply(_ answer: ClientReturn, _ chronicle: Chronicle) {
+        guard let index = entries.lastIndex(where: { $0.openCall == answer.call }) else { return }
+        let report = CallReport(answer, chronicle.auditedState.clusterState, chronicle.recent)
+        let isStale = chronicle.auditedState.audit.clients.staleRead == answer.call
+        let rest = report.result.dropFirst(ConsoleLog.resultMax).count
+        entries[index].result =
+            String(report.result.prefix(ConsoleLog.resultMax)) + (rest > 0 ? " … and \(rest) more letters" : "")
+        entries[index].detail = (isStale ? "STALE, " : "") + report.detail
+        entries[index].isTrouble = isStale || !answer.result.isOK
+        entries[index].openCall = nil
+    }
+
+    /// Ends the open calls, because their client is gone.
+    mutating func endCalls() {
+        for index in entries.indices where entries[index].openCall != nil {
+            entries[index] = Entry(line: entries[index].line, result: "no answer: the client is gone", isTrouble: true)
+        }
+    }
+}
+
+extension Run {
+    /// The console's entries, with the present reason for each wait.
+    package var consoleEntries: [ConsoleLog.Entry] {
+        console.entries.map { entry in
+            guard let call = entry.openCall else { return entry }
+            let report = CallReport(waiting: call, present, chronicle.recent)
+            var entry = entry
+            (entry.result, entry.detail) = (report.result, report.detail)
+            return entry
+        }
+    }
+}
