@@ -101,6 +101,15 @@ package protocol RunningCluster: Cluster {
     /// Divides the clock's rate by this number, until the next call. Slow motion belongs to the viewer, so no event
     /// reports it, and traces and saved scripts don't have it.
     func slowDown(by divisor: Int)
+
+    /// True if the cluster has ports or a directory that the user has chosen, so that its successor needs them.
+    var hasFixedPlace: Bool { get }
+
+    /// Moves the disks of the stopped nodes out of a successor's way.
+    func vacate() throws(CommandError)
+
+    /// Deletes the disks of the successor, which must be closed, and moves the own disks back.
+    func reoccupy() throws(CommandError)
 }
 
 extension RunningCluster {
@@ -114,6 +123,10 @@ extension RunningCluster {
 
     /// By default there is no slow motion, because other programs have clocks of their own.
     package func slowDown(by divisor: Int) {}
+
+    package var hasFixedPlace: Bool { false }
+    package func vacate() throws(CommandError) {}
+    package func reoccupy() throws(CommandError) {}
 
     /// By default, every accepted command is carried out.
     package func takeRefusals() -> [CommandError] { [] }

@@ -43,6 +43,8 @@ package final class LiveCluster: RunningCluster {
         package var keepsLogInMemory = false
         /// The parent of the temporary directory; `nil` for the system's default.
         package var temporaryParent: String?
+        /// The initial contents of the temporary directory.
+        package var disks: DataDirectory.Copy = [:]
 
         /// The timeout of client calls. A call that times out has an unknown result.
         package var callTimeout = Client.callTimeout
@@ -67,7 +69,9 @@ package final class LiveCluster: RunningCluster {
     package static let defaultSize = 5
 
     let events: EventQueue
-    let directory: DataDirectory
+    package let directory: DataDirectory
+    /// The disks that have made way for a successor.
+    var vacancies: [DataDirectory.Vacancy] = []
     private let seed: UInt64
     var nodes: [NodeID]
     /// The nodes with which the cluster was created. Commands can add more to ``nodes``.
@@ -81,7 +85,7 @@ package final class LiveCluster: RunningCluster {
     /// The event loops of added nodes that a reset has removed, to be reused.
     private var spare: [MultiThreadedEventLoopGroup] = []
     private let dependencies: NodeDependencies
-    private let basePort: Int?
+    let basePort: Int?
     package let clients: NIOLoopBound<ClientHost>
     /// The nodes that have an HTTP server, each with that server's clients.
     var servedNodes: [NodeID: (node: ServedHost, clients: NIOLoopBound<ClientHost>)] = [:]
@@ -119,6 +123,7 @@ package final class LiveCluster: RunningCluster {
     ///   of nodes than `options` ask for.
     package init(_ options: Options) throws {
         directory = try DataDirectory(path: options.dataDirectory, temporaryParent: options.temporaryParent)
+        if directory.isTemporary { try directory.fill(with: options.disks) }
         let plan = try ClusterPlan(directory: directory, options: options)
         nodes = plan.identities.map(\.node)
         try LiveCluster.requireOpenFiles(nodes: nodes.count)
@@ -288,6 +293,12 @@ package final class LiveCluster: RunningCluster {
 
     /// Stops all nodes and releases all resources. A temporary data directory is removed.
     package func close() {
+        stop()
+        directory.removeIfTemporary()
+    }
+
+    /// Stops all nodes and their threads. Their disks stay until ``close()``.
+    package func stop() {
         guard !isClosed else { return }
         isClosed = true
         stepping = nil
@@ -301,7 +312,6 @@ package final class LiveCluster: RunningCluster {
         for group in joined + spare { try? group.syncShutdownGracefully() }
         try? servers.syncShutdownGracefully()
         try? disks.syncShutdownGracefully()
-        directory.removeIfTemporary()
     }
 
     deinit { close() }

@@ -40,7 +40,8 @@ package struct DataDirectory: Sendable {
             guard identity.node == node else {
                 throw .foreign(path: path, reason: "belongs to \(identity.node), not to \(node)")
             }
-            if let first = identities.first, first.cluster != identity.cluster {
+            // A temporary directory has copies from one dashboard, in which `salvage` may have founded a second cluster.
+            if !isTemporary, let first = identities.first, first.cluster != identity.cluster {
                 throw .foreign(
                     path: path, reason: "belongs to a different cluster than \(directory(of: first.node).path)")
             }
@@ -48,6 +49,8 @@ package struct DataDirectory: Sendable {
         }
         return identities
     }
+
+    package var isTemporary: Bool { scratch != nil }
 
     package func removeIfTemporary() { scratch?.remove() }
 }

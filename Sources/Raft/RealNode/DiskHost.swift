@@ -117,37 +117,6 @@ final class DiskHost {
     func unwipe() throws(StorageError) { try directory.unwipe() }
 }
 
-/// The directory with one node's files.
-struct NodeDirectory: Sendable {
-    let path: String
-
-    /// Moves the files out of the way by renaming the directory, so that an accidental wipe can be undone.
-    func wipe() throws(StorageError) {
-        guard access(path, F_OK) == 0 else { return }
-        if rename(path, backup(number: lastBackup + 1)) != 0 { throw failure("move", path) }
-    }
-
-    /// Restores the directory that was wiped last.
-    func unwipe() throws(StorageError) {
-        let number = lastBackup
-        guard number > 0 else { return }
-        guard access(path, F_OK) != 0 else { throw failure("restore", path) }
-        if rename(backup(number: number), path) != 0 { throw failure("restore", path) }
-    }
-
-    private var lastBackup: Int {
-        var number = 0
-        while access(backup(number: number + 1), F_OK) == 0 { number += 1 }
-        return number
-    }
-
-    private func backup(number: Int) -> String { "\(path).wiped-\(number)" }
-
-    private func failure(_ operation: String, _ path: String) -> StorageError {
-        .system(operation: operation, path: path, reason: SystemError().description)
-    }
-}
-
 /// A switch whose state other threads see at once, such as a disk's power. When the power is cut, writes that are not
 /// synced yet are lost.
 final class SharedSwitch: Sendable {
