@@ -176,7 +176,7 @@ $(APPLE):
 	@mv $@.new/ziglang/lib/libc/include/any-darwin-any $@; rm -r $@.new
 
 # Whatever needs no socket, no terminal and no other process.
-VALUES := BasicsTests|ByteCoding|Canvas|DashboardTests|KeyValueTests|ClusterControl|Explanations|RaftAudit|RaftCore|RaftReplica|RaftSimulator|RaftStorage|RaftEvents|ScriptTests|ScriptPlayerTests|LessonsTests|HomeworkTests|PageLinksTests|EtcdLogsTests|GoLabTests|OutsideViewTests|PhonesTests|PictureTests|ScratchTests
+VALUES := BasicsTests|ByteCoding|Canvas|ConductorTests|DashboardTests|KeyValueTests|ClusterControl|Explanations|RaftAudit|RaftCore|RaftReplica|RaftSimulator|RaftStorage|RaftEvents|ScriptTests|ScriptPlayerTests|LessonsTests|HomeworkTests|PageLinksTests|EtcdLogsTests|GoLabTests|OutsideViewTests|PhonesTests|PictureTests|ScratchTests
 # What takes minutes, or needs more than the program and tmux.
 MORE := EtcdLessons|ProgramTests.TransferTests
 

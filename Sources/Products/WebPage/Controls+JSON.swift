@@ -28,8 +28,18 @@ extension Screen {
             ("theme", JSON(moment.display.theme.rawValue)), ("views", JSON(buttons: viewButtons)),
             ("buttons", JSON(buttons: buttons)), ("clock", clock), ("ruler", ruler.map { JSON($0) } ?? .null),
             ("status", status), ("questions", questions ?? .null), ("lessons", JSON(list: lessons)),
-            ("chosenLesson", chosenLesson.map { JSON($0) } ?? .null),
+            ("chosenLesson", chosenLesson.map { JSON($0) } ?? .null), ("console", moment.hasConsole ? console : .null),
         ]
+    }
+
+    private var console: JSON {
+        JSON(
+            list: moment.run.consoleEntries.map {
+                JSON(fields: [
+                    "line": JSON($0.line), "result": JSON($0.result), "detail": JSON($0.detail),
+                    "hint": $0.hint.map { JSON($0) }, "isTrouble": JSON($0.isTrouble),
+                ])
+            })
     }
 }
 

@@ -22,10 +22,14 @@ final class PageSession: Conductor {
     var date = ""
     /// The task that is being solved; `nil` without one. The cluster doesn't start while there is one.
     private(set) var workbench: Workbench?
-    private var cluster: PacedCluster
+    /// The clusters on the stage and on its shelves. Embedded Swift can't cast them to their class.
+    private var clusters: [PacedCluster]
     var stage: Stage
     /// The link that the session was opened with, and its script.
     private let origin: (link: PageLink, script: Script?)
+
+    /// The user's own play before the page was reloaded.
+    private var resumed: Script?
 
     /// The name of a script from a link, among the lessons.
     private static let linkedName = "Script"
@@ -34,7 +38,8 @@ final class PageSession: Conductor {
     init(_ link: PageLink, size: Size, finished: Set<String>) throws(CommandError) {
         let script = try link.script()
         origin = (link, script)
-        cluster = PageSession.cluster(nodes: script?.nodes, seed: link.seed, isLesson: false)
+        let cluster = PageSession.cluster(nodes: script?.nodes, seed: link.seed, isLesson: false)
+        clusters = [cluster]
         stage = Stage(cluster)
         model = Model(Setup(size: size, speed: 1))
         model.setup.limits = cluster.limits
@@ -45,7 +50,10 @@ final class PageSession: Conductor {
         update(.planned(LecturePlan(among: Lesson.forStudents, finished: finished)))
         switch link.content {
         case .lesson(let name): try begin(name, from: link.step)
-        case .script where script?.isOnlyTask == false: try begin(PageSession.linkedName, from: link.step)
+        case .script(let text) where script?.isOnlyTask == false:
+            try begin(PageSession.linkedName, from: link.step)
+            // A link to the user's own play is about its last moment. The timeline has the way there.
+            if text.hasPrefix(Transcript.mark) { conduct(.hurry) }
         case .cluster: cluster.start()
         case .task, .script:
             workbench = script.map { Workbench($0) }
@@ -53,6 +61,21 @@ final class PageSession: Conductor {
             replaceWork(by: workbench?.draft.text ?? "")
         }
     }
+
+    /// The commands of free play as a script; `nil` if there are none, or if a script can't repeat them.
+    var ownPlay: String? {
+        let run = model.run
+        guard workbench == nil, run.lecture == nil, run.isUsed, !run.chronicle.transcript.hadDisks else { return nil }
+        return script(named: Lecture.resumedName)
+    }
+
+    func resume(_ text: String) {
+        resumed = try? Script(parsing: text, nodes: Script.defaultNodes)
+        if resumed != nil { conduct(.lesson(Lecture.resumedName, step: 1)) }
+    }
+
+    /// True while the user waits for a moment, so that time should pass as fast as the device allows.
+    var isRushing: Bool { model.run.lecture?.isRestoring == true || stage.presenter?.isSkipping == true }
 
     func replaceWork(by text: String) {
         update(.done(""))
@@ -79,7 +102,9 @@ final class PageSession: Conductor {
         var content = origin.link.content
         if workbench != nil { return try? PageLink(content, origin.link.variant) }
         if case .script = content, origin.script?.isOnlyTask == false {} else { content = .cluster }
-        if let name = model.run.lecture?.name, name != PageSession.linkedName { content = .lesson(name) }
+        if let name = model.run.lecture?.name, name != PageSession.linkedName, name != Lecture.resumedName {
+            content = .lesson(name)
+        }
         return try? PageLink(content, step: model.run.lecture?.namedStep ?? 1, seed: origin.link.seed)
     }
 
@@ -93,7 +118,7 @@ final class PageSession: Conductor {
         if let deadline = model.keyDeadline, RealTime.now >= deadline { update(.silence) }
         let keys = model.keyDeadline.map { max(0, $0 - RealTime.now) }
         guard workbench == nil else { return keys }
-        update(.events(takeEvents(), now: cluster.now))
+        readEvents()
         advanceLesson()
         if model.keepPace(at: RealTime.now) { frames.noteChange() }
         stage.slowdown = model.slowdown
@@ -115,32 +140,47 @@ final class PageSession: Conductor {
     var auditedState: AuditedState { model.auditedState }
     var pace: Double? { model.setup.speed }
     var hasSlowMotion: Bool { true }
+    var dashboard: Model? { model }
+
+    func readEvents() { if workbench == nil { update(.events(takeEvents(), now: stage.cluster.now)) } }
+
+    func settle() { readEvents() }
 
     func show(_ message: DashboardMessage) -> [Effect] {
         frames.note(message)
         return model.update(message)
     }
 
-    func replaceCluster(nodes: Int) {
-        cluster = PageSession.cluster(nodes: nodes, seed: origin.link.seed, isLesson: false)
-        stage.replace(by: cluster)
-    }
-
-    func replaceCluster(forLesson name: String) throws(CommandError) -> Script {
+    func script(ofLesson name: String) throws(CommandError) -> Script {
+        if name == Lecture.resumedName, let resumed { return resumed }
         guard let script = name == PageSession.linkedName ? origin.script : try PageLink(.lesson(name)).script() else {
             throw CommandError(Lesson.unknown(name))
-        }
-        cluster = PageSession.cluster(nodes: script.nodes, seed: origin.link.seed, isLesson: true)
-        stage.replace(by: cluster)
-        if workbench != nil {
-            workbench = nil
-            model.setup.display.isWriting = false
-            model.setup.slowsTo = Performance.defaultPace
         }
         return script
     }
 
-    func branchPoint() -> (cluster: any BranchingCluster, state: ClusterState) { (cluster, model.run.clusterState) }
+    func openCluster(nodes: Int?, for purpose: ClusterPurpose) -> any RunningCluster {
+        let isLesson = if case .lesson = purpose { true } else { false }
+        let cluster = PageSession.cluster(nodes: nodes, seed: origin.link.seed, isLesson: isLesson)
+        clusters.append(cluster)
+        return cluster
+    }
+
+    func adoptCluster(after former: any RunningCluster) {
+        clusters.removeAll { one in one !== stage.cluster && !stage.shelves.values.contains { $0.cluster === one } }
+        guard workbench != nil else { return }
+        workbench = nil
+        model.setup.task = nil
+        model.setup.display.isWriting = false
+        model.setup.slowsTo = Performance.defaultPace
+    }
+
+    func branchPoint() throws(CommandError) -> (cluster: any BranchingCluster, state: ClusterState) {
+        guard let cluster = clusters.first(where: { $0 === stage.cluster }) else {
+            throw CommandError("these nodes can't go back")
+        }
+        return (cluster, model.run.clusterState)
+    }
 
     func addToTask(_ command: Command) throws(CommandError) -> Bool {
         try workbench?.add(command, in: &model)
@@ -152,6 +192,7 @@ final class PageSession: Conductor {
         switch effect {
         case .openSeats, .freeSeat: throw CommandError("phones as nodes need raft-tui in a terminal")
         case .quit: update(.done("close the tab to quit; r r starts the cluster again"))
+        case .rewrite(let text): replaceWork(by: text)
         case .save(let name): download(script(named: name), as: name)
         case .screen(.copy(let text)): frames.copied = text
         case .screen(.redraw): frames.forget()

@@ -10,6 +10,7 @@ import RaftCore
 import RaftSimulator
 import Script
 import ScriptPlayer
+import Views
 import WebPicture
 
 /// Answers the browser's requests. A request is a line with a name and numbers, and then any text.
@@ -21,12 +22,14 @@ struct Requests {
         case inspect, open, run
         /// The surroundings.
         case size, theme, date
+        /// The user's own play as a script, and its return after a reload.
+        case ownPlay, resume
         /// The user's input.
         case key, typed, action, line, paste, tap, wheel, close
         /// Clicks in the scene.
         case node, command, choice, lesson, moment, event
         /// Output.
-        case frame, spoken, keys, actions, wallActions, script, link
+        case frame, isRushing, spoken, keys, actions, wallActions, message, script, link
         /// A task: replace its script, and three questions.
         case work, menus, check, workLink
     }
@@ -60,7 +63,15 @@ struct Requests {
             session?.frames.forget()
         case .date: session?.date = text
         case .key where isLinkKey(text), .typed where isLinkKey(text): session?.frames.requestLink()
-        case .close: while session?.model.screen.isAnythingOpen == true { session?.update(.action("close")) }
+        case .ownPlay: return session?.ownPlay.map { JSON($0) }
+        case .resume: session?.resume(text)
+        case .close: for _ in 0..<(session?.model.screen.openCount ?? 0) { session?.update(.action("close")) }
+        case .message:
+            guard let moment = session?.model.moment, let number = UInt64(text),
+                let (title, lines) = MessagePages(moment: moment).excerpt(of: number)
+            else { return nil }
+            let buttons = JSON(buttons: moment.buttons(forMessage: number))
+            return JSON(fields: ["title": JSON(title), "lines": JSON(strings: lines), "buttons": buttons])
         case .action: session?.update(.action(text))
         case .key: if let key = Key(named: text) { press([key]) }
         case .typed: if let key = Key(named: text) { session?.update(.typed(key, at: RealTime.now)) }
@@ -84,6 +95,7 @@ struct Requests {
         case .actions, .wallActions:
             let menu: Surface = name == .actions ? .nodeMenu : .wallMenu
             return session.map { JSON(buttons: menu.buttons(at: $0.model.moment)) }
+        case .isRushing: return session.map { JSON($0.isRushing) }
         case .frame:
             session?.animate()
             return session.flatMap { $0.frames.next(of: $0.model.screen, at: $0.link, on: $0.workbench) }

@@ -33,6 +33,7 @@ struct Workbench {
     /// Plays the script from its beginning. Returns why its last command was refused.
     @discardableResult
     private mutating func show(in model: inout Model) -> String? {
+        model.setup.task = (draft.text, draft.task.writes)
         var events: [Event] = []
         var shown = model
         _ = shown.update(.restarted)

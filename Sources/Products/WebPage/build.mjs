@@ -108,7 +108,7 @@ for (const target of modules) {
 // A stack at the lowest addresses traps when it overflows, and so does a script that asks for too much memory.
 const program = make('raft-tui.wasm', objects, 'wasm-ld', [
   ...objects, `${libc}/crt1-reactor.o`, '--entry=_initialize', '--gc-sections', '--stack-first', '-z', `stack-size=${1 << 20}`,
-  `--initial-memory=${16 << 20}`, `--max-memory=${512 << 20}`, process.env.SYMBOLS ? '--demangle' : '--strip-all',
+  `--initial-memory=${16 << 20}`, `--max-memory=${512 << 20}`, ...process.env.SYMBOLS ? ['--demangle'] : ['--strip-all', '--compress-relocations'],
   `-L${libc}`, '-lc', '-lm', builtins, `${toolchain}/lib/swift/embedded/${triple}/libswiftUnicodeDataTables.a`,
 ])
 
@@ -117,7 +117,7 @@ const program = make('raft-tui.wasm', objects, 'wasm-ld', [
 const scripts = (...names) => "'use strict'\n" + names.map(name => read(`${here}/Browser/${name}.js`)).join('\n')
 const scene = ['elements', 'ring', 'network', 'motion', 'logs', 'diagram', 'lenses', 'scene'].map(name => read(`${picture}/${name}.js`))
 const script = [
-  scripts('engine', 'signs', 'screen', 'speech', 'keys', 'pointers', 'controls', 'lessons', 'dialogs', 'homework', 'address', 'welcome'),
+  scripts('engine', 'signs', 'screen', 'speech', 'keys', 'pointers', 'controls', 'console', 'lessons', 'dialogs', 'homework', 'address', 'welcome'),
   ...scene, read(`${here}/Browser/main.js`),
 ].join('\n')
 

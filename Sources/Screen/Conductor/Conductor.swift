@@ -1,5 +1,6 @@
 import ClusterControl
 import Dashboard
+import Moment
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -12,6 +13,8 @@ package protocol Conductor: AnyObject {
     var stage: Stage { get set }
     /// The cluster's current state, and the audit of its events.
     var auditedState: AuditedState { get }
+    /// The dashboard's state; `nil` without a screen.
+    var dashboard: Model? { get }
     /// The pace of lessons; `nil` if they don't control the clock.
     var pace: Double? { get }
     /// True if lessons have slow motion on the current cluster.
@@ -19,10 +22,15 @@ package protocol Conductor: AnyObject {
 
     /// Shows a message. Returns the effects that it has.
     func show(_ message: DashboardMessage) -> [Effect]
-    /// Puts a new cluster for free use on the stage. If that fails, the current one continues.
-    func replaceCluster(nodes: Int) throws(CommandError)
-    /// Puts a new cluster for a lesson on the stage. Returns the lesson's script.
-    func replaceCluster(forLesson name: String) throws(CommandError) -> Script
+    /// Shows the cluster's new events.
+    func readEvents()
+    /// Shows events until all commands have taken effect, as far as the session can wait for that.
+    func settle()
+    func script(ofLesson name: String) throws(CommandError) -> Script
+    /// Returns a new cluster whose nodes haven't started.
+    func openCluster(nodes: Int?, for purpose: ClusterPurpose) throws(CommandError) -> any RunningCluster
+    /// Connects the session to the cluster that is now on the stage: a new one, or one that has returned.
+    func adoptCluster(after former: any RunningCluster)
     /// Returns the cluster that goes back in time, with its state at the moment on the screen.
     func branchPoint() throws(CommandError) -> (cluster: any BranchingCluster, state: ClusterState)
     /// Adds a command to a task's script instead of running it. Returns false if there is no task.
@@ -47,11 +55,10 @@ extension Conductor {
             case .choose(let number): stage.presenter?.choose(number)
             case .endLesson: stage.endLesson(given: present)
             case .restore: stage.cluster.restore(given: present)
-            case .newCluster(let nodes):
-                try replaceCluster(nodes: nodes)
-                stage.endLesson(given: present)
-                update(.newCluster(limits: stage.cluster.limits))
-                stage.cluster.start()
+            case .newCluster(let nodes): try resize(to: nodes)
+            case .revert(let faults): revert(to: faults)
+            case .bringBack(let shelf): try bringBack(from: shelf)
+            case .discard(let shelf): stage.put(nil, on: shelf)
             case .branch(let sequence, let restores, let command):
                 let (cluster, state) = try branchPoint()
                 let call = try cluster.branch(after: sequence, restoring: restores, then: command, given: state)
@@ -67,16 +74,11 @@ extension Conductor {
 
     private func perform(_ command: Command) throws(CommandError) {
         if try addToTask(command) { return }
+        if command == .reset, resetByReplacing() { return }
         if case .speed(let rate) = command, stage.presenter?.play(at: rate) == true { return }
         if let call = try stage.cluster.perform(command, given: present) {
             update(.called(call, line: command.description))
         }
-    }
-
-    /// Presents a lesson from this step on, on a new cluster.
-    package func begin(_ name: String, from step: Int) throws(CommandError) {
-        let script = try replaceCluster(forLesson: name)
-        present(script, named: name, from: min(step, max(1, script.slideCount)))
     }
 
     /// Starts a script on the cluster, which must be new.
@@ -86,6 +88,7 @@ extension Conductor {
         let before = stage.presenter?.name == name ? stage.presenter : nil
         var performance = Performance(pace: pace, slowsDown: hasSlowMotion, from: step, leaders: before?.leaders ?? [:])
         performance.choices = before?.choices ?? [:]
+        performance.isHurried = name == Lecture.resumedName
         stage.presenter = Presenter(script, named: name, performance)
     }
 
@@ -101,5 +104,7 @@ extension Conductor {
         let cluster = stage.cluster
         let messages = stage.presenter?.advance(on: cluster, given: auditedState) ?? []
         for message in messages { update(message) }
+        // The dashboard may have turned the page, and no event follows while the clock is frozen.
+        if !messages.isEmpty, stage.cluster === cluster { advanceLesson() }
     }
 }

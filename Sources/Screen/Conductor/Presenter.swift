@@ -38,6 +38,9 @@ package struct Presenter {
     /// Whether the script waits until the presenter goes to the next step.
     package var isWaiting: Bool { !isOver && player.slide != nil && player.work == nil }
 
+    /// True while a script without slides is skipped to its end.
+    package var isSkipping: Bool { !isOver && player.performance?.isHurried == true && player.script.slideCount == 0 }
+
     /// Nanoseconds of real time until the script can continue, at this rate of the clock; `nil` if only an event or the
     /// presenter can continue it.
     func delay(at now: Instant, rate: Double) -> Int64? {

@@ -1,4 +1,5 @@
 import ClusterControl
+import Moment
 import RaftCore
 import RaftEvents
 
@@ -6,11 +7,21 @@ import RaftEvents
 package struct Stage {
     package private(set) var cluster: any RunningCluster
     package internal(set) var presenter: Presenter?
+    /// The clusters that are set aside.
+    package private(set) var shelves: [Shelf: Frozen] = [:]
     /// True if the user has asked for the paper's Raft.
     package var isPaperMode: Bool = false
     /// The number by which slow motion divides the clock's rate.
     package var slowdown: Int = 1 {
         didSet { if slowdown != oldValue { cluster.slowDown(by: slowdown) } }
+    }
+
+    /// A cluster that was frozen to be set aside.
+    package struct Frozen {
+        package let cluster: any RunningCluster
+        let presenter: Presenter?
+        /// The state before it was frozen.
+        package let faults: Faults
     }
 
     /// The latency of links in a dashboard, at which messages can be seen.
@@ -26,11 +37,25 @@ package struct Stage {
         [cluster.delay, presenter?.delay(at: cluster.now, rate: rate / Double(slowdown))].compactMap { $0 }.min()
     }
 
-    /// Closes the cluster, and continues with a new one.
-    package mutating func replace(by fresh: any RunningCluster) {
-        cluster.close()
-        cluster = fresh
+    /// Continues with another cluster. The present one is closed unless it is on a shelf.
+    mutating func replace(by other: any RunningCluster) {
         slowdown = 1
+        if !shelves.values.contains(where: { $0.cluster === cluster }) { cluster.close() }
+        cluster = other
+    }
+
+    /// Puts a cluster on a shelf, or empties the shelf. The cluster that was there is closed.
+    mutating func put(_ frozen: Frozen?, on shelf: Shelf) {
+        shelves[shelf]?.cluster.close()
+        shelves[shelf] = frozen
+    }
+
+    mutating func take(from shelf: Shelf) -> Frozen? { shelves.removeValue(forKey: shelf) }
+
+    /// Closes all clusters.
+    package func close() {
+        cluster.close()
+        for frozen in shelves.values { frozen.cluster.close() }
     }
 
     package mutating func endLesson(given present: ClusterState) {

@@ -61,7 +61,12 @@ extension Moment {
 
     /// The lesson and the step that Page Down starts after a lesson has ended: the next lesson, or the same step again.
     package var continuation: (name: String, step: Int, title: String)? {
-        guard let ended = run.ended, run.viewport.eventsBack == 0, run.past == nil, lecture == nil else { return nil }
+        run.viewport.eventsBack == 0 && run.past == nil ? wayBack : nil
+    }
+
+    /// The same, also while Page Down has another meaning.
+    package var wayBack: (name: String, step: Int, title: String)? {
+        guard let ended = run.ended, lecture == nil else { return nil }
         if let (name, step) = plan.origin { return (name, step, "step \(step) of \(name)") }
         if ended.isFinished, let next = plan.part(after: ended.name) { return (next.name, 1, "lesson \(next.name)") }
         return (ended.name, ended.step, "step \(ended.step) of \(ended.name)")

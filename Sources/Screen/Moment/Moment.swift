@@ -58,11 +58,6 @@ package final class Moment: Sendable {
         lecture == nil && setup.limits[.options] == nil && run.present.settings?.options.contains("checkquorum") == true
     }
 
-    /// Whether a client has written to this cluster, or its disks had data at the start.
-    package var hasData: Bool {
-        run.present.hasData || run.chronicle.calls.operations.contains { !$0.call.request.isRead }
-    }
-
     /// Whether a finding existed at the moment on the screen.
     package func isShown(_ finding: Finding) -> Bool { run.past == nil || finding.sequence <= clusterState.sequence }
 

@@ -204,13 +204,16 @@ final class AudienceHost {
             switch event.kind {
             case .returned(let answer):
                 if let call = calls.removeValue(forKey: answer.call) { audience.answer(call, "\(answer.result)") }
-            case .began:
-                // A new cluster numbers its calls from the beginning.
-                for call in calls.values { audience.answer(call, "no answer: the cluster was replaced") }
-                calls = [:]
+            case .began: endCalls()
             default: break
             }
         }
+    }
+
+    /// Ends the open calls, because another cluster has its own numbers for calls.
+    func endCalls() {
+        for call in calls.values { audience.answer(call, "no answer: the cluster was replaced") }
+        calls = [:]
     }
 }
 

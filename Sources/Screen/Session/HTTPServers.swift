@@ -41,8 +41,8 @@ package final class HTTPServers {
     /// Returns the errors since the last call, one sentence each.
     func takeErrors() -> [String] { errors.take() }
 
-    /// Closes all ports. From now on, serves the nodes of `cluster` when they start.
-    func adopt(_ cluster: LiveCluster?) {
+    /// Closes all ports. From now on, serves the nodes of `cluster` that run or start.
+    func adopt(_ cluster: LiveCluster?, running: [NodeID] = []) {
         for port in changes.values { port.yield(nil) }
         self.cluster = cluster
         // Set each address before the node starts, so that the nodes can announce them to each other.
@@ -50,6 +50,7 @@ package final class HTTPServers {
         for node in cluster?.members ?? [] {
             cluster?.servedNode(of: node)?.setHTTPAddress("\(host):\(port(of: node))")
         }
+        for node in running { portChanges(of: node).yield(cluster?.servedNode(of: node)) }
     }
 
     /// Opens and closes ports as nodes start and stop.

@@ -42,6 +42,7 @@ final class PlainInterface: UserInterface {
     var clusterState: ClusterState { plain.clusterState }
     var transcript: Transcript { plain.transcript }
     var pace: Double? { nil }
+    var dashboard: Model? { nil }
 
     func keepPace() -> Int { 1 }
     var writeError: WriteError? { nil }
@@ -66,7 +67,8 @@ final class PlainInterface: UserInterface {
             Console.print(plain.begin(script, named: name))
         case .progress(let progress): Console.print(plain.apply(progress))
         case .newCluster: plain.restart()
-        case .key, .action, .pointed, .typed, .silence, .resized, .branched, .restarted, .phones, .audience, .planned:
+        case .key, .action, .pointed, .typed, .silence, .resized, .branched, .restarted, .phones, .audience, .planned,
+            .setAside, .broughtBack, .resumed:
             break
         }
         return []

@@ -57,6 +57,7 @@ final class ScreenInterface: UserInterface {
         setup.history = history.lines
         setup.isReplay = cluster is Replay
         setup.limits = cluster.limits
+        setup.isTraced = options.tracePath != nil
         setup.sizeLimit = options.dataDirectory.map(ClusterRequest.sizeLimit)
         setup.frameBytes = { $0.frame(number: $1) }
         setup.slowsTo = options.slowsTo
@@ -68,6 +69,7 @@ final class ScreenInterface: UserInterface {
     var clusterState: ClusterState { model.run.clusterState }
     var transcript: Transcript { model.run.chronicle.transcript }
     var pace: Double? { model.setup.speed }
+    var dashboard: Model? { model }
 
     func close() {
         terminal.close()
@@ -76,6 +78,7 @@ final class ScreenInterface: UserInterface {
     }
 
     func update(_ message: DashboardMessage) -> [Effect] {
+        if case .broughtBack = message { audience?.endCalls() }
         guard case .events(let events, _) = message else {
             isStale = true
             return model.update(message)

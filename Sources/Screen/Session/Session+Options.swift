@@ -16,10 +16,16 @@ package struct ClusterRequest {
     package var isForScript: Bool
     /// `nil` for the session's first cluster. A later one needs empty disks, and must not change existing data.
     package var beginning: ClusterBeginning?
+    /// True if a later cluster gets the data directory nevertheless, because its predecessor has vacated it.
+    package var inheritsDirectory: Bool = false
+    /// True if a cluster that is set aside has the ports that the user has chosen.
+    package var needsOtherPorts: Bool = false
+    /// The contents of a resumed cluster.
+    package var contents: LastRun.Contents?
 
     /// Throws if the user would go on without the data directory, and lose what seems to be kept there.
     package func check(dataDirectory: String?) throws {
-        guard let dataDirectory, beginning != nil, !isForScript else { return }
+        guard let dataDirectory, beginning != nil, !isForScript, !inheritsDirectory else { return }
         throw Failure(ClusterRequest.sizeLimit(of: dataDirectory))
     }
 
@@ -70,6 +76,8 @@ extension Session {
         package var opensAudience = false
         /// Whether phones become the nodes: in the lesson `phones`, or at once without a lesson.
         package var wantsPhones = false
+        /// `nil` if the session can't be resumed.
+        package var launch: Launch?
         let seats = PhoneSeats()
 
         package init(open: @escaping ClusterSource) { self.open = open }

@@ -10,6 +10,7 @@ import ProgramCluster
 import RaftAudit
 import RaftCore
 import RaftEvents
+import RealNode
 import Script
 import Shell
 import Terminal
@@ -64,8 +65,7 @@ package final class Session: @MainActor Conductor {
             let trace = try options.tracePath.map { try TraceWriter(path: $0) }
             // Without a screen, signals are handled from here on. The terminal handles them otherwise.
             let signals = options.isPlain ? SignalPipe() : nil
-            let script = options.lecture.first?.script
-            let cluster = try options.open(ClusterRequest(nodes: script?.nodes, isForScript: script != nil))
+            let cluster = try options.open(options.firstRequest)
             let interface: any UserInterface =
                 if let signals { PlainInterface(for: cluster, signals) } else {
                     try ScreenInterface(for: cluster, options, lettering?.reason)
@@ -90,9 +90,10 @@ package final class Session: @MainActor Conductor {
         defer {
             interface.close()
             httpServers?.close()
-            cluster.close()
+            if let launch = options.launch, !isStarting { keepRun(launch) }
+            stage.close()
         }
-        begin(options)
+        try begin(options)
         var standardInput: Int16 = 0
         while true {
             try handleEvents()
@@ -112,12 +113,14 @@ package final class Session: @MainActor Conductor {
     }
 
     /// Starts the cluster or the lecture, and what else the options ask for.
-    private func begin(_ options: Options) {
+    private func begin(_ options: Options) throws {
         let parts = options.lecture.map { LecturePlan.Part(name: $0.name, title: $0.script.title ?? $0.name) }
         update(.planned(LecturePlan(options.isPlan ? parts : [], among: engine.lessons, encores: options.encores)))
         if let warning = options.warning { update(.refused(warning)) }
         if let http = options.http { update(.done(http.sentence(nodes: cluster.members.count))) }
-        if let first = options.lecture.first {
+        if let run = options.launch?.resumed {
+            try resume(run)
+        } else if let first = options.lecture.first {
             present(first.script, named: first.name, from: options.firstStep)
         } else {
             cluster.start()
@@ -146,7 +149,16 @@ package final class Session: @MainActor Conductor {
             forReadable: descriptors + [cluster.eventDescriptor ?? -1], nanoseconds: delays.compactMap { $0 }.min())[0]
     }
 
-    private func handleEvents() throws {
+    package func settle() {
+        let deadline = ContinuousClock.now + .seconds(2)
+        readEvents()
+        while !cluster.isSettled, .now < deadline {
+            RealTime.sleep(nanoseconds: 1_000_000)
+            readEvents()
+        }
+    }
+
+    package func readEvents() {
         let events = takeEvents()
         if events.count >= Session.busyCount { busyUntil = .now + .seconds(1) }
         httpServers?.handle(events)
@@ -157,6 +169,10 @@ package final class Session: @MainActor Conductor {
             (trace, traceError) = (nil, error)
             update(.refused("the trace has stopped: \(error)"))
         }
+    }
+
+    private func handleEvents() throws {
+        readEvents()
         guard isStarting, cluster.isSettled else { return }
         isStarting = false
         // If a node can't start with the cluster, end the program.
@@ -188,10 +204,7 @@ package final class Session: @MainActor Conductor {
     /// would all expire at once afterwards.
     private func withClockStopped(_ body: () -> DashboardMessage) -> DashboardMessage {
         guard present.rate > 0, cluster.limits[.clock] == nil, isDone(.freeze) else { return body() }
-        for _ in 0..<100 where !cluster.isSettled {
-            RealTime.sleep(nanoseconds: 1_000_000)
-            try? handleEvents()
-        }
+        settle()
         defer { _ = isDone(.thaw) }
         return body()
     }
@@ -205,6 +218,7 @@ package final class Session: @MainActor Conductor {
 
     package var auditedState: AuditedState { interface.auditedState }
     package var pace: Double? { interface.pace }
+    package var dashboard: Model? { interface.dashboard }
     package var hasSlowMotion: Bool { engine == .raft && !hasPhones }
 
     package func show(_ message: DashboardMessage) -> [Effect] {
@@ -220,6 +234,7 @@ package final class Session: @MainActor Conductor {
             guard seats.free(node) else { throw CommandError("the seat of \(node) is free: select another node") }
             update(.done("another phone can take the seat of \(node), with its log"))
         case .quit: isOver = true
+        case .rewrite: break
         case .screen(let effect): try refusing { try interface.carryOut(effect) }
         }
     }
@@ -232,19 +247,29 @@ package final class Session: @MainActor Conductor {
         return (cluster, interface.clusterState)
     }
 
-    package func replaceCluster(forLesson name: String) throws(CommandError) -> Script {
-        // The scene needs a phone for each of its five nodes.
-        let isOnPhones = name == Lesson.onPhones.name && (hasPhones || wantsPhones && devices >= 5)
-        return try refusing {
-            let script = try isOnPhones ? Lesson.onPhones.script() : scripts[name] ?? Lesson.read(name, on: engine)
-            try isOnPhones ? replaceByPhones() : replaceCluster(nodes: script.nodes, isForScript: true)
-            return script
+    package func script(ofLesson name: String) throws(CommandError) -> Script {
+        try refusing {
+            try isOnPhones(name) ? Lesson.onPhones.script() : scripts[name] ?? Lesson.read(name, on: engine)
         }
     }
 
-    package func replaceCluster(nodes: Int) throws(CommandError) {
-        if !hasPhones, let reason = cluster.limits[.reset] { throw CommandError(reason) }
-        try refusing { try replaceCluster(nodes: nodes, isForScript: false) }
+    package func openCluster(nodes: Int?, for purpose: ClusterPurpose) throws(CommandError) -> any RunningCluster {
+        var request = ClusterRequest(nodes: nodes, isForScript: false, beginning: (present.sequence + 1, cluster.now))
+        switch purpose {
+        case .lesson(let name, let isBesideOwn):
+            if isOnPhones(name) { return try refusing(openPhones) }
+            (request.isForScript, request.needsOtherPorts) = (true, isBesideOwn)
+        case .resize: if !hasPhones, let reason = cluster.limits[.reset] { throw CommandError(reason) }
+        case .reset: request.inheritsDirectory = (cluster as? LiveCluster)?.directory.isTemporary == false
+        }
+        return try refusing { try open(request) }
+    }
+
+    package func adoptCluster(after former: any RunningCluster) {
+        let running = cluster.hasStarted ? present.nodes.filter(\.isRunning).map(\.id) : []
+        httpServers?.adopt(cluster as? LiveCluster, running: running)
+        let hadPhones = (former as? ProgramCluster)?.hasPhones == true
+        if !cluster.hasStarted, hadPhones || hasPhones { update(.phones(hasPhones, limits: cluster.limits)) }
     }
 
     /// Runs `body`, and turns its error into a refusal.
@@ -252,34 +277,25 @@ package final class Session: @MainActor Conductor {
         do { return try body() } catch { throw CommandError("\(error)") }
     }
 
-    /// Opens a new cluster. If it can't start, the present one continues.
-    private func replaceCluster(nodes: Int?, isForScript: Bool) throws {
-        try handleEvents()
-        let beginning = (present.sequence + 1, cluster.now)
-        replace(by: try open(ClusterRequest(nodes: nodes, isForScript: isForScript, beginning: beginning)))
-    }
-
-    private func replace(by fresh: any RunningCluster) {
-        let hadPhones = hasPhones
-        stage.replace(by: fresh)
-        httpServers?.adopt(cluster as? LiveCluster)
-        if hadPhones || hasPhones { update(.phones(hasPhones, limits: cluster.limits)) }
-    }
-
     // MARK: - Phones
+
+    /// Returns true for the lesson on phones, if there is one for each of its five nodes.
+    private func isOnPhones(_ lesson: String) -> Bool {
+        lesson == Lesson.onPhones.name && (hasPhones || wantsPhones && devices >= 5)
+    }
 
     /// Replaces the nodes by phones. The lesson about them begins again, and any other one ends.
     private func openSeats() throws {
-        try replaceByPhones()
+        readEvents()
+        replaceCluster(by: try openPhones())
         if isAboutPhones { return present(try Lesson.onPhones.script(), named: Lesson.onPhones.name, from: 1) }
         stage.endLesson(given: present)
         cluster.start()
     }
 
-    private func replaceByPhones() throws {
-        try handleEvents()
+    private func openPhones() throws -> ProgramCluster {
         var options = try ProgramCluster.Options(phones: seats)
         options.beginning = (present.sequence + 1, cluster.now)
-        replace(by: try ProgramCluster(options))
+        return try ProgramCluster(options)
     }
 }

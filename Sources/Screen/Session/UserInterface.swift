@@ -15,6 +15,8 @@ protocol UserInterface: AnyObject {
     var clusterState: ClusterState { get }
     /// The commands since the cluster's start or last reset.
     var transcript: Transcript { get }
+    /// The dashboard's state; `nil` without a screen.
+    var dashboard: Model? { get }
     /// The pace of presentations; `nil` if they don't control the clock.
     var pace: Double? { get }
     /// The reason why the last picture, summary or recording wasn't written; `nil` if it was.

@@ -41,7 +41,7 @@ extension Script {
     package var hints: [String] { statements.compactMap { if case .hint(let text) = $0.kind { text } else { nil } } }
 
     /// The keys with their values that the task's conditions name, each pair once.
-    var writes: [(key: Bytes, value: Bytes)] {
+    package var writes: [(key: Bytes, value: Bytes)] {
         (milestones + expectations).flatMap { $0.writes }.reduce(into: []) { all, write in
             if !all.contains(where: { $0 == write }) { all.append(write) }
         }

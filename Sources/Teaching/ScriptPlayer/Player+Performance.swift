@@ -11,11 +11,20 @@ extension Player {
         performance?.orderedRate = nil
         guard case .presenting = state else {
             // The script may be waiting on a clock that it has frozen itself.
-            hasFrozenClock = false
+            if needsTime { hasFrozenClock = false }
             return
         }
         guard !answer() else { return }
         state = .ready
+    }
+
+    /// True if the script can continue only while the clock runs.
+    private var needsTime: Bool {
+        switch state {
+        case .awaiting, .waiting, .sleeping: true
+        case .ready: script.statements.dropFirst(index).first?.kind.takesTime == true
+        case .starting, .settling, .presenting: false
+        }
     }
 
     /// Shows a slide and waits for the presenter. While earlier steps are replayed, it continues at once.

@@ -373,6 +373,7 @@ package struct Player {
         if case .speed(let rate) = command { speed = rate }
         if command == .freeze {
             hasFrozenClock = true
+            performance?.orderedRate = nil
             // If the presenter thaws the clock by hand, it must run at the presentation's pace.
             if let pace = performance?.pace { _ = try? cluster.perform(.speed(pace), given: clusterState) }
         }

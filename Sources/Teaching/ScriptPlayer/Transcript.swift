@@ -40,7 +40,7 @@ package struct Transcript: Sendable {
     /// The initial latency of all links.
     private(set) var latency: ClosedRange<Interval> = .zero ... .zero
     /// Whether a disk wasn't empty at the start.
-    private(set) var hadDisks = false
+    package private(set) var hadDisks: Bool = false
     /// The time of the last event.
     private(set) var now = Instant.zero
     private(set) var leader: NodeID?

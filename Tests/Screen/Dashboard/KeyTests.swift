@@ -209,13 +209,13 @@ struct PromptTests {
         #expect(stage.screen.contains("» watch n2"))
     }
 
-    @Test("an invalid line stays at the prompt, with the cursor at the error and the reason below")
+    @Test("an invalid line stays at the prompt, with the cursor at its end and the reason below")
     func mistake() {
         var stage = stage()
         #expect(stage.type(":kill 7\n") == [])
         #expect(line(stage) == "kill 7")
         #expect(stage.screen.contains("column 6: n7 "))
-        #expect(stage.press(.delete, .character("3"), .enter).last == .perform(.nodes(.kill, [.node(NodeID(3))])))
+        #expect(stage.press(.backspace, .character("3"), .enter).last == .perform(.nodes(.kill, [.node(NodeID(3))])))
         stage.type(":wait leader\n")
         #expect(stage.model.run.notice.text.contains("script"))
         stage.press(.escape)

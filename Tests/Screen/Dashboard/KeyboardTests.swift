@@ -75,18 +75,6 @@ struct KeyboardTests {
         }
     }
 
-    @Test("x kills at once, and is taken back if it was the beginning of x=1")
-    func assignment() {
-        var typist = Typist()
-        typist.type("x")
-        #expect(typist.commands == ["kill 1"])
-        typist.type("=1\n")
-        #expect(typist.commands == ["kill 1", "revive 1", "set x 1"])
-        typist = Typist()
-        typist.type("x = 5\n")
-        #expect(typist.commands == ["kill 1", "freeze", "thaw", "revive 1", "set x 5"])
-    }
-
     @Test("x after a key that has waited acts on that key's effect")
     func afterWaiting() {
         var typist = Typist()
@@ -139,17 +127,6 @@ struct KeyboardTests {
         var plain = Typist()
         #expect(timed.effects == plain.stage.type(keys))
         #expect(timed.stage.screen == plain.stage.screen)
-    }
-
-    @Test("slow letters are keys, unless they would do nothing")
-    func slowly() {
-        var typist = Typist()
-        typist.type("put", every: 600)
-        typist.wait()
-        #expect(typist.commands == ["undo", "timeout 1"])
-        typist = Typist()
-        typist.type("set x 1\n", every: 900)
-        #expect(typist.commands == ["set x 1"])
     }
 
     @Test("a command that is typed over a page returns to the page")

@@ -158,7 +158,7 @@ struct LectureTests {
     }
 
     @Test(
-        "after a command that changes the cluster, Page Down repeats the step",
+        "after a command that changes the cluster, Page Down shows the answer, and then needs a fresh cluster",
         arguments: ["x", "c2", ":partition 1 | 2,3\n", ":set x 1\n", "H"])
     func disturbed(keys: String) {
         var stage = stage()
@@ -168,7 +168,8 @@ struct LectureTests {
         #expect(effects.first == .perform(.thaw), "the command needs the clock that stands still for the presenter")
         #expect(effects.count == 2)
         #expect(stage.screen.contains("You changed"))
-        #expect(stage.press(.pageDown) == [.lesson("test", step: 2)])
+        #expect(stage.press(.pageDown) == [.turnPage])
+        emit(.question(Self.question, isAnswered: true), &stage)
         #expect(stage.type("n") == [.lesson("test", step: 2)], "n does what Page Down does")
     }
 
@@ -289,13 +290,13 @@ struct LectureTests {
         #expect(stage.press(.pageDown) == [.lesson("third", step: 1)])
     }
 
-    @Test("a step that fails because the presenter let the clock run is taken again by itself")
+    @Test("a step that fails because the presenter let the clock run is prepared on a fresh cluster")
     func thawed() {
         var stage = stage()
         stage.emit(.clock(rate: 0))
         #expect(stage.type(".") == [.perform(.thaw)])
         stage.update(.progress(failed))
-        #expect(stage.effects == [.lesson("test", step: 1)])
+        #expect(stage.effects == [.lesson("test", step: 2)])
         var other = self.stage()
         other.update(.progress(failed))
         #expect(other.effects == [])

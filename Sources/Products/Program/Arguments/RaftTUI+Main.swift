@@ -45,6 +45,7 @@ extension RaftTUI {
         do {
             try checkSubcommand(of: arguments[...])
             var command = try parseAsRoot(arguments)
+            if let dashboard = command as? any DashboardCommand { command = try dashboard.launched(with: arguments) }
             try command.run()
             try Console.flush()
         } catch is ReportedFailure {

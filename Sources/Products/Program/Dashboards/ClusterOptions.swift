@@ -15,7 +15,7 @@ struct ClusterOptions: ParsableArguments {
     var nodes: Int?
 
     @Option(
-        help: "Keep the nodes' disks in this directory. Without it, they are deleted at the end.",
+        help: "Keep the nodes' disks in this directory. Without it, they are temporary.",
         completion: .directory)
     var dataDir: String?
 

@@ -13,7 +13,7 @@ import Session
 import Shell
 
 /// `raft-tui` without a subcommand: opens the dashboard on new nodes.
-struct Open: ParsableCommand {
+struct Open: DashboardCommand {
     static let configuration = CommandConfiguration(
         abstract: "Open the dashboard on new nodes.")
 
@@ -47,6 +47,12 @@ struct DashboardOptions: ParsableArguments {
     @Flag(help: "Open that page, and let five phones be the nodes: in a lecture, at its encore.")
     var phones = false
 
+    @Flag(help: "Continue the last run that did something: its disks, faults and options, or its lesson's step.")
+    var resume = false
+
+    /// Not an option: ``DashboardCommand/launched(with:)`` sets it.
+    var launch: Launch? = nil
+
     @OptionGroup var trace: TraceOption
 
     @OptionGroup var screen: ScreenOptions
@@ -75,6 +81,8 @@ struct DashboardOptions: ParsableArguments {
         options.http = http.map { HTTPServers.Options(firstPort: $0, isShared: share) }
         (options.opensAudience, options.wantsPhones) = (audience || phones, phones)
         (options.isPlan, options.encores) = (isPlan, encores)
+        options.launch = launch
+        if let run = launch?.resumed { options.adopt(run) }
         try Session.run(options)
     }
 
@@ -102,7 +110,18 @@ struct DashboardOptions: ParsableArguments {
         var options = clusterOptions.live(nodes: nodes, latency: Stage.latency)
         if request.isForScript { options.callTimeout = Stage.callTimeout } else { options.settings = freeSettings }
         options.restoredSettings = freeSettings
-        if let beginning = request.beginning { (options.dataDirectory, options.beginning) = (nil, beginning) }
+        if let beginning = request.beginning {
+            options.beginning = beginning
+            if !request.inheritsDirectory { options.dataDirectory = nil }
+        }
+        if request.needsOtherPorts { options.basePort = nil }
+        switch request.contents {
+        case .disks(let disks):
+            (options.dataDirectory, options.disks) = (nil, disks)
+            if !disks.isEmpty { options.nodes = nil }
+        case .directory(let path): (options.dataDirectory, options.nodes) = (path, nil)
+        case .script, nil: break
+        }
         return try LiveCluster(options)
     }
 

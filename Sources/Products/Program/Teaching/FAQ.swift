@@ -5,7 +5,7 @@ import Session
 import Shell
 
 /// `raft-tui faq`: lists the frequent questions, or presents the answer to one.
-struct FAQ: ParsableCommand {
+struct FAQ: DashboardCommand {
     static let configuration = CommandConfiguration(
         commandName: "faq",
         abstract: "List the questions that learners keep asking, or show an answer.",

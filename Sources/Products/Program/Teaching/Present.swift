@@ -6,7 +6,7 @@ import Session
 import Shell
 
 /// `raft-tui lecture`: presents lessons one after the other.
-struct PresentLecture: ParsableCommand {
+struct PresentLecture: DashboardCommand {
     static let configuration = CommandConfiguration(
         commandName: "lecture",
         abstract: "Present several lessons in a row.",
@@ -45,7 +45,7 @@ struct PresentLecture: ParsableCommand {
 }
 
 /// `raft-tui lesson`: presents a lesson in the dashboard, or prints it.
-struct PresentLesson: ParsableCommand {
+struct PresentLesson: DashboardCommand {
     static let configuration = CommandConfiguration(
         commandName: "lesson",
         abstract: "Present a lesson in the dashboard.",
@@ -81,7 +81,7 @@ struct PresentLesson: ParsableCommand {
 }
 
 /// `raft-tui play`: presents the user's own script in the dashboard.
-struct PresentScript: ParsableCommand {
+struct PresentScript: DashboardCommand {
     static let configuration = CommandConfiguration(
         commandName: "play",
         abstract: "Present your own script in the dashboard, like a lesson.")

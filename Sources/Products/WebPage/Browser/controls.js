@@ -6,7 +6,7 @@ const capitalized = text => text[0].toUpperCase() + text.slice(1)
 
 function pressButton({ action, line }) {
   // A phone opens its keyboard only within the tap itself.
-  if (!state.typed && ['command', 'filter'].includes(action)) Object.assign($('field'), { hidden: false, value: '' }).focus()
+  if (!state.typed && ['console', 'command', 'filter'].includes(action)) Object.assign($('field'), { hidden: false, value: '' }).focus()
   if (line) engine.send('command', line)
   else if (action) trigger(action)
 }
@@ -32,6 +32,7 @@ function showControls(changes) {
   if ('views' in changes) showViews(views)
   if ('buttons' in changes) showButtons($('buttons'), buttons)
   if ('clock' in changes) showClock(clock)
+  if ('console' in changes) showConsole(controls.console)
   if ('ruler' in changes) showRuler(ruler)
   if (['lessons', 'chosenLesson', 'questions'].some(name => name in changes)) showLists()
   if ('status' in changes) {
@@ -85,16 +86,18 @@ $('moment').oninput = ({ target }) => engine.send(`moment ${target.value}`)
 $('moment').onpointerdown = () => { isDragging = true }
 for (const end of ['pointerup', 'pointercancel']) addEventListener(end, () => { isDragging = false })
 
-// The actions on a node, a link or a wall
+// The actions on a node, a link, a wall or a message
 
 /** The element that gets the focus back when the actions close. */
 let actionsOpener
+/** True while time stands still for the actions on a message. */
+let isHoldingTime = false
 
-function showActions(title, buttons, { left, right = left, top }) {
+function showActions(title, buttons, { left, right = left, top }, lines) {
   const menu = $('actions')
   actionsOpener = document.activeElement
   menu.setAttribute('aria-label', title)
-  menu.replaceChildren(make('b', title), ...buttons.map(button => {
+  menu.replaceChildren(make('b', title), lines ? make('pre', lines.join('\n')) : '', ...buttons.map(button => {
     const element = make('button')
     showButton(element, button)
     element.addEventListener('click', closeActions)
@@ -109,6 +112,8 @@ function showActions(title, buttons, { left, right = left, top }) {
 }
 
 function closeActions() {
+  if (isHoldingTime) engine.send('hidden', document.hidden)
+  isHoldingTime = false
   if ($('actions').hidden) return
   const hadFocus = $('actions').contains(document.activeElement)
   $('actions').hidden = true
@@ -116,7 +121,19 @@ function closeActions() {
   followState(state)
 }
 addEventListener('resize', closeActions)
-addEventListener('pointerdown', ({ target }) => { if (!target.closest?.('#actions')) closeActions() })
+
+// A click does one thing. One that closes the actions doesn't also answer a question or leave the present, and one that
+// opens them doesn't press the action that appears under the pointer.
+let lastPress = {}
+addEventListener('pointerdown', ({ target }) => {
+  const isInside = !!target.closest?.('#actions')
+  lastPress = { isInside, isSpent: !!target.closest?.('.message') || !$('actions').hidden && !!target.closest?.('#scene') && !target.closest('.disc') }
+  if (!isInside) closeActions()
+}, true)
+addEventListener('click', event => {
+  const isSlip = event.target.closest?.('#actions') ? !lastPress.isInside || event.detail > 1 : lastPress.isSpent
+  if (event.detail && isSlip) event.stopPropagation()
+}, true)
 
 const numberOf = node => node.slice(1)
 const placeOf = ({ clientX, clientY }) => ({ left: clientX, top: clientY })
@@ -137,6 +154,16 @@ const sceneActions = {
   },
   async wall(event) {
     if (!state.isOpen) showActions('The partition', await engine.ask('wallActions'), placeOf(event))
+  },
+  async message(number, event) {
+    if (state.isOpen) return
+    // Otherwise the message would arrive before the user has read it.
+    isHoldingTime = true
+    engine.send('hidden', true)
+    const message = await engine.ask('message', number)
+    if (!message || !isHoldingTime) return closeActions()
+    for (const animation of $('scene').getAnimations({ subtree: true })) if (animation.constructor === Animation) animation.pause()
+    showActions(message.title, message.buttons, placeOf(event), message.lines)
   },
   choice: number => engine.send(`choice ${number}`),
   event: index => engine.send(`event ${index}`),

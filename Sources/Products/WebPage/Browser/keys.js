@@ -22,6 +22,8 @@ const trigger = action => sendInput('action', action)
 function nameOf(event) {
   const { key, ctrlKey, altKey, metaKey, shiftKey, target } = event, isLetter = [...key].length === 1
   if (metaKey || event.isComposing) return
+  // With a selection, Ctrl-C copies it.
+  if (ctrlKey && key === 'c') return state.typed && !hasSelection() && $('field').selectionStart === $('field').selectionEnd && 'Ctrl-C'
   if (target === $('field')) {
     if (key === 'Backspace') return !target.value && key
     return ['Enter', 'Escape', 'ArrowUp', 'ArrowDown', 'PageUp', 'PageDown', 'Tab'].includes(key) && !shiftKey && keyNames[key]
@@ -55,6 +57,9 @@ addEventListener('keydown', event => {
   lastKey = event.key
   if (!name) return
   event.preventDefault()
+  if (controls.console && name.startsWith('Page ') && !(state.isLesson && name === 'Page Down')) {
+    return $('console').scrollBy(0, (name === 'Page Up' ? -.8 : .8) * $('console').clientHeight)
+  }
   document.body.classList.add('keyboard')
   closeActions()
   endWelcome()
@@ -62,6 +67,11 @@ addEventListener('keydown', event => {
   if (event.target !== $('field') || !fingers.matches && ['Enter', 'Esc'].includes(name)) focusScreen()
   sendInput('typed', name)
 })
+
+// Ctrl-W deletes a word in a shell. A browser closes the tab instead, and a page can only ask first.
+let isControlDown = false
+for (const type of ['keydown', 'keyup', 'pointerdown']) addEventListener(type, event => { isControlDown = event.ctrlKey }, true)
+addEventListener('beforeunload', event => { if (isControlDown && state.typed?.text) event.preventDefault() })
 
 addEventListener('paste', event => {
   const text = event.clipboardData.getData('text')

@@ -5,7 +5,7 @@ const light = matchMedia('(prefers-color-scheme: light)')
 let opened = {}
 const scene = new SceneView($('scene'), sceneActions)
 
-async function openLink(link, { isOwn = false } = {}) {
+async function openLink(link, { isOwn = false, play } = {}) {
   engine?.end()
   openDialog()?.close()
   state = {}
@@ -13,7 +13,7 @@ async function openLink(link, { isOwn = false } = {}) {
   try { engine = new Engine(showFrame, showFailure) } catch (error) { return showFailure(String(error)) }
   const started = engine, contents = await engine.ask('inspect', link)
   endLoading()
-  if (link !== 'v1') endWelcome()
+  if (link !== 'v1' || play) endWelcome()
   if (contents.error || contents.script !== undefined && !isOwn) {
     const isWanted = contents.error
       ? await showNote("This link doesn't work", `${contents.error[0].toUpperCase()}${contents.error.slice(1)}.`, 'Open a cluster')
@@ -26,6 +26,7 @@ async function openLink(link, { isOwn = false } = {}) {
   opened = { ...contents, isOwn }
   showBanner(link)
   engine.send(`open ${measure()}`, [link, ...finishedLessons.read()].join('\n'))
+  if (play) engine.send('resume', play)
   followSystem()
   engine.send('hidden', document.hidden)
   // In a frame, the page around it keeps the focus.
@@ -42,6 +43,7 @@ function showFrame(frame, isLatest) {
   const before = state
   state = frame.state
   speak(before)
+  ownPlay.saveSoon()
   if (state.link !== before.link) followLink()
   document.body.classList.add('ready')
   document.body.classList.toggle('inLesson', state.isLesson)
@@ -126,6 +128,6 @@ addEventListener('DOMContentLoaded', () => {
   if (!$('progress')) return showFailure('the program is cut off')
   if (!self.WebAssembly || !self.DecompressionStream) return showFailure('')
   currentLink = linkInAddress()
-  openLink(currentLink)
+  openLink(currentLink, { play: ownPlay.read(currentLink) })
   new ResizeObserver(fit).observe($('screen'))
 })

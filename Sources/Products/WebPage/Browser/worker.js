@@ -9,6 +9,10 @@ let program, timer, isHidden = false, lastTurn = 0, plannedPause = 0, lastInput 
 function catchUp() {
   const now = performance.now(), passed = isHidden ? 0 : Math.min(now - lastTurn, plannedPause + latenessMax)
   lastTurn = now
+  // The way to a step or to a script's end takes no real time.
+  while (!isHidden && program.ask('isRushing') && performance.now() < now + frameTime) {
+    if (program.pass(frameTime, frameTime) === Infinity) break
+  }
   return program.pass(passed, 0.7 * frameTime)
 }
 

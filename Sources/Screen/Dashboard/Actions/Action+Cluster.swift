@@ -77,15 +77,15 @@ extension Action {
         Action("write", keys: "=", needs: .calls, does: "Write the next value at the leader: x←1, x←2, and so on.") {
             writeNext(at: $0.run.clusterState.leader?.id, in: &$0)
         }
-        .label(.bar) { $0.isLive ? "write x←\($0.nextValue)" : nil }
+        .label(.bar) { $0.isLive ? "write \($0.nextWriteText)" : nil }
         .label(.help, text: "Write the next value of x at the leader")
-        .button(.browser) { Button("write x←\($0.nextValue)", isPrimary: true) },
+        .button(.browser) { Button("write \($0.nextWriteText)", isPrimary: true) },
         Action("write-here", keys: "@", needs: .calls, does: "Write the next value at the selected node.") {
             writeNext(at: $0.moment.selected, in: &$0)
         }
         .label(.help) { "Write it at \($0.selected)" }
         .label(.nodeBar) { $0.isNodeAwake ? "write here" : nil }
-        .label(.nodeMenu) { $0.isNodeAwake ? "write x←\($0.nextValue) here" : nil },
+        .label(.nodeMenu) { $0.isNodeAwake ? "write \($0.nextWriteText) here" : nil },
         command("read", on: .browser) { _ in Button("read x", line: "get x &") },
     ]
 
@@ -113,10 +113,11 @@ extension Action {
         Action(id) { _ in }.button(surface, button)
     }
 
-    /// Writes the next number to the key `x`, at this node or else at any.
+    /// Sends the next write to this node, or else to any.
     private static func writeNext(at node: NodeID?, in model: inout Model) {
+        let (key, value) = model.moment.nextWrite
         model.run.lastWritten = model.moment.nextValue
-        let request = Request.write(.set(key: Moment.writtenKey, value: Bytes("\(model.run.lastWritten)".utf8)))
+        let request = Request.write(.set(key: key, value: value))
         model.order(.client(ClientCommand(request, via: node.map { .node($0) }, isBackground: true)))
     }
 }
@@ -144,7 +145,28 @@ extension Moment {
             + ways.map { Button("cut only \($0) → \($1)", line: "cut \($0.rawValue)>\($1.rawValue)") }
     }
 
+    /// Returns a browser's menu for a message.
+    package func buttons(forMessage number: UInt64) -> [Button] {
+        // A lesson repeats an earlier step with other numbers.
+        guard clusterState.inFlight[number] != nil, lecture == nil || !isPast else { return [] }
+        return ["drop", "deliver", "duplicate"].map { Button("\($0) it", line: "\($0) #\(number)") }
+    }
+
     fileprivate static let writtenKey = Bytes("x".utf8)
+
+    /// The next number for the key `x`. In a task: the first of its writes that no leader has accepted.
+    fileprivate var nextWrite: (key: Bytes, value: Bytes) {
+        let accepted = run.shownCalls.operations.filter {
+            $0.answer.map { $0.result.isOK || $0.result == .unknown } ?? true
+        }
+        let wanted = setup.task?.writes ?? []
+        let open = wanted.first { write in
+            !accepted.contains { $0.call.request == .write(.set(key: write.key, value: write.value)) }
+        }
+        return open ?? wanted.last ?? (Self.writtenKey, Bytes("\(nextValue)".utf8))
+    }
+
+    fileprivate var nextWriteText: String { Word.quoted(nextWrite.key) + "←" + Word.quoted(nextWrite.value) }
 
     /// The number after the highest one that was written to the key `x`.
     fileprivate var nextValue: Int64 {

@@ -12,14 +12,14 @@ extension Action {
         .button(.lesson) { $0.wayOn == .lessons ? Button("all lessons", isPrimary: true) : nil },
         opening(
             "questions", key: "F",
-            does: "List the questions that learners keep asking. After an answer, a lesson continues at its step."
+            does: "List the questions that learners keep asking. After an answer, your cluster or lesson returns."
         ) { $0.listQuestions() }
         .button(.lesson) { $0.wayOn == .questions ? Button("more questions", isPrimary: true) : nil },
         Action(
             "next", keys: "Page Down", "n",
             does: "Go to the next step, show the answer, or begin the next lesson. Hurry a step that is playing.",
             warning: { moment in
-                guard moment.run.ended?.isClusterUsed == true else { return nil }
+                guard moment.run.isUsed else { return nil }
                 return moment.continuation.map { "press the same key again for \($0.title), on a fresh cluster" }
             }
         ) {
@@ -33,6 +33,8 @@ extension Action {
         .label(.statusLine) { $0.isFrozen && $0.lecture?.isPresenting == true ? "next" : nil }
         .label(.help) { $0.lecture?.isWorking == true ? "Hurry to the end of this step" : "Go to the next step" }
         .button(.lesson) { $0.wayOn == .step ? Button($0.effectOfNext, name: "Page Down", isPrimary: true) : nil },
+        Action("continue-lesson") { $0.turnForward() }
+            .label(.browser) { $0.continuation.map { $0.step > 1 ? "back to step \($0.step)" : "continue learning" } },
         Action("back", keys: "Page Up", "p", does: "Go back one step, and restore the cluster as it was then.") {
             $0.run.lecture == nil && $0.classroom.plan.origin == nil ? $0.scrollEvents(by: 10) : $0.turnBack()
         }
@@ -77,17 +79,19 @@ extension Action {
         ) { $0.repeatStep() }
         .label(.help, text: "Take this step again"),
         Action(
-            "end-lesson", keys: "q q", does: "End the lesson, and use the cluster freely. n returns to it.",
+            "end-lesson", keys: "q q",
+            does: "End the lesson, and use your cluster again, or else the lesson's. n returns to the lesson.",
             while: { $0.lecture != nil },
             warning: {
-                $0.plan.origin == nil
+                if $0.hasOwnCluster { return "press q again to return to your cluster" }
+                return $0.plan.origin == nil
                     ? "press q again to end the lesson; the cluster keeps running"
                     : "press q again to leave this detour; n then returns to the lecture"
             }
         ) { $0.endLecture() }
-        .label(.barEnd, text: "end the lesson")
-        .label(.help, text: "End the lesson")
-        .label(.lesson, text: "play freely"),
+        .label(.barEnd) { $0.hasOwnCluster ? "your cluster" : "end the lesson" }
+        .label(.help) { $0.hasOwnCluster ? "Return to your cluster" : "End the lesson" }
+        .label(.lesson) { $0.hasOwnCluster ? "your cluster" : "play freely" },
     ]
 }
 
@@ -96,16 +100,16 @@ extension Moment {
 
     fileprivate var hasLessons: Bool { !isReplay && setup.limits[.clock] == nil }
 
-    /// The destination of a lesson's primary button; `nil` if the script plays by itself.
+    /// The destination of a lesson's primary button; `nil` after a script that plays by itself.
     fileprivate var wayOn: WayOn? {
-        guard let lecture, !lecture.isSilent else { return nil }
+        guard let lecture, !lecture.isSilent || lecture.ending == nil else { return nil }
         guard lecture.isAtLatest, lecture.ending?.isTrouble == false else { return .step }
         return lecture.isAnswer ? .questions : plan.part(after: lecture.name) == nil ? .lessons : .step
     }
 
     fileprivate var effectOfNext: String {
         guard let lecture, lecture.isAtLatest, !isPast else { return "next" }
-        if lecture.needsRestoring { return "repeat the step" }
+        if lecture.ending?.isTrouble == true { return "repeat the step" }
         if lecture.ending != nil { return "next lesson" }
         if lecture.isWorking { return isFrozen ? "continue" : "skip ahead" }
         return isAsking && chosenCommand == nil ? "show the answer" : "next"

@@ -18,11 +18,16 @@ extension Action {
                 """
         ) { $0.openPrompt() }
         .label(.bar) { $0.isLive ? "one command" : nil },
-        Action("undo", keys: "u", needs: .faults, in: .pages(areClosed: true), does: "Undo the last fault.") {
+        Action(
+            "undo", keys: "u", needs: .faults, in: .pages(areClosed: true),
+            does: "Undo the last fault. Twice after r r or #: bring the old cluster back, until the next write.",
+            warning: { $0.canUndoReplacement ? "press u again to bring the old cluster back" : nil }
+        ) {
             $0.order(.undo)
         }
         .label(.bar) { $0.isLive && ($0.clusterState.hasFaults || $0.display.isWriting) ? "undo" : nil }
         .label(.task, text: "undo"),
+        Action("old-cluster") { $0.order(.undo) }.label(.browser) { $0.canUndoReplacement ? "undo" : nil },
         Action(
             "reset", keys: "r r", needs: .reset, does: "Reset: start the same cluster again, with empty disks.",
             while: { $0.lecture == nil },
@@ -40,7 +45,7 @@ extension Action {
         }
         .label(.barEnd, text: "help"),
         Action(
-            "quit", keys: "q", does: "Quit.", while: { $0.lecture == nil },
+            "quit", keys: "q", does: "Quit. raft-tui --resume continues where you were.", while: { $0.lecture == nil },
             warning: {
                 // Nodes in separate processes keep running after this program ends.
                 guard $0.run.audit.isMidway, !$0.isReplay, $0.run.present.hasFaults else { return nil }

@@ -28,7 +28,11 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         case .nodeBar: ["kill", "pause", "isolate", "elect", "write-here", "cut", "inspect"]
         case .statusLine: ["now", "next", "freeze"]
         case .help: Surface.help(at: moment)
-        case .browser: ["write", "read", "console", "kill-leader", "revive-all", "partition", "heal"]
+        case .browser:
+            [
+                "write", "read", "console", "kill-leader", "revive-all", "partition", "heal", "old-cluster",
+                "continue-lesson",
+            ]
         case .task: ["kill", "elect", "freeze", "undo"]
         case .lesson: ["end-lesson", "back", "questions", "lessons", "next"]
         case .clock: ["freeze", "slower", "faster", "earlier", "later", "now"]

@@ -13,10 +13,7 @@ struct Keyboard: Sendable {
     fileprivate var word = ""
     /// The end of ``word`` that has not acted yet.
     fileprivate var waiting: [Key] = []
-    /// The screen before the word's first letter; `nil` if the cluster was replaced since.
-    fileprivate var before: Snapshot?
-    /// The commands that revert what the word's first letters have done to the cluster.
-    fileprivate var remedies: [Command] = []
+    var trail: LetterTrail = LetterTrail()
     /// How long ``waiting`` waits.
     fileprivate var delay = Keyboard.pause
     fileprivate var repeated: Repetition?
@@ -28,18 +25,9 @@ struct Keyboard: Sendable {
         case held(Key)
     }
 
-    /// The view state that is restored when keys turn out to be a command.
-    fileprivate struct Snapshot: Sendable {
-        let overlays: OverlayStack
-        let display: DisplaySettings
-        let viewport: Viewport
-        let past: Past?
-        let slide: Int
-    }
-
     /// The longest pause within a word, and between the repeats of a held key.
     fileprivate static let pause: Int64 = 300_000_000
-    /// The longest pause before a letter that would do nothing as a key.
+    /// The longest pause before a letter that would do nothing as a key, and between a command's first three letters.
     fileprivate static let longPause: Int64 = 2_000_000_000
     /// No keyboard repeats a key this fast, so a program has sent it.
     fileprivate static let programGap: Int64 = 5_000_000
@@ -52,25 +40,34 @@ struct Keyboard: Sendable {
     fileprivate static let waitingLetters = "witu"
 
     /// Forgets what concerns the screen of a cluster that was replaced.
-    mutating func forgetScreen() {
-        (before, remedies) = (nil, [])
-        (unconfirmed, lastClick) = (nil, nil)
-    }
+    mutating func forgetScreen() { (unconfirmed, lastClick) = (nil, nil) }
+
+    fileprivate var hasWaitingKeys: Bool { !waiting.isEmpty || repeated != nil }
 }
 
 extension Model {
     /// The real time at which the model needs ``DashboardMessage/silence``; `nil` if no key waits.
     package var keyDeadline: Int64? {
-        keyboard.waiting.isEmpty && keyboard.repeated == nil ? nil : keyboard.lastPress + keyboard.delay
+        if keyboard.hasWaitingKeys { return keyboard.lastPress + keyboard.delay }
+        return classroom.shelves[.typing] == nil ? nil : keyboard.lastPress + Keyboard.longPause + 1
     }
+
+    /// Carries out the keys that wait. After a longer silence, the last letters can no longer become a command.
+    mutating func handleSilence() { keyboard.hasWaitingKeys ? endKeys() : discard(.typing) }
 
     /// Handles a key from a keyboard, pressed at this real time.
     mutating func receive(_ key: Key, at time: Int64) {
         let gap = time - keyboard.lastPress
         keyboard.lastPress = time
-        if takesRepeat(key, after: gap) || continuesWord(with: key, after: gap) { return }
+        if gap > Keyboard.longPause { keyboard.trail = LetterTrail() }
+        if takesRepeat(key, after: gap) { return }
+        if case .character(let letter) = key, let word = keyboard.trail.command(endingWith: letter) {
+            return openPrompt(withWord: word)
+        }
+        if continuesWord(with: key, after: gap) { return }
         let isAfterWaiting = !keyboard.waiting.isEmpty
         endKeys()
+        if case .character(let letter) = key, letter.isLetter { addToTrail(letter) } else { keyboard.trail = .init() }
         if isAfterWaiting, Keyboard.toggles.contains(key) {
             keyboard.waiting = [key]
             keyboard.delay = Keyboard.reportDelay
@@ -82,18 +79,16 @@ extension Model {
             return
         }
         guard case .character(let letter) = key, letter.isLetter, !overlays.isTyping else { return act(key) }
-        // The letters that a page offers never begin a command.
+        // The letters that a page offers act at once.
         if overlays.top?.traits.page != nil, overlayAction(of: letter)?.namedKey == key { return act(key) }
-        keyboard.before = Keyboard.Snapshot(
-            overlays: overlays, display: setup.display, viewport: run.viewport, past: run.past,
-            slide: run.lecture?.shown ?? 0)
         add(letter)
     }
 
     /// Carries out the keys that wait, because no further key has come.
-    mutating func endKeys() {
+    private mutating func endKeys() {
         let ended = keyboard
         keyboard = Keyboard(unconfirmed: ended.unconfirmed, lastClick: ended.lastClick, lastPress: ended.lastPress)
+        keyboard.trail = ended.trail
         if case .confirming(let key)? = ended.repeated { act(key) }
         for key in ended.waiting { act(key) }
     }
@@ -101,6 +96,7 @@ extension Model {
     /// Carries out the keys that wait, and then other input.
     mutating func actAfterWaitingKeys(_ input: (inout Model) -> Void) {
         endKeys()
+        keyboard.trail = LetterTrail()
         act(input)
     }
 
@@ -116,6 +112,7 @@ extension Model {
         adaptEffectsToLesson()
         // The effect of a command replaces the subtitle.
         if effects.contains(where: { $0.command?.isOfClock == false }) { run.pace.noteCommand() }
+        keyboard.trail.note(effects)
         effects = earlier + effects
     }
 
@@ -170,8 +167,14 @@ extension Model {
             return true
         }
         guard isCommand && letter.isLetter || key == .character(" ") && longer.count == 2 else { return false }
+        addToTrail(letter)
         add(letter)
         return true
+    }
+
+    private mutating func addToTrail(_ letter: Character) {
+        let model = self
+        keyboard.trail.add(letter, in: model)
     }
 
     private mutating func add(_ letter: Character) {
@@ -179,32 +182,15 @@ extension Model {
         guard keyboard.waiting.isEmpty, !Keyboard.waitingLetters.contains(letter) || isIdle(letter) else {
             return keyboard.waiting.append(.character(letter))
         }
-        let count = effects.count
         act(.character(letter))
-        for case .perform(let command) in effects.dropFirst(count) {
-            switch command {
-            case .nodes(.kill, let nodes): keyboard.remedies.append(.nodes(.revive, nodes))
-            case .nodes(.pause, let nodes): keyboard.remedies.append(.nodes(.resume, nodes))
-            case .freeze: keyboard.remedies.append(.thaw)
-            case .thaw: keyboard.remedies.append(.freeze)
-            default: break
-            }
-        }
     }
 
-    /// Closes what the word's first letters have opened, and opens the prompt with the word.
+    /// Reverts what the word's first letters have done, and opens the prompt with the word.
     private mutating func openPrompt(withWord word: String) {
-        if let before = keyboard.before {
-            overlays = before.overlays
-            setup.display = before.display
-            run.viewport = before.viewport
-            run.past = before.past
-            if let shown = run.lecture?.shown { _ = run.lecture?.turn(by: before.slide - shown) }
-        }
-        // In `x=1`, the `x` has acted at once.
-        for remedy in keyboard.remedies.reversed() { effects.append(.perform(remedy)) }
-        keyboard = Keyboard()
+        let trail = keyboard.trail
+        keyboard = Keyboard(lastPress: keyboard.lastPress)
         say("")
+        trail.revert(last: word.count - 1, in: &self)
         openPrompt(word)
     }
 

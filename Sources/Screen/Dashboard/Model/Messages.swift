@@ -24,6 +24,12 @@ package enum DashboardMessage: Sendable {
     case phones(Bool, limits: [Capability: String])
     /// A cluster of another size has replaced the nodes. It lacks these capabilities.
     case newCluster(limits: [Capability: String])
+    /// Another cluster is about to replace this one, which is kept if there is a shelf.
+    case setAside(Shelf?)
+    /// The cluster from this shelf has replaced the one on the screen.
+    case broughtBack(Shelf)
+    /// The cluster continues an earlier run, which had this console, and had left this lesson.
+    case resumed(ConsoleLog, ended: EndedLesson?)
     /// The cluster begins again. Its events replace all earlier ones.
     case restarted
     /// The state of the audience's web page; `nil` if it is closed.
@@ -54,6 +60,12 @@ package enum Effect: Hashable, Sendable {
     /// Return to the moment after the event with this sequence number, undo the lesson's faults if `restoring`, and
     /// carry out a command there.
     case branch(after: UInt64, restoring: Bool, then: Command)
+    /// Return nodes, disks, links and options to this state.
+    case revert(Faults)
+    /// Replace the cluster by the one from this shelf.
+    case bringBack(Shelf)
+    /// Close the cluster on this shelf.
+    case discard(Shelf)
     case session(SessionEffect)
 
     package static let quit: Effect = .session(.quit)
@@ -71,6 +83,8 @@ package enum SessionEffect: Hashable, Sendable {
     case openSeats
     /// Let another phone take this node's seat.
     case freeSeat(NodeID)
+    /// Replace the student's script for the task.
+    case rewrite(String)
     case quit
     case screen(ScreenEffect)
 }

@@ -1,6 +1,6 @@
 import ScriptPlayer
 
-// The user's commands, and the replacement of the cluster by another one.
+// The user's commands.
 
 extension Model {
     /// Carries out a line whose command depends on the cluster's state.
@@ -13,6 +13,7 @@ extension Model {
 
     /// Shows a command with its effect, and carries it out.
     mutating func order(_ command: Command) {
+        if command == .undo, moment.canUndoReplacement { return effects.append(.bringBack(.replaced)) }
         if case .speed(let rate) = command {
             setup.speed = rate
             setup.slowsTo = nil
@@ -43,34 +44,6 @@ extension Model {
         order(.speed(Performance.defaultPace))
         setup.hasAutomaticPace = true
         say("speed auto \(moment.symbols.arrow) the clock slows down while something happens")
-    }
-
-    /// Starts a new cluster of this size, after asking if that deletes data. Without a size, asks for one.
-    mutating func resize(to count: Int?) {
-        if let resizeRefusal = setup.resizeRefusal { return reject(resizeRefusal) }
-        guard let count, !moment.hasData, run.lecture == nil else { return overlays.show(SizeChoice(offering: count)) }
-        effects.append(.newCluster(count))
-    }
-
-    /// Continues on a new cluster of ordinary nodes. Like the first one, it slows down when it has a leader.
-    mutating func adoptNewCluster(limits: [Capability: String]) {
-        replaceNodes(byPhones: false, limits: limits)
-        run.ended?.isClusterUsed = false
-        setup.slowsTo = limits[.clock] == nil ? setup.speed : nil
-        say("")
-    }
-
-    /// Continues on a new cluster. Phones run in real time, because their timeouts are long enough to watch.
-    mutating func replaceNodes(byPhones: Bool, limits: [Capability: String]) {
-        closeLecture(at: 0)
-        let usual = setup.speedWithoutPhones ?? setup.slowsTo ?? setup.speed
-        setup.limits = limits
-        setup.speedWithoutPhones = byPhones ? usual : nil
-        (setup.speed, setup.slowsTo) = (byPhones ? 1 : usual, nil)
-        run.restart()
-        if byPhones {
-            say("five seats are open on the audience's page (A): a node without a phone is paused")
-        }
     }
 }
 

@@ -62,6 +62,9 @@ extension Model {
             let words = answer.result.isAnswer ? answer.result.description : answer.result.wordsWithLeader
             run.notice = Notice("\(call.line) \(moment.symbols.arrow) \(words)\(hint)", isTrouble: !answer.result.isOK)
             showKeys(answer.result)
+        case .called(let call) where !call.request.isRead && run.lecture == nil:
+            run.isUsed = true
+            discard(.replaced)
         case .node(let node, _, .raft(.skipped(let skipped))): noteSkip(skipped, of: node)
         case .node(let node, _, .failed(let reason)):
             reject("\(node): \(reason)")
@@ -78,7 +81,7 @@ extension Model {
             // The failure of a write at that node would replace the advice at once.
             run.openCall = nil
         case .command(let command):
-            guard let before = command.takesBack else { return }
+            guard let before = command.takesBack, !isAtPrompt || overlays.hasConsole else { return }
             say("\(command.text): reverts \(before)")
         case .began:
             run.openCall = nil

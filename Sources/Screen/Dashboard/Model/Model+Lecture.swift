@@ -1,9 +1,10 @@
 import Explanations
 import Lessons
 import Picture
+import RaftAudit
 
 // Presenting a lesson with a remote control: Page Down continues, Page Up shows the previous step and the cluster as it
-// was then. If a command has changed the cluster, the step is repeated on a fresh one, because running nodes can't
+// was then. If a command has changed the cluster, the lesson continues on a fresh one, because running nodes can't
 // return to an earlier state.
 
 extension Model {
@@ -15,6 +16,7 @@ extension Model {
         (setup.speed, setup.slowsTo) = (setup.slowsTo ?? setup.speed, nil)
         keyboard.forgetScreen()
         overlays.closeAllButPrompt()
+        if classroom.passage?.lesson != name || classroom.passage?.step != step { classroom.passage = nil }
         classroom.plan.begin(name)
         if !lecture.isSilent { classroom.plan.story.begin(name, title: lecture.title, from: step) }
     }
@@ -38,17 +40,41 @@ extension Model {
             perform(command)
             return adaptEffectsToLesson()
         }
-        // A step that fails because the clock ran in between is taken again, without a word.
-        if progress.ending?.isTrouble == true, lecture.wasThawed { return repeatStep() }
+        if let passage = classroom.passage, lecture.isPresenting, !lecture.isRestoring {
+            classroom.passage = nil
+            effects += Array(repeating: .turnPage, count: passage.turns)
+        }
+        // A script that fails freezes the clock, but the presenter's experiment continues.
+        if lecture.isAbandoned, run.audit.findings.isEmpty, present.rate > 0 { effects.append(.perform(.thaw)) }
+        if lecture.ending?.isTrouble == true, !lecture.isSilent { recover(lecture) }
         guard isNew else { return }
         say(follows ? "" : "the lesson is at its next step: End shows it")
+    }
+
+    /// Prepares the step that a script has failed to reach, unless the script or the nodes may be at fault. Built-in
+    /// lessons get two more attempts, because other clients or a busy computer can throw them off, too.
+    private mutating func recover(_ lecture: Lecture) {
+        let step = max(lecture.firstStep, lecture.slides.count + 1)
+        if !lecture.isTouched {
+            let count = classroom.failure.map { $0.lesson == lecture.name && $0.step == step ? $0.count : 0 } ?? 0
+            guard Lesson(named: lecture.name) != nil, !present.isForeign, run.audit.findings.isEmpty, count < 2 else {
+                return
+            }
+            classroom.failure = (lecture.name, step, count + 1)
+        }
+        effects.append(.lesson(lecture.name, step: step))
     }
 
     /// Continues after a lesson's last step: back from a detour, to the lecture's next lesson, or to its summary.
     private mutating func finish(_ lecture: Lecture) {
         classroom.plan.finish(lecture.name)
+        if lecture.name == Lecture.resumedName {
+            run.isUsed = true
+            return endLecture()
+        }
         guard !lecture.isSilent else { return }
         if let (name, step) = classroom.plan.origin { return effects.append(.lesson(name, step: step)) }
+        if lecture.isAnswer, moment.hasOwnCluster { return endLecture() }
         guard classroom.plan.isChosen(lecture.name) else { return }
         continueLecture(after: lecture)
     }
@@ -95,18 +121,26 @@ extension Model {
             return
         }
         if run.past != nil { return run.returnToPresent() }
-        if lecture.needsRestoring { return repeatStep() }
+        if lecture.ending?.isTrouble == true { return repeatStep() }
         if lecture.ending != nil {
             if lecture.isSilent { return endLecture() }
             if lecture.isAnswer { return listQuestions() }
             return continueLecture(after: lecture)
+        }
+        if classroom.whatIf != nil {
+            (classroom.whatIf, classroom.passage) = (nil, (lecture.name, lecture.firstStep, 1))
         }
         if lecture.isWorking, present.rate > 0 { effects.append(.hurry) }
         if let choice = moment.chosenCommand {
             effects.append(.choose(choice))
             if let tie = moment.tie { say(tie) }
         }
-        effects.append(.turnPage)
+        // The answer to a question needs no cluster.
+        guard lecture.isOffCourse, lecture.isAbandoned || !moment.isAsking else { return effects.append(.turnPage) }
+        var turns = lecture.slides.isEmpty ? 0 : 1
+        if case .question(_, isAnswered: true)? = lecture.slide { turns = 2 }
+        classroom.passage = (lecture.name, lecture.step, turns)
+        effects.append(.lesson(lecture.name, step: lecture.step))
     }
 
     /// Shows the previous slide, and the cluster as it was then. From the first slide, goes to the end of the previous
@@ -148,7 +182,7 @@ extension Model {
 
     /// Adapts the user's commands to the lesson on the screen. After the lesson's end, the first command that changes
     /// the cluster also undoes the lesson's faults, because the cluster may not work with them. During the lesson, such
-    /// a command starts the clock again, and the step has to be repeated. A command that needs a leader changes nothing
+    /// a command starts the clock again, and the next step needs a fresh cluster. A command that needs a leader changes nothing
     /// while there is none.
     mutating func adaptEffectsToLesson() {
         let (requested, hasLeader) = (effects, present.leader != nil)
@@ -157,21 +191,26 @@ extension Model {
         let isChange = commands.contains {
             ![.clock, .steps].contains($0.capability) && (hasLeader || !$0.needsLeader)
         }
-        if commands.contains(.thaw), run.lecture?.isPresenting == true { run.lecture?.wasThawed = true }
+        if !commands.isEmpty { run.lecture?.isTouched = true }
+        // Other programs take long to start, so their lesson continues until a line fails.
+        let passesTime = commands.contains { $0 == .thaw || $0.capability == .steps }
+        if passesTime, !present.isForeign, run.lecture?.isPresenting == true { run.lecture?.wasThawed = true }
         guard isChange else { return }
         guard let lecture = run.lecture else {
-            run.ended?.isClusterUsed = true
+            run.isUsed = true
             return
         }
         let isOver = lecture.ending?.isTrouble == false
         if lecture.isSilent, !isOver { return }
         effects = []
-        if isOver {
-            endLecture()
-            run.ended?.isClusterUsed = true
-            effects += requested.filter { $0.command?.isDoneByRestoring != true }
+        if isOver, !run.isUsed {
+            // While the user's own cluster waits, the lesson's last words stay and name the way back.
+            if moment.hasOwnCluster { undoLessonFaults() } else { endLecture() }
+            run.isUsed = true
+            effects += requested.filter { lecture.isSilent || $0.command?.isDoneByRestoring != true }
             return
         }
+        if isOver { return effects = requested }
         if lecture.isRestoring { return reject("wait a moment: the lesson prepares step \(lecture.firstStep)") }
         run.lecture?.isDisturbed = true
         if present.rate == 0 { effects.append(.perform(.thaw)) }
@@ -183,18 +222,30 @@ extension Model {
         effects += requested
     }
 
-    /// Ends the lesson, and undoes its faults. The final state of a saved script stays.
+    /// Ends the lesson. The user's own cluster returns, or else the lesson's faults are undone.
     mutating func endLecture() {
+        if let lecture = run.lecture, moment.hasOwnCluster {
+            if !lecture.isAnswer || classroom.plan.origin != nil {
+                classroom.shelves[.own]?.run.ended = EndedLesson(lecture)
+            }
+            return effects.append(.bringBack(.own))
+        }
         // A saved script is played to reach its final state, so don't undo anything.
         let isKept = run.lecture.map { $0.isSilent && $0.ending != nil } ?? true
         closeLecture(at: run.chronicle.timeline.endIndex)
         run.returnToPresent()
         if isKept { return effects.append(.endLesson) }
         let isDetour = classroom.plan.origin != nil
-        let onward = moment.continuation.map { isDetour ? "n goes back to \($0.title)" : "n: \($0.title)" }
+        let onward = (setup.display.hasButtons ? nil : moment.continuation).map {
+            isDetour ? "n goes back to \($0.title)" : "n: \($0.title)"
+        }
         let parts = isDetour ? [onward, Lecture.farewell(present)] : [Lecture.farewell(present), onward]
         say(parts.compactMap { $0 }.joined(separator: "; "))
         run.chronicle.log.add(Lecture.farewell(present), at: run.presentNow, weight: .normal)
+        undoLessonFaults()
+    }
+
+    private mutating func undoLessonFaults() {
         // The lesson may have frozen the clock, or slowed it down.
         effects += [.endLesson, .restore, .perform(.speed(setup.speed))]
         if present.rate == 0 { effects.append(.perform(.thaw)) }

@@ -43,7 +43,10 @@ package struct Model: Sendable {
         case .action(let id): actAfterWaitingKeys { $0.trigger(id) }
         case .pointed(let input): actAfterWaitingKeys { $0.handle(input) }
         case .typed(let key, let time): receive(key, at: time)
-        case .silence: endKeys()
+        case .silence: handleSilence()
+        case .setAside(let shelf): classroom.setAside(run, setup, on: shelf)
+        case .resumed(let console, let ended): resume(with: console, after: ended)
+        case .broughtBack(let shelf): bringBack(from: shelf)
         case .newCluster(let limits): adoptNewCluster(limits: limits)
         case .events(let events, let now): apply(events, at: now)
         case .resized(let size): setup.size = size
@@ -61,7 +64,8 @@ package struct Model: Sendable {
         case .presenting(let script, let name, let step): begin(script, named: name, from: step)
         case .progress(let progress): apply(progress)
         case .refused(let reason):
-            if run.lecture?.isRestoring != true { classroom.whatIf = nil }
+            if run.lecture?.isRestoring != true { (classroom.whatIf, classroom.passage) = (nil, nil) }
+            keyboard.trail.noteRefusal()
             reject(reason)
             run.chronicle.log.add(reason, at: run.presentNow, weight: .normal)
         }

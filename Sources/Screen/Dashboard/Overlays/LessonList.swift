@@ -55,7 +55,9 @@ final class LessonList: Overlay {
 
     func draw(_ moment: Moment, on canvas: inout Canvas) {
         let parts = moment.plan.parts
-        box(at: moment).draw(title: "Lessons", on: &canvas) { moment.plan.isFinished(parts[$0]) }
+        box(at: moment).draw(title: "Lessons", note: moment.fateOfCluster ?? "", on: &canvas) {
+            moment.plan.isFinished(parts[$0])
+        }
     }
 
     func line(row: Int, column: Int, at moment: Moment) -> Int? { box(at: moment).item(row: row) }

@@ -3,6 +3,7 @@ struct OverlayStack: Sendable {
     private var all: [any Overlay] = []
 
     var top: (any Overlay)? { all.last }
+    var count: Int { all.count }
 
     /// The overlay that is drawn over the cluster.
     var visible: (any Overlay)? { all.last { $0.traits.covers != .nothing } }

@@ -49,7 +49,7 @@ final class QuestionList: Overlay {
     func draw(_ moment: Moment, on canvas: inout Canvas) {
         let box = box(at: moment)
         let note = box.visible.count < questions.count ? "\(box.visible.count) of \(questions.count)" : ""
-        box.draw(title: "Questions: type a word", note: note, on: &canvas)
+        box.draw(title: "Questions: type a word", note: moment.fateOfCluster ?? note, on: &canvas)
         if questions.isEmpty { canvas.write("No question has these words.", row: 2, column: 2, style: .faint) }
     }
 

@@ -7,7 +7,7 @@ final class SizeChoice: Overlay {
     init(offering count: Int?) { offered = count }
 
     func question(at moment: Moment) -> String? {
-        let loss = moment.lecture != nil ? "ends the lesson" : moment.hasData ? "deletes all data" : nil
+        let loss = moment.lecture != nil ? "ends the lesson" : moment.run.hasData ? "deletes all data" : nil
         guard let offered else { return "How many nodes? A new cluster \(loss ?? "starts")." }
         return "Start \(offered.of("new node", "new nodes"))?" + (loss.map { " That \($0)." } ?? "")
     }
@@ -30,6 +30,6 @@ final class SizeChoice: Overlay {
     private func choose(_ count: Int?, in model: inout Model) {
         model.overlays.pop()
         guard let count, count > 0 else { return model.say("the cluster stays as it is") }
-        model.effects.append(.newCluster(count))
+        model.startCluster(of: count)
     }
 }

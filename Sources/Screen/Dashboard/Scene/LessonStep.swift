@@ -66,6 +66,10 @@ package struct LessonStep: Hashable, Sendable {
         guard case .question(let question, isAnswered: true)? = lecture.slide, question.isPrediction,
             let guess = lecture.guess
         else { return "" }
-        return guess == question.answer ? "That is right." : "Not quite. The next step shows why."
+        if guess == question.answer { return "That is right." }
+        guard case .sentence? = lecture.allSlides.dropFirst(lecture.step).first else {
+            return "Not quite. The right answer is marked."
+        }
+        return "Not quite. The next step shows why."
     }
 }

@@ -30,6 +30,9 @@ extension Screen {
     /// True while something is open that Esc closes.
     package var isAnythingOpen: Bool { overlays.top != nil }
 
+    /// The number of overlays that lie over each other.
+    package var openCount: Int { overlays.count }
+
     /// The advice below the scene while there is no notice.
     package var advice: String {
         if let prompt = overlays.top?.traits.prompt { return prompt.hint(at: moment).map { $0.text }.joined() }
@@ -39,7 +42,8 @@ extension Screen {
             return "This is the past." + (moment.setup.canBranch ? " What you do here replaces all later events." : "")
         }
         return moment.display.isWriting
-            ? "What you do becomes a line of your script." : "Choose a node or a link to see what you can do to it."
+            ? "What you do becomes a line of your script."
+            : "Choose a node, a link or a message to see what you can do to it."
     }
 
     /// The index of the chosen lesson; `nil` while their list is closed.

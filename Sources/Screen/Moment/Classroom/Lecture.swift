@@ -31,10 +31,17 @@ package struct Lecture: Sendable {
     package private(set) var work: String?
     package private(set) var ending: Notice?
     private(set) var allowsSlowMotion = false
-    /// Whether the presenter has let the clock run since the latest step.
+    /// True if the presenter has given any command, even one for the clock.
+    package var isTouched: Bool = false
+    /// True if time has passed that the script doesn't know of.
     package var wasThawed: Bool = false
-    /// Whether a command has changed the cluster since the latest step. The script can't continue from such a state.
+    /// True if a command has changed the cluster. The script can't continue from such a state.
     package var isDisturbed: Bool = false
+    /// True if the script has failed after such a command. That is to be expected, so it isn't shown.
+    package private(set) var isAbandoned: Bool = false
+
+    /// The name of a script that repeats the user's own play. It closes at its end.
+    package static let resumedName: String = "Your cluster"
 
     package init(name: String, script: Script, from firstStep: Int = 1) {
         self.name = name
@@ -100,8 +107,8 @@ package struct Lecture: Sendable {
     /// presenter.
     package var isWorking: Bool { isAtLatest && work != nil && ending == nil }
 
-    /// Whether the step must be repeated on a fresh cluster before the lesson can continue.
-    package var needsRestoring: Bool { isDisturbed || ending?.isTrouble == true }
+    /// True if the lesson can continue only on a fresh cluster.
+    package var isOffCourse: Bool { ending == nil && (isDisturbed || wasThawed) }
 
     /// Returns the notice after a lesson has ended and the cluster is restored. Its stopped nodes stay down.
     package static func farewell(_ state: ClusterState) -> String {
@@ -133,7 +140,8 @@ package struct Lecture: Sendable {
     ///
     /// - Parameter follows: Whether the screen goes to the new slide.
     package mutating func apply(_ progress: LectureProgress, follows: Bool, index: Int) -> Bool {
-        (work, ending) = (progress.work, progress.ending)
+        isAbandoned = isDisturbed && progress.ending?.isTrouble == true
+        (work, ending) = isAbandoned ? (nil, nil) : (progress.work, progress.ending)
         allowsSlowMotion = progress.allowsSlowMotion
         let count = slides.count
         for (number, slide) in progress.slides.enumerated() {
@@ -141,7 +149,7 @@ package struct Lecture: Sendable {
         }
         guard slides.count > count else { return false }
         if follows { shown = slides.count - 1 }
-        (guess, isDisturbed, wasThawed, isVoteWanted) = (nil, false, false, false)
+        (guess, isVoteWanted) = (nil, false)
         return true
     }
 
@@ -163,19 +171,17 @@ package struct Lecture: Sendable {
     }
 }
 
-/// A lesson that has ended, and the cluster that it has left to the user.
-package struct EndedLesson: Sendable {
+/// The place at which a lesson has ended.
+package struct EndedLesson: Codable, Sendable {
     let name: String
     /// The step that it showed.
     let step: Int
     /// Whether it was presented to its end.
     let isFinished: Bool
-    /// Whether the user has changed the cluster since.
-    package var isClusterUsed: Bool = false
 
     package init(_ lecture: Lecture) {
         name = lecture.name
-        step = lecture.step
+        step = lecture.namedStep
         isFinished = lecture.ending?.isTrouble == false
     }
 }

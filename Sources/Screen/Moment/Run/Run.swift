@@ -30,6 +30,9 @@ package struct Run: Sendable {
     /// The number that a key has written last.
     package var lastWritten: Int64 = 0
 
+    /// True if the user or a client has changed the cluster outside a lesson.
+    package var isUsed: Bool = false
+
     /// The lesson on the screen; `nil` if there is none.
     package var lecture: Lecture?
     /// The lesson that ended last. Page Down leads on from there.
@@ -54,6 +57,9 @@ package struct Run: Sendable {
     package var now: Instant { past?.clusterState.now ?? presentNow }
     /// The timeline index of the last event at the moment on the screen.
     package var shownIndex: Int { past?.index ?? chronicle.timeline.endIndex - 1 }
+
+    /// Whether a client has written to this cluster, or its disks had data at the start.
+    package var hasData: Bool { present.hasData || chronicle.calls.operations.contains { !$0.call.request.isRead } }
 
     /// The index of the last entry in any log.
     package var longestLog: UInt64 { clusterState.nodes.map { $0.log.last.rawValue }.max() ?? 0 }

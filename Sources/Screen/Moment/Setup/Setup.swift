@@ -13,6 +13,10 @@ package struct Setup: Sendable {
     package var limits: [Capability: String] = [:]
     /// Why the cluster must keep its nodes, although it could be replaced; `nil` if it needn't.
     package var sizeLimit: String?
+    /// True while the events go to a trace. It can't return to an earlier cluster, so none is set aside.
+    package var isTraced: Bool = false
+    /// The student's script, and the writes that its task names; `nil` without a task.
+    package var task: (script: String, writes: [(key: Bytes, value: Bytes)])?
     /// Encodes a message of this program's own nodes, to show its bytes; `nil` to show none.
     package var frameBytes: FrameBytes?
     /// The clock rate that the user chose, in seconds of cluster time per second of real time. It stays the same while
@@ -36,6 +40,11 @@ package struct Setup: Sendable {
 
     /// Whether the cluster can return to an earlier moment and continue differently from there.
     package var canBranch: Bool { limits[.goingBack] == nil && !display.isWriting }
+
+    /// True if the cluster can wait, frozen, while another one is on the screen.
+    package var canSetAside: Bool {
+        limits[.clock] == nil && limits[.reset] == nil && !isReplay && !isTraced && !hasPhones && !display.isWriting
+    }
 
     /// Why the cluster can't be replaced by one of another size; `nil` if it can.
     package var resizeRefusal: String? {

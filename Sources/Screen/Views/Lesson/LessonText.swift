@@ -88,7 +88,7 @@ package struct LessonText: View {
         }
         let work =
             lecture.isAtLatest && lecture.isDisturbed
-            ? lines("You changed the cluster. n: take this step again, on a fresh one.", .plain)
+            ? lines("You changed the cluster. n continues the lesson on a fresh one.", .plain)
             : lecture.isWorking
                 ? missingPhones.map { lines($0, .plain) } ?? lines(workLine(of: lecture), .faint) : []
         return (lecture.slide.map { self.lines(of: $0, columns: columns) } ?? []) + work
@@ -115,7 +115,8 @@ package struct LessonText: View {
         if lecture.isSilent { return "n closes the lesson. The cluster keeps running." }
         if lecture.isAnswer { return "n: more questions. Any command: use this cluster freely." }
         let next = moment.plan.part(after: lecture.name).map { "n: next lesson, \"\($0.title)\"." }
-        return (next ?? "n: what happened in this room.") + " Any command: use this cluster freely."
+        let wayOut = moment.hasOwnCluster ? " q q: back to your cluster." : " Any command: use this cluster freely."
+        return (next ?? "n: what happened in this room.") + wayOut
     }
 
     /// The phones that the lesson waits for, as a sentence; `nil` if it waits for something else.

@@ -1,8 +1,21 @@
 import Explanations
 
 /// The page of all messages in flight, and the page of one message.
-struct MessagePages: View {
-    let moment: Moment
+package struct MessagePages: View {
+    package let moment: Moment
+
+    package init(moment: Moment) { self.moment = moment }
+
+    /// Returns a message's name and its first fields, for a browser's menu; `nil` if it is no longer kept.
+    package func excerpt(of number: UInt64) -> (title: String, lines: [String])? {
+        guard let index = timeline.lastIndex(where: { $0.isSending(of: number) }),
+            case .sent(let sent) = timeline[index].kind
+        else { return nil }
+        let message = sent.message
+        let place = clusterState.inFlight[number].map { arrival(of: $0) } ?? "no longer in flight"
+        let lines = [.fact("term", "\(message.term)")] + fields(of: message).prefix(10) + [.fact("now", place)]
+        return ("\(message.from) → \(message.to): \(message.procedure)", lines.map { $0.text })
+    }
 
     var list: [Page.Line] {
         clusterState.inFlight.all.map { flight in

@@ -48,8 +48,11 @@ class MotionView {
   #element = htmlOf('div', 'messages')
   /** The element and the animation of each message, by its number and its look. */
   #shown = new Map()
+  #onPress
 
-  constructor(parent) {
+  /** `onPress` gets the number of a message, and the pointer's event. */
+  constructor(parent, onPress) {
+    this.#onPress = onPress
     this.#element.setAttribute('aria-hidden', true)
     parent.append(this.#element)
   }
@@ -84,6 +87,10 @@ class MotionView {
       const key = [number, !words, progress, isLost, count, place, detail].join()
       const shown = before.get(key) ?? this.#add(message, { isLost, place, detail }, ring, em)
       before.delete(key)
+      // A heartbeat that rushes by must not catch a click on its link.
+      shown.element.classList.toggle('clickable', !!this.#onPress && (!!words || !time || time > 600))
+      // A moving message is gone before the button is released.
+      shown.element.onpointerdown = event => event.button || this.#onPress(number, event)
       this.#shown.set(key, shown)
       steer(shown.animation, isStill && time && progress === 'travelling' ? 500 : share, isStill ? 0 : time)
     }

@@ -4,7 +4,7 @@ class NetworkView {
   #lines = svgOf('svg', { 'aria-hidden': true })
   #labels = htmlOf('div')
   #nodes = new Map()
-  #motion = new MotionView(this.element)
+  #motion
   #actions
   #ring
   /** The size, seats and sides for which the ring was laid out, and the links and labels that are drawn on it. */
@@ -14,6 +14,7 @@ class NetworkView {
 
   constructor(actions) {
     this.#actions = actions
+    this.#motion = new MotionView(this.element, actions?.message)
     this.element.append(this.#lines, this.#labels)
   }
 

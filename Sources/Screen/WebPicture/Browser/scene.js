@@ -2,7 +2,7 @@
  * Paints the parts of a scene, as `Scene+JSON.swift` encodes them, so that they fill an element. Swift has decided what
  * is shown. This code decides only where, and how large.
  *
- * `actions` gets the clicks: `node`, `link`, `wall`, `select`, `choice` and `event`; and `lostFocus` when a button
+ * `actions` gets the clicks: `node`, `link`, `wall`, `message`, `select`, `choice` and `event`; and `lostFocus` when a button
  * with the focus has gone. Without it, the scene is only watched.
  */
 class SceneView {

@@ -1,0 +1,130 @@
+import Explanations
+
+/// The last letters that were typed, with what is needed to revert them if they turn out to begin a command.
+struct LetterTrail: Sendable {
+    /// The dashboard's state before a letter.
+    struct Snapshot: Sendable {
+        let clusterNumber: Int
+        let faults: Faults
+        let leader: NodeID?
+        let overlays: OverlayStack
+        let setup: Setup
+        let plan: LecturePlan
+        let viewport: Viewport
+        let past: Past?
+        let lecture: Lecture?
+    }
+
+    private struct Letter: Sendable {
+        let letter: Character
+        /// `nil` if the letter was typed into a line.
+        let before: Snapshot?
+        var effects: [Effect] = []
+    }
+
+    private var letters: [Letter] = []
+
+    var isEmpty: Bool { letters.isEmpty }
+
+    mutating func add(_ letter: Character, in model: Model) {
+        let run = model.run
+        let before = Snapshot(
+            clusterNumber: model.classroom.clusterNumber, faults: Faults(run.present), leader: run.present.leader?.id,
+            overlays: model.overlays, setup: model.setup, plan: model.classroom.plan, viewport: run.viewport,
+            past: run.past, lecture: run.lecture)
+        letters = letters.suffix(1) + [Letter(letter: letter, before: model.isAtPrompt ? nil : before)]
+    }
+
+    mutating func note(_ effects: [Effect]) { if !isEmpty { letters[letters.count - 1].effects += effects } }
+
+    /// Forgets the last effect, because it has failed.
+    mutating func noteRefusal() { if !isEmpty { _ = letters[letters.count - 1].effects.popLast() } }
+
+    /// Returns the last two letters and this one if they begin a command, and the first has acted as a key.
+    func command(endingWith letter: Character) -> String? {
+        guard letters.count == 2, letters[0].before != nil else { return nil }
+        // `F` and `re` search the questions for reads, and don't mean `freeze`.
+        if letters[1].before == nil, letters[0].letter == "F", letters[1].letter.isLowercase { return nil }
+        let word = String(letters.map { $0.letter } + [letter])
+        return Vocabulary.beginsCommand(word.lowercased()) ? word : nil
+    }
+
+    /// Reverts what the last letters have done as keys.
+    func revert(last count: Int, in model: inout Model) {
+        guard let before = letters.suffix(count).first?.before else { return }
+        let done = letters.suffix(count).flatMap { $0.effects }
+        model.overlays = before.overlays
+        model.setup.display = before.setup.display
+        model.classroom.plan = before.plan
+        (model.classroom.whatIf, model.classroom.passage) = (nil, nil)
+        if done.contains(.screen(.audience(.open))) { model.effects.append(.screen(.audience(.close))) }
+        let isReplaced = model.classroom.clusterNumber != before.clusterNumber
+        let shelved = model.classroom.shelves.first { $0.value.number == before.clusterNumber }
+        guard var run = isReplaced ? shelved?.value.run : model.run, !before.isLeft(by: run.lecture, after: done) else {
+            if let lecture = before.lecture { model.effects.append(.lesson(lecture.name, step: lecture.namedStep)) }
+            return
+        }
+        before.restoreView(of: &run)
+        if let shelf = shelved?.key {
+            model.classroom.shelves[shelf]?.run = run
+            model.effects.append(.bringBack(shelf))
+        } else {
+            model.run = run
+        }
+        revertCommands(among: done, to: before, in: &model)
+    }
+
+    private func revertCommands(among done: [Effect], to before: Snapshot, in model: inout Model) {
+        let hasBranched = done.contains { if case .branch = $0 { true } else { false } }
+        guard hasBranched || done.contains(where: { $0.command != nil }) else { return }
+        if let script = before.setup.task?.script { return model.effects.append(.session(.rewrite(script))) }
+        var faults = before.faults
+        if hasBranched, let past = before.past {
+            faults = Faults(past.clusterState)
+            model.run.past = nil
+        }
+        model.effects.append(.revert(faults))
+        var lasting = done.compactMap { before.lastingEffect(of: $0) }
+        if lasting.isEmpty, model.present.leader?.id != before.leader { lasting = ["the change of leader"] }
+        let rest = lasting.isEmpty ? "" : ", except " + lasting.joined(separator: " and ")
+        let sentence = "the first letters acted as keys: undone" + rest
+        model.reject(sentence)
+        model.run.chronicle.log.add(sentence, at: model.run.presentNow, weight: .normal)
+    }
+}
+
+extension LetterTrail.Snapshot {
+    /// Returns true if the letters have made the lesson's script run on.
+    fileprivate func isLeft(by present: Lecture?, after done: [Effect]) -> Bool {
+        guard let lecture, let present, lecture.work == nil, done.contains(.turnPage) else { return false }
+        return present.slide == lecture.slide || present.slides.count > lecture.slides.count
+    }
+
+    fileprivate func restoreView(of run: inout Run) {
+        run.viewport = viewport
+        run.past = past
+        guard let lecture else { return }
+        if run.lecture == nil || lecture.ending != nil {
+            run.isUsed = run.isUsed && run.lecture != nil
+            run.lecture = lecture
+        } else if let present = run.lecture, present.slides.count == lecture.slides.count {
+            _ = run.lecture?.turn(by: lecture.shown - present.shown)
+        } else {
+            run.returnToPresent()
+        }
+    }
+
+    /// Returns the part of an effect that no command reverts.
+    fileprivate func lastingEffect(of effect: Effect) -> String? {
+        switch effect {
+        case .perform(.nodes(.timeout, _)): return "the election"
+        case .perform(.nodes(let action, let nodes)) where [.kill, .power, .wipe].contains(action):
+            guard case .node(let node)? = nodes.first, node != leader else { return "a restart and an election" }
+            return "the restart of \(node)"
+        case .perform(.undo), .perform(.links(.heal, _)), .perform(.nodes(.revive, _)), .perform(.messages):
+            return "the messages meanwhile"
+        case .branch: return "the loss of later events"
+        default: return nil
+        }
+    }
+}

@@ -1,0 +1,80 @@
+import ClusterControl
+import Essentials
+import Moment
+import Platform
+import RealNode
+import Shell
+
+/// The last dashboard that did something, for `--resume`.
+///
+/// It is one file, which is replaced atomically and read at once, so dashboards that run together need no lock.
+package struct LastRun: Codable {
+    /// The user's own cluster.
+    package struct Cluster: Codable {
+        package let nodes: Int
+        package var contents: Contents
+        var faults: Faults
+        let console: [ConsoleLog.Entry]
+        /// The lesson that `n` returns to.
+        var ended: EndedLesson?
+    }
+
+    package enum Contents: Codable {
+        case disks(DataDirectory.Copy)
+        /// The absolute path of the user's data directory.
+        case directory(String)
+        /// The commands of a simulated cluster, which has no files.
+        case script(String)
+    }
+
+    struct Step: Codable {
+        let lesson: String
+        let number: Int
+    }
+
+    var format: Int = LastRun.currentFormat
+    /// The program's arguments, and the directory to which their paths are relative.
+    package let arguments: [String]
+    package let workingDirectory: String
+    var cluster: Cluster?
+    var step: Step?
+    let speed: Double
+    let hasAutomaticPace: Bool
+    let theme: String?
+
+    /// The largest size of all disks together.
+    static let bytesMax: Int = 64 << 20
+    private static let currentFormat = 1
+
+    private static func path() throws -> String {
+        guard let directory = StateDirectory.path else { throw Failure("HOME is not set") }
+        return directory + "/last-run"
+    }
+
+    package static func read() throws -> LastRun {
+        let path = try path()
+        guard access(path, F_OK) == 0 else { throw Failure("there is no run to resume: start without --resume") }
+        let bytes = try Files.bytes(path, max: 3 * bytesMax)
+        guard let run = try? JSONDecoder().decode(LastRun.self, from: Data(bytes)), run.format == currentFormat,
+            Command.speeds.contains(run.speed), (1...9).contains(run.cluster?.nodes ?? 1), run.step?.number ?? 1 > 0
+        else { throw Failure("\(path) is damaged, or from a later version: start without --resume") }
+        if case .directory(let directory)? = run.cluster?.contents, access(directory, F_OK) != 0 {
+            throw Failure("the last run's disks were in \(directory), which is gone: start without --resume")
+        }
+        return run
+    }
+
+    func write() throws {
+        StateDirectory.create()
+        let mask = umask(0o077)
+        defer { umask(mask) }
+        try Files.write(bytes: Array(JSONEncoder().encode(self)), to: LastRun.path())
+    }
+
+    /// The command that resumes the run. It works in any directory. Read it before the working directory changes.
+    package static var command: String {
+        let name = CommandLine.arguments[0]
+        let isRelative = name.contains("/") && !name.hasPrefix("/")
+        return (isRelative ? FileManager.default.currentDirectoryPath + "/" + name : name).shellWord + " --resume"
+    }
+}

@@ -1,0 +1,120 @@
+import ClusterControl
+import ClusterTime
+import Conductor
+import Lessons
+import Platform
+import RaftAudit
+import RaftCore
+import RaftEvents
+import RaftSimulator
+import Script
+
+@testable import Dashboard
+
+/// A whole session at 80x24 on simulated nodes. Real time is simulated, too.
+final class Lectern: Conductor {
+    var stage: Stage
+    var model: Model
+    /// The reasons of all lessons' failures that the screen has shown.
+    private(set) var failures: [String] = []
+    private(set) var hasQuit: Bool = false
+    var scripts: [String: Script] = [:]
+    private let seed: UInt64
+    /// The real time in nanoseconds.
+    private var time: Int64 = 10_000_000_000
+
+    private static let frame: Int64 = 50_000_000
+
+    /// Starts five nodes, and waits until they have committed their first entry.
+    init(seed: UInt64 = 1) {
+        _ = setlocale(LC_CTYPE, "C.UTF-8")
+        self.seed = seed
+        stage = Stage(SteppedCluster(.init(seed: seed, latency: Stage.latency)))
+        model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
+        model.setup.limits = stage.cluster.limits
+        stage.cluster.start()
+        wait { self.present.leader?.commit ?? .zero > .zero }
+    }
+
+    var screen: String { model.view().text }
+    var lecture: Lecture? { model.run.lecture }
+    var line: String? { model.screen.typedLine?.text }
+    var leader: Int { Int(present.leader?.id.rawValue ?? 0) }
+
+    /// Types letters, and lets seconds pass after each.
+    func type(_ text: String, every seconds: Double = 0) {
+        for letter in text { press(letter == "\n" ? .enter : .character(letter), andWait: seconds) }
+    }
+
+    func press(_ key: Key, andWait seconds: Double = 0) {
+        update(.typed(key, at: time))
+        look()
+        wait(seconds)
+    }
+
+    /// Enters lines at the prompt, and waits for their answers.
+    func command(_ lines: String...) {
+        for line in lines {
+            type(":\(line)\n")
+            wait(0.5)
+        }
+    }
+
+    func wait(_ seconds: Double) { wait(atMost: seconds) { false } }
+
+    @discardableResult
+    func wait(atMost seconds: Double = 600, until isDone: () -> Bool) -> Bool {
+        let end = time + Int64(seconds * 1e9)
+        while !isDone(), time < end {
+            let (cluster, rate) = (stage.cluster, present.rate)
+            let before = cluster.now
+            let step = max(1_000, min(Lectern.frame, end - time, stage.delay(at: rate) ?? .max))
+            cluster.waitForEvents(until: before + Interval(nanoseconds: Int64(Double(step) * rate) + 1))
+            time += rate > 0 ? Int64(Double((cluster.now - before).nanoseconds) / rate) + 1 : 1_000_000 + step
+            if let deadline = model.keyDeadline, time >= deadline { update(.silence) }
+            look()
+        }
+        return isDone()
+    }
+
+    /// Waits until the lesson needs its presenter, or is over.
+    @discardableResult
+    func awaitStep() -> Bool {
+        wait { lecture.map { $0.ending != nil || $0.isPresenting && present.rate == 0 } ?? true }
+    }
+
+    private func look() {
+        readEvents()
+        advanceLesson()
+        if let ending = lecture?.ending, ending.isTrouble, failures.last != ending.text { failures.append(ending.text) }
+    }
+
+    // MARK: - Conductor
+
+    var auditedState: AuditedState { model.auditedState }
+    var dashboard: Model? { model }
+    var pace: Double? { model.setup.speed }
+    var hasSlowMotion: Bool { true }
+
+    func show(_ message: DashboardMessage) -> [Effect] { model.update(message) }
+    func readEvents() { update(.events(takeEvents(), now: stage.cluster.now)) }
+    func settle() { readEvents() }
+    func adoptCluster(after former: any RunningCluster) {}
+    func addToTask(_ command: Command) -> Bool { false }
+    func carryOut(_ effect: SessionEffect) { hasQuit = hasQuit || effect == .quit }
+
+    func script(ofLesson name: String) throws(CommandError) -> Script {
+        guard let script = try? scripts[name] ?? Lesson(named: name)?.script() else { throw CommandError("no lesson") }
+        return script
+    }
+
+    func openCluster(nodes: Int?, for purpose: ClusterPurpose) -> any RunningCluster {
+        var options = SimulatedCluster.Options(nodes: nodes ?? 5, seed: seed, latency: Stage.latency)
+        if case .lesson = purpose { options.callTimeout = Stage.callTimeout }
+        return SteppedCluster(options)
+    }
+
+    func branchPoint() throws(CommandError) -> (cluster: any BranchingCluster, state: ClusterState) {
+        throw CommandError("it can't go back")
+    }
+}

@@ -1,0 +1,97 @@
+import Conductor
+import RaftAudit
+import Testing
+
+@testable import Dashboard
+@testable import Script
+
+/// Commands that are typed outside the prompt.
+struct SlipTests {
+    /// The first three letters of all commands but `quit`. Later letters are text.
+    private static let beginnings: [String] = Set(
+        (Catalogue.allNames + ["exit"] + Vocabulary.synonyms.flatMap { $0.value }).map { String(($0 + " ").prefix(3)) }
+    ).filter { $0.count == 3 && $0 != "qui" }.sorted()
+
+    /// Returns what a slip must not change. A wiped node would start with another incarnation.
+    private func facts(_ lectern: Lectern) -> [String] {
+        let state = lectern.present
+        let nodes = state.nodes.map {
+            "\($0.isRunning) \($0.isPaused) \($0.isWiped) \($0.incarnation) \($0.disk) \($0.isTimerHeld)"
+        }
+        return nodes + state.links.values.filter { $0.isCut || $0.isHeld || $0.loss > 0 }.map { "\($0)" }.sorted()
+            + (state.settings?.options ?? []) + ["\(state.rate == 0)"]
+    }
+
+    @Test(
+        "any command at one to ten letters a second reaches the prompt, and changes no node, disk or link",
+        arguments: zip(
+            1...8, ["status", "kill 1", "partition", "wipe 2", "pause 1", "cut 1>2", "disk 3 stalled", "freeze"]))
+    func anyCommand(seed: UInt64, fault: String) throws {
+        var random = Generator(seed: seed)
+        let lectern = Lectern(seed: seed)
+        lectern.command("set x 1", fault, "speed 1/30")
+        #expect(Self.beginnings.count > 90)
+        for beginning in Self.beginnings {
+            for word in [beginning, beginning.uppercased()] {
+                lectern.type("\(Int.random(in: 1...5, using: &random))")
+                let (before, display) = (facts(lectern), lectern.model.setup.display)
+                for letter in word { lectern.press(.character(letter), andWait: .random(in: 0.1...1, using: &random)) }
+                lectern.wait(0.3)
+                try #require(lectern.line == word && facts(lectern) == before, "\(word)")
+                lectern.press(.escape)
+                try #require(!lectern.model.screen.isAnythingOpen && lectern.model.setup.display == display, "\(word)")
+            }
+        }
+        #expect(!lectern.hasQuit && lectern.model.run.audit.findings.isEmpty)
+    }
+
+    @Test(
+        "a notice names what can't be undone",
+        arguments: [("tim", "except the election"), ("wri", "except the restart of n"), ("iso", "keys: undone\n")])
+    func lasting(word: String, notice: String) {
+        let lectern = Lectern()
+        lectern.command("speed 1/10")
+        lectern.type("\(lectern.leader % 5 + 1)" + word, every: 0.5)
+        #expect(lectern.screen.contains(notice))
+    }
+
+    @Test("a key just before a command keeps its effect, and so do letters more than two seconds apart")
+    func keys() {
+        let lectern = Lectern()
+        lectern.type("2xput", every: 0.5)
+        #expect(lectern.line == "put" && lectern.present[NodeID(2)]?.isRunning == false)
+        lectern.press(.escape)
+        lectern.type("put", every: 2.1)
+        #expect(lectern.line == nil && lectern.present[NodeID(2)]?.isRunning == true)
+    }
+
+    @Test("x kills at once, and is reverted only if = follows quickly", arguments: ["x=1", "x = 1"], [0.1, 0.5])
+    func assignment(text: String, gap: Double) {
+        let lectern = Lectern()
+        lectern.type(text, every: gap)
+        #expect(lectern.line == (gap < 0.3 ? text : nil) && lectern.present.rate > 0)
+        #expect(lectern.present[NodeID(1)]?.isRunning == (gap < 0.3))
+    }
+
+    @Test("words in the list of questions stay there")
+    func search() {
+        let lectern = Lectern()
+        lectern.type("Fread", every: 0.5)
+        #expect(lectern.line == "read")
+    }
+
+    @Test(
+        "in a lesson, the step and the presenter's own faults stay", arguments: ["put", "inc", "nod", "und"],
+        [false, true])
+    func inLesson(word: String, hasFault: Bool) throws {
+        let lectern = Lectern()
+        try lectern.begin("leader-crash", from: 3)
+        lectern.awaitStep()
+        if hasFault { lectern.command("kill 2") }
+        let before = facts(lectern)
+        lectern.type(word, every: 1)
+        lectern.wait(3)
+        #expect(lectern.line == word && lectern.lecture?.step == 3 && !lectern.model.moment.isPast)
+        #expect(facts(lectern) == before && lectern.stage.shelves.isEmpty)
+    }
+}
