@@ -341,4 +341,46 @@ await on(phone, '#v1', 'the letters get their size back when the keyboard has go
   await tab.until('cell.size / cell.ratio >= 14')
 })
 
+await on(laptop, '#v1', 'the console shows answers, and its cluster survives an answer and a reload', async tab => {
+  await tab.sees(/★ LEADER/)
+  await tab.press(']', ']')
+  await tab.tapButton('Console')
+  await tab.press(...'set mine 7', 'Enter', ...'get mine', 'Enter')
+  await tab.sees(/> set mine 7\s+ok: entry \d+, term \d+, by n\d\s+> get mine/)
+  await tab.press('Escape', ...':faq 4', 'Enter')
+  await tab.tapButton('Your cluster')
+  await tab.sees(/mine=7[^]*your cluster is back/)
+  await tab.until("sessionStorage.getItem(ownPlay.key)?.includes('set mine 7') && location.hash === '#v1'")
+  await tab.evaluate('self.isOld = true, location.reload()')
+  await tab.until('!self.isOld && document.body?.innerText.includes("mine=7")')
+})
+
+for (const device of [laptop, phone]) {
+  await on(device, '#v1', `a ${device.isTouch ? 'tap' : 'click'} on a message shows its fields, and a second one drops it`, async tab => {
+    await tab.until("document.querySelectorAll('.box.committed').length >= 5")
+    await tab.press(' ', '=')
+    await tab.tap(await tab.placeOf("[...document.querySelectorAll('.message span')].findLast(label => label.textContent.includes('x←1'))"))
+    await tab.sees(/AppendEntries[^]*prevLogIndex/)
+    await tab.tapButton('Drop it')
+    await tab.until("$('events').textContent.includes('» drop #')")
+  })
+}
+
+await on(phone, '#v1&lesson=split-brain&step=4', 'free play has a way back to the step', async tab => {
+  await tab.tapButton('Play freely')
+  await tab.tapButton('Back to step 4')
+  await tab.sees(/4 of \d+[^]*Play freely/)
+})
+
+await on(laptop, '#v1&lesson=election&step=12', 'a click that closes a menu answers no question, and no question is called an explanation', async tab => {
+  const choice = await tab.placeOf("document.querySelector('button.choice')")
+  await tab.tap(await tab.placeOf("document.querySelector('.disc')"))
+  await tab.until("!$('actions').hidden")
+  await tab.tap(choice)
+  await tab.press('T')
+  await tab.sees(/colours: light/)
+  await tab.tap(await tab.placeOf("document.querySelector('button.choice')"))
+  await tab.sees(/Not quite. The right answer is marked/)
+})
+
 await browser.close()

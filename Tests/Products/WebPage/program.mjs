@@ -86,10 +86,34 @@ await test("every way into free play has the paper's Raft", async () => {
   }
 })
 
+await test('a task offers its own write, also after a node has refused it', async () => {
+  const dashboard = await openDashboard('v1&task=two-down')
+  dashboard.press('@', 't')
+  assert(dashboard.program.ask('actions').some(button => button.effect === 'write x←1 here'))
+})
+
+await test('a command that is typed slowly in a task leaves its script as it was', async () => {
+  const dashboard = await openDashboard('v1&task=two-down'), { program } = dashboard
+  dashboard.press('t')
+  const script = program.ask('script')
+  for (const letter of 'put') {
+    program.ask('typed', letter)
+    program.pass(600)
+  }
+  assert.equal(program.ask('script'), script)
+})
+
+await test('the last steps of the first lesson are prepared at full speed', async () => {
+  const { program } = await openDashboard('v1&lesson=basics&step=18')
+  assert(program.ask('isRushing'))
+  program.pass(2000)
+  assert(!program.ask('isRushing'))
+})
+
 // `Int` has 32 bits in the page, so the numbers lie around its limits.
 const numbers = ['0', '-1', '2147483647', '2147483648', '4294967296', '9223372036854775807']
 const commands = scripts.flatMap(file => readFileSync(file, 'utf8').split('\n')).filter(line => /^(?!load|step|wait|sleep)[a-z]/.test(line))
-const keys = [...'12345xXPwztciH []ea!oMsnpArq+/bTyY:u?dDVChL=@|#', 'Enter', 'Esc', 'Tab', 'Up', 'Down', 'Left', 'Right', 'Home', 'End']
+const keys = [...'12345xXPwztciH []ea!oMsnpArq+/bTyY:u?dDVChL=@|#>', 'Enter', 'Esc', 'Tab', 'Up', 'Down', 'Left', 'Right', 'Home', 'End']
 for (let seed = 1; seed <= Number(process.env.SEEDS ?? 4); seed++) {
   await test(`random keys, taps, sizes and commands of seed ${seed} end nothing`, async () => {
     let number = seed

@@ -103,6 +103,7 @@ struct ThemeTests {
         #expect(stage.model.setup.display.theme == .contrast, "in a line it is a letter")
         stage.update(.presenting(Script([]), name: "test", step: 1))
         #expect(stage.model.setup.display.theme == .contrast)
+        stage.press(.escape)
         stage.type("TT")
         #expect(stage.model.setup.display.theme == .dark)
     }

@@ -49,6 +49,6 @@ addEventListener('popstate', () => {
     else if (state.isOpen) trigger('close')
   } else {
     currentLink = link
-    openLink(link)
+    openLink(link, { play: ownPlay.read(link) })
   }
 })

@@ -30,11 +30,11 @@ const ownPlay = {
       try { sessionStorage.setItem(this.key, JSON.stringify({ link, script })) } catch {}
     }, this.pause)
   },
-  /** Returns the script if the page was reloaded at this link. */
+  /** Returns the script that was saved at this link. */
   read(link) {
     try {
       const saved = JSON.parse(sessionStorage.getItem(this.key))
-      return performance.getEntriesByType('navigation')[0].type === 'reload' && saved.link === link && saved.script
+      return saved.link === link && saved.script
     } catch {}
   },
 }

@@ -128,6 +128,7 @@ addEventListener('DOMContentLoaded', () => {
   if (!$('progress')) return showFailure('the program is cut off')
   if (!self.WebAssembly || !self.DecompressionStream) return showFailure('')
   currentLink = linkInAddress()
-  openLink(currentLink, { play: ownPlay.read(currentLink) })
+  const isReturn = ['reload', 'back_forward'].includes(performance.getEntriesByType('navigation')[0]?.type)
+  openLink(currentLink, { play: isReturn && ownPlay.read(currentLink) })
   new ResizeObserver(fit).observe($('screen'))
 })

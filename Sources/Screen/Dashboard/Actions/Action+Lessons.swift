@@ -33,8 +33,10 @@ extension Action {
         .label(.statusLine) { $0.isFrozen && $0.lecture?.isPresenting == true ? "next" : nil }
         .label(.help) { $0.lecture?.isWorking == true ? "Hurry to the end of this step" : "Go to the next step" }
         .button(.lesson) { $0.wayOn == .step ? Button($0.effectOfNext, name: "Page Down", isPrimary: true) : nil },
-        Action("continue-lesson") { $0.turnForward() }
-            .label(.browser) { $0.continuation.map { $0.step > 1 ? "back to step \($0.step)" : "continue learning" } },
+        Action("continue-lesson", shownAs: "n") {
+            if let way = $0.moment.wayBack { $0.effects.append(.lesson(way.name, step: way.step)) }
+        }
+        .label(.browser) { $0.wayBack.map { $0.step > 1 ? "back to step \($0.step)" : "continue learning" } },
         Action("back", keys: "Page Up", "p", does: "Go back one step, and restore the cluster as it was then.") {
             $0.run.lecture == nil && $0.classroom.plan.origin == nil ? $0.scrollEvents(by: 10) : $0.turnBack()
         }

@@ -27,7 +27,9 @@ extension Action {
         }
         .label(.bar) { $0.isLive && ($0.clusterState.hasFaults || $0.display.isWriting) ? "undo" : nil }
         .label(.task, text: "undo"),
-        Action("old-cluster") { $0.order(.undo) }.label(.browser) { $0.canUndoReplacement ? "undo" : nil },
+        Action("old-cluster", shownAs: "u u") { $0.order(.undo) }.label(.browser) {
+            $0.canUndoReplacement ? "undo" : nil
+        },
         Action(
             "reset", keys: "r r", needs: .reset, does: "Reset: start the same cluster again, with empty disks.",
             while: { $0.lecture == nil },

@@ -1,0 +1,79 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// Real nodes in a real terminal: their ports and disks after a lesson, a reset or a quit.
+@Suite(.serialized, .timeLimit(.minutes(10)))
+struct SlipsInTmux {
+    private let tmux: Tmux
+
+    init() throws { tmux = try Tmux() }
+
+    private var lastRun: String { tmux.homePath + "/state/raft-tui/last-run" }
+
+    private func startAndWrite(_ arguments: String) throws {
+        try tmux.shell("\(Program.path) --speed 1 \(arguments)", until: "leader n")
+        try tmux.type(":set mine 7\n", until: "mine=7")
+    }
+
+    @Test("Ctrl-C drops a line, closes the console, and quits only after another key")
+    func interrupt() throws {
+        try startAndWrite("")
+        try tmux.type(">set half", until: "> set half")
+        try tmux.press("C-c", until: "Try: set x 1")
+        try tmux.press("C-c", until: "q quit")
+        try tmux.type("T", until: "colours: light")
+        try tmux.press("C-c", until: "To continue where you were")
+    }
+
+    @Test(
+        "--resume brings back data, faults, options and the console", arguments: ["", "--data-dir ~/d", "--simulated"])
+    func resume(arguments: String) throws {
+        try startAndWrite(arguments)
+        try tmux.type(":kill 5\n:isolate 4\n", until: "all links of n4")
+        try tmux.type("M", until: "turn CheckQuorum on")
+        try tmux.type("q", until: "To continue where you were")
+        #expect(try FileManager.default.attributesOfItem(atPath: lastRun)[.posixPermissions] as? Int == 0o600)
+        try tmux.shell("cd /; \(Program.path) --resume")
+        try tmux.wait { screen in ["mine=7", "n5 ✕ down", "H heal", "turn CheckQuorum on"].allSatisfy(screen.contains) }
+        try tmux.type(">", until: "> set mine 7")
+    }
+
+    @Test(
+        "after a closed terminal, the lesson's step returns, and then the cluster that waited; an idle run keeps them")
+    func hangUp() throws {
+        try startAndWrite("")
+        try tmux.type(":lesson election\n", until: "Page Down")
+        try tmux.press("PageDown", until: "│ 2 of")
+        kill(try tmux.process(), SIGHUP)
+        try tmux.wait(for: "To continue where you were")
+        try tmux.shell("\(Program.path) -n 3; \(Program.path) --resume", until: "leader n")
+        try tmux.type("q", until: "│ 2 of")
+        try tmux.type("qq", until: "mine=7")
+    }
+
+    @Test("without a run, or with a damaged one, --resume says so")
+    func nothingToResume() throws {
+        try tmux.shell("\(Program.path) --resume", until: "there is no run to resume")
+        try tmux.shell(
+            "mkdir -p ~/state/raft-tui; echo '{' > \(lastRun); \(Program.path) --resume 2>&1 | fmt -w 9",
+            until: "damaged")
+    }
+
+    @Test("ports and the data directory return after an answer, and after a reset that is undone")
+    func fixedPlace() throws {
+        let http = FreePort.any()
+        try startAndWrite("-n 1 --port \(FreePort.any()) --http \(http) --data-dir ~/d")
+        try tmux.type(":faq 4\n", until: "Page Down")
+        try tmux.type("qq", until: "mine=7")
+        try tmux.type("rr")
+        try tmux.wait { $0.contains("brings the old one back") && $0.contains("leader n1") && !$0.contains("mine=7") }
+        let folder = tmux.homePath + "/d"
+        #expect(try FileManager.default.contentsOfDirectory(atPath: folder).sorted() == ["n1", "n1.wiped-1"])
+        try tmux.type(":undo\n", until: "mine=7")
+        #expect(try FileManager.default.contentsOfDirectory(atPath: folder) == ["n1"])
+        try tmux.wait("the HTTP server") { _ in
+            try Program.command(["curl", "-s", "127.0.0.1:\(http)/get?key=mine"]).output.contains("7")
+        }
+    }
+}
