@@ -90,7 +90,7 @@ package struct ClientAudit: Sendable {
         case .node(let node, _, .started(let start)):
             guard !started.contains(node) else { return }
             started.insert(node)
-            if !start.log.isEmpty { isStoreKnown = false }
+            if !start.log.isEmpty || start.snapshot != nil { isStoreKnown = false }
         default: return
         }
     }
