@@ -102,6 +102,9 @@ package protocol RunningCluster: Cluster {
     /// reports it, and traces and saved scripts don't have it.
     func slowDown(by divisor: Int)
 
+    /// The cluster itself if it can go back in time. Embedded Swift has no casts.
+    var branching: (any BranchingCluster)? { get }
+
     /// True if the cluster has ports or a directory that the user has chosen, so that its successor needs them.
     var hasFixedPlace: Bool { get }
 
@@ -124,6 +127,7 @@ extension RunningCluster {
     /// By default there is no slow motion, because other programs have clocks of their own.
     package func slowDown(by divisor: Int) {}
 
+    package var branching: (any BranchingCluster)? { nil }
     package var hasFixedPlace: Bool { false }
     package func vacate() throws(CommandError) {}
     package func reoccupy() throws(CommandError) {}
@@ -134,6 +138,9 @@ extension RunningCluster {
 
 /// A cluster that can return to an earlier moment and continue differently from there.
 package protocol BranchingCluster: RunningCluster {
+    /// Returns a copy that continues independently.
+    func copy() -> any RunningCluster
+
     /// Returns to the moment after the event `sequence`, switches ``Cluster/isWatched`` off, and carries out a command.
     ///
     /// - Parameters:

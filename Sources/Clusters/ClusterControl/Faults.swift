@@ -30,6 +30,9 @@ package struct Faults: Codable, Hashable, Sendable {
         isFrozen = state.rate == 0
     }
 
+    package var wipedNodes: [NodeID] { nodes.filter { $0.isWiped }.map { $0.id } }
+    package var downNodes: [NodeID] { nodes.filter { $0.isDown }.map { $0.id } }
+
     /// Returns the commands that lead from `present` to these faults.
     ///
     /// Only `undo` brings a wiped disk back, so a wipe must be the latest fault that isn't on a link.

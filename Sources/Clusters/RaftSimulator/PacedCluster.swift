@@ -42,6 +42,17 @@ package final class PacedCluster: BranchingCluster {
         clock = ClusterClock(rate: options.speed, from: .zero)
     }
 
+    private init(copying other: PacedCluster) {
+        cluster = other.cluster.copy()
+        clock = other.clock
+        checkpoints = other.checkpoints
+        (lastReturned, unreturned) = (other.lastReturned, other.unreturned)
+    }
+
+    package func copy() -> any RunningCluster { PacedCluster(copying: self) }
+
+    package var branching: (any BranchingCluster)? { self }
+
     package var members: [NodeID] { cluster.members }
 
     package var hasStarted: Bool { cluster.hasStarted }

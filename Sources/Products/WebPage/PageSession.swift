@@ -22,8 +22,6 @@ final class PageSession: Conductor {
     var date = ""
     /// The task that is being solved; `nil` without one. The cluster doesn't start while there is one.
     private(set) var workbench: Workbench?
-    /// The clusters on the stage and on its shelves. Embedded Swift can't cast them to their class.
-    private var clusters: [PacedCluster]
     var stage: Stage
     /// The link that the session was opened with, and its script.
     private let origin: (link: PageLink, script: Script?)
@@ -39,7 +37,6 @@ final class PageSession: Conductor {
         let script = try link.script()
         origin = (link, script)
         let cluster = PageSession.cluster(nodes: script?.nodes, seed: link.seed, isLesson: false)
-        clusters = [cluster]
         stage = Stage(cluster)
         model = Model(Setup(size: size, speed: 1))
         model.setup.limits = cluster.limits
@@ -161,25 +158,15 @@ final class PageSession: Conductor {
 
     func openCluster(nodes: Int?, for purpose: ClusterPurpose) -> any RunningCluster {
         let isLesson = if case .lesson = purpose { true } else { false }
-        let cluster = PageSession.cluster(nodes: nodes, seed: origin.link.seed, isLesson: isLesson)
-        clusters.append(cluster)
-        return cluster
+        return PageSession.cluster(nodes: nodes, seed: origin.link.seed, isLesson: isLesson)
     }
 
     func adoptCluster(after former: any RunningCluster) {
-        clusters.removeAll { one in one !== stage.cluster && !stage.shelves.values.contains { $0.cluster === one } }
         guard workbench != nil else { return }
         workbench = nil
         model.setup.task = nil
         model.setup.display.isWriting = false
         model.setup.slowsTo = Performance.defaultPace
-    }
-
-    func branchPoint() throws(CommandError) -> (cluster: any BranchingCluster, state: ClusterState) {
-        guard let cluster = clusters.first(where: { $0 === stage.cluster }) else {
-            throw CommandError("these nodes can't go back")
-        }
-        return (cluster, model.run.clusterState)
     }
 
     func addToTask(_ command: Command) throws(CommandError) -> Bool {

@@ -33,6 +33,11 @@ extension DataDirectory {
         }
     }
 
+    /// Restores the wiped disks of these nodes, unless they have new ones.
+    package func unwipe(_ nodes: [NodeID]) throws(StorageError) {
+        for directory in nodes.map(directory) where !directory.exists { try directory.unwipe() }
+    }
+
     /// Returns the contents of all disks; `nil` if they are larger than the limit.
     package func copy(bytesMax: Int) throws -> Copy? {
         var copy = Copy()

@@ -86,6 +86,27 @@ extension Conductor {
         try thaw(frozen)
     }
 
+    /// Returns to the moment on the screen, and carries out a command there.
+    func branch(after sequence: UInt64, restoring restores: Bool, then command: Command) throws(CommandError) {
+        guard let cluster = stage.cluster.branching, let dashboard else {
+            throw CommandError("these nodes can't go back")
+        }
+        if dashboard.setup.isTraced {
+            throw CommandError("can't branch while --trace records: restart without --trace")
+        }
+        let copy = dashboard.isAfterLetter ? cluster.copy() : nil
+        let call = try cluster.branch(
+            after: sequence, restoring: restores, then: command, given: dashboard.run.clusterState)
+        if let copy {
+            _ = try? copy.perform(.freeze, given: present)
+            stage.put(Stage.Frozen(cluster: copy, presenter: nil, faults: Faults(present)), on: .typing)
+            update(.setAside(.typing))
+        }
+        stage.presenter = nil
+        update(.branched)
+        if let call { update(.called(call, line: command.description)) }
+    }
+
     /// Returns nodes, disks, links and options to an earlier state.
     package func revert(to faults: Faults) {
         settle()

@@ -31,8 +31,6 @@ package protocol Conductor: AnyObject {
     func openCluster(nodes: Int?, for purpose: ClusterPurpose) throws(CommandError) -> any RunningCluster
     /// Connects the session to the cluster that is now on the stage: a new one, or one that has returned.
     func adoptCluster(after former: any RunningCluster)
-    /// Returns the cluster that goes back in time, with its state at the moment on the screen.
-    func branchPoint() throws(CommandError) -> (cluster: any BranchingCluster, state: ClusterState)
     /// Adds a command to a task's script instead of running it. Returns false if there is no task.
     func addToTask(_ command: Command) throws(CommandError) -> Bool
     func carryOut(_ effect: SessionEffect) throws(CommandError)
@@ -60,11 +58,7 @@ extension Conductor {
             case .bringBack(let shelf): try bringBack(from: shelf)
             case .discard(let shelf): stage.put(nil, on: shelf)
             case .branch(let sequence, let restores, let command):
-                let (cluster, state) = try branchPoint()
-                let call = try cluster.branch(after: sequence, restoring: restores, then: command, given: state)
-                stage.presenter = nil
-                update(.branched)
-                if let call { update(.called(call, line: command.description)) }
+                try branch(after: sequence, restoring: restores, then: command)
             case .session(let effect): try carryOut(effect)
             }
         } catch {

@@ -29,7 +29,9 @@ struct LogPainter {
         // The stores get more than their share while the logs are short.
         let spare = width - commitWidth - remarks - LogColumns.fullWidth(of: logs)
         let longest = logs.rows.compactMap { $0.store?.words.first?.width }.max() ?? 0
-        let storeWidth = width < 34 ? 0 : min(max(longest, 5), max(7, width / 5, min(spare, width / 3)))
+        // So do stores that then fit whole, such as two accounts.
+        let share = longest <= width / 4 ? longest : width / 5
+        let storeWidth = width < 34 ? 0 : min(max(longest, 5), max(7, share, min(spare, width / 3)))
         slots = LogColumns(logs, in: area.columns.dropLast(storeWidth + commitWidth + remarks)).slots
         // The commit indices and the stores follow the logs in large steps, so that they stay near and seldom move.
         let used = (slots.last?.columns.upperBound ?? area.column) - area.column

@@ -14,19 +14,24 @@ package struct CallReport: Hashable, Sendable {
         let record = recent.calls[answer.call]
         let node = (answer.node ?? record?.node).flatMap { state[$0] }
         var parts: [String] = []
+        var remark = ""
         if answer.result.isAnswer, let mode = state.lastAnswered?.readMode {
-            parts.append(mode.isLinearizable ? "read without an entry" : "unconfirmed read")
-            if let node { parts.append("term \(node.term)") }
+            parts.append(mode.isLinearizable ? "read" : "unconfirmed read")
+            if let node { parts[0] += " in term \(node.term)" }
+            if mode.isLinearizable, let node, let leader = node.leader, leader != node.id {
+                remark = " after asking the leader \(leader)"
+            }
         } else if answer.result.isAnswer {
             // A write that was sent again may be in the log twice. The first entry has changed the store (paper §8).
             let entry = record?.entries.first { node?.log.term(at: $0.index) == $0.term }
             if let entry { parts.append(entry.words) }
+            if let entry, let node { remark = node.remarkOnRepeat(of: entry) }
         } else if answer.result == .unknown, let entry = record?.entry {
             parts.append("it became " + entry.words)
         }
         if let node, answer.result.isAnswer { parts.append("by \(node.id)") }
         result = answer.result.wholeWords
-        detail = parts.joined(separator: ", ")
+        detail = parts.joined(separator: ", ") + remark
     }
 
     /// Describes why a call has no answer yet.
@@ -51,7 +56,18 @@ package struct CallReport: Hashable, Sendable {
         }
         let voters = (leader.members ?? state.members).electorate.count
         let copies = "entry \(entry.index) has \(state.copies(of: entry.index, knownTo: leader)) of \(voters) copies"
-        return isCutOff ? "\(leader.id) can't reach a majority; \(copies)" : copies
+        return (isCutOff ? "\(leader.id) can't reach a majority; " : "") + copies + leader.remarkOnRepeat(of: entry)
+    }
+}
+
+extension NodeState {
+    /// Returns a remark if one of the next entries has the same write again; otherwise an empty text.
+    fileprivate func remarkOnRepeat(of entry: LogPosition) -> String {
+        guard let first = log.entry(at: entry.index)?.command, !first.client.isEmpty else { return "" }
+        let again = (1...16).map { entry.index.advanced(by: $0) }.first { index in
+            log.entry(at: index)?.command.map { $0.client == first.client && $0.sequence == first.sequence } ?? false
+        }
+        return again.map { "; entry \($0) is the client's retry" } ?? ""
     }
 }
 

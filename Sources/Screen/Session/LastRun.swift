@@ -51,6 +51,12 @@ package struct LastRun: Codable {
         return directory + "/last-run"
     }
 
+    /// True if a run has ended within the last ten minutes, perhaps by accident.
+    static var isRecent: Bool {
+        let date = try? FileManager.default.attributesOfItem(atPath: path())[.modificationDate] as? Date
+        return date.map { $0.timeIntervalSinceNow > -600 } ?? false
+    }
+
     package static func read() throws -> LastRun {
         let path = try path()
         guard access(path, F_OK) == 0 else { throw Failure("there is no run to resume: start without --resume") }

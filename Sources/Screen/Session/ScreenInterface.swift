@@ -66,7 +66,6 @@ final class ScreenInterface: UserInterface {
     }
 
     var auditedState: AuditedState { model.auditedState }
-    var clusterState: ClusterState { model.run.clusterState }
     var transcript: Transcript { model.run.chronicle.transcript }
     var pace: Double? { model.setup.speed }
     var dashboard: Model? { model }
@@ -148,7 +147,7 @@ final class ScreenInterface: UserInterface {
     private func noteInterrupt(among keys: [Key], at time: Int64) {
         guard let last = keys.last else { return }
         let isRepeat = lastInterrupt.map { time - $0 < ScreenInterface.interruptPause } ?? false
-        if keys.first == .control("c"), !model.isAtPrompt, !isRepeat { kill(0, SIGINT) }
+        if keys.first == .control("c"), !model.readsInterrupt, !isRepeat { kill(0, SIGINT) }
         lastInterrupt = last == .control("c") ? time : nil
     }
 
@@ -168,7 +167,7 @@ final class ScreenInterface: UserInterface {
     // MARK: - Drawing
 
     func show() {
-        terminal.readsInterrupt = model.isAtPrompt || lastInterrupt != nil
+        terminal.readsInterrupt = model.readsInterrupt || lastInterrupt != nil
         guard isStale, RealTime.now >= nextDrawing else { return }
         model.animate(at: RealTime.now)
         let screen = model.screen

@@ -6,6 +6,7 @@ import Essentials
 import Lessons
 import LiveCluster
 import Moment
+import RaftCore
 import RaftEvents
 import RealNode
 import Script
@@ -35,12 +36,16 @@ extension Session.Options {
         if slowsTo != nil { (slowsTo, hasAutomaticPace) = (run.speed, run.hasAutomaticPace) }
     }
 
-    /// The session's first cluster. For a resumed lesson it never starts, and leaves the data directory alone.
-    var firstRequest: ClusterRequest {
+    /// Prepares the session's first cluster. For a resumed lesson it never starts, and leaves the data directory alone.
+    func firstRequest() throws -> ClusterRequest {
         guard let run = launch?.resumed else {
             return ClusterRequest(nodes: lecture.first?.script.nodes, isForScript: !lecture.isEmpty)
         }
         guard let cluster = run.cluster else { return ClusterRequest(isForScript: true, beginning: (1, .zero)) }
+        // The resumed cluster wipes these disks again, so that `undo` works.
+        if case .directory(let path) = cluster.contents {
+            try DataDirectory(path: path).unwipe(cluster.faults.wipedNodes)
+        }
         let isForScript = if case .script = cluster.contents { true } else { false }
         return ClusterRequest(nodes: cluster.nodes, isForScript: isForScript, contents: cluster.contents)
     }
@@ -105,22 +110,42 @@ extension Session {
             }
         }
         var own = shelved(.own) ?? (moment.run, stage.cluster, Faults(present))
-        // The disks of a replaced cluster are renamed in a data directory.
-        if !own.run.isUsed, moment.setup.sizeLimit == nil { own = shelved(.replaced) ?? own }
+        // No write has followed the reset, so it may have been a slip, too.
+        if let replaced = shelved(.replaced), replaced.run.hasData || !own.run.isUsed && replaced.run.isUsed {
+            if let directory = (replaced.cluster as? LiveCluster)?.directory, !directory.isTemporary {
+                Console.report("the disks from before the reset are in \(directory.path), as n1.wiped-N and so on")
+                (own.run.isUsed, own.run.console) = (true, ConsoleLog())
+            } else {
+                own = replaced
+            }
+        }
         let (run, state) = (own.run, own.run.present)
         guard run.isUsed, !state.isForeign else { return nil }
         own.faults.isFrozen = false
         let contents =
-            try (own.cluster as? LiveCluster).map(Session.contents)
-            ?? .script(run.chronicle.transcript.text(for: Lecture.resumedName, savedAt: "at its end", after: run.audit))
+            try (own.cluster as? LiveCluster).map { try Session.contents(of: $0, wiped: own.faults.wipedNodes) }
+            ?? .script(Session.script(of: run))
         return LastRun.Cluster(
             nodes: state.began?.nodes ?? state.nodes.count, contents: contents, faults: own.faults,
             console: run.console.entries, ended: run.ended)
     }
 
-    private static func contents(of cluster: LiveCluster) throws -> LastRun.Contents {
+    /// Returns the run's commands. A long pause is shortened to what an election needs, because the user waits for it.
+    private static func script(of run: Run) -> String {
+        let pauseMax = (run.present.settings?.electionTimeout.last ?? .seconds(1)) * 5
+        let text = run.chronicle.transcript.text(for: Lecture.resumedName, savedAt: "at its end", after: run.audit)
+        return text.split(separator: "\n").map { line in
+            guard case .sleep(let pause)? = try? Statement.Kind(parsing: String(line), nodes: nil) else {
+                return "\(line)\n"
+            }
+            return "\(Statement.Kind.sleep(min(pause, pauseMax)))\n"
+        }.joined()
+    }
+
+    private static func contents(of cluster: LiveCluster, wiped: [NodeID]) throws -> LastRun.Contents {
         cluster.stop()
         guard cluster.directory.isTemporary else { return .directory(try Files.realPath(cluster.directory.path)) }
+        try cluster.directory.unwipe(wiped)
         guard let disks = try cluster.directory.copy(bytesMax: LastRun.bytesMax) else {
             throw Failure("its disks are larger than \(LastRun.bytesMax >> 20) MiB; --data-dir keeps any size")
         }

@@ -65,7 +65,7 @@ package final class Session: @MainActor Conductor {
             let trace = try options.tracePath.map { try TraceWriter(path: $0) }
             // Without a screen, signals are handled from here on. The terminal handles them otherwise.
             let signals = options.isPlain ? SignalPipe() : nil
-            let cluster = try options.open(options.firstRequest)
+            let cluster = try options.open(options.firstRequest())
             let interface: any UserInterface =
                 if let signals { PlainInterface(for: cluster, signals) } else {
                     try ScreenInterface(for: cluster, options, lettering?.reason)
@@ -116,6 +116,9 @@ package final class Session: @MainActor Conductor {
     private func begin(_ options: Options) throws {
         let parts = options.lecture.map { LecturePlan.Part(name: $0.name, title: $0.script.title ?? $0.name) }
         update(.planned(LecturePlan(options.isPlan ? parts : [], among: engine.lessons, encores: options.encores)))
+        if let launch = options.launch, launch.resumed == nil, !options.isPlain, LastRun.isRecent {
+            update(.done("for the run that has just ended, press q, and start with --resume"))
+        }
         if let warning = options.warning { update(.refused(warning)) }
         if let http = options.http { update(.done(http.sentence(nodes: cluster.members.count))) }
         if let run = options.launch?.resumed {
@@ -240,12 +243,6 @@ package final class Session: @MainActor Conductor {
     }
 
     package func addToTask(_ command: Command) -> Bool { false }
-
-    package func branchPoint() throws(CommandError) -> (cluster: any BranchingCluster, state: ClusterState) {
-        if trace != nil { throw CommandError("can't branch while --trace records: restart without --trace") }
-        guard let cluster = cluster as? any BranchingCluster else { throw CommandError("these nodes can't go back") }
-        return (cluster, interface.clusterState)
-    }
 
     package func script(ofLesson name: String) throws(CommandError) -> Script {
         try refusing {

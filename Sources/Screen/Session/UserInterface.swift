@@ -11,8 +11,6 @@ import Shell
 protocol UserInterface: AnyObject {
     /// The cluster's current state, and the audit of its events.
     var auditedState: AuditedState { get }
-    /// The cluster's state at the moment that the user sees.
-    var clusterState: ClusterState { get }
     /// The commands since the cluster's start or last reset.
     var transcript: Transcript { get }
     /// The dashboard's state; `nil` without a screen.

@@ -116,12 +116,12 @@ struct LessonsInTmux {
             try tmux.press("Escape", "?", until: "Help: ")
             try tmux.press("Escape")
             screen = try settled(tmux) { !$0.contains("Help: ") }
-            // If the cluster was changed, the step is repeated first. Then follow the answer to a question and the next
-            // step. On a busy machine, a press can come while a step still plays, and so pass the next one.
+            // The answer to a question appears on the changed cluster, and the next step on a fresh one.
+            // On a busy machine, a press can come while a step still plays, and so pass the next one.
             while step(in: screen) <= before, !screen.contains("The end.") {
                 let shown = lesson(in: screen)
                 try tmux.press("PageDown")
-                screen = try settled(tmux) { waits($0) && lesson(in: $0) != shown }
+                screen = try settled(tmux) { (waits($0) || $0.contains("You changed")) && lesson(in: $0) != shown }
             }
         }
         #expect(step(in: screen) == steps)

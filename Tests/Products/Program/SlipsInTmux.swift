@@ -47,9 +47,27 @@ struct SlipsInTmux {
         try tmux.press("PageDown", until: "│ 2 of")
         kill(try tmux.process(), SIGHUP)
         try tmux.wait(for: "To continue where you were")
-        try tmux.shell("\(Program.path) -n 3; \(Program.path) --resume", until: "leader n")
+        try tmux.shell("\(Program.path) -n 3; \(Program.path) --resume", until: "press q, and start with --resume")
+        try tmux.type(":get mine\n", until: "not-found")
         try tmux.type("q", until: "│ 2 of")
         try tmux.type("qq", until: "mine=7")
+    }
+
+    @Test(
+        "after --resume, a snapshot's values raise no alarm, and a wipe and two resets can be undone",
+        arguments: ["", "--data-dir ~/d"])
+    func undoAfterResume(arguments: String) throws {
+        try startAndWrite("-n 1 " + arguments)
+        try tmux.type(":snapshot 1\n", until: "snapshot up to")
+        try tmux.type(":wipe 1\n", until: "disk wiped")
+        try tmux.type("q", until: "To continue where you were")
+        try tmux.shell("\(Program.path) --resume", until: "your cluster is back")
+        try tmux.type(":undo\n", until: "leader n1")
+        try tmux.type(":get mine\n", until: "get mine → ok 7")
+        try tmux.type(":reset\n:reset\n")
+        try tmux.wait { $0.contains("leader n1") && !$0.contains("mine=7") }
+        try tmux.type(":undo\n", until: "mine=7")
+        #expect(try !tmux.screen.contains("NOT LINEARIZABLE"))
     }
 
     @Test("without a run, or with a damaged one, --resume says so")

@@ -103,6 +103,22 @@ await test('a command that is typed slowly in a task leaves its script as it was
   assert.equal(program.ask('script'), script)
 })
 
+await test('a command that is typed slowly in the past keeps the later writes', async () => {
+  const dashboard = await openDashboard('v1'), { program } = dashboard
+  for (const line of ['speed 1', 'set late 1']) {
+    dashboard.command(line)
+    program.pass(2000)
+  }
+  dashboard.command('back 12')
+  for (const letter of 'inc') {
+    program.ask('typed', letter)
+    program.pass(600)
+  }
+  assert.doesNotMatch(dashboard.look(), /late=1/)
+  dashboard.press('Esc', 'End')
+  assert.match(dashboard.look(), /late=1/)
+})
+
 await test('the last steps of the first lesson are prepared at full speed', async () => {
   const { program } = await openDashboard('v1&lesson=basics&step=18')
   assert(program.ask('isRushing'))

@@ -5,33 +5,33 @@ import Testing
 
 /// The console, and the habits from shells.
 struct ConsoleTests {
-    private let lectern = Lectern()
+    private let session = SimulatedSession()
 
     private func enter(_ lines: String...) {
         for line in lines {
-            lectern.type(">\(line)\n")
-            lectern.wait(0.3)
+            session.type(">\(line)\n")
+            session.wait(0.3)
         }
     }
 
     @Test("an answer names its entry, term and node, below the picture")
     func answers() {
         enter("set a 100", "incr a -30", "cas a 1 2", "get a", "revive 1")
-        let end = "term 1, by n\(lectern.leader)"
+        let end = "term 1, by n\(session.leader)"
         for text in [
             "★ LEADER", "ok: entry 2, \(end)", "70: entry 3, \(end)", "not changed, the value is 70: entry 4",
-            "70: read without an entry, \(end)", "→ n1 is already running",
-        ] { #expect(lectern.screen.contains(text)) }
+            "70: read in \(end)", "→ n1 is already running",
+        ] { #expect(session.screen.contains(text)) }
     }
 
     @Test("a call that waits says why, and is completed in its place")
     func waiting() {
         enter("speed 1/100", "isolate leader", "set a 1 via leader")
-        #expect(lectern.screen.contains("can't reach a majority; entry 2 has 1 of 5 copies"))
+        #expect(session.screen.contains("can't reach a majority; entry 2 has 1 of 5 copies"))
         enter("freeze")
-        #expect(lectern.screen.contains("waits: the clock is frozen"))
+        #expect(session.screen.contains("waits: the clock is frozen"))
         enter("heal", "thaw", "speed 1")
-        #expect(lectern.screen.contains("> set a 1 via leader  → ok: entry 2"))
+        #expect(session.screen.contains("> set a 1 via leader  → ok: entry 2"))
     }
 
     @Test(
@@ -39,18 +39,18 @@ struct ConsoleTests {
         arguments: ["log", "help", "status 2", "why", "x", "faq 4"])
     func staysOpen(line: String) {
         enter(line)
-        lectern.type("xwqb", every: 0.5)
-        #expect(lectern.line == "xwqb")
+        session.type("xwqb", every: 0.5)
+        #expect(session.line == "xwqb")
     }
 
     @Test("a long value can be read whole, with its spaces")
     func longValue() {
         let words = (100..<300).map { "w\($0)" }
         enter("set a '\(words.joined(separator: "  "))'", "clear", "get a")
-        var seen = lectern.screen
+        var seen = session.screen
         for _ in 1...4 {
-            lectern.press(.pageUp)
-            seen += lectern.screen
+            session.press(.pageUp)
+            seen += session.screen
         }
         #expect(words.allSatisfy { seen.contains($0) } && seen.contains("w298  w299"))
     }
@@ -58,9 +58,9 @@ struct ConsoleTests {
     @Test("Tab completes keys, with quotes if they need them", arguments: [("al", "alice "), ("m", "\"my key\" ")])
     func completion(typed: String, key: String) {
         enter("set alice 1", "set 'my key' 2")
-        lectern.type("get " + typed)
-        lectern.press(.tab)
-        #expect(lectern.line == "get " + key)
+        session.type("get " + typed)
+        session.press(.tab)
+        #expect(session.line == "get " + key)
     }
 
     @Test(
@@ -69,27 +69,27 @@ struct ConsoleTests {
             ("'a b'", "a b"), (#"'{"n":1}'"#, #"{"n":1}"#), ("‘a b’", "a b"), ("'a'", "'a'"), ("it's", "it's"),
         ], [":", ">"])
     func quotes(text: (typed: String, value: String), key: String) {
-        lectern.type("\(key)set g \(text.typed)\n")
-        lectern.wait(1)
-        #expect(lectern.present.leader?.store[Bytes("g".utf8)] == Bytes(text.value.utf8))
-        #expect(lectern.screen.contains("' is part of the text") == (text.value == "'a'"))
+        session.type("\(key)set g \(text.typed)\n")
+        session.wait(1)
+        #expect(session.present.leader?.store[Bytes("g".utf8)] == Bytes(text.value.utf8))
+        #expect(session.screen.contains("' is part of the text") == (text.value == "'a'"))
     }
 
     @Test("a pattern gets a hint")
     func pattern() {
         enter("set a 1", "keys a*")
-        #expect(lectern.screen.contains("no keys") && lectern.screen.contains("* is a letter here"))
+        #expect(session.screen.contains("no keys") && session.screen.contains("* is a letter here"))
     }
 
     @Test("Ctrl-U clears a rejected line, and Ctrl-C drops a line and then closes", arguments: [":", ">"])
     func controlKeys(key: String) {
-        lectern.type(key + "ste x 1\n")
-        lectern.press(.control("u"))
-        #expect(lectern.line == "")
-        lectern.type("set y")
-        lectern.press(.control("c"))
-        #expect(lectern.line == "")
-        lectern.press(.control("c"))
-        #expect(lectern.line == nil && !lectern.hasQuit)
+        session.type(key + "ste x 1\n")
+        session.press(.control("u"))
+        #expect(session.line == "")
+        session.type("set y")
+        session.press(.control("c"))
+        #expect(session.line == "")
+        session.press(.control("c"))
+        #expect(session.line == nil && !session.hasQuit)
     }
 }

@@ -13,64 +13,64 @@ struct DerailingTests {
         "whatever keys were pressed, and however long the clock ran, next shows the next step", arguments: names)
     func anyKeys(name: String) throws {
         var random = Generator(seed: name.utf8.reduce(0) { $0 &* 31 &+ UInt64($1) })
-        let lectern = Lectern(seed: 3)
-        try lectern.begin(name, from: Lesson.firstStep(of: name))
-        lectern.awaitStep()
-        while lectern.lecture?.ending == nil {
+        let session = SimulatedSession(seed: 3)
+        try session.begin(name, from: Lesson.firstStep(of: name))
+        session.awaitStep()
+        while session.lecture?.ending == nil {
             let keys = (0..<Int.random(in: 0...3, using: &random)).compactMap { _ in
                 Self.keys.randomElement(using: &random)
             }
-            for key in keys + [.escape, .escape] { lectern.press(key, andWait: .random(in: 0...0.5, using: &random)) }
+            for key in keys + [.escape, .escape] { session.press(key, andWait: .random(in: 0...0.5, using: &random)) }
             // A fault in the past returns to the step of that moment.
-            lectern.wait { lectern.lecture?.isRestoring == false && lectern.model.classroom.whatIf == nil }
-            let (step, wasAsking) = (try #require(lectern.lecture?.step), lectern.model.moment.isAsking)
-            lectern.press(.pageDown)
+            session.wait { session.lecture?.isRestoring == false && session.model.classroom.whatIf == nil }
+            let (step, wasAsking) = (try #require(session.lecture?.step), session.model.moment.isAsking)
+            session.press(.pageDown)
             if wasAsking {
                 try #require(
-                    lectern.wait { lectern.lecture?.step == step && !lectern.model.moment.isAsking }, "\(keys)")
+                    session.wait { session.lecture?.step == step && !session.model.moment.isAsking }, "\(keys)")
             } else {
-                try #require(lectern.awaitStep(), "\(keys) at step \(step)")
-                try #require(lectern.lecture?.step == min(step + 1, lectern.lecture?.allSlides.count ?? 0), "\(keys)")
+                try #require(session.awaitStep(), "\(keys) at step \(step)")
+                try #require(session.lecture?.step == min(step + 1, session.lecture?.allSlides.count ?? 0), "\(keys)")
             }
         }
-        #expect(lectern.failures.isEmpty)
+        #expect(session.failures.isEmpty)
     }
 
-    private func lectern(playing text: String) throws -> Lectern {
-        let lectern = Lectern()
-        lectern.scripts["own"] = try Script(parsing: "sleep 1ms\n" + text, nodes: 5)
-        try lectern.begin("own", from: 1)
-        lectern.awaitStep()
-        lectern.press(.pageDown)
-        return lectern
+    private func session(playing text: String) throws -> SimulatedSession {
+        let session = SimulatedSession()
+        session.scripts["own"] = try Script(parsing: "sleep 1ms\n" + text, nodes: 5)
+        try session.begin("own", from: 1)
+        session.awaitStep()
+        session.press(.pageDown)
+        return session
     }
 
     @Test("a fault while a step plays shows no error, and its cluster runs until next")
     func whilePlaying() throws {
-        let lectern = try lectern(playing: "say a\nsleep 1s\nexpect not role 1 down\nsay b\n")
-        lectern.press(.character("x"), andWait: 3)
-        #expect(lectern.present[NodeID(1)]?.isRunning == false && lectern.present.rate > 0)
-        lectern.press(.pageDown)
-        lectern.awaitStep()
-        #expect(lectern.lecture?.slide == .sentence("b") && lectern.failures.isEmpty)
+        let session = try session(playing: "say a\nsleep 1s\nexpect not role 1 down\nsay b\n")
+        session.press(.character("x"), andWait: 3)
+        #expect(session.present[NodeID(1)]?.isRunning == false && session.present.rate > 0)
+        session.press(.pageDown)
+        session.awaitStep()
+        #expect(session.lecture?.slide == .sentence("b") && session.failures.isEmpty)
     }
 
     @Test("a step never describes a cluster on which the presenter has let time pass")
     func afterThaw() throws {
-        let lectern = try lectern(playing: "say a\nsay b\nsay \"There is no leader.\"\n")
-        lectern.awaitStep()
-        lectern.press(.character(" "), andWait: 3)
-        #expect(lectern.leader > 0)
-        lectern.press(.pageDown)
-        lectern.awaitStep()
-        #expect(lectern.lecture?.step == 3 && lectern.leader == 0)
+        let session = try session(playing: "say a\nsay b\nsay \"There is no leader.\"\n")
+        session.awaitStep()
+        session.press(.character(" "), andWait: 3)
+        #expect(session.leader > 0)
+        session.press(.pageDown)
+        session.awaitStep()
+        #expect(session.lecture?.step == 3 && session.leader == 0)
     }
 
     @Test("an author still sees the mistake in a script")
     func mistake() throws {
-        let lectern = try lectern(playing: "say a\nsleep 1s\nexpect role 1 down\nsay b\n")
-        lectern.type("]")
-        lectern.awaitStep()
-        #expect(lectern.screen.contains("stopped at line 4"))
+        let session = try session(playing: "say a\nsleep 1s\nexpect role 1 down\nsay b\n")
+        session.type("]")
+        session.awaitStep()
+        #expect(session.screen.contains("stopped at line 4"))
     }
 }

@@ -13,8 +13,8 @@ struct SlipTests {
     ).filter { $0.count == 3 && $0 != "qui" }.sorted()
 
     /// Returns what a slip must not change. A wiped node would start with another incarnation.
-    private func facts(_ lectern: Lectern) -> [String] {
-        let state = lectern.present
+    private func facts(_ session: SimulatedSession) -> [String] {
+        let state = session.present
         let nodes = state.nodes.map {
             "\($0.isRunning) \($0.isPaused) \($0.isWiped) \($0.incarnation) \($0.disk) \($0.isTimerHeld)"
         }
@@ -28,70 +28,70 @@ struct SlipTests {
             1...8, ["status", "kill 1", "partition", "wipe 2", "pause 1", "cut 1>2", "disk 3 stalled", "freeze"]))
     func anyCommand(seed: UInt64, fault: String) throws {
         var random = Generator(seed: seed)
-        let lectern = Lectern(seed: seed)
-        lectern.command("set x 1", fault, "speed 1/30")
+        let session = SimulatedSession(seed: seed)
+        session.command("set x 1", fault, "speed 1/30")
         #expect(Self.beginnings.count > 90)
         for beginning in Self.beginnings {
             for word in [beginning, beginning.uppercased()] {
-                lectern.type("\(Int.random(in: 1...5, using: &random))")
-                let (before, display) = (facts(lectern), lectern.model.setup.display)
-                for letter in word { lectern.press(.character(letter), andWait: .random(in: 0.1...1, using: &random)) }
-                lectern.wait(0.3)
-                try #require(lectern.line == word && facts(lectern) == before, "\(word)")
-                lectern.press(.escape)
-                try #require(!lectern.model.screen.isAnythingOpen && lectern.model.setup.display == display, "\(word)")
+                session.type("\(Int.random(in: 1...5, using: &random))")
+                let (before, display) = (facts(session), session.model.setup.display)
+                for letter in word { session.press(.character(letter), andWait: .random(in: 0.1...1, using: &random)) }
+                session.wait(0.3)
+                try #require(session.line == word && facts(session) == before, "\(word)")
+                session.press(.escape)
+                try #require(!session.model.screen.isAnythingOpen && session.model.setup.display == display, "\(word)")
             }
         }
-        #expect(!lectern.hasQuit && lectern.model.run.audit.findings.isEmpty)
+        #expect(!session.hasQuit && session.model.run.audit.findings.isEmpty)
     }
 
     @Test(
         "a notice names what can't be undone",
-        arguments: [("tim", "except the election"), ("wri", "except the restart of n"), ("iso", "keys: undone\n")])
+        arguments: [("tim", "except an election"), ("wri", "except a restart"), ("iso", "keys: undone\n")])
     func lasting(word: String, notice: String) {
-        let lectern = Lectern()
-        lectern.command("speed 1/10")
-        lectern.type("\(lectern.leader % 5 + 1)" + word, every: 0.5)
-        #expect(lectern.screen.contains(notice))
+        let session = SimulatedSession()
+        session.command("speed 1/10")
+        session.type("\(session.leader % 5 + 1)" + word, every: 0.5)
+        #expect(session.screen.contains(notice) && !session.model.run.isUsed)
     }
 
     @Test("a key just before a command keeps its effect, and so do letters more than two seconds apart")
     func keys() {
-        let lectern = Lectern()
-        lectern.type("2xput", every: 0.5)
-        #expect(lectern.line == "put" && lectern.present[NodeID(2)]?.isRunning == false)
-        lectern.press(.escape)
-        lectern.type("put", every: 2.1)
-        #expect(lectern.line == nil && lectern.present[NodeID(2)]?.isRunning == true)
+        let session = SimulatedSession()
+        session.type("2xput", every: 0.5)
+        #expect(session.line == "put" && session.present[NodeID(2)]?.isRunning == false)
+        session.press(.escape)
+        session.type("put", every: 2.1)
+        #expect(session.line == nil && session.present[NodeID(2)]?.isRunning == true)
     }
 
     @Test("x kills at once, and is reverted only if = follows quickly", arguments: ["x=1", "x = 1"], [0.1, 0.5])
     func assignment(text: String, gap: Double) {
-        let lectern = Lectern()
-        lectern.type(text, every: gap)
-        #expect(lectern.line == (gap < 0.3 ? text : nil) && lectern.present.rate > 0)
-        #expect(lectern.present[NodeID(1)]?.isRunning == (gap < 0.3))
+        let session = SimulatedSession()
+        session.type(text, every: gap)
+        #expect(session.line == (gap < 0.3 ? text : nil) && session.present.rate > 0)
+        #expect(session.present[NodeID(1)]?.isRunning == (gap < 0.3))
     }
 
     @Test("words in the list of questions stay there")
     func search() {
-        let lectern = Lectern()
-        lectern.type("Fread", every: 0.5)
-        #expect(lectern.line == "read")
+        let session = SimulatedSession()
+        session.type("Fread", every: 0.5)
+        #expect(session.line == "read")
     }
 
     @Test(
         "in a lesson, the step and the presenter's own faults stay", arguments: ["put", "inc", "nod", "und"],
         [false, true])
     func inLesson(word: String, hasFault: Bool) throws {
-        let lectern = Lectern()
-        try lectern.begin("leader-crash", from: 3)
-        lectern.awaitStep()
-        if hasFault { lectern.command("kill 2") }
-        let before = facts(lectern)
-        lectern.type(word, every: 1)
-        lectern.wait(3)
-        #expect(lectern.line == word && lectern.lecture?.step == 3 && !lectern.model.moment.isPast)
-        #expect(facts(lectern) == before && lectern.stage.shelves.isEmpty)
+        let session = SimulatedSession()
+        try session.begin("leader-crash", from: 3)
+        session.awaitStep()
+        if hasFault { session.command("kill 2") }
+        let before = facts(session)
+        session.type(word, every: 1)
+        session.wait(3)
+        #expect(session.line == word && session.lecture?.step == 3 && !session.model.moment.isPast)
+        #expect(facts(session) == before && session.stage.shelves.isEmpty)
     }
 }

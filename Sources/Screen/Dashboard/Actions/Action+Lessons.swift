@@ -14,6 +14,7 @@ extension Action {
             "questions", key: "F",
             does: "List the questions that learners keep asking. After an answer, your cluster or lesson returns."
         ) { $0.listQuestions() }
+        .label(.help) { $0.isLive && $0.plan.hasAnswers ? "Answer a frequent question" : nil }
         .button(.lesson) { $0.wayOn == .questions ? Button("more questions", isPrimary: true) : nil },
         Action(
             "next", keys: "Page Down", "n",

@@ -64,7 +64,9 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             ids += ["write", "write-here", "console", "next-node", "kill", "partition", "heal"]
             if moment.lecture == nil { ids += ["mode", "resize", "freeze", "slower", "earlier"] }
         }
-        return ids + ["lessons", "diagram", "node-view", "checks", "explain", "picture", "end-lesson", "quit"]
+        return ids + [
+            "lessons", "questions", "diagram", "node-view", "checks", "explain", "picture", "end-lesson", "quit",
+        ]
     }
 }
 

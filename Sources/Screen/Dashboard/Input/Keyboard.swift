@@ -105,6 +105,9 @@ extension Model {
 
     /// Carries out the user's input, and adapts its effects to the lesson.
     private mutating func act(_ input: (inout Model) -> Void) {
+        if run.lecture?.name == Lecture.resumedName, run.lecture?.ending == nil {
+            return say("wait a moment: your commands are being repeated")
+        }
         let earlier = effects
         effects = []
         input(&self)

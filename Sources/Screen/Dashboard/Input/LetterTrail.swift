@@ -7,6 +7,7 @@ struct LetterTrail: Sendable {
         let clusterNumber: Int
         let faults: Faults
         let leader: NodeID?
+        let isUsed: Bool
         let overlays: OverlayStack
         let setup: Setup
         let plan: LecturePlan
@@ -30,7 +31,8 @@ struct LetterTrail: Sendable {
         let run = model.run
         let before = Snapshot(
             clusterNumber: model.classroom.clusterNumber, faults: Faults(run.present), leader: run.present.leader?.id,
-            overlays: model.overlays, setup: model.setup, plan: model.classroom.plan, viewport: run.viewport,
+            isUsed: run.isUsed, overlays: model.overlays, setup: model.setup, plan: model.classroom.plan,
+            viewport: run.viewport,
             past: run.past, lecture: run.lecture)
         letters = letters.suffix(1) + [Letter(letter: letter, before: model.isAtPrompt ? nil : before)]
     }
@@ -71,26 +73,29 @@ struct LetterTrail: Sendable {
         } else {
             model.run = run
         }
-        revertCommands(among: done, to: before, in: &model)
+        // Later commands went to the cluster that is closed now.
+        revertCommands(among: done.prefix { !isReplaced || $0.command != nil }, to: before, in: &model)
     }
 
     private func revertCommands(among done: [Effect], to before: Snapshot, in model: inout Model) {
-        let hasBranched = done.contains { if case .branch = $0 { true } else { false } }
-        guard hasBranched || done.contains(where: { $0.command != nil }) else { return }
+        guard done.contains(where: { $0.command != nil }) else { return }
         if let script = before.setup.task?.script { return model.effects.append(.session(.rewrite(script))) }
-        var faults = before.faults
-        if hasBranched, let past = before.past {
-            faults = Faults(past.clusterState)
-            model.run.past = nil
-        }
-        model.effects.append(.revert(faults))
-        var lasting = done.compactMap { before.lastingEffect(of: $0) }
-        if lasting.isEmpty, model.present.leader?.id != before.leader { lasting = ["the change of leader"] }
-        let rest = lasting.isEmpty ? "" : ", except " + lasting.joined(separator: " and ")
-        let sentence = "the first letters acted as keys: undone" + rest
+        model.effects.append(.revert(before.faults))
+        var lasting = done.flatMap { before.lastingEffects(of: $0) }
+        if model.present.leader?.id != before.leader { lasting.append(.election) }
+        let names = Lasting.allCases.filter { lasting.contains($0) }.map { $0.rawValue }
+        let sentence =
+            "letters acted as keys: undone" + (names.isEmpty ? "" : ", except " + names.joined(separator: ", "))
         model.reject(sentence)
         model.run.chronicle.log.add(sentence, at: model.run.presentNow, weight: .normal)
     }
+}
+
+/// An effect that no command reverts.
+private enum Lasting: String, CaseIterable {
+    case election = "an election"
+    case restart = "a restart"
+    case messages = "sent messages"
 }
 
 extension LetterTrail.Snapshot {
@@ -103,9 +108,9 @@ extension LetterTrail.Snapshot {
     fileprivate func restoreView(of run: inout Run) {
         run.viewport = viewport
         run.past = past
+        run.isUsed = isUsed || run.isUsed && run.hasData && lecture == nil
         guard let lecture else { return }
         if run.lecture == nil || lecture.ending != nil {
-            run.isUsed = run.isUsed && run.lecture != nil
             run.lecture = lecture
         } else if let present = run.lecture, present.slides.count == lecture.slides.count {
             _ = run.lecture?.turn(by: lecture.shown - present.shown)
@@ -114,17 +119,14 @@ extension LetterTrail.Snapshot {
         }
     }
 
-    /// Returns the part of an effect that no command reverts.
-    fileprivate func lastingEffect(of effect: Effect) -> String? {
-        switch effect {
-        case .perform(.nodes(.timeout, _)): return "the election"
-        case .perform(.nodes(let action, let nodes)) where [.kill, .power, .wipe].contains(action):
-            guard case .node(let node)? = nodes.first, node != leader else { return "a restart and an election" }
-            return "the restart of \(node)"
-        case .perform(.undo), .perform(.links(.heal, _)), .perform(.nodes(.revive, _)), .perform(.messages):
-            return "the messages meanwhile"
-        case .branch: return "the loss of later events"
-        default: return nil
+    fileprivate func lastingEffects(of effect: Effect) -> [Lasting] {
+        switch effect.command {
+        case .nodes(.timeout, _): return [.election]
+        case .nodes(let action, let nodes) where [.kill, .power, .wipe].contains(action):
+            guard case .node(let node)? = nodes.first, node != leader else { return [.restart, .election] }
+            return faults.downNodes.contains(node) ? [] : [.restart]
+        case .undo, .links(.heal, _), .nodes(.revive, _), .messages: return [.messages]
+        default: return []
         }
     }
 }

@@ -6,13 +6,17 @@ extension Model {
         if case .paste(let text) = key { return paste(text) }
         if key == .pasteTooLong { return reject("the pasted text is too long: the limit is 1 MiB") }
         if case .alt = key, !overlays.isTyping { return }
-        if key == .control("c"), isAtPrompt, overlays.top?.traits.prompt == nil { return handle(.escape) }
+        if key == .control("c"), readsInterrupt, overlays.top?.traits.prompt == nil { return handle(.escape) }
         let action = Action.bound(to: key, at: moment)
         let isText = if case .character = key { overlays.isTyping } else { false }
         guard let top = overlays.top, isText || action?.reach != .everywhere else { return press(key) }
         if let own = top.actions(at: moment).first(where: { $0.keys.contains(key) }) { return own.attempt(in: &self) }
         if top.handle(key, in: &self) || overlays.isTyping { return }
-        if overlays.giveWay(to: action?.reach ?? .cluster) { return press(key) }
+        if overlays.giveWay(to: action?.reach ?? .cluster) {
+            press(key)
+            if top.traits.plannedSide != nil, run.notice.text.isEmpty { say("no partition was made: it takes | twice") }
+            return
+        }
         if action == nil { beginCommand(with: key) }
     }
 

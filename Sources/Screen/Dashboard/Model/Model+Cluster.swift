@@ -30,7 +30,9 @@ extension Model {
     mutating func perform(_ command: Command) {
         guard let past = run.past, !command.isOfClock else { return effects.append(.perform(command)) }
         guard run.lecture == nil else { return tryAtShownStep(command) }
-        guard setup.canBranch else { return reject(Run.pastNotice) }
+        guard setup.canBranch else {
+            return reject(overlays.hasConsole ? "this is the past: live returns to now" : Run.pastNotice)
+        }
         guard run.chronicle.timeline.startIndex == 0 else {
             return reject("can't branch here: the first events are no longer kept")
         }
@@ -51,4 +53,10 @@ extension Command {
     /// Whether the command changes the clock's rate. Such a command acts on the present, whatever moment is on the
     /// screen.
     package var isOfClock: Bool { capability == .clock }
+
+    /// False for commands after which a new cluster is still as good as new.
+    var leavesMark: Bool {
+        if case .client(let client) = self { return !client.request.isRead }
+        return !isOfClock && !isDoneByRestoring && self != .undo
+    }
 }

@@ -87,7 +87,7 @@ extension Model {
     /// Starts a lesson. One outside the lecture is a detour, which returns to the step on the screen.
     mutating func visit(_ name: String) {
         if let lecture = run.lecture, lecture.ending == nil, !lecture.isSilent, lecture.name != name,
-            !classroom.plan.isChosen(name)
+            !classroom.plan.isChosen(name), !lecture.isAnswer
         {
             classroom.plan.origin = classroom.plan.origin ?? (lecture.name, lecture.namedStep)
         }
@@ -197,7 +197,8 @@ extension Model {
         if passesTime, !present.isForeign, run.lecture?.isPresenting == true { run.lecture?.wasThawed = true }
         guard isChange else { return }
         guard let lecture = run.lecture else {
-            run.isUsed = true
+            // A mere look at a new cluster must not replace the last run.
+            run.isUsed = run.isUsed || commands.contains { $0.leavesMark }
             return
         }
         let isOver = lecture.ending?.isTrouble == false

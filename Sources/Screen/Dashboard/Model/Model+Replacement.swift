@@ -46,8 +46,11 @@ extension Model {
         guard setup.canSetAside else { return nil }
         let isOwn = run.isUsed || classroom.shelves[.replaced] != nil || hasFixedPlace && run.ended == nil
         if run.lecture == nil, isOwn { return .own }
-        return keyboard.trail.isEmpty || hasFixedPlace ? nil : .typing
+        return isAfterLetter && !hasFixedPlace ? .typing : nil
     }
+
+    /// True if the last input was a letter, which may turn out to begin a command.
+    package var isAfterLetter: Bool { !keyboard.trail.isEmpty }
 
     /// The shelf for the cluster after a reset or a change of size. An older cluster with data stays there instead.
     package var shelfAfterReplacement: Shelf? {
@@ -74,6 +77,8 @@ extension Model {
         (run.console, run.ended) = (console, ended)
         guard run.lecture == nil else { return }
         run.isUsed = true
+        let notice = run.notice
+        defer { if notice.isTrouble { run.notice = notice } }
         // The clock would otherwise slow down only for a leader.
         if !present.hasMajority, let slower = setup.slowsTo { order(.speed(slower)) }
         say("your cluster is back; for Raft, its nodes have restarted" + wayToLesson)

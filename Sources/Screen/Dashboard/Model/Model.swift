@@ -29,7 +29,10 @@ package struct Model: Sendable {
     }
 
     /// True while a line is being typed: a command, a filter or a search.
-    package var isAtPrompt: Bool { overlays.top?.traits.field != nil }
+    var isAtPrompt: Bool { overlays.top?.traits.field != nil }
+
+    /// True while Ctrl-C cancels something, and doesn't quit.
+    package var readsInterrupt: Bool { overlays.isTyping || overlays.containsConsole }
 
     package var screen: Screen { Screen(moment: moment, overlays: overlays) }
 

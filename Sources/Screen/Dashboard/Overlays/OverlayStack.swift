@@ -10,6 +10,7 @@ struct OverlayStack: Sendable {
 
     /// True while the console gets the input.
     var hasConsole: Bool { top?.traits.isConsole == true }
+    var containsConsole: Bool { all.contains { $0.traits.isConsole } }
 
     /// True while letters are text rather than keys.
     var isTyping: Bool { top?.traits.passes == .nothing }

@@ -4,7 +4,7 @@ package enum Shelf: Hashable, Sendable {
     case own
     /// The cluster before a reset or a change of size, until the next write.
     case replaced
-    /// A lesson's cluster, while the letter that has replaced it may be the beginning of a command.
+    /// A lesson's cluster, or the one before a branch, while the letter that has replaced it may be the beginning of a command.
     case typing
 }
 

@@ -1,5 +1,6 @@
 import Picture
 import RaftAudit
+import ScriptPlayer
 
 /// The state that belongs to one cluster. A lesson starts a new cluster, and replaces this value as a whole.
 package struct Run: Sendable {
@@ -59,7 +60,10 @@ package struct Run: Sendable {
     package var shownIndex: Int { past?.index ?? chronicle.timeline.endIndex - 1 }
 
     /// Whether a client has written to this cluster, or its disks had data at the start.
-    package var hasData: Bool { present.hasData || chronicle.calls.operations.contains { !$0.call.request.isRead } }
+    package var hasData: Bool {
+        present.hasData || chronicle.transcript.hadDisks
+            || chronicle.calls.operations.contains { !$0.call.request.isRead }
+    }
 
     /// The index of the last entry in any log.
     package var longestLog: UInt64 { clusterState.nodes.map { $0.log.last.rawValue }.max() ?? 0 }

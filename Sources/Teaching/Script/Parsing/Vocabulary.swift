@@ -7,7 +7,7 @@ package enum Vocabulary {
         "set": ["put", "write", "store"],
         "get": ["read", "print"],
         "del": ["delete", "rm", "unset", "erase"],
-        "incr": ["inc", "increment"],
+        "incr": ["inc", "increment", "incrby"],
         "keys": ["ls", "list", "dump", "scan"],
         "kill": ["stop", "crash", "down", "fail", "shutdown", "shut down"],
         "revive": ["restart", "start", "recover", "up", "reboot", "bring back", "bring up"],
@@ -35,7 +35,10 @@ package enum Vocabulary {
 
     /// Words for things that the language doesn't have, with what to do instead.
     private static let advice: KeyValuePairs<String, [String]> = [
-        "Ctrl-L redraws the screen": ["clear", "cls"],
+        "it works in the console (>), and Ctrl-L redraws the screen": ["clear", "cls"],
+        "incr x -5 subtracts": ["decr", "decrby", "decrement"],
+        "a command has one key, and there are no transactions": ["multi", "exec", "mget", "mset"],
+        "faq lists the frequent questions": ["f"],
         "the key a lists the clients' calls, and Up recalls earlier lines": ["history", "clients"],
         "to check what has happened, type expect safe and linearizable": ["check", "verify"],
         "transfer 2 hands the leadership to n2": ["stepdown", "resign", "promote"],

@@ -12,7 +12,7 @@ import Script
 @testable import Dashboard
 
 /// A whole session at 80x24 on simulated nodes. Real time is simulated, too.
-final class Lectern: Conductor {
+final class SimulatedSession: Conductor {
     var stage: Stage
     var model: Model
     /// The reasons of all lessons' failures that the screen has shown.
@@ -68,7 +68,7 @@ final class Lectern: Conductor {
         while !isDone(), time < end {
             let (cluster, rate) = (stage.cluster, present.rate)
             let before = cluster.now
-            let step = max(1_000, min(Lectern.frame, end - time, stage.delay(at: rate) ?? .max))
+            let step = max(1_000, min(SimulatedSession.frame, end - time, stage.delay(at: rate) ?? .max))
             cluster.waitForEvents(until: before + Interval(nanoseconds: Int64(Double(step) * rate) + 1))
             time += rate > 0 ? Int64(Double((cluster.now - before).nanoseconds) / rate) + 1 : 1_000_000 + step
             if let deadline = model.keyDeadline, time >= deadline { update(.silence) }
@@ -112,9 +112,5 @@ final class Lectern: Conductor {
         var options = SimulatedCluster.Options(nodes: nodes ?? 5, seed: seed, latency: Stage.latency)
         if case .lesson = purpose { options.callTimeout = Stage.callTimeout }
         return SteppedCluster(options)
-    }
-
-    func branchPoint() throws(CommandError) -> (cluster: any BranchingCluster, state: ClusterState) {
-        throw CommandError("it can't go back")
     }
 }
