@@ -68,9 +68,9 @@ struct Requests {
         case .close: for _ in 0..<(session?.model.screen.openCount ?? 0) { session?.update(.action("close")) }
         case .message:
             guard let moment = session?.model.moment, let number = UInt64(text),
-                let (title, lines) = MessagePages(moment: moment).excerpt(of: number)
+                let (title, lines, message) = MessagePages(moment: moment).excerpt(of: number)
             else { return nil }
-            let buttons = JSON(buttons: moment.buttons(forMessage: number))
+            let buttons = JSON(buttons: moment.buttons(forMessage: number, from: message.from, to: message.to))
             return JSON(fields: ["title": JSON(title), "lines": JSON(strings: lines), "buttons": buttons])
         case .action: session?.update(.action(text))
         case .key: if let key = Key(named: text) { press([key]) }

@@ -193,7 +193,8 @@ await on(laptop, '#v1', 'L makes a link that repeats the commands', async tab =>
 })
 
 await on(phone, '#v1', 'fingers kill a node, cut and heal a link, and reach every key', async tab => {
-  await tab.sees(/★ LEADER/)
+  // Until then, a label of another link may lie over this one.
+  await tab.until("document.querySelectorAll('.box.committed').length >= 5")
   await tab.tapButton('Freeze')
   for (const [action, pattern] of [['Cut', /cut 3-4/], ['Heal', /heal 3-4/]]) {
     await tab.tap(await tab.placeOf("document.querySelector('[data-link=n3-n4] line')"))

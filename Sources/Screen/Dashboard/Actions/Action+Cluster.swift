@@ -145,11 +145,14 @@ extension Moment {
             + ways.map { Button("cut only \($0) → \($1)", line: "cut \($0.rawValue)>\($1.rawValue)") }
     }
 
-    /// Returns a browser's menu for a message.
-    package func buttons(forMessage number: UInt64) -> [Button] {
+    /// Returns a browser's menu for a message, which may cover its link.
+    package func buttons(forMessage number: UInt64, from: NodeID, to: NodeID) -> [Button] {
+        let link = buttons(forLinkOf: min(from, to), and: max(from, to)).prefix(1).map {
+            Button("\($0.effect) its link", line: $0.line)
+        }
         // A lesson repeats an earlier step with other numbers.
-        guard clusterState.inFlight[number] != nil, lecture == nil || !isPast else { return [] }
-        return ["drop", "deliver", "duplicate"].map { Button("\($0) it", line: "\($0) #\(number)") }
+        guard clusterState.inFlight[number] != nil, lecture == nil || !isPast else { return link }
+        return ["drop", "deliver", "duplicate"].map { Button("\($0) it", line: "\($0) #\(number)") } + link
     }
 
     fileprivate static let writtenKey = Bytes("x".utf8)

@@ -7,14 +7,14 @@ package struct MessagePages: View {
     package init(moment: Moment) { self.moment = moment }
 
     /// Returns a message's name and its first fields, for a browser's menu; `nil` if it is no longer kept.
-    package func excerpt(of number: UInt64) -> (title: String, lines: [String])? {
+    package func excerpt(of number: UInt64) -> (title: String, lines: [String], message: RecordedMessage)? {
         guard let index = timeline.lastIndex(where: { $0.isSending(of: number) }),
             case .sent(let sent) = timeline[index].kind
         else { return nil }
         let message = sent.message
         let place = clusterState.inFlight[number].map { arrival(of: $0) } ?? "no longer in flight"
         let lines = [.fact("term", "\(message.term)")] + fields(of: message).prefix(10) + [.fact("now", place)]
-        return ("\(message.from) → \(message.to): \(message.procedure)", lines.map { $0.text })
+        return ("\(message.from) → \(message.to): \(message.procedure)", lines.map { $0.text }, message)
     }
 
     var list: [Page.Line] {
