@@ -150,6 +150,8 @@ final class ConnectionGuard: ChannelDuplexHandler {
         case .head(var head):
             guard head.status != .continue else { return context.write(data, promise: promise) }
             head.headers.add(name: "Date", value: dates.now)
+            // A body without a length and without chunks ends with its connection.
+            if head.version == .http1_0 { isLast = true }
             if isLast, unanswered == 1 {
                 head.headers.replaceOrAdd(name: "Connection", value: "close")
             } else if isOldClient {

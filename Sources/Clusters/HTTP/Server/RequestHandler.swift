@@ -90,7 +90,9 @@ final class RequestHandler: ChannelDuplexHandler {
         Task(executorPreference: executor) { [responder, channel = context.channel] in
             do {
                 let response = try await RequestHandler.response(of: responder, to: request, on: channel)
-                for part in response.parts(isHead: request.head.method == .HEAD) { channel.write(part, promise: nil) }
+                let parts = response.parts(
+                    isHead: request.head.method == .HEAD, isOldClient: request.head.version == .http1_0)
+                for part in parts { channel.write(part, promise: nil) }
                 channel.flush()
                 guard case .stream(let write) = response.body else { return }
                 try await write(ResponseWriter(channel: channel))

@@ -34,9 +34,13 @@ package struct Response: Sendable {
     }
 
     /// The parts to write, without those of a stream. The response to a `HEAD` request has no body.
-    func parts(isHead: Bool = false) -> [HTTPServerResponsePart] {
+    func parts(isHead: Bool = false, isOldClient: Bool = false) -> [HTTPServerResponsePart] {
         var head = HTTPResponseHead(version: .http1_1, status: status, headers: headers)
-        guard case .bytes(let bytes) = body else { return [.head(head)] }
+        guard case .bytes(let bytes) = body else {
+            // Without this, the encoder would send chunks, which neither request may get (RFC 9112, 6.1 and 6.3).
+            if isHead || isOldClient { head.version = .http1_0 }
+            return [.head(head)]
+        }
         head.headers.add(name: "Content-Length", value: "\(bytes.readableBytes)")
         return [.head(head)] + (isHead || bytes.readableBytes == 0 ? [] : [.body(.byteBuffer(bytes))]) + [.end(nil)]
     }

@@ -65,6 +65,7 @@ extension HTTPHandler {
     }
 
     private func write(_ operation: Operation, _ request: APIRequest) async throws -> Response {
+        try requireUnconditional(request)
         // Otherwise the key could be written in a body, but neither read nor deleted in a URL.
         if operation.key.count > HTTPHandler.keyMax / 3, !operation.isDeletion {
             let length = operation.key.percentEncoded.utf8.count
@@ -84,6 +85,25 @@ extension HTTPHandler {
             return Response(json: WriteBody(value: Int64(String(decoding: value, as: UTF8.self))))
         case let result: throw HTTPError(of: result, to: .write(operation), isOnce: once != nil)
         }
+    }
+
+    /// Rejects a write with a condition of HTTP, Consul or etcd, and one that a browser sends ahead of its user.
+    private func requireUnconditional(_ request: APIRequest) throws {
+        let headers = request.http.head.headers
+        let header = ["If-Match", "If-None-Match", "If-Unmodified-Since"].first { headers.contains(name: $0) }
+        let parameter = try ["cas", "prevExist", "prevValue", "prevIndex", "acquire"].first {
+            try request.parameter($0) != nil
+        }
+        if let condition = header ?? parameter.map({ "?" + $0 }) {
+            throw HTTPError(
+                .badRequest, "\(condition) isn't supported, and nothing was changed: use POST /kv/{key}/cas")
+        }
+        guard request.http.head.method == .GET,
+            ["Sec-Purpose", "Purpose", "X-Purpose", "X-Moz"].contains(where: headers.contains(name:))
+        else { return }
+        throw HTTPError(
+            .forbidden, "a prefetch changes nothing: open the address, or use DELETE",
+            headers: ["Cache-Control": "no-store"])
     }
 
     /// Maximum length of a key that is written, in bytes of a URL. The head of a request can have 80 KiB.
