@@ -23,7 +23,7 @@ ROOT = os.path.normpath(os.path.join(HERE, "../.."))
 BUILT = os.path.join(ROOT, ".build/peers")
 VALUE_SIZE = 64
 OURS, HASHICORP, ETCD, GO, FLOOR = "raft-tui", "hashicorp/raft", "etcd", "Go teaching cluster", "bare wire and disks"
-LIBRAFT = "libraft"
+LIBRAFT, APART = "libraft", "libraft, three processes"
 # A run that takes so much longer than it measures is stuck.
 PATIENCE = 60
 
@@ -48,7 +48,7 @@ def arguments():
 def round_of_runs():
     """What is run in a round, in order: section, who, servers, clients."""
     for clients in (1, 16, 64, 256):
-        for who in (OURS, LIBRAFT, HASHICORP, ETCD, FLOOR):
+        for who in (OURS, LIBRAFT, APART, HASHICORP, ETCD, FLOOR):
             yield "durable", who, 3, clients
     yield "durable", OURS, 3, 1024
     yield "durable", OURS, 5, 256
@@ -143,8 +143,9 @@ def measure(section, who, nodes, clients, data):
         # One second tells it, and the disk is asked twice besides.
         floor = run([built("floor"), data, "1", str(clients)])
         return dict(floor["majority"][0], fdatasync_us=floor["fdatasync_us"]["p50"])
-    if who == LIBRAFT:
-        return run([built("libraft"), data, *map(str, (said.seconds, clients, VALUE_SIZE, *free_ports(nodes)))])[0]
+    if who in (LIBRAFT, APART):
+        numbers = (said.seconds, clients, VALUE_SIZE, *free_ports(nodes))
+        return run([built("libraft"), data, *map(str, numbers), *(["apart"] if who == APART else [])])[0]
     program = [ours(), "bench", "--json"] if who == OURS else [built({HASHICORP: "hashicorp", ETCD: "etcd"}[who])]
     return closed_loop(program, nodes, clients, data, *(["--memory"] if section == "memory" else []))
 
@@ -364,7 +365,7 @@ def main():
     table(
         "Durable, three nodes: writes a second, p50", "durable",
         [(OURS, OURS, 3), (f"{OURS}, five nodes", OURS, 5), (f"{LIBRAFT} {about[LIBRAFT]}", LIBRAFT, 3),
-         (f"{HASHICORP} {about[HASHICORP]}, BoltDB", HASHICORP, 3),
+         (APART, APART, 3), (f"{HASHICORP} {about[HASHICORP]}, BoltDB", HASHICORP, 3),
          (f"{ETCD} {about[ETCD]}, gRPC", ETCD, 3), (FLOOR, FLOOR, 3)], (1, 16, 64, 256, 1024), best)
     table(
         "In memory, three nodes: writes a second, p50", "memory",

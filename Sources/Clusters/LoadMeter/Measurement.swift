@@ -86,7 +86,8 @@ extension LiveCluster {
     /// Starts a load of `clients` clients. Each writes a value of `valueSize` bytes to its own key, as soon as its last
     /// write is answered. Their calls emit no events.
     package func beginWrites(clients: Int, valueSize: Int, leader: NodeID) throws -> Writing {
-        let (hosts, loop) = (hosts, self.clients.eventLoop)
+        // As in a standalone node, the clients share the event loop of the node that they call.
+        let (hosts, loop) = (hosts, hosts[leader]?.eventLoop ?? self.clients.eventLoop)
         let closedLoop = try loop.submit {
             let closedLoop = ClosedLoop(
                 loop: loop, hosts: hosts, leader: leader, clients: clients, valueSize: valueSize)

@@ -1,12 +1,16 @@
 // Three durable nodes of libraft (dqlite's Raft) on 127.0.0.1, under clients that wait for each write. Prints JSON.
-// All nodes share one event loop, the state machine is empty, and the clients call the leader directly.
+// All nodes share one event loop, or with `apart` each has a process.
+// The state machine is empty, and the clients call the leader directly.
 //
-// usage: libraft DIRECTORY SECONDS CLIENTS VALUE-SIZE PORT PORT PORT
+// usage: libraft DIRECTORY SECONDS CLIENTS VALUE-SIZE PORT PORT PORT [apart]
 #include <raft.h>
 #include <raft/uv.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 enum { NODES = 3, LATENCY_MAX_US = 1000000, WARM_UP_MS = 1000 };
 
@@ -101,9 +105,26 @@ static void start(struct node *node, raft_id id, struct raft_configuration *memb
     check(raft_start(&node->raft), "start");
 }
 
+// Starts a process for each node, and returns its index there. This process ends with the first of them: the leader.
+static int fork_nodes(void) {
+    pid_t children[NODES];
+    for (int index = 0; index < NODES; index++) {
+        children[index] = fork();
+        if (children[index] == 0) return index;
+    }
+    int status = 1;
+    pid_t ended = wait(&status);
+    for (int index = 0; index < NODES; index++) {
+        if (children[index] > 0 && children[index] != ended) kill(children[index], SIGKILL);
+    }
+    while (wait(NULL) > 0) {}
+    exit(status != 0);
+}
+
 int main(int count, char **arguments) {
-    if (count != 5 + NODES) {
-        fputs("usage: libraft DIRECTORY SECONDS CLIENTS VALUE-SIZE PORT PORT PORT\n", stderr);
+    int is_apart = count == 6 + NODES;
+    if (count != 5 + NODES && !is_apart) {
+        fputs("usage: libraft DIRECTORY SECONDS CLIENTS VALUE-SIZE PORT PORT PORT [apart]\n", stderr);
         return 64;
     }
     seconds = atoi(arguments[2]);
@@ -117,7 +138,11 @@ int main(int count, char **arguments) {
         snprintf(node->directory, sizeof node->directory, "%s/n%d", arguments[1], index + 1);
         check(raft_configuration_add(&members, index + 1, node->address, RAFT_VOTER), "members");
     }
-    for (int index = 0; index < NODES; index++) start(&nodes[index], index + 1, &members);
+    signal(SIGPIPE, SIG_IGN);
+    int own = is_apart ? fork_nodes() : -1;
+    for (int index = 0; index < NODES; index++) {
+        if (!is_apart || index == own) start(&nodes[index], index + 1, &members);
+    }
     uv_timer_t timer;
     uv_timer_init(uv_default_loop(), &timer);
     uv_timer_start(&timer, look_for_leader, 50, 50);
