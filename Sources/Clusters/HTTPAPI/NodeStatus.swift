@@ -1,3 +1,4 @@
+import NodeForHTTP
 import RaftCore
 import RaftEvents
 
@@ -34,10 +35,15 @@ package struct NodeStatus: Codable, Hashable, Sendable {
     /// As in ``NodeFaults``.
     package var faults: [String]
     package var undo: [String]
+    /// The members with which the cluster began, while they are still its members; otherwise `nil`.
+    package var firstMembers: [NodeID]?
+    /// `nil` if there are none, and from nodes of 0.1.0.
+    package var problems: [NodeProblem]?
 
     private enum CodingKeys: String, CodingKey {
         case node, role, halted, excluded, founding, term, leader, commit, applied, last, snapshot, members, keys,
-            faults, undo
+            faults, undo, problems
+        case firstMembers = "first_members"
         case isVoter = "voter"
         case leaderAddress = "leader_address"
     }

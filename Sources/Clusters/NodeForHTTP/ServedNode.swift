@@ -54,6 +54,8 @@ package struct ServedStatus: Hashable, Sendable {
     package var isVoter: Bool
     package var founding: Founding
     package var counters: NodeCounters
+    package var firstMembers: FirstMembers = FirstMembers()
+    package var problems: [NodeProblem] = []
 
     package init(
         term: Term, state: NodeKeyframe, leaderAddress: String? = nil, isVoter: Bool = true,

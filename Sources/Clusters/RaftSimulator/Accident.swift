@@ -61,7 +61,7 @@ struct Accident {
     /// Founds a cluster while its first leaders fail. All its nodes must end up with the same founding.
     private mutating func found(nodes: Int) throws(Verdict) {
         startCluster(nodes: nodes)
-        let end = world.now + world.settings.timing.electionTimeout.upperBound * 8
+        let end = world.now + world.settings.timing.electionTimeout.upperBound * 10
         try wait(for: "the end of the faults") { $0.now >= end }
         world.endFaults()
         // A restart that is still scheduled would start a node that the accident has stopped.
@@ -197,7 +197,7 @@ struct Accident {
 
 extension FaultProfile {
     /// Draws a profile in which leaders fail about as often as they are elected.
-    fileprivate init(founding seed: UInt64) {
+    init(founding seed: UInt64) {
         self.init()
         var random = Generator(seed: seed, stream: 1)
         settings.options.preVote = random.chance(0.5)

@@ -28,6 +28,8 @@ struct SimulatedDisk: Disk, Sendable {
         /// The length that survives a power cut, including zeros.
         var syncedLength = 0
         var isNameSynced = false
+        /// True after a failed sync. Its bytes can still be read, but no later sync writes them.
+        var hasLostPages = false
 
         mutating func sync() {
             synced = bytes.count
@@ -52,7 +54,7 @@ struct SimulatedDisk: Disk, Sendable {
                 continue
             }
             SimulatedDisk.tear(&file, &random)
-            file.isNameSynced = true
+            (file.isNameSynced, file.hasLostPages) = (true, false)
             file.sync()
             files[name] = file
         }
@@ -141,8 +143,19 @@ struct SimulatedDisk: Disk, Sendable {
     }
 
     mutating func sync(_ name: String) throws(StorageError) {
-        try check("sync", name)
-        if !isLying { files[name]?.sync() }
+        do { try check("sync", name) } catch {
+            files[name]?.hasLostPages = true
+            throw error
+        }
+        if !isLying, files[name]?.hasLostPages == false { files[name]?.sync() }
+    }
+
+    mutating func dropCache(of name: String) {
+        guard var file = files[name], file.hasLostPages else { return }
+        file.zeros += file.bytes.count - file.synced
+        file.bytes.removeSubrange(file.synced...)
+        file.hasLostPages = false
+        files[name] = file
     }
 
     mutating func syncNames() throws(StorageError) {

@@ -6,7 +6,7 @@ import RaftReplica
 
 /// The test of one seed. Clients work while faults happen; then the faults end, and the cluster must recover. After
 /// that, the disks of the leader and of a minority hang, and another node must become the leader. Finally every key is
-/// read. An ``Accident`` may follow.
+/// read. An ``Accident`` and an ``Operator`` may follow.
 package struct SimulationRun: Sendable {
     package private(set) var world: World
     /// How long faults happen.
@@ -107,7 +107,10 @@ package struct SimulationRun: Sendable {
         guard endsWithAccident else { return .passed }
         var accident = Accident(after: world)
         defer { world = accident.world }
-        return accident.run()
+        let verdict = accident.run()
+        guard verdict == .passed else { return verdict }
+        var careless = Operator(after: accident.world)
+        return careless.run()
     }
 
     /// Makes disks hang, if that was not tried yet. Otherwise makes the first client read every key, as the last phase.

@@ -33,6 +33,8 @@ package struct World: Sendable {
     var servers: [SimulatedServer]
     /// Whether the nodes draw founding IDs, as standalone nodes do.
     private let drawsFoundings: Bool
+    /// False while the nodes may form several clusters, which the audit would take for one.
+    var isAudited = true
     /// A node with the disk of another cluster. Its events are not part of this cluster's history.
     var stranger: NodeID?
     /// The number of nodes at the start.
@@ -89,6 +91,10 @@ package struct World: Sendable {
         case restoredCopy = "restored-copy"
         /// Removal notices are lost.
         case lostNotices = "lost-notices"
+        /// Nodes neither state nor check their first members.
+        case noFirstMembers = "no-first-members"
+        /// The salvage of a cluster's only member changes nothing.
+        case keptFounding = "kept-founding"
     }
 
     /// Creates the world of `seed`. Its nodes and clients start by themselves, unless `isControlled` is true.
@@ -142,6 +148,7 @@ package struct World: Sendable {
         var replica = Replica(identity: identity, settings: settings, seed: seed)
         replica.appliesLater = profile.appliesLater
         replica.drawsFounding = drawsFoundings
+        replica.checksFirstMembers = drawsFoundings && !sabotage.contains(.noFirstMembers)
         return replica
     }
 
@@ -211,6 +218,7 @@ package struct World: Sendable {
     // MARK: - Events
 
     mutating func emit(_ kind: Event.Kind) {
+        guard isAudited else { return }
         audit.check(kind, sequence: nextSequence)
         if keepsEvents { events.append(Event(at: now, sequence: nextSequence, kind: kind)) }
         nextSequence += 1
@@ -264,7 +272,9 @@ package struct World: Sendable {
         }
         for (message, number) in actions.messages { send(message, number: number) }
         for (notice, peer) in actions.notices { send(notice, from: servers[index].id, to: peer) }
-        if actions.hasWrites { write(actions.writes, founding: actions.founding, of: index) }
+        if actions.hasWrites {
+            write(actions.writes, founding: actions.founding, identity: actions.identity, of: index)
+        }
         if let draft = actions.draft { write(draft, of: index) }
         if let task = actions.task { begin(task, of: index) }
         if let diskOperation = actions.diskOperation { handle(diskOperation, of: index) }
@@ -349,9 +359,13 @@ package struct World: Sendable {
 
     // MARK: - Disks
 
-    private mutating func write(_ writes: [Write], founding: Founding?, of index: Int) {
+    private mutating func write(_ writes: [Write], founding: Founding?, identity: Identity?, of index: Int) {
         do throws(StorageError) {
             let writes = writes.map(sabotaged)
+            if let identity, var disk = servers[index].files?.log.disk {
+                try identity.write(to: &disk)
+                servers[index].files?.log.disk = disk
+            }
             try servers[index].files?.log.append(writes, founding: founding)
             let time = random.interval(in: profile.sync) + servers[index].extraSyncTime
             schedule(.synced(server: index, run: servers[index].replica.runCount), after: time)

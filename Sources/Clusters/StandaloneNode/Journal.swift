@@ -1,4 +1,5 @@
 import Explanations
+import NodeForHTTP
 import Platform
 import RaftCore
 import RaftEvents
@@ -19,7 +20,7 @@ package final class Journal: Sendable {
         var closedConnections: [String: Int64] = [:]
     }
 
-    /// Seconds for which the same reason for a closed connection isn't logged again, because rejected nodes retry.
+    /// Seconds without a reason for a closed connection after which it is logged again. Rejected nodes retry sooner.
     private static let repeatSeconds: Int64 = 60
     private static let reasonsMax = 256
 
@@ -75,6 +76,7 @@ package final class Journal: Sendable {
             if let leader = new.leader { metadata["leader"] = "\(leader)" }
             log("state changed", metadata)
         case .noticed(let event): warn("cluster problem", ["event": event.explanation.sentence])
+        case .problem(let problem): warn("problem with a peer", ["problem": problem.text])
         case .hungUp(let reason): if isNew(reason) { warn("connection closed", ["reason": "\(reason)"]) }
         case .failed(let reason):
             state.withLock { $0.failure = $0.failure ?? reason }
@@ -93,10 +95,9 @@ package final class Journal: Sendable {
     private func isNew(_ reason: String) -> Bool {
         let now = Int64(time(nil))
         return state.withLock { state in
-            if let last = state.closedConnections[reason], now - last < Journal.repeatSeconds { return false }
             if state.closedConnections.count >= Journal.reasonsMax { state.closedConnections = [:] }
-            state.closedConnections[reason] = now
-            return true
+            let last = state.closedConnections.updateValue(now, forKey: reason)
+            return last.map { now - $0 >= Journal.repeatSeconds } ?? true
         }
     }
 }

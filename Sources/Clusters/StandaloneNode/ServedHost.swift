@@ -70,8 +70,11 @@ extension NodeHost {
     var servedStatus: ServedStatus? {
         guard let node = replica.node, let state = replica.state else { return nil }
         let address = node.raft.leader.flatMap { httpAddress(of: $0) }
-        return ServedStatus(
+        var status = ServedStatus(
             term: replica.term, state: state, leaderAddress: address, isVoter: node.raft.isVoter,
             founding: replica.founding, counters: counters)
+        status.problems = problems
+        if replica.inquiry == nil { status.firstMembers = replica.statedMembers }
+        return status
     }
 }

@@ -94,10 +94,16 @@ package final class Server: Sendable {
             return NIOLoopBound(clients, eventLoop: loop)
         }.wait()
         host.execute { [peers = options.peers] host in
-            host.listener = Reporter(report).listen
+            let reporter = Reporter(report)
+            host.listener = reporter.listen
+            let parts = NIOLoopBound((reporter: reporter, host: host), eventLoop: loop)
+            loop.scheduleRepeatedTask(initialDelay: .seconds(1), delay: .seconds(1)) { _ in
+                parts.value.reporter.checkProblems(of: parts.value.host)
+            }
             host.observe(false)
             host.addresses = peers
             host.replica.drawsFounding = true
+            host.replica.checksFirstMembers = true
         }
         // Emit events only while there are subscribers.
         let hub = EventHub { [clients] isObserved in
@@ -127,6 +133,36 @@ package final class Server: Sendable {
     package func start() -> Bool {
         try? host.order { $0.handle(.intervention(.start)) }.wait()
         return (try? host.submit { $0.replica.isRunning }.wait()) ?? false
+    }
+
+    /// Transfers the leadership if this node has it (thesis §3.10), and lets open calls finish. Takes at most 2 s.
+    ///
+    /// - Returns: The new leader; `nil` if there was no transfer, or if it wasn't finished in time.
+    package func handOver() -> NodeID? {
+        var tried = NodeSet()
+        var successor: NodeID?
+        poll(for: .milliseconds(1_500)) {
+            guard let step = try? host.submit({ [tried] in $0.continueHandover(after: tried) }).wait() else {
+                return true
+            }
+            switch step {
+            case .asked(let node): tried.insert(node)
+            case .waiting: break
+            case .ended(let leader):
+                successor = leader
+                return true
+            }
+            return false
+        }
+        poll(for: .milliseconds(500)) {
+            (try? clients.eventLoop.submit { [clients] in clients.value.openRequests }.wait()) ?? 0 == 0
+        }
+        return successor
+    }
+
+    private func poll(for limit: Duration, until isDone: () -> Bool) {
+        let end = ContinuousClock.now + limit
+        while !isDone(), .now < end { RealTime.sleep(nanoseconds: 2_000_000) }
     }
 
     /// Ends all open calls, and accepts no more. Returns when their clients have the results.

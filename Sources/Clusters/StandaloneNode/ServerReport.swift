@@ -1,7 +1,9 @@
 import ClusterTime
+import NodeForHTTP
 import RaftCore
 import RaftEvents
 import RaftReplica
+import RaftTransport
 import RealNode
 
 /// Lifecycle events of a standalone node.
@@ -16,6 +18,8 @@ package enum ServerReport: Sendable {
     case hungUp(String)
     /// An event that the node's operator should know.
     case noticed(Event)
+    /// A problem with a peer has lasted for some seconds.
+    case problem(NodeProblem)
     /// The node can't start, or has stopped because of a failure, for this reason.
     case failed(String)
 }
@@ -33,7 +37,21 @@ final class Reporter {
     private let report: (ServerReport) -> Void
     private var lastState: ServerState?
 
+    /// The present problems, each with the number of checks that have found it.
+    private var ages: [NodeProblem: Int] = [:]
+
+    /// The number of checks after which a problem is reported. Shorter ones are part of every start.
+    private static let reportedAge = 3
+
     init(_ report: @escaping (ServerReport) -> Void) { self.report = report }
+
+    /// Reports each lasting problem once. Call this every second.
+    func checkProblems(of host: NodeHost) {
+        host.endpoint?.reconnect()
+        let problems = host.problems
+        ages = problems.reduce(into: [:]) { $0[$1] = ages[$1, default: 0] + 1 }
+        for problem in problems where ages[problem] == Reporter.reportedAge { report(.problem(problem)) }
+    }
 
     /// Reports what the operator should know of a turn's events, and the node's term, role and leader if one of them has
     /// changed.

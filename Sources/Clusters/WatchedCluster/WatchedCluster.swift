@@ -44,6 +44,8 @@ package final class WatchedCluster: RunningCluster {
     private var refusals: [CommandError] = []
     private var settings: SettingsChanged?
     private var hasBegun = false
+    /// The nodes whose whole state was among the events.
+    private var described = NodeSet()
     private var isClosed = false
 
     package private(set) var members: [NodeID]
@@ -152,14 +154,25 @@ package final class WatchedCluster: RunningCluster {
     package var eventDescriptor: Int32? { inbox.descriptor }
 
     package var delay: Int64? {
-        let due = hasBegun ? row.due : converter.start + WatchedCluster.beginningMax
+        let due =
+            hasBegun
+            ? row.due ?? (timeOfDay < patienceEnd ? patienceEnd : nil) : converter.start + WatchedCluster.beginningMax
         return due.map { max(0, ($0 - timeOfDay).nanoseconds) }
     }
 
-    /// Whether a connection to each node was attempted, all commands and calls have ended, and their events were taken.
+    /// Whether the nodes' states are known, all commands and calls have ended, and their events were taken.
     package var isSettled: Bool {
-        hasBegun && sources.allSatisfy(\.isTried) && commands.isEmpty && !ownCalls.areOpen && !row.hasOwn
+        hasBegun && knowsNodes && commands.isEmpty && !ownCalls.areOpen && !row.hasOwn
     }
+
+    /// True once the events have the state of each node that answers. A node that a command has stopped sends none, so
+    /// the wait is limited.
+    private var knowsNodes: Bool {
+        sources.allSatisfy(\.isTried)
+            && (described.count >= sources.count(where: \.isReached) || timeOfDay >= patienceEnd)
+    }
+
+    private var patienceEnd: Instant { converter.start + .seconds(2) }
 
     package func takeEvents() -> [Event] {
         for news in inbox.take() {
@@ -182,6 +195,7 @@ package final class WatchedCluster: RunningCluster {
             if !isOwn, ownCalls.isOwn(kind, at: moment + lag) { continue }
             let event = converter.event(kind, at: moment, lag: lag)
             planner.note(event.kind)
+            if case .node(let node, _, .state) = kind { described.insert(node) }
             events.append(event)
         }
         return events

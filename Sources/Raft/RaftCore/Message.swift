@@ -12,6 +12,7 @@ public struct Message: Hashable, Sendable {
     public var body: Body
     /// The founding of the sender's log.
     package var founding = Founding()
+    package var firstMembers: FirstMembers = FirstMembers()
 
     public init(from: NodeID, incarnation: Incarnation, to: NodeID, term: Term, body: Body) {
         self.from = from

@@ -98,7 +98,7 @@ extension Raft {
 
     /// A node that can't start an election forgets its silent leader when the timer expires, so that clients are no
     /// longer redirected to it.
-    private mutating func forgetLeader() {
+    package mutating func forgetLeader() {
         guard case .follower(var following) = role else { return }
         following.leader = nil
         role = .follower(following)

@@ -24,6 +24,12 @@ extension Raft {
     /// Whether `nodes` includes a majority of the voters; in a joint configuration, of both the old and the new voters.
     func isMajority(_ nodes: NodeSet) -> Bool { decidingConfiguration.isMajority(nodes) }
 
+    /// Replaces the members that the cluster began with. A node with an empty log has acknowledged nothing to any of them.
+    package mutating func replaceFirstMembers(by first: Configuration) {
+        precondition(log.last == .zero && role.name != .leader, "\(id) already relies on its first members")
+        configurations = ConfigurationHistory(base: first, log: log, after: .zero)
+    }
+
     // MARK: - Changes
 
     /// Starts a change that adds the members `added` and removes the members `removed`. If it can't start now, emits
@@ -94,7 +100,7 @@ extension Raft {
             let learning = present.target.subtracting(present.voters)
             if learning.allSatisfy(hasCaughtUp) { append(step(from: present)) }
         } else if !present.voters.contains(id) {
-            transferAfterRemoval(leadership)
+            transferAfterRemoval()
         }
     }
 

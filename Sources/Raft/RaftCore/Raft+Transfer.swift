@@ -27,14 +27,18 @@ extension Raft {
 
     /// Transfers leadership to the voter with the longest log, after this leader's own removal is committed (thesis
     /// §4.2.2). If the leader only stepped down, the cluster would be without a leader for an election timeout.
-    mutating func transferAfterRemoval(_ leadership: LeaderState) {
-        let able = leadership.peers.filter {
-            configuration.voters.contains($0.peer) && isCounted($0)
-        }
-        guard let target = able.max(by: { $0.match < $1.match }) else {
+    mutating func transferAfterRemoval() {
+        guard let target = successor(among: configuration.voters) else {
             return becomeFollower(leader: nil, .removed, peer: nil)
         }
-        transferLeadership(to: target.peer)
+        transferLeadership(to: target)
+    }
+
+    /// Returns the voter with the longest log among these nodes; `nil` if there is none, or if this node doesn't lead.
+    package func successor(among nodes: NodeSet) -> NodeID? {
+        guard case .leader(let leadership) = role else { return nil }
+        let voters = configuration.voters.intersection(nodes)
+        return leadership.peers.filter { voters.contains($0.peer) && isCounted($0) }.max { $0.match < $1.match }?.peer
     }
 
     /// Whether a committed configuration has removed this node from the voters.

@@ -11,6 +11,9 @@ struct Descent: Sendable {
     /// The term of entry 1, while the founding isn't bound.
     private var firstTerm: Term?
 
+    /// The founding of the leader that has called last, while the node's own isn't bound.
+    private var offered = Founding()
+
     init() {}
 
     /// Starts with the founding on a disk.
@@ -23,7 +26,11 @@ struct Descent: Sendable {
 
     /// Whether `message`, which has another founding, provably comes from another cluster.
     func isForeign(_ message: Message, _ raft: Raft) -> Bool {
-        guard founding.isBound else { return matchesLog(message, raft.log) }
+        guard founding.isBound else {
+            // Two clusters may call the same empty node, even in the same term.
+            let isRival = offered.isBound && message.founding.isBound && message.founding != offered
+            return isRival && raft.leader != nil || matchesLog(message, raft.log)
+        }
         if message.founding.isBound { return true }
         switch message.body {
         // Entry 1 is committed. So every leader from this term on has it, and every candidate that can get this node's
@@ -52,6 +59,7 @@ struct Descent: Sendable {
     /// - Parameter draw: Returns a new founding, if this node has appended entry 1 as the leader.
     mutating func update(after message: Message?, _ raft: Raft, draw: () -> Founding) {
         let before = founding
+        if let message, message.body.isFromLeader, message.from == raft.leader { offered = message.founding }
         if let message, case .snapshot = message.body, message.term == raft.currentTerm {
             // The snapshot will replace the log, and has only committed entries.
             founding = message.founding

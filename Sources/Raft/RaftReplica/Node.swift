@@ -83,6 +83,10 @@ package struct Node: Sendable {
     /// Changes the settings from the next step on.
     package mutating func adopt(_ settings: Settings) { raft.adopt(settings) }
 
+    mutating func forgetLeader() { raft.forgetLeader() }
+
+    mutating func replaceFirstMembers(by first: Configuration) { raft.replaceFirstMembers(by: first) }
+
     // MARK: - Steps
 
     mutating func step(_ input: Input, at now: Instant, _ effects: inout Effects) {

@@ -7,18 +7,23 @@ extension Replica {
     /// The founding of the node's log.
     package var founding: Founding { descent.founding }
 
-    /// Whether the node has ignored a message in this run because of its founding.
-    package var hasMetStrangers: Bool { !strangers.isEmpty }
-
     /// Returns whether Raft may handle `message`.
-    mutating func admit(_ message: Message) -> Bool {
-        if message.founding.id != descent.founding.id, let raft = node?.raft, descent.isForeign(message, raft) {
+    mutating func admit(_ message: Message, at now: Instant) -> Bool {
+        let isOther = checksFirstMembers && hasOtherFirstMembers(message)
+        if isOther || message.founding.id != descent.founding.id, let raft = node?.raft,
+            isOther || descent.isForeign(message, raft)
+        {
             ignore(message, raft)
             return false
         }
+        if inquiry != nil, !admitWhileEmpty(message, at: now) { return false }
+        if strangers.contains(message.from), !message.hasBeginning || message.founding.id == founding.id {
+            strangers.remove(message.from)
+            if excluder?.node == message.from { exclude(nil) }
+        }
         switch message.body {
         // A candidate with an empty log was a member only if it was one from the start.
-        case .voteRequest(let request):
+        case .voteRequest(let request) where !message.isInquiry:
             if request.last != .zero || firstMembers.contains(message.from) { notifyIfRemoved(message.from) }
         case .append(let append): if exclusion != nil { readmit(byLeaderOf: message, commit: append.commit) }
         default: break
@@ -33,25 +38,30 @@ extension Replica {
         guard message.founding != Founding() else { return }
         if !strangers.contains(message.from) {
             strangers.insert(message.from)
+            hasMetStrangers = true
             emit(.ignores(message.from))
         }
         guard message.founding.isBound, message.body.isFromLeader else { return }
-        if firstMembers.count == 1, raft.configuration.members.count == 1 {
-            exclude(.alone)
-        } else if raft.leader == nil, raft.configuration.members.count > 1 {
-            exclude(.foreign)
-        }
+        // Nodes of 0.1.0 can share a log although their first members differ. Both lists may have a majority, so the
+        // shorter one yields.
+        let (own, other) = (statedMembers, message.firstMembers)
+        let outranks =
+            message.founding.id == founding.id && (own.nodes.count, own.rawValue) < (other.nodes.count, other.rawValue)
+        let isAlone = firstMembers.count == 1 && raft.configuration.members.count == 1
+        guard isAlone || outranks || raft.leader == nil && raft.configuration.members.count > 1 else { return }
+        exclude(isAlone ? .alone : .foreign)
+        excluder = (message.from, outranks)
     }
 
     private mutating func exclude(_ reason: Exclusion?) {
         guard reason != exclusion else { return }
-        exclusion = reason
+        (exclusion, excluder) = (reason, nil)
         emit(.excluded(reason))
     }
 
     /// Ends the exclusion, unless the leader sent `message` before the node's removal.
     private mutating func readmit(byLeaderOf message: Message, commit: LogIndex) {
-        if message.term >= term, commit >= removalIndex { exclude(nil) }
+        if message.term >= term, commit >= removalIndex, excluder?.outranks != true { exclude(nil) }
     }
 
     /// Updates the founding after a step, and stamps it on the step's messages, which begin at `first`.
@@ -62,18 +72,24 @@ extension Replica {
             var descent = descent
             descent.update(after: message, raft) { drawsFounding ? Founding(random: random.next()) : Founding() }
             self.descent = descent
+            if raft.log.last != .zero || descent.founding.isBound { inquiry = nil }
         }
-        for index in first..<effects.messages.count { effects.messages[index].founding = descent.founding }
+        let members = checksFirstMembers ? statedMembers : FirstMembers()
+        for index in first..<effects.messages.count {
+            effects.messages[index].founding = descent.founding
+            effects.messages[index].firstMembers = members
+        }
     }
 
     /// Ends the exclusion of a node that has become a leader, because its own cluster has elected it.
-    mutating func noteElection() { if exclusion == .foreign { exclude(nil) } }
+    mutating func noteElection() { if exclusion == .foreign, excluder?.outranks != true { exclude(nil) } }
 
     // MARK: - Removal
 
     /// Notifies the members that the configuration at `index` has removed, after this leader has committed it.
     mutating func notifyRemoved(by index: LogIndex) {
         guard let raft = node?.raft else { return }
+        if exclusion == .alone, raft.configuration.voters.count > 1 { exclude(nil) }
         let notice = RemovalNotice(index: index, founding: founding)
         for member in raft.configuration(at: index.previous).members where !raft.configuration.contains(member.id) {
             if member.id == id { handle(notice) } else { send(notice, to: member.id) }
@@ -105,7 +121,7 @@ extension Replica {
 }
 
 extension Message.Body {
-    fileprivate var isFromLeader: Bool {
+    var isFromLeader: Bool {
         switch self {
         case .append, .snapshot: true
         default: false

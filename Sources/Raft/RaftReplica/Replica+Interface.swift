@@ -13,6 +13,8 @@ extension Replica {
         case message(Message, number: UInt64)
         /// Another node reports that this one was removed.
         case notice(RemovalNotice)
+        /// A peer has rejected a connection, because its list of nodes lacks this one.
+        case unlisted(by: NodeID)
         /// Client requests. Those of one turn are handled together. `forwardingUntil` is set if the client knows only
         /// this node: the node then forwards requests that need the leader, until the client's call ends at that time.
         case requests([ClientRequest], from: Requester, forwardingUntil: Instant? = nil)
@@ -64,9 +66,8 @@ extension Replica {
         package var writes: [Write] = []
         /// A new founding, to be written in one frame with ``writes``, even if there are none.
         package var founding: Founding?
-        /// Whether the driver may block the node until the writes are synced: it isn't the leader, so its replies
-        /// wait for them anyway.
-        package var waitsForDisk = false
+        /// A changed identity, which must be durable before ``writes`` begin.
+        @Rare package var identity: Identity?
         /// A snapshot to write in the background. ``Input/snapshotWritten(_:)`` follows.
         @Rare package var draft: SnapshotDraft?
         /// A task with snapshot files. ``Input/taskDone(_:)`` follows.
@@ -83,7 +84,7 @@ extension Replica {
         package init() {}
 
         /// Whether the driver must write to the log.
-        package var hasWrites: Bool { !writes.isEmpty || founding != nil }
+        package var hasWrites: Bool { !writes.isEmpty || founding != nil || identity != nil }
 
         /// Whether there is nothing to do yet. Work for the disk is added only when the turn ends.
         var isEmpty: Bool {
@@ -97,7 +98,7 @@ extension Replica {
             messages.removeAll(keepingCapacity: true)
             if !notices.isEmpty { notices = [] }
             writes.removeAll(keepingCapacity: true)
-            founding = nil
+            (founding, identity) = (nil, nil)
             replies.removeAll(keepingCapacity: true)
             forwarded.removeAll(keepingCapacity: true)
             (draft, task, replaced, diskOperation) = (nil, nil, nil, nil)

@@ -41,7 +41,7 @@ extension Replica {
 
     /// Starts a new run from the contents of the disk.
     mutating func begin(_ opened: OpenedDisk, port: Int?, at now: Instant) {
-        let (found, recovered) = (opened.identity, opened.recovered)
+        let (found, recovered) = (prepareBeginning(from: opened, at: now), opened.recovered)
         identity.incarnation = max(identity.incarnation, found.incarnation)
         let raft = Raft(
             id: id, incarnation: found.incarnation, configuration: found.configuration, settings: settings,
@@ -52,7 +52,6 @@ extension Replica {
         node.appliesLater = appliesLater
         (glance, self.node) = (node.glance(), node)
         descent = Descent(recovered.founding, raft)
-        firstMembers = found.configuration.voters
         let repairs = recovered.repairs.map { $0.sentence }
         var started = NodeStarted(
             incarnation: found.incarnation, vote: recovered.hardState.vote, log: TermRun.runs(of: raft.log),
@@ -90,8 +89,9 @@ extension Replica {
         (deferred, requests, perhapsForLeader, waiting) = ([], [], [], WaitingRequests())
         (writes, writing, draft, isDrafting, tasks, isAtTask) = ([], nil, nil, false, [], false)
         descent = Descent()
-        strangers = NodeSet()
-        exclusion = nil
+        (inquiry, isIdentityUnsaved) = (nil, false)
+        (strangers, hasMetStrangers) = (NodeSet(), false)
+        (exclusion, excluder) = (nil, nil)
         removalIndex = .zero
         begin(.close(how))
     }

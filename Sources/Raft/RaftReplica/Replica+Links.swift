@@ -84,7 +84,8 @@ extension Replica {
     private var ownDeadline: Instant? {
         guard isAwake else { return nil }
         if isTimerHeld, glance?.isLeader != true { return nil }
-        return glance?.deadline
+        guard let questions = inquiry?.deadline else { return glance?.deadline }
+        return min(questions, glance?.deadline ?? questions)
     }
 
     /// The next action that waits only for its time: a timer of the node, or the delivery of a message.
@@ -100,7 +101,7 @@ extension Replica {
         for (peer, link) in links.all where link.deadline != nil {
             while let waiting = links[peer].next(by: now) { turn.messages.append((waiting.message, waiting.number)) }
         }
-        if let deadline = ownDeadline, deadline <= now { handle(.raft(.deadline), at: now) }
+        if let deadline = ownDeadline, deadline <= now { handleDeadline(at: now) }
     }
 
     /// Carries out one due action, unless it is outdated.
@@ -110,7 +111,7 @@ extension Replica {
             else { return }
             turn.messages.append((waiting.message, waiting.number))
         } else if let deadline = ownDeadline, deadline <= now {
-            handle(.raft(.deadline), at: now)
+            handleDeadline(at: now)
         }
     }
 }

@@ -46,10 +46,19 @@ package struct Replica: Sendable {
     /// a random number of its own.
     package var drawsFounding = false
     var descent = Descent()
-    /// The initial members, according to the disk.
-    var firstMembers = NodeSet()
-    /// The nodes of other clusters that were reported in this run.
-    var strangers = NodeSet()
+    /// Whether the node states and checks its cluster's first members. Clusters in one process get them from one list.
+    package var checksFirstMembers: Bool = false
+    /// The identity of the open disk, and whether it has yet to be written.
+    @Rare var diskIdentity: Identity?
+    var isIdentityUnsaved = false
+    /// `nil` unless the node is empty and checks first members.
+    @Rare package internal(set) var inquiry: Inquiry?
+    /// The peers whose last message came from another cluster.
+    package internal(set) var strangers: NodeSet = NodeSet()
+    /// Whether the node has ignored a message in this run because of its beginning.
+    package internal(set) var hasMetStrangers: Bool = false
+    /// The other cluster's leader that has caused the exclusion, and whether this node's own leader must yield to it, too.
+    var excluder: (node: NodeID, outranks: Bool)?
     /// The reason why the node takes no part in the cluster; `nil` if it does, as far as it knows.
     package internal(set) var exclusion: Exclusion?
     /// The latest index at which the node is known not to be a member.
@@ -130,6 +139,7 @@ package struct Replica: Sendable {
             }
             handle(.raft(.message(message)), at: now)
         case .notice(let notice): handle(notice)
+        case .unlisted(let peer): inquiry?.note(.lacksNode, of: peer, at: now)
         case .requests(let requests, let requester, let end): accept(requests, from: requester, forwardingUntil: end)
         case .forwarded(let request, let requester, let founding): accept(request, from: requester, of: founding)
         case .leaderReply(let reply): send(reply)
@@ -168,7 +178,7 @@ package struct Replica: Sendable {
             if isRunning { deferred.append(input) }
             return
         }
-        if case .raft(.message(let message)) = input, !admit(message) { return }
+        if case .raft(.message(let message)) = input, !admit(message, at: now) { return }
         let before = glance
         let first = effects.messages.count
         node?.handle(input, at: now, into: &effects)

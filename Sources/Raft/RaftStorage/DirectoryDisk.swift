@@ -17,7 +17,7 @@ package final class DirectoryDisk: Disk {
         _ = try FileDescriptor(path: path, flags: O_RDONLY | O_DIRECTORY)
         // If the directory existed already, the process that created or renamed it may have ended before its name was
         // durable.
-        try DirectoryDisk.syncNames(in: path + "/..")
+        try DirectoryDisk.syncName(of: path)
         let lock = try FileDescriptor(path: path + "/lock", flags: O_RDWR | O_CREAT)
         self.lock = lock
         if flock(lock.number, LOCK_EX | LOCK_NB) != 0 {
@@ -47,7 +47,7 @@ package final class DirectoryDisk: Disk {
         lock = nil
     }
 
-    /// Returns the names of all files except the lock.
+    /// Returns the names of all files except the lock. A volume's `lost+found` is left out, too.
     package func names() throws(StorageError) -> [String] {
         guard let directory = opendir(path) else { throw .last("read the directory", path) }
         defer { closedir(directory) }
@@ -62,7 +62,7 @@ package final class DirectoryDisk: Disk {
             let name = withUnsafePointer(to: &entry.pointee.d_name) {
                 $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
             }
-            if name != ".", name != "..", name != "lock" { names.append(name) }
+            if ![".", "..", "lock", "lost+found"].contains(name) { names.append(name) }
         }
     }
 
@@ -124,9 +124,24 @@ package final class DirectoryDisk: Disk {
     package func syncNames() throws(StorageError) { try DirectoryDisk.syncNames(in: path) }
 
     /// Waits until the names of the files in `path` are on the device.
-    package static func syncNames(in path: String) throws(StorageError) {
+    ///
+    /// - Returns: False if the file system can't sync directories, like the shared folders of some virtual machines.
+    @discardableResult
+    package static func syncNames(in path: String) throws(StorageError) -> Bool {
         let directory = try FileDescriptor(path: path, flags: O_RDONLY | O_DIRECTORY)
-        if retrying({ Int(System.syncNames(in: directory.number)) }) != 0 { throw .last("sync the directory", path) }
+        if retrying({ Int(System.syncNames(in: directory.number)) }) == 0 { return true }
+        guard [EINVAL, ENOTSUP].contains(errno) else { throw .last("sync the directory", path) }
+        return false
+    }
+
+    /// Waits until the name of a directory is on the device. If this user can't change its parent, such as the folder
+    /// of all homes, the name isn't new.
+    package static func syncName(of path: String) throws(StorageError) {
+        if access(path + "/..", R_OK | W_OK) == 0 { try syncNames(in: path + "/..") }
+    }
+
+    package func dropCache(of name: String) throws(StorageError) {
+        System.dropCache(of: try writable(name).number)
     }
 
     package func rename(_ name: String, to newName: String) throws(StorageError) {

@@ -34,6 +34,10 @@ package protocol Disk {
     /// Returns when everything that was written to a file is durable.
     mutating func sync(_ name: String) throws(StorageError)
 
+    /// Makes the next read of a file come from the device. After a failed sync, Linux keeps the data in its cache, but
+    /// no later sync writes it (Rebello et al., "Can Applications Recover from fsync Failures?", ATC 2020).
+    mutating func dropCache(of name: String) throws(StorageError)
+
     /// Returns when the names of all files are durable.
     mutating func syncNames() throws(StorageError)
 
@@ -58,6 +62,8 @@ package protocol ReadableFile: AnyObject, Sendable {
 extension Disk {
     /// By default, does nothing.
     package mutating func beginSync(_ range: Range<Int>, of name: String) throws(StorageError) {}
+
+    package mutating func dropCache(of name: String) throws(StorageError) {}
 }
 
 /// Why a disk or its contents can't be used, with advice for the user.
@@ -84,7 +90,7 @@ package enum StorageError: Error, Hashable, Sendable, CustomStringConvertible {
             "\(path) is in use by another raft-tui: stop that process first"
         case .damaged(let file, let offset, let reason):
             "\(file) is damaged at byte \(offset): \(reason). Don't restore a copy, which lacks later votes and writes: "
-                + Violation.diskAdvice
+                + Violation.diskAdvice + ". Without a majority of other nodes, use raft-tui salvage instead"
         case .foreign(let path, let reason):
             "\(path) \(reason): correct --id, --cluster or --data-dir"
         case .unknownVersion(let file, let version):

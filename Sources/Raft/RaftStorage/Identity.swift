@@ -10,6 +10,9 @@ package struct Identity: Hashable, Sendable {
     package var incarnation: Incarnation
     /// The initial members of the cluster.
     package var configuration: Configuration
+    /// True if a node that has joined with `--replaces` has learned ``configuration`` from a leader. Otherwise such a
+    /// node has only its own guess.
+    package var isAdopted: Bool = false
     /// Whether the disk has ever had a log. If so, a missing log is an error.
     var hasLog = false
 
@@ -22,16 +25,26 @@ package struct Identity: Hashable, Sendable {
 }
 
 extension Identity {
-    private static let name = "identity"
+    static let name = "identity"
+    /// The file's name while a ``Salvage`` cuts the log, so that no node starts from half of that change.
+    static let nameDuringSalvage = "identity.salvage"
     private static let draft = "identity.new"
 
     /// Reads the identity of `disk`; `nil` if the disk is new. An identity that wasn't written completely is ignored.
     package static func read(from disk: some Disk) throws(StorageError) -> Identity? {
+        if try disk.names().contains(nameDuringSalvage) {
+            throw .system(
+                operation: "use", path: disk.path, reason: "raft-tui salvage was interrupted, so run it again")
+        }
         guard try disk.names().contains(name) else {
             guard let first = try Segment.numbers(on: disk).first else { return nil }
             let file = disk.path + "/" + Segment.name(first)
             throw .damaged(file: file, offset: 0, reason: "the identity file '\(name)' is missing")
         }
+        return try read(name, from: disk)
+    }
+
+    static func read(_ name: String, from disk: some Disk) throws(StorageError) -> Identity {
         let file = disk.path + "/" + name
         guard case .frame(let payload, _, _) = RecordFrame.read(try disk.contents(of: name), at: 0, segment: 0) else {
             throw .damaged(file: file, offset: 0, reason: "it contains no node identity")
@@ -113,9 +126,11 @@ extension Identity {
 
 extension Identity: ByteCodable {
     private static let version: UInt8 = 2
+    /// The same format for ``isAdopted``.
+    private static let adoptedVersion: UInt8 = 3
 
     package func write<Output>(to writer: inout ByteWriter<Output>) {
-        writer.write(Identity.version)
+        writer.write(isAdopted ? Identity.adoptedVersion : Identity.version)
         writer.write(cluster)
         writer.write(node)
         writer.write(incarnation)
@@ -125,7 +140,8 @@ extension Identity: ByteCodable {
 
     package init<Input>(from reader: inout ByteReader<Input>) throws(ByteReadingError) {
         let version = try reader.readByte()
-        guard version == Identity.version else { throw .unknownVersion(version) }
+        isAdopted = version == Identity.adoptedVersion
+        guard version == Identity.version || isAdopted else { throw .unknownVersion(version) }
         cluster = try reader.read()
         node = try reader.read()
         incarnation = try reader.read()

@@ -84,6 +84,8 @@ struct Recovery {
         try SnapshotFile.removeDrafts(from: &disk)
         if try disk.names().contains(Segment.draft) { try disk.remove(Segment.draft) }
         recovered.snapshot = try SnapshotFile.read(from: disk, into: &contents)
+        // Only the last two files can have had a write whose sync has failed.
+        for number in try Segment.numbers(on: disk).suffix(2) { try disk.dropCache(of: Segment.name(number)) }
         let numbers = try Recovery.removeOrphans(among: try Segment.numbers(on: disk), from: &disk)
         for (index, number) in numbers.enumerated() {
             let name = Segment.name(number)

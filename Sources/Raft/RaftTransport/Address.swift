@@ -1,6 +1,6 @@
 import NIOCore
 
-/// The address on which a node listens: a numeric IP address, so that no name is looked up, and a port.
+/// The address on which a node listens: a numeric IP address and a port. A peer's address may have a host name.
 package struct Address: Hashable, Sendable {
     /// The IP address, such as `127.0.0.1` or `::1`.
     package let host: String
@@ -31,6 +31,19 @@ package struct Address: Hashable, Sendable {
         if host == "localhost" { host = "127.0.0.1" }
         guard (try? SocketAddress(ipAddress: host, port: Int(port))) != nil else { return nil }
         self.init(host: host, port: Int(port))
+    }
+
+    /// Parses a peer's address, which may also be like `node-2.example:8002`.
+    package init?(ofPeer text: String) {
+        if let numeric = Address(text) {
+            self = numeric
+            return
+        }
+        let parts = text.split(separator: ":", omittingEmptySubsequences: false)
+        guard parts.count == 2, let port = UInt16(parts[1]), parts[0].contains(where: \.isLetter),
+            parts[0].allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "-._".contains($0)) })
+        else { return nil }
+        self.init(host: String(parts[0]), port: Int(port))
     }
 
     package var isLoopback: Bool { host.hasPrefix("127.") || host == "::1" }

@@ -114,6 +114,14 @@ package final class Endpoint {
         return outbound[peer]?.attempt ?? loop.makeSucceededVoidFuture()
     }
 
+    /// The peers that have accepted this node's present connection.
+    package var connectedPeers: NodeSet { NodeSet(outbound.filter(\.value.isEstablished).keys) }
+
+    package var problems: [NodeID: ConnectionProblem] { outbound.compactMapValues(\.problem) }
+
+    /// Tries again to connect to all peers, also to those for which there is no message.
+    package func reconnect() { for connection in outbound.values { connection.connect() } }
+
     /// The result of sending a message.
     package enum Sending: Sendable {
         /// The message leaves with the next ``flush()`` at the latest.
@@ -256,9 +264,12 @@ package final class Endpoint {
         if secret != nil, hello.nonce.isEmpty {
             return "\(hello.from) has no secret: start all nodes with the same --secret-file"
         }
-        if !members.contains(hello.from) { return "\(hello.from) is not a member of this cluster" }
+        if !members.contains(hello.from) { return Endpoint.refusal(ofUnlisted: hello.from) }
         return nil
     }
+
+    /// Callers recognize this text, also from nodes of version 7.
+    static func refusal(ofUnlisted node: NodeID) -> String { "\(node) is not a member of this cluster" }
 
     /// Whether the caller has opened another connection after the one that began with `hello`, and this node has
     /// accepted it already.

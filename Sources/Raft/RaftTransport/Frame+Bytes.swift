@@ -6,7 +6,9 @@ import RaftCore
 
 extension Frame {
     private static let magic: UInt32 = 0x7466_6172  // "raft"
-    private static let version: UInt8 = 7
+    /// The version in which every connection begins, and the one that both ends may agree on.
+    private static let helloVersion: UInt8 = 7
+    static let latestVersion: UInt8 = 8
 
     private enum Code: UInt8 {
         case hello = 1
@@ -21,6 +23,8 @@ extension Frame {
         case reply
         case founding
         case notice
+        case version
+        case firstMembers
     }
 
     /// Returns the frame as it is sent: its length, and then its content.
@@ -55,7 +59,9 @@ extension Frame {
         switch self {
         case .message(_, _, _, let form): 128 + form.weight
         case .request(_, let bytes), .reply(_, let bytes): 32 + bytes.count
-        case .hello, .challenge, .proof, .welcome, .refusal, .fence, .handled, .founding, .notice: 128
+        case .hello, .challenge, .proof, .welcome, .refusal, .fence, .handled, .founding, .notice, .version,
+            .firstMembers:
+            128
         }
     }
 
@@ -64,7 +70,7 @@ extension Frame {
         case .hello(let hello):
             writer.write(case: Code.hello)
             writer.write(Frame.magic)
-            writer.write(Frame.version)
+            writer.write(Frame.helloVersion)
             writer.write(hello)
         case .challenge(let nonce, let proof):
             writer.write(case: Code.challenge)
@@ -80,6 +86,10 @@ extension Frame {
             writer.write(form)
         case .founding(let founding): writer.write(case: Code.founding, founding)
         case .notice(let notice): writer.write(case: Code.notice, notice)
+        case .version(let version):
+            writer.write(case: Code.version)
+            writer.write(version)
+        case .firstMembers(let members): writer.write(case: Code.firstMembers, members.rawValue)
         case .fence: writer.write(case: Code.fence)
         case .handled(let frame): writer.write(case: Code.handled, frame)
         case .request(let number, let bytes):
@@ -110,7 +120,7 @@ extension Frame {
         case .hello:
             guard try reader.read() == Frame.magic else { throw .invalid("bad magic in hello frame") }
             let version = try reader.readByte()
-            guard version == Frame.version else {
+            guard version == Frame.helloVersion else {
                 throw .invalid("unsupported version \(version), run the same version of raft-tui on all nodes")
             }
             self = .hello(try reader.read())
@@ -124,6 +134,8 @@ extension Frame {
                 frame: try reader.read(), number: try reader.read(), wantsHandled: try reader.read(), try reader.read())
         case .founding: self = .founding(try reader.read())
         case .notice: self = .notice(try reader.read())
+        case .version: self = .version(try reader.readByte())
+        case .firstMembers: self = .firstMembers(FirstMembers(rawValue: try reader.read()))
         case .fence: self = .fence
         case .handled: self = .handled(frame: try reader.read())
         case .request: self = .request(number: try reader.read(), Array(try reader.read(reader.remaining)))
@@ -160,7 +172,7 @@ extension Hello: ByteCodable {
         writer.write(httpAddress)
         writer.writeCounted(nonce)
         writer.write(life)
-        writer.write(call)
+        writer.write(UInt64(latestVersion) << 56 | call)
     }
 
     package init<Input>(from reader: inout ByteReader<Input>) throws(ByteReadingError) {
@@ -168,7 +180,8 @@ extension Hello: ByteCodable {
             cluster: try reader.read(), from: try reader.read(), incarnation: try reader.read(), to: try reader.read(),
             httpAddress: try reader.readHTTPAddress(), nonce: try reader.readBytes())
         life = try reader.read()
-        call = try reader.read()
+        let both: UInt64 = try reader.read()
+        (latestVersion, call) = (UInt8(both >> 56), both & (1 << 56 - 1))
     }
 }
 

@@ -25,6 +25,10 @@ enum Frame {
     /// The founding of all following messages on the connection.
     case founding(Founding)
     case notice(RemovalNotice)
+    /// The called node's version, before its welcome. Only a caller of version 8 or later gets it.
+    case version(UInt8)
+    /// The first members for all following messages on the connection, from version 8 on.
+    case firstMembers(FirstMembers)
     /// Asks for ``handled(frame:)``.
     case fence
     /// All message frames up to this one have been handled.
@@ -59,6 +63,9 @@ package struct Hello: Hashable, Sendable {
     package var life: UInt64 = 0
     /// The number of this connection among those from the same run to the same peer, counted from 1.
     package var call: UInt64 = 0
+    /// The highest version that the caller speaks; 0 from a node of version 7. Those reject a hello of any other
+    /// version or length, so it is sent in the highest byte of ``call``, which they only compare.
+    package var latestVersion: UInt8 = 0
 
     package init(
         cluster: UInt64, from: NodeID, incarnation: Incarnation, to: NodeID, httpAddress: String = "",

@@ -17,6 +17,7 @@ final class InboundConnection: ChannelInboundHandler {
     /// A caller that has yet to prove that it knows the secret, and the random number that this node has sent it.
     private var claimant: (hello: Hello, nonce: [UInt8])?
     private var founding = Founding()
+    private var firstMembers = FirstMembers()
     private var needsFlush = false
     private var handled: UInt64 = 0
     private var owesHandled = false
@@ -96,17 +97,18 @@ final class InboundConnection: ChannelInboundHandler {
             var message = Message(
                 from: caller.from, incarnation: caller.incarnation, to: endpoint.node, term: form.term,
                 body: form.body)
-            message.founding = founding
+            (message.founding, message.firstMembers) = (founding, firstMembers)
             endpoint.delegate?.endpoint(endpoint, received: message, number: shown)
             handled = number
             owesHandled = owesHandled || wantsHandled
         case .founding(let founding): self.founding = founding
+        case .firstMembers(let members): firstMembers = members
         case .notice(let notice): endpoint.delegate?.endpoint(endpoint, received: notice)
         case .fence: owesHandled = true
         case .request(let request, let bytes):
             let origin = Endpoint.RequestOrigin(peer: caller.from, connection: number, number: request)
             endpoint.delegate?.endpoint(endpoint, asked: bytes, from: origin)
-        case .hello, .challenge, .proof, .welcome, .refusal, .handled, .reply:
+        case .hello, .challenge, .proof, .welcome, .refusal, .handled, .reply, .version:
             throw FrameError.unreadable("unexpected")
         }
     }
@@ -144,6 +146,7 @@ final class InboundConnection: ChannelInboundHandler {
         caller = hello
         greeting?.cancel()
         decoder.sizeMax = Frame.sizeMax
+        if hello.latestVersion >= Frame.latestVersion { write(.version(Frame.latestVersion)) }
         write(.welcome(Welcome(cluster: endpoint.cluster, node: endpoint.node, httpAddress: endpoint.httpAddress)))
         endpoint.greeted(by: hello, on: self)
         // A paused node completes the handshake, and leaves all later data in the socket.

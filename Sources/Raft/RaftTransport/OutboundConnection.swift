@@ -36,6 +36,11 @@ final class OutboundConnection {
     private var calls: UInt64 = 0
     /// The founding of the last message on this connection.
     private var founding = Founding()
+    /// The first members of the last message; `nil` if the peer's version doesn't know them.
+    private var firstMembers: FirstMembers?
+    /// The reason why the last attempt has failed; `nil` once the peer has accepted a connection.
+    private(set) var problem: ConnectionProblem?
+    private var isRejected = false
     private var framesSent: UInt64 = 0
     private var framesHandled: UInt64 = 0
     /// The last frame for which the peer was asked to confirm that it is handled.
@@ -95,17 +100,16 @@ final class OutboundConnection {
 
     /// Connects, unless there is a connection, an attempt is in progress, or the pause after the last one isn't over.
     func connect() {
-        guard case .idle = state, NIODeadline.now() >= notBefore, let index = try? address.socketAddress() else {
-            return
-        }
+        guard case .idle = state, NIODeadline.now() >= notBefore else { return }
+        let numeric = try? address.socketAddress()
         state = .connecting
         hasMoved = false
         triedAt = .now()
         let attempt = endpoint.loop.makePromise(of: Void.self)
         self.attempt = attempt.futureResult
         let box = NIOLoopBound(self, eventLoop: endpoint.loop)
-        ClientBootstrap(group: endpoint.loop)
-            .connectTimeout(.seconds(1))
+        let bootstrap = ClientBootstrap(group: endpoint.loop)
+            .connectTimeout(.seconds(numeric == nil ? 6 : 1))
             .channelOption(.tcpOption(.tcp_nodelay), value: 1)
             .channelOption(.writeBufferWaterMark, value: OutboundConnection.waterMark)
             .channelInitializer { channel in
@@ -115,7 +119,8 @@ final class OutboundConnection {
                         SilenceWatch { connection.complainOfSilence() }, OutboundHandler(connection: connection))
                 }
             }
-            .connect(to: index)
+        // A name is resolved for each attempt, on another thread, because a container may return with another address.
+        (numeric.map { bootstrap.connect(to: $0) } ?? bootstrap.connect(host: address.host, port: address.port))
             .whenComplete { result in
                 box.value.connected(result)
                 if case .connecting = box.value.state, let next = box.value.attempt {
@@ -134,7 +139,8 @@ final class OutboundConnection {
         case (.success(let channel), .connecting):
             state = .open(channel)
             isHeardUp = false
-            founding = Founding()
+            (founding, firstMembers) = (Founding(), nil)
+            isRejected = false
             framesSent = 0
             framesHandled = 0
             frameAsked = 0
@@ -143,12 +149,15 @@ final class OutboundConnection {
                 httpAddress: endpoint.httpAddress, nonce: endpoint.secret == nil ? [] : Secret.nonce())
             calls += 1
             (hello.life, hello.call) = (endpoint.number, calls)
+            hello.latestVersion = Frame.latestVersion
             self.hello = hello
             (isWelcome, isProven) = (false, false)
             write(.hello(hello), to: channel)
             flush()
         case (.success(let channel), _): channel.close(promise: nil)
-        case (.failure, .connecting): broke()
+        case (.failure(let error), .connecting):
+            problem = ConnectionProblem(connecting: error)
+            broke()
         case (.failure, _): break
         }
     }
@@ -156,6 +165,7 @@ final class OutboundConnection {
     /// Handles the end of `channel`, unless another connection has replaced it.
     func broke(_ channel: any Channel) {
         guard case .open(let current) = state, current === channel else { return }
+        if !isWelcome, !isRejected { problem = .unanswered }
         broke()
         // If both nodes connect at the same time, the peer may have closed the wrong connection. Reconnect before there
         // is something to send, because a message without a connection is lost.
@@ -185,6 +195,8 @@ final class OutboundConnection {
     /// peer accepts the connection, because it trusts all processes on this machine then.
     private var mayTalk: Bool { isWelcome || endpoint.secret == nil }
 
+    var isEstablished: Bool { if case .open = state { isWelcome } else { false } }
+
     // MARK: - Sending
 
     func send(_ message: Message, number: UInt64, wantsHandled: Bool) -> Endpoint.Sending {
@@ -192,8 +204,13 @@ final class OutboundConnection {
             connect()
             return .unreachable
         }
-        guard mayTalk else { return .unreachable }
+        // Before the welcome, the peer's version is unknown, and the message would arrive without its first members.
+        guard mayTalk, isWelcome || message.firstMembers == FirstMembers() else { return .unreachable }
         guard channel.isWritable else { return .full }
+        if firstMembers != nil, message.firstMembers != firstMembers {
+            firstMembers = message.firstMembers
+            write(.firstMembers(message.firstMembers), to: channel)
+        }
         if message.founding != founding {
             founding = message.founding
             write(.founding(founding), to: channel)
@@ -278,14 +295,19 @@ final class OutboundConnection {
         switch frame {
         case .welcome(let welcome):
             guard welcome.cluster == endpoint.cluster, welcome.node == peer, hasProof else { return false }
-            isWelcome = true
+            (isWelcome, problem) = (true, nil)
             endpoint.learn(welcome.httpAddress, of: peer)
             pause = OutboundConnection.pauseMin
             return true
         case .handled(let number):
             framesHandled = max(framesHandled, min(number, framesSent))
             return true
+        case .version(let version):
+            if version >= Frame.latestVersion { firstMembers = FirstMembers() }
+            return true
         case .refusal(let reason):
+            isRejected = true
+            problem = reason == Endpoint.refusal(ofUnlisted: endpoint.node) ? .unlisted : .rejected(reason)
             endpoint.delegate?.endpoint(endpoint, closedConnectionBecause: "\(peer) rejected the connection: \(reason)")
             pause = OutboundConnection.pauseMax
             return false
@@ -293,7 +315,7 @@ final class OutboundConnection {
         case .reply(let number, let bytes):
             asked.removeValue(forKey: number)?.answer(.success(bytes))
             return true
-        case .hello, .proof, .message, .fence, .request, .founding, .notice: return false
+        case .hello, .proof, .message, .fence, .request, .founding, .notice, .firstMembers: return false
         }
     }
 
@@ -305,6 +327,7 @@ final class OutboundConnection {
         guard case .open(let channel) = state, let hello, let secret = endpoint.secret, !isProven,
             secret.accepts(proof, of: .called, hello, nonce)
         else {
+            (isRejected, problem) = (true, .otherSecret)
             let reason = "\(peer) has a different secret"
             endpoint.delegate?.endpoint(endpoint, closedConnectionBecause: reason)
             pause = OutboundConnection.pauseMax
@@ -317,6 +340,8 @@ final class OutboundConnection {
     }
 
     func complain(_ reason: String) {
+        // The rejection was reported with its reason.
+        guard !isRejected else { return }
         endpoint.delegate?.endpoint(endpoint, closedConnectionBecause: "\(peer) sent \(reason)")
     }
 

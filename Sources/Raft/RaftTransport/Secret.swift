@@ -22,6 +22,9 @@ package struct Secret: Sendable {
         key = bytes
     }
 
+    /// True if the secret begins with the mark that some editors put at the beginning of a file.
+    package var hasByteOrderMark: Bool { key.starts(with: [0xef, 0xbb, 0xbf]) }
+
     /// The side of a connection that gives a proof.
     enum Side: UInt8 {
         case caller = 1

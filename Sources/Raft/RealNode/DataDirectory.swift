@@ -24,7 +24,7 @@ package struct DataDirectory: Sendable {
         }
         ScratchDirectory.keep(path)
         // Sync the directory's name, because losing it would lose everything in the directory.
-        try DirectoryDisk.syncNames(in: path + "/..")
+        try DirectoryDisk.syncName(of: path)
     }
 
     func directory(of node: NodeID) -> NodeDirectory { NodeDirectory(path: "\(path)/\(node)") }

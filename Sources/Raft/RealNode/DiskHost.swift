@@ -7,8 +7,8 @@ import RaftReplica
 import RaftStorage
 import Synchronization
 
-/// A node's disk: its log and its snapshot. It is used on its own thread, so that a slow sync blocks nothing else, or
-/// on the node's event loop while that thread is idle.
+/// A node's disk: its log and its snapshot. It is used on its own thread, so that a slow sync blocks nothing else. A
+/// log in memory is also used on the node's event loop while that thread is idle.
 final class DiskHost {
     private let directory: NodeDirectory
     private var log: WriteAheadLog<DirectoryDisk>?
@@ -55,7 +55,9 @@ final class DiskHost {
     }
 
     /// Writes and syncs `writes`, unless `condition` makes that fail.
-    func write(_ writes: [Write], founding: Founding? = nil, _ condition: DiskCondition = .ok) throws(StorageError) {
+    func write(
+        _ writes: [Write], founding: Founding? = nil, identity: Identity? = nil, _ condition: DiskCondition = .ok
+    ) throws(StorageError) {
         for write in writes {
             // If a write were missing, it would count as durable with the next one.
             precondition(write.number == nextWrite, "write \(write.number) comes where \(nextWrite) is missing")
@@ -65,6 +67,7 @@ final class DiskHost {
             throw .system(operation: "write", path: directory.path, reason: reason)
         }
         if isInMemory { return try installSnapshots(of: writes) }
+        if let identity, var disk = log?.disk { try identity.write(to: &disk) }
         try log?.append(writes, founding: founding)
         guard power.isOn else { throw .system(operation: "sync", path: directory.path, reason: "the power is cut") }
         try log?.sync()

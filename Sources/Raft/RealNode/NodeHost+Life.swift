@@ -136,7 +136,6 @@ extension NodeHost {
     /// Resets the node for a new cluster.
     package func begin(anew identity: Identity, _ clock: ClusterClock) {
         replica.begin(anew: identity)
-        syncPace = SyncPace()
         adopt(clock)
     }
 

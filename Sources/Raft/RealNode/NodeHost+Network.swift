@@ -27,11 +27,17 @@ extension NodeHost: EndpointDelegate {
     package func endpoint(_ endpoint: Endpoint, closedConnectionBecause reason: String) {
         guard resources?.endpoint === endpoint else { return }
         replica.emit(.hungUp(reason: reason))
+        for (peer, problem) in endpoint.problems where problem == .unlisted {
+            replica.step(.unlisted(by: peer), at: clock.now)
+        }
         endTurn()
     }
 }
 
 extension NodeHost {
+    /// The running node's side of the network.
+    package var endpoint: Endpoint? { resources?.endpoint }
+
     /// Sends a message over the socket.
     func transmit(_ message: Message, number: UInt64) {
         // The command `step` must know which messages were handled. It needs a stopped clock. So while the clock is slow

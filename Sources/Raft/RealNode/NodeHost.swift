@@ -21,7 +21,7 @@ package final class NodeHost {
     /// The addresses on which the peers listen, as far as they are known.
     package var addresses: [NodeID: Address] = [:]
     /// The secret that both ends of a connection must know; `nil` if connections need no proof.
-    let secret: Secret?
+    package let secret: Secret?
     /// This node's HTTP address as `host:port`; empty if it has none.
     package var httpAddress = "" {
         didSet { resources?.endpoint.httpAddress = httpAddress }
@@ -45,7 +45,6 @@ package final class NodeHost {
     let isPortFixed: Bool
     /// The number of the last event in the turn that waits for the viewer (the caller that takes the cluster's events).
     private var lastUnseen: UInt64 = 0
-    var syncPace = SyncPace()
     private var wake: (task: Scheduled<Void>, at: NIODeadline, moment: Instant)?
     private var isGraceGiven = false
     /// The actions of the current turn.

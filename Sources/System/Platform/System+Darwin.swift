@@ -29,6 +29,9 @@
         /// Starts to write a part of a file to the device. macOS has no call for it.
         package static func beginSync(_ range: Range<Int>, of file: Int32) {}
 
+        /// Does nothing: macOS has no such advice.
+        package static func dropCache(of file: Int32) {}
+
         /// Lowers the priority of the calling thread, for work that nothing waits for.
         package static func lowerThreadPriority() { pthread_set_qos_class_self_np(QOS_CLASS_UTILITY, 0) }
 

@@ -24,6 +24,9 @@
             _ = posix_fadvise(file, range.lowerBound, range.count, POSIX_FADV_DONTNEED)
         }
 
+        /// Removes a file's clean pages from memory.
+        package static func dropCache(of file: Int32) { _ = posix_fadvise(file, 0, 0, POSIX_FADV_DONTNEED) }
+
         /// Lowers the priority of the calling thread, for work that nothing waits for.
         package static func lowerThreadPriority() { setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, 10) }
 

@@ -1,7 +1,8 @@
-import TestSupport
+import HTTP
 import KeyValue
 import RaftEvents
 import RaftReplica
+import TestSupport
 import Testing
 
 @testable import HTTPAPI
@@ -43,6 +44,41 @@ import Testing
         #expect(try await site.ask("GET", "/get?key=a+b").code == 404)
         let again = try await site.ask(method, "/del?key=a%20b")
         #expect((again.code, again.text) == (404, "{\"error\":\"key 'a b' not found\"}\n"))
+    }
+
+    @Test(
+        "a write with a condition is refused, and names cas",
+        arguments: [("", ["If-None-Match: *"]), ("", [#"If-Match: "a""#]), ("?cas=0", []), ("?prevExist=false", [])],
+        ["PUT", "DELETE"])
+    func condition(_ condition: (query: String, headers: [String]), method: String) async throws {
+        _ = try await site.ask("PUT", "/kv/lock", body: "first")
+        let answer = try await site.ask(method, "/kv/lock" + condition.query, condition.headers)
+        #expect(answer.code == 400 && answer.text.contains("/cas"))
+        #expect(site.node.store[Bytes("lock".utf8)] == Bytes("first".utf8))
+    }
+
+    @Test("a browser's prefetch deletes nothing")
+    func prefetch() async throws {
+        _ = try await site.ask("PUT", "/kv/x", body: "1")
+        #expect(try await site.ask("GET", "/del?key=x", ["Sec-Purpose: prefetch;prerender"]).code == 403)
+        #expect(try await site.ask("GET", "/kv/x", ["Sec-Purpose: prefetch"]).text == "1")
+    }
+
+    @Test(
+        "the stream of events has neither chunks nor a length for HEAD and HTTP/1.0",
+        arguments: ["HEAD /events HTTP/1.1", "GET /events HTTP/1.0"])
+    func streamHead(line: String) async throws {
+        let wire = try await site.open("\(line)\r\nHost: localhost\r\n\r\n")
+        defer { wire.close() }
+        let head = try await wire.until("\r\n\r\n").lowercased()
+        #expect(head.contains(" 200 ") && !head.contains("transfer-encoding") && !head.contains("content-length"))
+    }
+
+    @Test("the token's scheme may be in lowercase, and a missing token gets a challenge", .serving { $0.token = "abc" })
+    func scheme() async throws {
+        #expect(try await Site.current.ask("POST", "/fault", ["Authorization: bearer abc"], body: "heal").code != 403)
+        let missing = try await Site.current.ask("POST", "/fault", body: "heal")
+        #expect(missing.code == 403 && missing.headers["www-authenticate"]?.hasPrefix("Bearer") == true)
     }
 
     @Test("keys and values can be any bytes")

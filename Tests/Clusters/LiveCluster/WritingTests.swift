@@ -61,11 +61,7 @@ struct WritingTests {
         let follower = try #require(cluster.members.first { $0 != leader.id })
         let gate = DispatchSemaphore(value: 0)
         defer { gate.signal() }
-        // The event loop trusts the disk, although the disk's thread is blocked.
-        cluster.hosts[follower]?.execute { host in
-            for _ in 0..<SyncPace.trustMin { host.syncPace.note(.zero) }
-            host.disk.execute { _ in gate.wait() }
-        }
+        cluster.hosts[follower]?.execute { $0.disk.execute { _ in gate.wait() } }
         let set = Command.client(ClientCommand(.write(.set(key: [1], value: [2])), client: "c", isBackground: true))
         try cluster.perform(set, given: bench.clusterState)
         let since = cluster.now
@@ -78,17 +74,6 @@ struct WritingTests {
         #expect(bench.clusterState.lastReturn?.result == .ok, "the two others are a majority")
         try bench.follow { $0[follower]?.durable == $0.leader?.durable }
         #expect(bench.clusterState[follower]?.durable == LogIndex(2), "what waited for the disk is there")
-    }
-
-    @Test("an event loop trusts its disk after many fast syncs in a row, until one is slow")
-    func pace() {
-        var pace = SyncPace()
-        for _ in 1..<SyncPace.trustMin { pace.note(SyncPace.fastMax) }
-        #expect(!pace.isFast)
-        pace.note(SyncPace.fastMax)
-        #expect(pace.isFast)
-        pace.note(SyncPace.fastMax + .nanoseconds(1))
-        #expect(!pace.isFast)
     }
 }
 

@@ -104,7 +104,29 @@ struct SimulationRunTests {
         #expect(simulationRun.run() == .passed)
     }
 
-    @Test("the simulator finds each defect that no safety rule covers", arguments: World.Sabotage.allCases)
+    private static let operatorsDefects: [World.Sabotage] = [.noFirstMembers, .keptFounding]
+
+    @Test("the operator makes nodes diverge that don't compare their beginnings", arguments: operatorsDefects)
+    func divergence(kind: World.Sabotage) {
+        let isFound = (1...300 as ClosedRange<UInt64>).contains { seed in
+            var run = SimulationRun(
+                seed: seed, nodes: 5, duration: .milliseconds(1), sabotage: [kind], withAccident: true)
+            return if case .stuck(let reason) = run.run() { reason.contains("committed different entries") } else {
+                false
+            }
+        }
+        #expect(isFound)
+    }
+
+    @Test("an empty node that two clusters call follows one of them", arguments: [180, 192, 196, 259, 876] as [UInt64])
+    func twoCallers(seed: UInt64) {
+        var simulationRun = SimulationRun(seed: seed, nodes: 5, duration: .milliseconds(1), withAccident: true)
+        #expect(simulationRun.run() == .passed)
+    }
+
+    @Test(
+        "the simulator finds each other defect that no safety rule covers",
+        arguments: World.Sabotage.allCases.filter { !operatorsDefects.contains($0) })
     func sabotage(kind: World.Sabotage) {
         let isFound = (1...100 as ClosedRange<UInt64>).contains { seed in
             var simulationRun = SimulationRun(

@@ -56,10 +56,10 @@ final class NodeProcesses {
             Program.path, arguments, environment: [:], descriptors: [nil, nil, log], group: getpgrp())
     }
 
-    func kill(_ nodes: Int...) {
+    func kill(_ nodes: Int..., with signal: Int32 = SIGKILL) {
         for node in nodes {
             guard let process = processes.removeValue(forKey: node) else { continue }
-            Platform.kill(process, SIGKILL)
+            Platform.kill(process, signal)
             waitpid(process, nil, 0)
         }
     }

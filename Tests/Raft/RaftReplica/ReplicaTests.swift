@@ -9,7 +9,7 @@ import Testing
 @testable import RaftReplica
 
 /// A replica whose driver returns the actions of every turn, but performs none of them.
-private struct Driver {
+struct Driver {
     var replica: Replica
     var now = Instant.zero
 

@@ -37,6 +37,41 @@ struct SalvageTests {
         #expect(outcomes == [1, 3])
     }
 
+    @Test(
+        "the entries before any damage are rescued, and no power cut leaves a shorter log in the old cluster",
+        arguments: 2...12)
+    func damage(entry: Int) throws {
+        for failsAfter in 0..<40 {
+            let disk = SharedDisk()
+            let identity = Identity(
+                cluster: 7, node: NodeID(2), incarnation: .first, configuration: Configuration(count: 3))
+            var (_, log, _) = try identity.open(disk, segmentBytesMax: 300)
+            let all = (1...12).map {
+                Entry(term: Term(1), payload: .command(Array(repeating: UInt8(100 + $0), count: 40)))
+            }
+            for (number, entry) in zip(UInt64(1)..., all) {
+                try log.appendAndSync([
+                    Write(
+                        number: number, hardState: HardState(term: Term(1)), first: LogIndex(number), entries: [entry])
+                ])
+            }
+            for (name, file) in disk.memory.files {
+                guard let range = file.bytes.firstRange(of: Array(repeating: UInt8(100 + entry), count: 9)) else {
+                    continue
+                }
+                disk.memory.files[name]?.bytes[range.lowerBound] ^= 1
+            }
+            let salvage = try #require(try Salvage(reading: disk))
+            #expect(salvage.damage != nil && salvage.recovered.entries == Array(all.prefix(entry - 1)))
+            disk.memory.failsAfter = failsAfter
+            _ = try? salvage.carryOut(on: disk, random: 42)
+            let after = disk.memory.afterPowerCut()
+            #expect((try? identity.open(after))?.recovered.founding.isBound != false)
+            let repeated = try #require(try Salvage(reading: after)).carryOut(on: after, random: 44)
+            #expect(try identity.open(repeated).recovered.entries.starts(with: all.prefix(entry - 1)))
+        }
+    }
+
     @Test("the preview changes nothing, not even a torn end")
     func preview() throws {
         let disk = try survivor()

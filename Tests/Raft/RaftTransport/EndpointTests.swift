@@ -54,6 +54,20 @@ final class Recorder: EndpointDelegate {
     }
 }
 
+struct VersionTests {
+    @Test("a caller of version 7 gets only the frames that it knows", arguments: [0, 8] as [UInt8])
+    func answer(version: UInt8) throws {
+        let peer = try Peer(n2)
+        var hello = Hello(cluster: 7, from: n1, incarnation: .first, to: n2)
+        hello.latestVersion = version
+        let socket = try TestSocket(to: peer.port)
+        try socket.write(Array(Frame.hello(hello).encoded().readableBytesView))
+        let expected = (version == 0 ? Frame.welcome(Welcome(cluster: 7, node: n2)) : .version(8)).encoded()
+        #expect(try socket.read(expected.readableBytes) == Array(expected.readableBytesView))
+        withExtendedLifetime(peer) {}
+    }
+}
+
 /// A node that only listens and sends, on an event loop of its own.
 final class Peer: Sendable {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)

@@ -1,4 +1,5 @@
 import HTTP
+import NodeForHTTP
 import RaftCore
 import RaftEvents
 
@@ -40,8 +41,9 @@ package struct StatusTable: Hashable, Sendable {
     /// leader.
     package var trouble: String? {
         let count = members.intersection(statuses.filter { $0.role != .halted }.map(\.node)).count
-        if Set(statuses.compactMap(\.founding)).count > 1 {
-            return "these nodes belong to clusters that were founded separately: see their logs"
+        if let split = NodeStatus.split(among: statuses) {
+            return "\(split). Copy the keys that you need from one of them. Then, for each node of that one, "
+                + Violation.diskAdvice
         }
         if count == 0, let reason = rows.lazy.compactMap(\.finding.status?.excluded).first { return reason }
         if count == 0 { return "no node answers: start the nodes, or check their addresses" }
@@ -54,7 +56,18 @@ package struct StatusTable: Hashable, Sendable {
         if 2 * statuses.count(where: \.isVoter) <= members.count, statuses.count >= members.count {
             return "there is no leader, because most members have lost their disks: see raft-tui salvage --help"
         }
-        return "there is no leader: " + (healing ?? "retry in a moment")
+        return "there is no leader: "
+            + (healing ?? (problems.isEmpty ? "retry in a moment" : "solve the problems above"))
+    }
+
+    /// The problems that nodes have with their peers, each once, without those that the table shows already.
+    package var problems: [String] {
+        let hasUnnamedRow = rows.contains { $0.node == nil }
+        let all = statuses.flatMap { $0.problems ?? [] }.filter { problem in
+            let isShown = hasUnnamedRow || rows.contains { $0.node == problem.peer }
+            return !problem.isExpectedWhileDown || !isShown || statuses.contains { $0.node == problem.peer }
+        }
+        return all.reduce(into: []) { if !$0.contains($1.text) { $0.append($1.text) } }
     }
 
     /// Whether the nodes with the latest term follow a leader whose address isn't in the table.

@@ -28,6 +28,7 @@ struct Route: Sendable {
             [.POST], "/kv/{key}/cas", #" {"old": "1", "new": "2"}"#, #"write "new" if the value is "old""#,
             HTTPHandler.compareAndSet),
         Route([.GET, .HEAD], "/status", "", "status", HTTPHandler.status),
+        Route([.GET, .HEAD], "/health", "", "200 if the node can serve, or else 503", HTTPHandler.health),
         Route([.GET, .HEAD], "/metrics", "", "Prometheus metrics", HTTPHandler.metricsText),
         Route([.GET, .HEAD], "/events", "", "event stream", HTTPHandler.events),
         Route(

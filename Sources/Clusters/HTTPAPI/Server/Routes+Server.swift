@@ -43,8 +43,27 @@ extension HTTPHandler {
             term: status.term, leader: state.leader,
             leaderAddress: status.leaderAddress, commit: state.commit, applied: state.applied, last: state.last,
             snapshot: state.snapshot?.index, members: state.members?.members.map(\.id) ?? [], keys: state.storeCount,
-            faults: commands, undo: undo)
+            faults: commands, undo: undo,
+            firstMembers: status.firstMembers.areInForce ? Array(status.firstMembers.nodes) : nil,
+            problems: status.problems.isEmpty ? nil : status.problems)
         return Response(json: body, hasLines: true)
+    }
+
+    /// Makes a linearizable read, because a node that knows a leader may still be cut off from it.
+    func health(_ request: APIRequest) async throws -> Response {
+        guard let status = await node.status() else { throw HTTPError.unavailable("\(node.id) is down") }
+        if let reason = status.state.halted ?? status.state.excluded?.sentence(of: node.id) {
+            throw HTTPError.unavailable(reason)
+        }
+        guard let leader = status.state.leader else {
+            throw HTTPError.unavailable(
+                "\(node.id) knows no leader" + (status.problems.first.map { "; \($0.text)" } ?? ""))
+        }
+        guard await node.call(.get(key: Bytes("/health".utf8), .readindex), once: nil).isAnswer else {
+            throw HTTPError.unavailable(
+                "\(node.id) can't complete a read: check its disk, and the links of the leader \(leader)")
+        }
+        return .done
     }
 
     func metricsText(_ request: APIRequest) async -> Response {
@@ -64,7 +83,7 @@ extension HTTPHandler {
 
     func events(_ request: APIRequest) throws(HTTPError) -> Response {
         let headers: HTTPHeaders = ["Content-Type": ServerSentEvents.contentType, "Cache-Control": "no-store"]
-        if request.http.head.method == .HEAD { return Response(headers: headers) }
+        if request.http.head.method == .HEAD { return Response(headers: headers) { _ in } }
         guard let mailbox = readers.add(limits: guards.limits) else {
             var refusal = HTTPError.unavailable(
                 "all \(guards.limits.readers) event streams are in use: retry later")
@@ -106,11 +125,15 @@ extension HTTPHandler {
         guard let token, !token.isEmpty else {
             throw HTTPError(.forbidden, "fault injection is off: start the node with --secret-file")
         }
-        guard let authorization, HTTPHandler.isSame(Bytes(authorization.utf8), Bytes("Bearer \(token)".utf8)) else {
+        // The scheme's name is case-insensitive (RFC 9110, 11.1).
+        let words = authorization?.split(separator: " ") ?? []
+        guard words.count == 2, words[0].lowercased() == "bearer",
+            HTTPHandler.isSame(Bytes(words[1].utf8), Bytes(token.utf8))
+        else {
             throw HTTPError(
                 .forbidden,
                 "missing or invalid token: send Authorization: Bearer TOKEN. This command prints the token: printf 'raft-tui fault' | openssl dgst -sha256 -hmac SECRET",
-                complaint: .wrongSecret)
+                headers: ["WWW-Authenticate": #"Bearer realm="raft-tui""#], complaint: .wrongSecret)
         }
     }
 

@@ -3,6 +3,7 @@ import ClusterControl
 import HTTP
 import Platform
 import RaftCore
+import RaftStorage
 import RaftTransport
 import Script
 import Session
@@ -18,7 +19,7 @@ struct NodeProcess: ParsableCommand {
         abstract: "Run one node in this process, and serve its store over HTTP.",
         discussion: """
             The other nodes are processes like this one, here or on other machines. Start all with the same members. The \
-            log goes to standard error. SIGTERM and SIGINT stop the node; SIGKILL loses no acknowledged write. \
+            log goes to standard error. SIGTERM and SIGINT stop the node, and a leader hands over first; SIGKILL loses no acknowledged write. \
             Exit status: 0 after SIGTERM or SIGINT, 1 if the disk fails later, 2 if it can't start, 64 usage.
             """)
 
@@ -31,7 +32,7 @@ struct NodeProcess: ParsableCommand {
     @Option(help: "Where it serves HTTP, like 127.0.0.1:9001.")
     var http: Address
 
-    @Option(help: "The other nodes and where they listen, like 2=127.0.0.1:8002,3=127.0.0.1:8003.")
+    @Option(help: "The other nodes and where they listen, like 2=127.0.0.1:8002,3=node-3:8003.")
     var peers: Peers = Peers()
 
     @Option(help: "Keep the node's disk in this directory, as n1 for node 1.", completion: .directory)
@@ -95,12 +96,22 @@ struct NodeProcess: ParsableCommand {
         if let secretFile, secret?.isOpen == true {
             journal.warn("secret file is open to other users: run chmod 600", ["file": "\(secretFile)"])
         }
+        if let secretFile, secret?.secret.hasByteOrderMark == true {
+            // Dropping the mark would change the secret of a running cluster.
+            journal.warn(
+                "secret begins with a byte order mark: it matches only files that have one", ["file": secretFile])
+        }
         if !http.isLoopback {
             journal.warn(
                 "HTTP API is open to other machines: any client can read and write", ["address": "\(http)"])
         }
         let server = try makeServer(secret?.secret, journal)
         defer { server.stop() }
+        if try !DirectoryDisk.syncNames(in: dataDir) {
+            journal.warn(
+                "file system can't sync directories, so a power cut may lose writes: use a local disk",
+                ["directory": dataDir])
+        }
         // Open the HTTP port before the node starts. If the port is taken, the node never starts; if it is free, the
         // node can tell its peers its HTTP address.
         var options = ServiceOptions(host: http.host, port: http.port)
@@ -122,6 +133,7 @@ struct NodeProcess: ParsableCommand {
             }
             guard let number = signals.takeSignals().first else { continue }
             journal.log("node stopping", ["signal": "\(number == SIGTERM ? "SIGTERM" : "SIGINT")"])
+            if let leader = server.handOver() { journal.log("leadership handed over", ["leader": "\(leader)"]) }
             return NodeProcess.end(service, server)
         }
     }
@@ -202,7 +214,7 @@ struct Peers: ExpressibleByArgument {
     init?(argument: String) {
         for part in argument.split(separator: ",") {
             let sides = part.split(separator: "=", maxSplits: 1).map(String.init)
-            guard sides.count == 2, let node = NodeID(argument: sides[0]), let address = Address(sides[1]),
+            guard sides.count == 2, let node = NodeID(argument: sides[0]), let address = Address(ofPeer: sides[1]),
                 addresses[node] == nil
             else { return nil }
             addresses[node] = address

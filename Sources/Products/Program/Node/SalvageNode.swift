@@ -9,7 +9,7 @@ struct SalvageNode: ParsableCommand {
         commandName: "salvage",
         abstract: "Start a new cluster from one node, after a majority has lost its disks.",
         discussion: """
-            Without --force, it only prints what it would do. Exit status: 0, or 2 if the disk is in use, damaged or empty.
+            Without --force, it only prints what it would do. Exit status: 0, or 2 if the disk is in use, empty or unreadable.
             """)
 
     @Argument(help: "The directory of the stopped node, like data/n1.", completion: .directory)
@@ -19,20 +19,29 @@ struct SalvageNode: ParsableCommand {
     var force = false
 
     func run() throws {
+        do { try salvage() } catch StorageError.damaged(let file, let offset, let reason) {
+            throw Failure(
+                "\(file) is damaged at byte \(offset) (\(reason)), and the log needs it: salvage another node or a backup"
+            )
+        }
+    }
+
+    private func salvage() throws {
         // The copy goes next to the directory, however its path is written.
         let path = try Files.realPath(directory)
         // Look first, because locking creates a file.
-        guard try Identity.read(from: try DirectoryDisk(readingOnly: path)) != nil else {
+        guard
+            try DirectoryDisk(readingOnly: path).names().contains(where: {
+                $0.hasPrefix("identity") || $0.hasPrefix("log-")
+            })
+        else {
             throw Failure("\(directory) is not a node's directory: name one like data/n1")
         }
         let disk = try DirectoryDisk(path: path)
         guard let salvage = try Salvage(reading: disk), salvage.recovered.log.lastIndex > .zero else {
-            throw Failure("\(directory) has no entries: choose another node's directory")
+            throw Failure("\(directory) has no entries that can be read: choose another node's directory, or a backup")
         }
         let node = salvage.identity.node
-        guard salvage.members != salvage.newMembers else {
-            return Console.print("\(node) is already the only member of its cluster: start it")
-        }
         Console.print(SalvageNode.consequences(of: salvage))
         let copy = disk.copyPath
         guard force else {
@@ -52,6 +61,11 @@ struct SalvageNode: ParsableCommand {
     private static func consequences(of salvage: Salvage) -> [String] {
         let node = salvage.identity.node
         let log = salvage.recovered.log
+        let damage = salvage.damage.map {
+            [
+                "- \($0.file) is damaged at byte \($0.offset). All writes after entry \(log.lastIndex) are lost, also acknowledged ones."
+            ]
+        }
         let repairs = salvage.recovered.repairs.map { "- Its log is repaired: \($0.sentence)." }
         return [
             "\(node), a member of \(salvage.members), becomes the only member of a new cluster.",
@@ -61,6 +75,6 @@ struct SalvageNode: ParsableCommand {
             "- All its entries become committed, also those whose clients got no answer.",
             "- If a majority of the old cluster still has its disks, it keeps serving, with different values. "
                 + "Stop those nodes first.",
-        ] + repairs + [""]
+        ] + (damage ?? []) + repairs + [""]
     }
 }

@@ -33,6 +33,9 @@ struct SecretFile {
             throw Failure(
                 "the secret in \(path) is too short (\(bytes.count) bytes, minimum \(Secret.bytesMin)): \(advice)")
         }
+        if !isForNodes, secret.hasByteOrderMark {
+            Console.report("\(path) begins with a byte order mark: it matches only if the nodes' secret has one, too")
+        }
         self.secret = secret
         token = SecretFile.token(of: secret)
         isOpen = SecretFile.isOpen(path)

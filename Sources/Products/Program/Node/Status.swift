@@ -8,7 +8,7 @@ struct Status: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Print the state of nodes that run as processes.",
         discussion: """
-            Exit status: 0 if a majority of the members answers and there is a leader, 1 if not, 64 usage.
+            Exit status: 0 if a majority of the members answers and there is a leader, 1 if not or if there are two clusters, 64 usage.
             """)
 
     @OptionGroup var nodes: NodeAddresses
@@ -17,6 +17,8 @@ struct Status: ParsableCommand {
         let addresses = try nodes.list
         let table = StatusTable(zip(addresses, Survey.ask(addresses)).map { (address: $0, finding: $1) })
         Console.print(table.lines)
+        try Console.flush()
+        table.problems.forEach(Console.report)
         guard let trouble = table.trouble else { return }
         Console.report(trouble)
         throw ExitCode(1)

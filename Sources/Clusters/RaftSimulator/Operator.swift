@@ -1,0 +1,230 @@
+import ClusterControl
+import KeyValue
+import RaftCore
+import RaftEvents
+import RaftReplica
+import RaftStorage
+
+/// An operator of five standalone nodes who makes ordinary mistakes, and finally follows the program's advice.
+///
+/// The nodes may form several clusters. Those with one founding accept each other's messages, so they must commit the
+/// same entries. The operator avoids what the manual lists as undetectable: an emptied disk gets `--replaces`, and a
+/// backup is salvaged.
+struct Operator {
+    private var world: World
+    private var random: Generator
+    /// The nodes on each node's command line, with itself.
+    private var lists: [NodeSet]
+    private var incarnations: [Incarnation]
+    /// The nodes on one side of a partition.
+    private var side = NodeSet()
+    private var backups: [(index: Int, disk: SimulatedDisk)] = []
+    /// The committed entries of each founding.
+    private var histories: [UInt64: [LogIndex: Entry]] = [:]
+    /// The operator's actions in words.
+    private var diary: [String] = []
+
+    private typealias Verdict = SimulationRun.Verdict
+
+    private static let all = NodeSet((1...5).map { NodeID($0) })
+    private static let actionCount = 14
+
+    init(after previous: World) {
+        random = Generator(seed: previous.seed, stream: 10)
+        var profile = FaultProfile(founding: random.next())
+        profile.faults = [:]
+        profile.settings.options.noop = true
+        world = World(
+            seed: random.next(), nodes: Operator.all.count, profile: profile, sabotage: previous.sabotage,
+            isControlled: true, after: previous)
+        world.isAudited = false
+        lists = Operator.all.map { _ in Operator.all }
+        incarnations = Operator.all.map { _ in .first }
+    }
+
+    mutating func run() -> SimulationRun.Verdict {
+        do throws(Verdict) {
+            // A first attempt with fewer nodes, of which some may never start.
+            let count = [1, 3, 3, 5][pick(4)]
+            for index in 0...pick(count) { restart(index, with: NodeSet(Operator.all.prefix(count))) }
+            try pass()
+            backUp(0)
+            for index in world.servers.indices { restart(index, with: Operator.all) }
+            for _ in 0..<Operator.actionCount {
+                try pass()
+                act(on: pick(lists.count))
+            }
+            try followAdvice()
+            return .passed
+        } catch {
+            return error
+        }
+    }
+
+    // MARK: - Mistakes
+
+    private mutating func act(on index: Int) {
+        switch pick(12) {
+        case 0: restart(index, with: someNodes().with(world.servers[index].id))
+        case 1: restart(index, with: Operator.all)
+        case 2: replaceDisk(of: index)
+        case 3: backUp(index)
+        case 4: salvage(index, from: nil)
+        case 5:
+            let backup = backups[pick(backups.count)]
+            salvage(backup.index, from: backup.disk)
+        case 6, 7:
+            let (nodes, adds) = (someNodes(), random.chance(0.7))
+            for leader in leaders { change(adding: adds ? nodes : [], removing: adds ? [] : nodes, at: leader) }
+        default:
+            side = side.isEmpty ? NodeSet((leaders.prefix(1) + [index]).map { world.servers[$0].id }) : []
+            diary.append(side.isEmpty ? "heal" : "cut off \(side)")
+            connect()
+        }
+    }
+
+    private mutating func pick(_ count: Int) -> Int { Int(random.below(UInt64(count))) }
+
+    private mutating func someNodes() -> NodeSet { NodeSet(Operator.all.filter { _ in random.chance(0.5) }) }
+
+    // MARK: - The remedy
+
+    /// Keeps one cluster, or salvages one, and replaces every node that doesn't vote in it.
+    private mutating func followAdvice() throws(Verdict) {
+        side = []
+        diary.append("heal")
+        for index in world.servers.indices { restart(index, with: Operator.all) }
+        for _ in 0..<30 {
+            try pass(.seconds(2))
+            for _ in 0..<10 where servingLeader == nil { try pass(.seconds(1)) }
+            guard let leader = servingLeader, let raft = world.servers[leader].replica.node?.raft else {
+                recoverMajority()
+                continue
+            }
+            let founding = world.servers[leader].replica.founding
+            let missing = world.servers.indices.filter { index in
+                let replica = world.servers[index].replica
+                return replica.founding != founding || replica.exclusion != nil
+                    || !raft.configuration.voters.contains(replica.id)
+                    || raft.configuration.incarnation(of: replica.id) != replica.node?.raft.incarnation
+            }
+            if missing.isEmpty { return }
+            for index in missing where ![0, founding.id].contains(world.servers[index].replica.founding.id) {
+                replaceDisk(of: index)
+            }
+            guard raft.configuration.isSettled else { continue }
+            let nodes = NodeSet(missing.map { world.servers[$0].id })
+            let stale = nodes.intersection(raft.configuration.voters)
+            change(adding: stale.isEmpty ? nodes : [], removing: stale, at: leader)
+        }
+        throw failure("the advice led to no cluster of all nodes: \(world.whyStuck)")
+    }
+
+    /// Salvages the longest log. If all disks are lost, sets the cluster up again.
+    private mutating func recoverMajority() {
+        let ends = world.servers.map { $0.replica.node?.raft.log.last ?? .zero }
+        for index in world.servers.indices { order(.stop(.kill), on: index) }
+        let survivor = ends.firstIndex { $0 == ends.max() && $0 != .zero }
+        for index in world.servers.indices where index != survivor { replaceDisk(of: index, joining: survivor != nil) }
+        if let survivor { salvage(survivor, from: nil) }
+    }
+
+    private var leaders: [Int] {
+        world.servers.indices.filter { world.servers[$0].replica.node?.raft.role.name == .leader }
+    }
+
+    /// A leader that accepts clients, and has committed an entry of its term.
+    private var servingLeader: Int? {
+        leaders.first { index in
+            let replica = world.servers[index].replica
+            return replica.exclusion == nil
+                && replica.node.flatMap { $0.raft.log.term(at: $0.raft.commitIndex) } == replica.term
+        }
+    }
+
+    // MARK: - Steps
+
+    private mutating func order(_ intervention: Intervention, on index: Int) {
+        world.carryOut(intervention, on: index)
+        while !world.servers[index].replica.isSettled { world.step() }
+    }
+
+    private mutating func restart(_ index: Int, with list: NodeSet) {
+        order(.stop(.power), on: index)
+        var identity = world.servers[index].replica.identity
+        identity.configuration = Configuration(list.map { Configuration.Member(id: $0) })
+        identity.incarnation = incarnations[index]
+        world.servers[index].replica.begin(anew: identity)
+        if list != lists[index] { diary.append("start \(identity.node) as one of \(list)") }
+        lists[index] = list
+        connect()
+        order(.start, on: index)
+    }
+
+    /// Cuts the links of the partition, and those between nodes that don't list each other.
+    private mutating func connect() {
+        for (from, own) in zip(Operator.all, lists) {
+            for (to, other) in zip(Operator.all, lists) where to != from {
+                world.cuts[ClusterState.LinkID(from: from, to: to)] =
+                    side.contains(from) != side.contains(to) || !own.contains(to) || !other.contains(from)
+            }
+        }
+    }
+
+    private mutating func replaceDisk(of index: Int, joining: Bool = true) {
+        diary.append("replace the disk of \(world.servers[index].id)")
+        order(.stop(.wipe), on: index)
+        incarnations[index] = joining ? incarnations[index].next : .first
+        restart(index, with: lists[index])
+    }
+
+    private mutating func backUp(_ index: Int) {
+        diary.append("back up \(world.servers[index].id)")
+        order(.stop(.kill), on: index)
+        backups.append((index, world.servers[index].disk))
+        order(.start, on: index)
+    }
+
+    private mutating func salvage(_ index: Int, from backup: SimulatedDisk?) {
+        order(.stop(.kill), on: index)
+        let disk = backup ?? world.servers[index].disk
+        if let found = try? Salvage(reading: disk), found.recovered.log.lastIndex > .zero {
+            diary.append("salvage \(backup == nil ? "" : "a backup of ")\(world.servers[index].id)")
+            world.servers[index].disk = disk
+            order(.salvage, on: index)
+        }
+        order(.start, on: index)
+    }
+
+    private mutating func change(adding added: NodeSet, removing removed: NodeSet, at leader: Int) {
+        diary.append("\(removed.isEmpty ? "add \(added)" : "remove \(removed)") at \(world.servers[leader].id)")
+        world.carryOut(.changeMembers(adding: added.intersection(lists[leader]), removing: removed), on: leader)
+    }
+
+    /// Lets every leader append a write of its own, lets time pass, and compares what the nodes have committed.
+    private mutating func pass(_ time: Interval? = nil) throws(Verdict) {
+        let end = world.now + (time ?? random.interval(in: .milliseconds(20) ... .seconds(2)))
+        for leader in leaders {
+            let write = Request.write(.set(key: Bytes("x".utf8), value: Bytes("\(random.next())".utf8)))
+            _ = world.carryOut(.call(ClientCommand(write, client: "c\(leader + 1)"), via: world.servers[leader].id))
+        }
+        while let next = world.next, next <= end { world.step() }
+        world.now = max(world.now, end)
+        if let reason = world.startFailure { throw .unreadable(reason) }
+        for server in world.servers {
+            guard let raft = server.replica.node?.raft else { continue }
+            if let violation = raft.violation { throw failure("\(server.id) has halted: \(violation)") }
+            var index = raft.log.firstIndex
+            while index <= raft.commitIndex {
+                let known = histories[server.replica.founding.id, default: [:]].updateValue(
+                    raft.log[index], forKey: index)
+                if let known, known != raft.log[index] {
+                    throw failure("nodes of one founding committed different entries \(index)")
+                }
+                index = index.next
+            }
+        }
+    }
+
+    private func failure(_ reason: String) -> Verdict { .stuck("\(reason), after: \(diary.joined(separator: "; "))") }
+}

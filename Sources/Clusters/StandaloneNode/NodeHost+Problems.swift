@@ -1,0 +1,70 @@
+import NodeForHTTP
+import RaftCore
+import RaftReplica
+import RaftTransport
+import RealNode
+
+// The problems of a standalone node with its peers, for its log, `/status` and `/health`. Their texts name the node
+// itself only where it matters, so that the reports of several nodes are equal.
+
+extension NodeHost {
+    var problems: [NodeProblem] {
+        guard replica.checksFirstMembers, let raft = replica.node?.raft else { return [] }
+        let objection = raft.leader == nil && raft.isVoter ? replica.inquiry?.objection : nil
+        let strangers = replica.exclusion == nil ? replica.strangers : NodeSet()
+        let connections = (endpoint?.problems ?? [:]).sorted { $0.key < $1.key }
+        return (objection.map { [problem(with: $0.peer, $0.objection)] } ?? [])
+            + strangers.map {
+                let text = "\($0) has the disk of a cluster with another beginning: if its keys aren't needed, "
+                return NodeProblem(with: $0, text + Violation.diskAdvice, isExpectedWhileDown: true)
+            }
+            + connections.map(problem) + memberProblems(raft)
+    }
+
+    private func problem(with peer: NodeID, _ objection: Inquiry.Objection) -> NodeProblem {
+        let reason =
+            switch objection {
+            case .hasCluster:
+                "\(peer) has one: to join it, move the directory of \(id) away, start \(id) with --replaces, and add it in raft-tui watch"
+            case .proposes(let members):
+                "\(peer) has the first members \(members): start all nodes with the same members, and with empty directories"
+            case .lacksNode: "\(peer) runs without it: restart \(peer) with \(id) in --peers"
+            }
+        return NodeProblem(with: peer, "\(id) founds no cluster, because \(reason)")
+    }
+
+    private func problem(with peer: NodeID, _ problem: ConnectionProblem) -> NodeProblem {
+        let place = "\(peer) at \(addresses[peer]?.description ?? "?")"
+        let text =
+            switch problem {
+            case .unreachable(let reason):
+                "\(id) can't reach \(place) (\(reason)): if \(peer) runs, compare its --raft with --peers, and check the firewall"
+            case .unanswered:
+                "\(place) closes connections without an answer: upgrade it if its version is older, or correct --peers"
+            case .unlisted: "\(peer) rejects \(id): restart \(peer) with \(id) in --peers"
+            case .otherSecret:
+                "\(min(id, peer)) and \(max(id, peer)) have different secrets"
+                    + (secret?.hasByteOrderMark == true
+                        ? ", and that of \(id) begins with a byte order mark: save it without one"
+                        : ": copy one --secret-file to all nodes")
+            case .rejected(let reason): "\(place) rejects \(id): \(reason)"
+            }
+        let isUnreachable = if case .unreachable = problem { true } else { false }
+        return NodeProblem(with: peer, text, isExpectedWhileDown: isUnreachable)
+    }
+
+    /// Compares `--peers` with the members. Only the leader is sure to know the latest ones.
+    private func memberProblems(_ raft: Raft) -> [NodeProblem] {
+        guard raft.commitIndex > .zero, replica.exclusion == nil else { return [] }
+        let (members, peers) = (NodeSet(raft.configuration.members.map(\.id)), NodeSet(addresses.keys))
+        let outsiders = raft.role.name == .leader ? peers.subtracting(members) : NodeSet()
+        return outsiders.map {
+            NodeProblem(
+                with: $0,
+                "\($0) is in --peers, but isn't a member: type add \($0.rawValue) in raft-tui watch, or leave it out")
+        }
+            + members.subtracting(peers).without(id).map {
+                NodeProblem(with: $0, "\(id) has no address for the member \($0): restart \(id) with \($0) in --peers")
+            }
+    }
+}

@@ -1,0 +1,62 @@
+import RaftCore
+
+/// An empty node's question to its peers before it helps to found a cluster, and their answers.
+///
+/// The question is a request for a pre-vote in term 0. Nodes of every version reject it without any other effect, and
+/// their response is stamped with their beginning.
+package struct Inquiry: Sendable {
+    /// A peer's reason against a new cluster.
+    package enum Objection: Hashable, Sendable {
+        case hasCluster
+        case proposes(NodeSet)
+        /// The peer rejects this node's connections, because its own list lacks this node.
+        case lacksNode
+    }
+
+    private let peers: NodeSet
+    private var answered = NodeSet()
+    private var objections: [NodeID: (objection: Objection, at: Instant)] = [:]
+    private let patience: Interval
+    private let patienceEnd: Instant
+    private let heartbeat: Interval
+    /// The time of the next questions.
+    private(set) var deadline: Instant
+
+    init(of peers: NodeSet, _ settings: Settings, at now: Instant) {
+        self.peers = peers
+        patience = max(.seconds(1), settings.timing.electionTimeout.lowerBound)
+        patienceEnd = now + patience
+        heartbeat = settings.timing.heartbeat
+        deadline = now
+    }
+
+    /// The objection of the peer with the lowest number.
+    package var objection: (peer: NodeID, objection: Objection)? {
+        objections.min { $0.key < $1.key }.map { (peer: $0.key, objection: $0.value.objection) }
+    }
+
+    func allowsFounding(at now: Instant) -> Bool {
+        objections.isEmpty && (now >= patienceEnd || peers.subtracting(answered).isEmpty)
+    }
+
+    mutating func note(_ objection: Objection?, of peer: NodeID, at now: Instant) {
+        answered.insert(peer)
+        objections[peer] = objection.map { (objection: $0, at: now) }
+    }
+
+    /// Returns the peers to ask now.
+    ///
+    /// - Parameter mayFound: False for a node without a vote, for which one answer of each peer is enough.
+    mutating func peersToAsk(at now: Instant, mayFound: Bool) -> NodeSet {
+        // A proposal ends with its process, but a cluster is still on its disks.
+        objections = objections.filter { $0.value.objection == .hasCluster || now - $0.value.at < patience * 3 }
+        deadline = now + (now < patienceEnd ? heartbeat : patience)
+        let silent = peers.subtracting(answered)
+        return now < patienceEnd || !mayFound ? silent : silent.union(NodeSet(objections.keys))
+    }
+}
+
+extension Message {
+    /// True for the question of an ``Inquiry``.
+    var isInquiry: Bool { if case .voteRequest = body { term == .zero } else { false } }
+}

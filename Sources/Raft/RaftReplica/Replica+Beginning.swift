@@ -1,0 +1,96 @@
+import RaftCore
+import RaftStorage
+
+// The first members of standalone nodes: an empty node proposes them or adopts a leader's, and any other one keeps
+// those on its disk. http-api.md has the whole rule.
+
+extension Replica {
+    /// Returns the identity for a run from this disk, and starts the inquiry of an empty node.
+    mutating func prepareBeginning(from opened: OpenedDisk, at now: Instant) -> Identity {
+        var found = opened.identity
+        let isEmpty = opened.recovered.entries.isEmpty && opened.recovered.snapshot == nil
+        if checksFirstMembers, isEmpty, !opened.recovered.founding.isBound {
+            (found.configuration, found.isAdopted) = (identity.configuration, false)
+            inquiry = Inquiry(of: identity.configuration.voters.without(id), settings, at: now)
+        }
+        diskIdentity = found
+        isIdentityUnsaved = found != opened.identity
+        return found
+    }
+
+    /// The initial members, according to the disk.
+    var firstMembers: NodeSet { diskIdentity?.configuration.voters ?? NodeSet() }
+
+    /// The first members as this node states them to its peers.
+    package var statedMembers: FirstMembers {
+        guard checksFirstMembers, let own = diskIdentity, own.incarnation == .first || own.isAdopted else {
+            return FirstMembers()
+        }
+        let isUnchanged =
+            node?.raft.configurations.latestIndex == .zero && node?.raft.configuration == own.configuration
+        return FirstMembers(own.configuration.voters, areInForce: isUnchanged)
+    }
+
+    /// Returns true if the first members prove that a message comes from another cluster.
+    func hasOtherFirstMembers(_ message: Message) -> Bool {
+        let own = statedMembers
+        guard inquiry == nil, own.contradicts(message.firstMembers) else { return false }
+        // A node of 0.1.0 kept its own guess when it was added. That is harmless after the change that added it.
+        if message.founding.id == founding.id {
+            return own.areInForce && message.firstMembers.areInForce && message.hasBeginning
+        }
+        return message.hasBeginning
+    }
+
+    /// Notes a message to an empty node. Returns whether Raft may handle it.
+    mutating func admitWhileEmpty(_ message: Message, at now: Instant) -> Bool {
+        let isOther = statedMembers.contradicts(message.firstMembers)
+        let objection: Inquiry.Objection? =
+            message.founding.isBound ? .hasCluster : isOther ? .proposes(message.firstMembers.nodes) : nil
+        inquiry?.note(objection, of: message.from, at: now)
+        switch message.body {
+        case .append, .snapshot:
+            if glance?.isLeader == true { return !isOther }
+            if message.term >= term { adopt(message.firstMembers.nodes) }
+            return true
+        // A cluster that exists may need the vote of a first member that comes late.
+        case .voteRequest(let request) where !message.isInquiry && !message.founding.isBound:
+            return !isOther && (request.last != .zero || inquiry?.allowsFounding(at: now) == true)
+        case .voteResponse(let response): return !response.isGranted || inquiry?.allowsFounding(at: now) == true
+        default: return true
+        }
+    }
+
+    private mutating func adopt(_ members: NodeSet) {
+        guard !members.isEmpty, members != statedMembers.nodes, var own = diskIdentity else { return }
+        own.configuration = Configuration(members.map { Configuration.Member(id: $0) })
+        own.isAdopted = own.incarnation != .first
+        (diskIdentity, isIdentityUnsaved) = (own, true)
+        node?.replaceFirstMembers(by: own.configuration)
+        emitState()
+    }
+
+    /// Sends the questions that are due, and then handles Raft's own deadline if that is due.
+    mutating func handleDeadline(at now: Instant) {
+        guard var inquiry else { return handle(.raft(.deadline), at: now) }
+        if inquiry.deadline <= now {
+            let incarnation = diskIdentity?.incarnation ?? .first
+            let question = Message.Body.voteRequest(VoteRequest(poll: .preVote, last: .zero, ignoresLeader: false))
+            for peer in inquiry.peersToAsk(at: now, mayFound: incarnation == .first) {
+                var message = Message(from: id, incarnation: incarnation, to: peer, term: .zero, body: question)
+                message.firstMembers = statedMembers
+                effects.messages.append(message)
+            }
+            self.inquiry = inquiry
+        }
+        guard let deadline = glance?.deadline, deadline <= now else { return }
+        if glance?.isLeader == true || inquiry.allowsFounding(at: now) { return handle(.raft(.deadline), at: now) }
+        node?.forgetLeader()
+        handle(.raft(.timer(now + random.interval(in: settings.timing.electionTimeout))), at: now)
+    }
+}
+
+extension Message {
+    /// False if the sender is empty, so that its first members are only a proposal.
+    var hasBeginning: Bool { founding != Founding() || body.isFromLeader }
+}

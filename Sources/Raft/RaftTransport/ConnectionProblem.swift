@@ -1,0 +1,27 @@
+import NIOCore
+import NIOPosix
+import Platform
+
+/// The reason why a node has no connection to a peer.
+package enum ConnectionProblem: Hashable, Sendable {
+    /// The address can't be reached, for this reason.
+    case unreachable(String)
+    /// The other end has closed the connection without an answer, as nodes before wire version 7 do.
+    case unanswered
+    /// The peer's list of nodes lacks this one.
+    case unlisted
+    case otherSecret
+    /// The peer has rejected the connection for another reason, which includes the remedy.
+    case rejected(String)
+
+    init(connecting error: any Error) {
+        let attempts = (error as? NIOConnectionError)?.connectionErrors
+        if attempts?.isEmpty == true {
+            self = .unreachable("unknown host name")
+        } else if let failure = (attempts?.first?.error ?? error) as? IOError {
+            self = .unreachable(String(cString: strerror(failure.errnoCode)).lowercased())
+        } else {
+            self = .unreachable("no answer")
+        }
+    }
+}

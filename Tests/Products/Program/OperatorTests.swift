@@ -1,0 +1,122 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// Node processes that are started in the wrong way, and what `status`, `/health` and their logs say.
+@Suite(.serialized, .timeLimit(.minutes(10)))
+struct OperatorTests {
+    private let nodes: NodeProcesses
+
+    init() throws { nodes = try NodeProcesses() }
+
+    /// Waits until `status` reports something. Returns its exit status.
+    @discardableResult
+    private func awaitDiagnosis(_ text: String) throws -> Int {
+        var status = 0
+        try nodes.wait(text) {
+            let ending = try Program.run(["status", nodes.addresses], status: nil)
+            status = Int(ending.status)
+            return ending.errors.contains(text)
+        }
+        return status
+    }
+
+    /// A long wait for answers, so that a busy machine doesn't make a peer look unreachable.
+    private let patient = ["--election-timeout", "3s"]
+
+    @Test("empty nodes found no cluster beside a node that ran alone, and join it when they are added")
+    func growing() throws {
+        try nodes.start(1, isAlone: true)
+        try nodes.set("x", "precious", at: 1)
+        try nodes.start(2, options: patient)
+        try awaitDiagnosis("n2 founds no cluster, because n1 runs without it")
+        nodes.kill(1)
+        try nodes.start(1)
+        try nodes.start(3, options: patient)
+        #expect(try awaitDiagnosis("n3 founds no cluster, because n1 has one") == 0)
+        try awaitDiagnosis("n2 is in --peers, but isn't a member")
+        let health = nodes.ask(3, "GET /health")
+        #expect(health.status == 503 && health.body.contains("n1 has one"))
+        try nodes.order("add 2 3")
+        #expect(try nodes.get("x", at: 3) == "precious")
+        try nodes.wait("health") { nodes.ask(3, "GET /health").status == 200 }
+    }
+
+    @Test("status fails while two clusters serve, and an exclusion ends with the other cluster")
+    func twoClusters() throws {
+        try nodes.start(2, 3)
+        try nodes.set("x", "theirs", at: 2)
+        try nodes.start(1, isAlone: true)
+        try nodes.set("x", "mine", at: 1)
+        #expect(try awaitDiagnosis("founded separately") == 1)
+        nodes.kill(1)
+        try nodes.start(1)
+        try nodes.wait(forStatusOf: 1, toContain: "excluded")
+        nodes.kill(2, 3)
+        for name in ["n2", "n3"] { try FileManager.default.removeItem(atPath: nodes.path(name)) }
+        try nodes.start(2, 3, options: ["--replaces"])
+        #expect(try nodes.get("x", at: 1) == "mine")
+    }
+
+    @Test("a node that was once started with other members, and wrote nothing, takes those of its command line")
+    func otherMembers() throws {
+        try nodes.start(1, options: ["--peers", "7=127.0.0.1:\(FreePort.any())"], isAlone: true)
+        nodes.kill(1)
+        try nodes.start(1, 2)
+        try nodes.set("x", "1", at: 1)
+        nodes.kill(1)
+        try nodes.start(1)
+        #expect(try nodes.get("x", at: 1) == "1")
+    }
+
+    @Test("status and the log name an address that can't be reached, and a secret's byte order mark")
+    func connections() throws {
+        try nodes.start(1)
+        try nodes.start(3, options: ["--raft", "127.0.0.1:\(FreePort.any())"])
+        let text = "n1 can't reach n3 at \(nodes.arguments(of: 3)[4])"
+        try awaitDiagnosis(text)
+        #expect(try !Program.run(["status", nodes.addresses], status: nil).errors.contains("reach n2"))
+        try (Data([0xef, 0xbb, 0xbf]) + Data(contentsOf: URL(filePath: nodes.path("secret")))).write(
+            to: URL(filePath: nodes.path("marked")))
+        try nodes.start(2, options: ["--secret-file", nodes.path("marked")])
+        try awaitDiagnosis("that of n2 begins with a byte order mark")
+        try nodes.wait("the warning") {
+            try nodes.log(of: 1).contains("different secrets") && nodes.log(of: 1).contains(text)
+        }
+        #expect(try nodes.log(of: 1).ranges(of: text).count == 1)
+    }
+
+    @Test("peers may have names, a piped command waits for the cluster, and a stopping leader hands over")
+    func routine() throws {
+        for node in 1...3 {
+            // Only the lowercase name is read as an address, so this one is resolved.
+            let peers = try #require(nodes.arguments(of: node).last).replacing("127.0.0.1", with: "LocalHost")
+            try nodes.start(node, options: ["--peers", peers] + patient)
+        }
+        try nodes.set("x", "1", at: 1)
+        let leader = try #require((1...3).first { nodes.ask($0, "GET /metrics").body.contains("\nraft_is_leader 1") })
+        let watch = "\(Program.path) watch --plain --secret-file \(nodes.path("secret")) \(nodes.addresses)"
+        #expect(try Program.command(["sh", "-c", "echo 'expect leader \(leader)' | \(watch)"]).output.contains("yes"))
+        nodes.kill(leader, with: SIGTERM)
+        #expect(try nodes.log(of: leader).contains("leadership handed over"))
+    }
+
+    @Test("the salvage of a cluster's only member is a new beginning, also after damage")
+    func salvage() throws {
+        func founding() -> Substring? {
+            nodes.ask(1, "GET /status").body.split(separator: "\n").first { $0.contains("founding") }
+        }
+        try nodes.start(1, isAlone: true)
+        for value in ["kept", "damaged"] { try nodes.set("x", value, at: 1) }
+        let before = founding()
+        nodes.kill(1)
+        let file = URL(filePath: nodes.path("n1/log-00000001"))
+        var bytes = try Data(contentsOf: file)
+        bytes[try #require(bytes.firstRange(of: Data("damaged".utf8))).lowerBound] ^= 1
+        try bytes.write(to: file)
+        try FileManager.default.createDirectory(atPath: nodes.path("n1/lost+found"), withIntermediateDirectories: true)
+        #expect(try Program.run(["salvage", nodes.path("n1"), "--force"]).output.contains("All writes after entry"))
+        try nodes.start(1, isAlone: true)
+        #expect(try nodes.get("x", at: 1) == "kept" && founding() != before)
+    }
+}
