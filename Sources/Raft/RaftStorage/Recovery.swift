@@ -65,6 +65,9 @@ struct Recovery {
     private(set) var files: [(number: UInt64, last: LogIndex)] = []
     /// Whether a leader's snapshot has replaced the log, and the log doesn't record that yet.
     private(set) var isResetBySnapshot = false
+    /// Whether a salvage has cut off the record of the last compaction, so that the snapshot stands in for it.
+    private(set) var isCompactedBySnapshot = false
+    private let isSalvage: Bool
     /// Whether the log began in files that were removed, and no record read so far confirms that a snapshot includes
     /// the entries in them.
     private var isBaseUnknown = false
@@ -80,7 +83,8 @@ struct Recovery {
 
     /// Reads the log's files on `disk`, and the snapshot into `contents`. Overwrites the torn end of the last file with
     /// zeros: it was never synced, so none of it was acknowledged.
-    init(from disk: inout some Disk, loading contents: inout some BlockReadable) throws(StorageError) {
+    init(from disk: inout some Disk, loading contents: inout some BlockReadable, isSalvage: Bool) throws(StorageError) {
+        self.isSalvage = isSalvage
         try SnapshotFile.removeDrafts(from: &disk)
         if try disk.names().contains(Segment.draft) { try disk.remove(Segment.draft) }
         recovered.snapshot = try SnapshotFile.read(from: disk, into: &contents)
@@ -261,6 +265,13 @@ struct Recovery {
     /// recorded that.
     private mutating func join(_ disk: some Disk) throws(StorageError) {
         let file = full(SnapshotFile.name, disk)
+        if isBaseUnknown, isSalvage, let last = recovered.snapshot?.metadata.last {
+            // An entry of the same term comes from the same leader's log (paper §5.3).
+            let isFollowed = recovered.log.term(at: last.index.next) == last.term && last.index >= recovered.base.index
+            if isFollowed || recovered.log.contains(last) {
+                isCompactedBySnapshot = rebase(last, isReset: false) == nil
+            }
+        }
         if isBaseUnknown, let first = files.first?.number {
             throw .damaged(file: full(Segment.name(first - 1), disk), offset: 0, reason: "the file is missing")
         }

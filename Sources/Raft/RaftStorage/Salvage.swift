@@ -22,13 +22,14 @@ package struct Salvage {
             guard let found = try Identity.read(from: disk) else { return nil }
             identity = found
         }
+        if try Segment.numbers(on: disk).isEmpty { damage = (disk.path + "/" + Segment.name(1), 0) }
         var intact: Recovered?
         // A cut can remove a record that earlier files depend on, and then another one follows.
         while intact == nil {
             var unchanged = UnchangedDisk(disk, cut)
             var contents = NoContents()
             do throws(StorageError) {
-                intact = try Recovery(from: &unchanged, loading: &contents).recovered
+                intact = try Recovery(from: &unchanged, loading: &contents, isSalvage: true).recovered
             } catch {
                 guard case .damaged(let file, let offset, _) = error,
                     let number = Segment.number(of: String(file.dropFirst(disk.path.count + 1)))
@@ -68,7 +69,10 @@ package struct Salvage {
             try disk.syncNames()
             try cut.apply(to: &disk)
         }
-        var (log, recovered) = try WriteAheadLog.open(on: disk)
+        var contents = NoContents()
+        var (log, recovered) = try WriteAheadLog.open(
+            on: disk, segmentBytesMax: WriteAheadLog<D>.segmentBytesMax, format: .marked, loading: &contents,
+            isSalvage: true)
         var founding = Founding(random: random)
         founding.isBound = true
         let term = recovered.hardState.term.next

@@ -75,19 +75,20 @@ package struct WriteAheadLog<D: Disk> {
 
     /// Opens the log like ``open(on:segmentBytesMax:format:)``, and adds the snapshot's contents to `contents`.
     static func open(
-        on disk: D, segmentBytesMax: Int, format: SegmentFormat, loading contents: inout some BlockReadable
+        on disk: D, segmentBytesMax: Int, format: SegmentFormat, loading contents: inout some BlockReadable,
+        isSalvage: Bool = false
     ) throws(StorageError) -> (log: WriteAheadLog, recovered: Recovered) {
         var disk = disk
-        let recovery = try Recovery(from: &disk, loading: &contents)
+        let recovery = try Recovery(from: &disk, loading: &contents, isSalvage: isSalvage)
         var log = WriteAheadLog(disk: disk, recovery: recovery, segmentBytesMax: segmentBytesMax, format: format)
-        if log.files.isEmpty { try log.beginFile() } else { try log.disk.sync(Segment.name(log.segment)) }
+        if log.files.isEmpty { try log.beginFirstFile() } else { try log.disk.sync(Segment.name(log.segment)) }
         log.certainLength = log.fileLength
         // A power cut could still undo a renaming. Sync the names before any record refers to a file or a snapshot.
         try log.disk.syncNames()
         if let file = recovery.unfinished { try log.noteNextFile(at: file) }
-        if recovery.isResetBySnapshot {
-            // The crash came after the snapshot was installed, and before the record that resets the log.
-            try log.appendRecords([.hardState(log.hardState), .base(log.base, isReset: true)])
+        if recovery.isResetBySnapshot || recovery.isCompactedBySnapshot {
+            // The log lacks its record of the snapshot: a crash came before it, or a salvage has cut it off.
+            try log.appendRecords([.hardState(log.hardState), .base(log.base, isReset: recovery.isResetBySnapshot)])
             try log.disk.sync(Segment.name(log.segment))
         }
         if log.format != format { try log.beginFile() }
@@ -170,6 +171,14 @@ package struct WriteAheadLog<D: Disk> {
         snapshotLast = last
         hasFailed = false
         return true
+    }
+
+    /// Starts file 1. It begins with an empty log, even if a salvage has left a snapshot.
+    private mutating func beginFirstFile() throws(StorageError) {
+        let recovered = (hardState, base, last)
+        defer { (hardState, base, last) = recovered }
+        (hardState, base, last) = (HardState(), .zero, .zero)
+        try beginFile()
     }
 
     private mutating func appendRecords(_ records: [Record]) throws(StorageError) {

@@ -72,6 +72,36 @@ struct SalvageTests {
         }
     }
 
+    @Test("a compacted log is rescued up to its damage, or at least up to its snapshot", arguments: [0, 10, 11, 12])
+    func damageAfterSnapshot(entry: UInt64) throws {
+        let disk = SharedDisk()
+        let identity = Identity(
+            cluster: 7, node: NodeID(2), incarnation: .first, configuration: Configuration(count: 3))
+        var (_, log, _) = try identity.open(disk, segmentBytesMax: 300)
+        func command(_ index: UInt64) -> [UInt8] { Array(repeating: UInt8(100 + index), count: 40) }
+        for index in UInt64(1)...12 {
+            let entries = [Entry(term: Term(1), payload: .command(command(index)))]
+            try log.appendAndSync([
+                Write(number: index, hardState: HardState(term: Term(1)), first: LogIndex(index), entries: entries)
+            ])
+        }
+        let last = LogPosition(term: Term(1), index: LogIndex(8))
+        let metadata = SnapshotMetadata(last: last, configuration: identity.configuration)
+        var writer = try SnapshotWriter(metadata, to: &log.disk, as: SnapshotFile.draft)
+        _ = try writer.finish(on: &log.disk)
+        _ = try log.adoptDraft(upTo: last)
+        try log.appendAndSync([Write(number: 13, hardState: nil, base: last, first: LogIndex(13), entries: [])])
+        try #require(disk.memory.files["log-00000001"] == nil)
+        // Entry 0 stands for the beginning of every file.
+        for (name, file) in disk.memory.files where name.hasPrefix("log-") {
+            let offset = entry == 0 ? 10 : file.bytes.firstRange(of: command(entry).prefix(9))?.lowerBound
+            if let offset { disk.memory.files[name]?.bytes[offset] ^= 1 }
+        }
+        try #require(try Salvage(reading: disk)).carryOut(on: disk, random: 42)
+        // The new members take the place of the first lost entry.
+        #expect(try identity.open(disk).recovered.log.lastIndex == LogIndex(max(entry, 9)))
+    }
+
     @Test("the preview changes nothing, not even a torn end")
     func preview() throws {
         let disk = try survivor()
