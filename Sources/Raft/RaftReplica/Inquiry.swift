@@ -48,8 +48,10 @@ package struct Inquiry: Sendable {
     ///
     /// - Parameter mayFound: False for a node without a vote, for which one answer of each peer is enough.
     mutating func peersToAsk(at now: Instant, mayFound: Bool) -> NodeSet {
-        // A proposal ends with its process, but a cluster is still on its disks.
-        objections = objections.filter { $0.value.objection == .hasCluster || now - $0.value.at < patience * 3 }
+        // A proposal ends with its process. A cluster is still on its disks, and a peer that rejects this node may have one.
+        objections = objections.filter {
+            if case .proposes = $0.value.objection { now - $0.value.at < patience * 3 } else { true }
+        }
         deadline = now + (now < patienceEnd ? heartbeat : patience)
         let silent = peers.subtracting(answered)
         return now < patienceEnd || !mayFound ? silent : silent.union(NodeSet(objections.keys))

@@ -62,7 +62,8 @@ extension Replica {
     }
 
     private mutating func adopt(_ members: NodeSet) {
-        guard !members.isEmpty, members != statedMembers.nodes, var own = diskIdentity else { return }
+        // If this node began the cluster alone, it has lost that disk, and mustn't be a majority while it catches up.
+        guard !members.without(id).isEmpty, members != statedMembers.nodes, var own = diskIdentity else { return }
         own.configuration = Configuration(members.map { Configuration.Member(id: $0) })
         own.isAdopted = own.incarnation != .first
         (diskIdentity, isIdentityUnsaved) = (own, true)

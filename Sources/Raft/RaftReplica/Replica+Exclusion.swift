@@ -23,7 +23,7 @@ extension Replica {
         }
         switch message.body {
         // A candidate with an empty log was a member only if it was one from the start.
-        case .voteRequest(let request) where !message.isInquiry:
+        case .voteRequest(let request) where !message.isInquiry || message.incarnation == .first:
             if request.last != .zero || firstMembers.contains(message.from) { notifyIfRemoved(message.from) }
         case .append(let append): if exclusion != nil { readmit(byLeaderOf: message, commit: append.commit) }
         default: break
