@@ -65,7 +65,7 @@ package final class Journal: Sendable {
             log("node started", metadata)
             for repair in started.repairs { warn("log repaired", ["repair": "\(repair)"]) }
             if hasPeers, started.members?.members.map(\.id) == [id] {
-                warn("only member of its cluster, although --peers names others: add them, or replace this node's disk")
+                warn("only member of its cluster, although --peers names others: run raft-tui status for what to do")
             }
             if !isVoter { log("not a voter: run `add` for this node; to replace a member, `remove` it first") }
         // Not logged, because a node without a leader asks for pre-votes again and again.

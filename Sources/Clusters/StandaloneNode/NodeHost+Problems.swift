@@ -18,7 +18,7 @@ extension NodeHost {
                 let text = "\($0) has the disk of a cluster with another beginning: if its keys aren't needed, "
                 return NodeProblem(with: $0, text + Violation.diskAdvice, isExpectedWhileDown: true)
             }
-            + connections.map(problem) + memberProblems(raft)
+            + connections.map(problem) + memberProblems(raft) + voteProblems(raft)
     }
 
     private func problem(with peer: NodeID, _ objection: Inquiry.Objection) -> NodeProblem {
@@ -51,6 +51,12 @@ extension NodeHost {
             }
         let isUnreachable = if case .unreachable = problem { true } else { false }
         return NodeProblem(with: peer, text, isExpectedWhileDown: isUnreachable)
+    }
+
+    private func voteProblems(_ raft: Raft) -> [NodeProblem] {
+        guard raft.commitIndex > .zero, !raft.isVoter, raft.configuration.voters.contains(id) else { return [] }
+        let remedy = "type remove \(id.rawValue) and then add \(id.rawValue) in raft-tui watch"
+        return [NodeProblem(with: id, "\(id) has a new disk and no vote: \(remedy)")]
     }
 
     /// Compares `--peers` with the members. Only the leader is sure to know the latest ones.

@@ -126,7 +126,7 @@ extension HTTPHandler {
             throw HTTPError(.forbidden, "fault injection is off: start the node with --secret-file")
         }
         // The scheme's name is case-insensitive (RFC 9110, 11.1).
-        let words = authorization?.split(separator: " ") ?? []
+        let words = authorization?.split(separator: " ", maxSplits: 1) ?? []
         guard words.count == 2, words[0].lowercased() == "bearer",
             HTTPHandler.isSame(Bytes(words[1].utf8), Bytes(token.utf8))
         else {
