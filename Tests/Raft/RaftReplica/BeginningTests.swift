@@ -52,7 +52,8 @@ struct BeginningTests {
                 == 0)
         #expect(secondsUntilElection() == 1)
         #expect(secondsUntilElection(after: input(refusal, of: 5, Founding())) == 3)
-        #expect(secondsUntilElection(after: .unlisted(by: n2)) == 3)
+        #expect(secondsUntilElection(after: .unlisted(by: n2)) == nil)
+        #expect(secondsUntilElection(after: .unlisted(by: n2), input(refusal, of: 3, Founding())) == 1)
         #expect(secondsUntilElection(after: input(refusal, of: 0, Self.bound)) == nil)
     }
 
@@ -62,6 +63,13 @@ struct BeginningTests {
         let turns = driver.happen(input(heartbeat, of: 5, Self.bound))
         #expect(turns.first?.identity?.configuration == Configuration(count: 5))
         #expect(driver.replica.node?.raft.configuration == Configuration(count: 5))
+    }
+
+    @Test("an emptied node that once began the cluster alone doesn't become its own majority")
+    func formerFounder() {
+        var driver = driver()
+        driver.happen(input(heartbeat, of: 1, Self.bound, areInForce: false))
+        #expect(driver.replica.node?.raft.configuration == Configuration(count: 3))
     }
 
     @Test(
