@@ -4,6 +4,7 @@ import Dashboard
 import KeyValue
 import Platform
 import RaftAudit
+import RaftCore
 import RaftEvents
 import ScriptPlayer
 import Shell
@@ -23,6 +24,8 @@ final class PlainInterface: UserInterface {
     private var openCall: UInt64?
     /// True if the next line waits for the response to the client call that was entered last.
     private var awaitsCall = false
+    /// The members before a change for which the next line waits, and the real time at which it stops waiting.
+    private var openChange: (before: Configuration?, deadline: Int64)?
     private let waitsForResponses = isatty(STDIN_FILENO) == 0
     /// Number of steps that the user has requested, and that the lesson hasn't begun yet.
     private var requestedSteps = 0
@@ -32,6 +35,7 @@ final class PlainInterface: UserInterface {
 
     /// While the lesson is this many steps behind, no input is read. Each empty line requests a step.
     private static let requestedStepsMax = 1_000
+    private static let changeWaitMaxNanoseconds: Int64 = 10_000_000_000
 
     init(for cluster: any RunningCluster, _ signals: SignalPipe) {
         plain = Plain(lessons: Engine(of: cluster).lessons)
@@ -48,7 +52,7 @@ final class PlainInterface: UserInterface {
     var writeError: WriteError? { nil }
 
     var descriptors: [Int32] { [isReading ? STDIN_FILENO : -1, signals.descriptor] }
-    var delay: Int64? { mayContinue ? 0 : nil }
+    var delay: Int64? { mayContinue ? 0 : openChange.map { max(0, $0.deadline - RealTime.now) } }
 
     func close() {}
 
@@ -59,7 +63,9 @@ final class PlainInterface: UserInterface {
         case .events(let events, _):
             Console.print(plain.apply(events))
             if hasResponse(in: events) { openCall = nil }
-        case .refused(let reason): Console.print(Plain.error(reason))
+        case .refused(let reason):
+            Console.print(Plain.error(reason))
+            openChange = nil
         case .done(let sentence): Console.print(sentence)
         case .called(let call, _): openCall = awaitsCall ? call : nil
         case .presenting(let script, let name, _):
@@ -99,13 +105,18 @@ final class PlainInterface: UserInterface {
         if standardInput != 0 { lines += input.takeLines() }
         var effects: [Effect] = []
         mayContinue = true
+        if let openChange, hasChanged(from: openChange.before) || RealTime.now >= openChange.deadline {
+            self.openChange = nil
+        }
         if requestedSteps > 0, situation.presenter?.isWaiting == true {
             requestedSteps -= 1
             effects = [.turnPage]
         } else if isDone(situation) {
             effects = [.quit]
-        } else if openCall == nil, !lines.isEmpty {
+        } else if openCall == nil, openChange == nil, !lines.isEmpty {
             effects = enter(lines.removeFirst())
+            // Where scripts work, they have `wait` for this.
+            if waitsForResponses, situation.cluster.refusal(of: .armedCommands) != nil { awaitChange(in: effects) }
         } else {
             mayContinue = false
         }
@@ -126,6 +137,19 @@ final class PlainInterface: UserInterface {
         requestedSteps += effects.count { $0 == .turnPage }
         for case .perform(.client(let client)) in effects { awaitsCall = waitsForResponses && !client.isBackground }
         return effects.filter { $0 != .turnPage }
+    }
+
+    private func awaitChange(in effects: [Effect]) {
+        for case .perform(.members) in effects {
+            openChange = (clusterState.leader?.members, RealTime.now + PlainInterface.changeWaitMaxNanoseconds)
+        }
+    }
+
+    /// Returns true if the leader has completed a change, and can begin the next.
+    private func hasChanged(from before: Configuration?) -> Bool {
+        guard let leader = clusterState.leader, let members = leader.members else { return false }
+        return members != before && members.isSettled && members.contains(leader.id)
+            && leader.membersIndex <= leader.commit && leader.commitTerm == leader.term
     }
 
     /// Whether the input has ended, and nothing more can come of it: all client calls have their responses, and the

@@ -97,6 +97,10 @@ struct OperatorTests {
         let leader = try #require((1...3).first { nodes.ask($0, "GET /metrics").body.contains("\nraft_is_leader 1") })
         let watch = "\(Program.path) watch --plain --secret-file \(nodes.path("secret")) \(nodes.addresses)"
         #expect(try Program.command(["sh", "-c", "echo 'expect leader \(leader)' | \(watch)"]).output.contains("yes"))
+        let other = leader % 3 + 1
+        let lines = "remove \(other)\\nadd \(other)\\nexpect members \(leader) = 1,2,3\\n"
+        let output = try Program.command(["sh", "-c", "printf '\(lines)' | \(watch)"]).output
+        #expect(output.contains("yes") && !output.contains("error"), "\(output)")
         nodes.kill(leader, with: SIGTERM)
         #expect(try nodes.log(of: leader).contains("leadership handed over"))
     }
