@@ -48,7 +48,10 @@ import Testing
 
     @Test(
         "a write with a condition is refused, and names cas",
-        arguments: [("", ["If-None-Match: *"]), ("", [#"If-Match: "a""#]), ("?cas=0", []), ("?prevExist=false", [])],
+        arguments: [
+            ("", ["If-None-Match: *"]), ("", [#"If-Match: "a""#]), ("?cas=0", []), ("?prevExist=false", []),
+            ("?%70revexist", []),
+        ],
         ["PUT", "DELETE"])
     func condition(_ condition: (query: String, headers: [String]), method: String) async throws {
         _ = try await site.ask("PUT", "/kv/lock", body: "first")

@@ -119,6 +119,13 @@ struct APIRequest: Sendable {
         return try decoded(value, "'\(name)'")
     }
 
+    /// The names of the query's parameters, decoded and in lowercase.
+    var parameterNames: [String] {
+        query.split(separator: UInt8(ascii: "&"))
+            .compactMap { Bytes(percentEncoded: $0.prefix { $0 != UInt8(ascii: "=") }) }
+            .map { String(decoding: $0, as: UTF8.self).lowercased() }
+    }
+
     /// The value of a query parameter as text.
     func text(_ name: String) throws(HTTPError) -> String? {
         try parameter(name).map { String(decoding: $0, as: UTF8.self) }

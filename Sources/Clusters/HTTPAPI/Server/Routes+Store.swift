@@ -91,9 +91,9 @@ extension HTTPHandler {
     private func requireUnconditional(_ request: APIRequest) throws {
         let headers = request.http.head.headers
         let header = ["If-Match", "If-None-Match", "If-Unmodified-Since"].first { headers.contains(name: $0) }
-        let parameter = try ["cas", "prevExist", "prevValue", "prevIndex", "acquire"].first {
-            try request.parameter($0) != nil
-        }
+        let parameter = request.parameterNames.lazy.compactMap { name in
+            ["cas", "prevExist", "prevValue", "prevIndex", "acquire"].first { $0.lowercased() == name }
+        }.first
         if let condition = header ?? parameter.map({ "?" + $0 }) {
             throw HTTPError(
                 .badRequest, "\(condition) isn't supported, and nothing was changed: use POST /kv/{key}/cas")
