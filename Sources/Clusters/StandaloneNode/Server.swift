@@ -154,6 +154,7 @@ package final class Server: Sendable {
             }
             return false
         }
+        clients.eventLoop.execute { [clients] in clients.value.isDraining = true }
         poll(for: .milliseconds(500)) {
             (try? clients.eventLoop.submit { [clients] in clients.value.openRequests }.wait()) ?? 0 == 0
         }

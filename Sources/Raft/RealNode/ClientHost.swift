@@ -34,6 +34,8 @@ package final class ClientHost {
     /// The next check whether writes of the load are due.
     private var loadWake: Scheduled<Void>?
     private var isOver = false
+    /// True while the node waits for its open calls before it stops. New calls would be cut off with an unknown result.
+    package var isDraining: Bool = false
     /// Changes whenever a client is active.
     private var actionCount = 0
 
@@ -126,7 +128,7 @@ package final class ClientHost {
     /// - Parameter key: An idempotency key. It has its own session, so that a write is applied once whichever client
     ///   sends it.
     package func request(_ request: Request, once key: String?, completion: @escaping (ClientResult) -> Void) {
-        guard !isOver else { return completion(.error("the node is stopping: ask another node")) }
+        guard !isOver, !isDraining else { return completion(.error("the node is stopping: ask another node")) }
         guard clientCount - idle.count < ClientHost.openCallsMax else {
             return completion(.error("too many requests at a time: retry later"))
         }
