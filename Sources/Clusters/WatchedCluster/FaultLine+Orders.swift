@@ -74,7 +74,8 @@ extension WatchedCluster {
         case .maintenance: .onlyEtcd
         case .goingBack: CommandError("node processes can't go back: start raft-tui with --simulated")
         case .faults, .members, .powerCuts, .diskFaults, .snapshots, .timers, .firstTimers, .rules, .options:
-            token == nil ? CommandError("faults need the cluster's secret: start watch with --secret-file") : nil
+            token == nil
+                ? CommandError("faults and changes need the cluster's secret: start watch with --secret-file") : nil
         }
     }
 }

@@ -15,9 +15,13 @@ package enum Exclusion: String, Hashable, Sendable, Codable {
         case .removed:
             "\(node) was removed from the cluster: ask another node, or run add \(node.rawValue) in raft-tui watch"
         case .foreign:
-            "\(node) has the disk of another cluster, which was founded separately: to join this one without its keys, \(Violation.diskAdvice)"
+            "\(node) has the disk of another cluster, which was founded separately: \(Exclusion.remedy)"
         case .alone:
-            "\(node) once ran without --peers, and founded a cluster of its own: to join this one without its keys, \(Violation.diskAdvice)"
+            "\(node) once ran without --peers or was salvaged, and is a cluster of its own: \(Exclusion.remedy)"
         }
     }
+
+    /// A node can't tell a cluster that has stopped from one that is cut off, so only the operator can end this.
+    private static let remedy =
+        "restart it if the other cluster has stopped for good; to join that one without its keys, \(Violation.diskAdvice)"
 }

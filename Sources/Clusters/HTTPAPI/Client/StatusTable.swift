@@ -49,11 +49,19 @@ package struct StatusTable: Hashable, Sendable {
         if count == 0 { return "no node answers: start the nodes, or check their addresses" }
         let healing = hasFaults ? "undo the faults with raft-tui heal" : nil
         if 2 * count <= members.count {
-            let advice = healing ?? "start the others, or add their addresses"
+            let advice =
+                healing
+                ?? "start the others, or add their addresses; if their disks are lost, see raft-tui salvage --help"
             return "\(count) of \(members.count) members answer: \(advice)"
         }
         if NodeStatus.leader(of: statuses) != nil || hasUnlistedLeader { return nil }
-        if 2 * statuses.count(where: \.isVoter) <= members.count, statuses.count >= members.count {
+        if 2 * statuses.count(where: \.isVoter) <= members.count {
+            if statuses.count < members.count {
+                return "there is no leader, because too few of the members that answer have a vote: start the others"
+            }
+            if statuses.allSatisfy({ $0.term.rawValue == 0 }) {
+                return "no cluster was founded: start the nodes with empty directories, and without --replaces"
+            }
             return "there is no leader, because most members have lost their disks: see raft-tui salvage --help"
         }
         return "there is no leader: "
