@@ -1,4 +1,4 @@
-import CSodium
+import CSupport
 import RaftCore
 
 /// The cluster's shared secret.
@@ -39,17 +39,14 @@ package struct Secret: Sendable {
 
     /// Returns the HMAC-SHA256 of `bytes` under this secret (RFC 2104).
     package func digest(of bytes: [UInt8]) -> [UInt8] {
-        precondition(Secret.isLibraryReady, "libsodium can't be initialized")
-        var state = crypto_auth_hmacsha256_state()
-        crypto_auth_hmacsha256_init(&state, key, key.count)
-        crypto_auth_hmacsha256_update(&state, bytes, UInt64(bytes.count))
+        precondition(Secret.isLibraryReady, "libsodium is missing")
         var digest = [UInt8](repeating: 0, count: Secret.proofSize)
-        crypto_auth_hmacsha256_final(&state, &digest)
+        libsodium_digest(&digest, key, key.count, bytes, bytes.count)
         return digest
     }
 
-    /// Initializes libsodium once, before its first use. False if that fails.
-    private static let isLibraryReady = sodium_init() >= 0
+    /// False if libsodium can't be loaded. No secret can be used then.
+    package static let isLibraryReady: Bool = libsodium_load()
 
     /// Returns the proof that `side` knows the secret, for the connection that began with `hello` and was answered with
     /// `nonce`.
@@ -59,7 +56,7 @@ package struct Secret: Sendable {
 
     /// Whether the proof is right. The comparison takes the same time for every wrong proof, and so leaks nothing.
     func accepts(_ proof: [UInt8], of side: Side, _ hello: Hello, _ nonce: [UInt8]) -> Bool {
-        proof.count == Secret.proofSize && sodium_memcmp(proof, self.proof(of: side, hello, nonce), proof.count) == 0
+        proof.count == Secret.proofSize && libsodium_are_equal(proof, self.proof(of: side, hello, nonce), proof.count)
     }
 
     private static func said(by side: Side, _ hello: Hello, _ nonce: [UInt8]) -> [UInt8] {

@@ -31,7 +31,7 @@ struct ModuleTests {
     func dependencies() throws {
         let package = try String(contentsOf: Self.root.appending(path: "Package.swift"), encoding: .utf8)
         var declared: [String: Set<Substring>] = [:]
-        for target in package.matches(of: /(?:module|program)\(\s*"([\w-]+)"((?:[\s,+]*"[^"]*")*)/) {
+        for target in package.matches(of: /(?:module|program)\(\s*"([\w-]+)"((?:,\s*\[[^\]]*\])?)/) {
             declared[String(target.1)] = Set(target.2.split { !$0.isLetter && !$0.isNumber })
         }
         let system: Set = [

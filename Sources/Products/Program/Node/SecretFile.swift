@@ -20,7 +20,7 @@ struct SecretFile {
     ///
     /// - Parameter isForNodes: Whether the secret is for nodes that start now, not for nodes that run already. The
     ///   error for a short secret depends on it.
-    /// - Throws: ``Failure`` if the file can't be read, or the secret is too short.
+    /// - Throws: ``Failure`` if the file can't be read, the secret is too short, or libsodium is missing.
     init(_ path: String, isForNodes: Bool) throws {
         var trimmed = Substring(try Files.read(path))
         while trimmed.last?.isWhitespace == true { trimmed.removeLast() }
@@ -32,6 +32,11 @@ struct SecretFile {
                 : "use the file that the nodes were started with"
             throw Failure(
                 "the secret in \(path) is too short (\(bytes.count) bytes, minimum \(Secret.bytesMin)): \(advice)")
+        }
+        guard Secret.isLibraryReady else {
+            throw Failure(
+                "the secret in \(path) needs libsodium: install the package libsodium (on Debian and Ubuntu, libsodium-dev)"
+            )
         }
         if !isForNodes, secret.hasByteOrderMark {
             Console.report("\(path) begins with a byte order mark: it matches only if the nodes' secret has one, too")

@@ -4,4 +4,5 @@
 #include "Curl.h"
 #include "Memory.h"
 #include "Route.h"
+#include "Sodium.h"
 #include "Width.h"
