@@ -23,7 +23,6 @@ static void set_modes(void) {
     nonl();
     keypad(stdscr, TRUE);
     nodelay(stdscr, TRUE);
-    meta(stdscr, TRUE);
     intrflush(stdscr, FALSE);
 }
 
@@ -90,7 +89,14 @@ void cn_resume(void) {
 
 int cn_colors(void) { return has_colors() ? COLORS : 0; }
 
-void cn_define_pair(short pair, short ink) { init_pair(pair, ink, -1); }
+void cn_define_pair(short pair, int ink) {
+    // Older versions, such as that of macOS, can't read the description of a terminal with direct colours.
+#if defined(NCURSES_EXT_COLORS) && NCURSES_VERSION_PATCH >= 20180127
+    init_extended_pair(pair, ink, -1);
+#else
+    init_pair(pair, (short)ink, -1);
+#endif
+}
 
 void cn_resize(int rows, int columns) {
     resizeterm(rows, columns);

@@ -3,8 +3,11 @@ package enum Background: Hashable, Sendable {
     case dark
     case light
 
-    /// The request for the background's colour (OSC 11). Terminals that don't know it ignore it.
-    package static let query = "\u{1b}]11;?\u{1b}\\"
+    /// The requests for the background's colour (OSC 11), and for the device attributes.
+    ///
+    /// Terminals answer the second even if they ignore the first, so its answer means that no more will come. The first
+    /// ends with the bell, because urxvt otherwise sends only half of its terminator.
+    static let query: String = "\u{1b}]11;?\u{7}\u{1b}[c"
 
     /// Reads the variable `COLORFGBG`, such as `0;15`. Its last number is the background, as one of 16 colours.
     package init?(colorFGBG text: String) {

@@ -2,8 +2,8 @@ internal import CSupport
 
 /// A letter with its marks, as shown on a screen. Any text can be displayed safely as glyphs.
 ///
-/// Control characters become visible symbols (U+2400…). Characters that could change the direction of writing or join
-/// their neighbours become U+FFFD. Combining marks stay with the letter before them, three at most.
+/// Control characters become visible symbols (U+2400…). Invisible characters are left out, because they could change the
+/// direction of writing or join their neighbours. Combining marks stay with the letter before them, three at most.
 package struct Glyph: Hashable, Sendable {
     package let text: String
     /// The number of columns, 1 or 2.
@@ -59,7 +59,8 @@ package struct Glyph: Hashable, Sendable {
         default: break
         }
         switch scalar.properties.generalCategory {
-        case .format, .privateUse, .surrogate, .unassigned, .lineSeparator, .paragraphSeparator: return (replacement, 1)
+        case .format: return (nil, 0)
+        case .privateUse, .surrogate, .unassigned, .lineSeparator, .paragraphSeparator: return (replacement, 1)
         default: break
         }
         // ncurses uses the same width.

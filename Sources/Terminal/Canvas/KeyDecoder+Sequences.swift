@@ -11,6 +11,7 @@ extension KeyDecoder {
     enum Meaning {
         case key(Key)
         case pasteBegins
+        case deviceAttributes
         case skipped(Skip)
         case nothing
 
@@ -105,6 +106,7 @@ extension KeyDecoder {
             }
             let mouse = Mouse(button: report.number(0), column: report.number(1) - 1, row: report.number(2) - 1)
             return (Meaning(mouse.map { .mouse($0) }), end + 1)
+        case UInt8(ascii: "c") where body.first == "?": return (.deviceAttributes, end + 1)
         case UInt8(ascii: "~") where body == "200": return (.pasteBegins, end + 1)
         default: return (Meaning(Report(body, final: text[end]).flatMap { Key($0) }), end + 1)
         }

@@ -13,6 +13,8 @@ package struct KeyDecoder: Sendable {
     private var answer: [UInt8] = []
     /// The terminal's background, once it has answered ``Background/query``.
     package private(set) var background: Background?
+    /// When the terminal was asked for its background; `nil` if no answer is outstanding.
+    package private(set) var askedAt: Int64?
     /// When Esc was pressed last. The rest of a sequence may come after its delay, over a slow connection.
     private var lastEscape: Int64?
     /// Whether ``pending`` is Esc and a letter that came after it, by itself.
@@ -26,6 +28,11 @@ package struct KeyDecoder: Sendable {
     private static let partDelay: Int64 = 1_000_000_000
     /// How long pasted text waits for its end. Single keys meanwhile don't extend it.
     private static let pasteDelay: Int64 = 5_000_000_000
+    /// How long a part of an outstanding answer waits for the rest.
+    private static let answerDelay: Int64 = 5_000_000_000
+    /// The first bytes of the answers to ``Background/query``, after the escape character.
+    private static let answerStarts: [[UInt8]] = [Array("]1".utf8), Array("[?".utf8)]
+    private static let colorBytes = Set(":/0123456789abcdefABCDEF\u{1b}".utf8)
     /// The number of bytes of an answer that are read.
     private static let answerMax = 40
 
@@ -41,17 +48,28 @@ package struct KeyDecoder: Sendable {
         (self.codes, self.escapeDelay) = (codes, escapeDelay)
     }
 
+    /// Returns the question for the background, which the caller sends to the terminal.
+    package mutating func askForBackground(at now: Int64) -> String {
+        askedAt = now
+        return Background.query
+    }
+
     /// Decodes the bytes that have arrived by `now`, and those whose time is over.
     package mutating func decode(_ bytes: some Collection<UInt8>, at now: Int64) -> [Key] {
         var keys: [Key] = []
         if let deadline, deadline <= now { keys += expire() }
         if bytes.isEmpty { return keys }
-        if pending.isEmpty, let lastEscape, now - lastEscape < KeyDecoder.partDelay, KeyDecoder.isRest(bytes) {
+        let isAnswer = askedAt != nil && KeyDecoder.answerStarts.contains { bytes.starts(with: $0) }
+        if pending.isEmpty, let lastEscape,
+            isAnswer || now - lastEscape < KeyDecoder.partDelay && KeyDecoder.isRest(bytes)
+        {
             pending = [KeyDecoder.escape]
         }
         lastEscape = nil
         // A terminal sends Alt with a letter in one go. Here Esc was pressed, and then another key.
-        if isEscape, let first = bytes.first, !KeyDecoder.introducers.contains(first) {
+        if isEscape, let first = bytes.first, !KeyDecoder.introducers.contains(first),
+            askedAt == nil || first != UInt8(ascii: "]")
+        {
             keys += pending.map { _ in .escape }
             pending = []
         }
@@ -70,6 +88,7 @@ package struct KeyDecoder: Sendable {
             let (key, length) = next(in: pending[start...])
             guard length > 0 else { break }
             if case .pasteBegins = key { (paste, deadline) = (Paste(), nil) }
+            if case .deviceAttributes = key { askedAt = nil }
             if case .skipped(let rest) = key {
                 skip = rest
                 answer = []
@@ -79,12 +98,17 @@ package struct KeyDecoder: Sendable {
         }
         pending.removeFirst(start)
         if paste != nil, deadline != nil, bytes.count < 16 { return keys }
-        let delay =
-            paste != nil
-            ? KeyDecoder.pasteDelay
-            : isEscape ? escapeDelay : KeyDecoder.partDelay / (isAfterEscape ? 5 : 1)
-        deadline = paste == nil && skip == nil && pending.isEmpty ? nil : now + delay
+        deadline = paste == nil && skip == nil && pending.isEmpty ? nil : now + delay(at: now)
         return keys
+    }
+
+    /// Returns how long incomplete input waits for its rest.
+    private func delay(at now: Int64) -> Int64 {
+        if paste != nil { return KeyDecoder.pasteDelay }
+        guard isEscape || isAfterEscape else { return askedAt == nil ? KeyDecoder.partDelay : KeyDecoder.answerDelay }
+        let usual = isEscape ? escapeDelay : KeyDecoder.partDelay / 5
+        // These may be keys, so they wait for an answer only shortly after the question.
+        return max(usual, askedAt.map { $0 + KeyDecoder.answerDelay - now } ?? 0)
     }
 
     /// Whether only Esc is pending, once or several times.
@@ -124,10 +148,13 @@ package struct KeyDecoder: Sendable {
                 skip = nil
                 return byte < 0x20 ? index : index + 1
             }
-            if byte == 0x07 || isAfterEscape && byte == 0x5c {
+            if byte == 0x07 || byte == KeyDecoder.escape { background = Background(answer: answer) ?? background }
+            let isEnd = byte == 0x07 || isAfterEscape && byte == 0x5c
+            // A colour that is cut short mustn't swallow the keys after it.
+            if isEnd || answer.starts(with: "11;rgb".utf8) && (isAfterEscape || !KeyDecoder.colorBytes.contains(byte)) {
                 skip = nil
-                background = Background(answer: answer) ?? background
-                return index + 1
+                if isAfterEscape, byte == UInt8(ascii: "[") { pending.insert(KeyDecoder.escape, at: index) }
+                return isEnd ? index + 1 : index
             }
             if answer.count < KeyDecoder.answerMax { answer.append(byte) }
             isAfterEscape = byte == KeyDecoder.escape

@@ -1,7 +1,7 @@
 import Canvas
 import CNcurses
 
-/// Maps a theme's colours to the terminal's: 256, eight, or none.
+/// Maps a theme's colours to the terminal's: direct colours, 256, eight, or none.
 struct Palette {
     private enum Depth {
         case full
@@ -19,7 +19,9 @@ struct Palette {
         depth = theme == .mono || colors < 8 ? .none : colors >= 256 ? .full : .eight
         for ink in Ink.allCases where ink != .plain && depth != .none {
             let color = theme.color(of: ink, isOnLight: background == .light)
-            cn_define_pair(Int16(ink.rawValue), depth == .full ? color.full : color.eight)
+            // A direct colour's number is its red, green and blue (user_caps(5)).
+            let direct = colors >= 1 << 24 && color.full >= 0 ? Int32(color.hex.dropFirst(), radix: 16) : nil
+            cn_define_pair(Int16(ink.rawValue), direct ?? Int32(depth == .full ? color.full : color.eight))
         }
     }
 

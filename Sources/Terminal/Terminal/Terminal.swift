@@ -80,7 +80,9 @@ package final class Terminal {
         cn_resize(Int32(size.rows), Int32(size.columns))
         enterModes()
         // The first screen doesn't wait for the answer. Consoles and serial terminals may print the request.
-        if !name.hasPrefix("linux"), !name.hasPrefix("vt") { Terminal.write(Background.query) }
+        if !name.hasPrefix("linux"), !name.hasPrefix("vt") {
+            Terminal.write(decoder.askForBackground(at: RealTime.now))
+        }
     }
 
     /// Whether the terminal supports mouse events.
@@ -101,6 +103,7 @@ package final class Terminal {
 
     /// Restores the terminal, and prints what was written to standard error while the screen was open.
     package func close() {
+        awaitAnswers()
         keyboard.stop()
         signals.restore()
         leaveModes()
@@ -109,6 +112,15 @@ package final class Terminal {
         cn_unguard_crashes()
         tcsetattr(STDIN_FILENO, TCSANOW, &modesBefore)
         errors.show()
+    }
+
+    /// Reads the terminal's outstanding answers, which would otherwise be typed into the shell. Waits until 1.5 s after
+    /// the question at most.
+    private func awaitAnswers() {
+        while let rest = decoder.askedAt.map({ $0 + 1_500_000_000 - RealTime.now }), rest > 0 {
+            _ = RealTime.wait(forReadable: [keyboard.descriptor], nanoseconds: rest)
+            for piece in keyboard.take() { _ = decoder.decode(piece.bytes, at: piece.at) }
+        }
     }
 
     // MARK: - Output

@@ -11,6 +11,33 @@ struct BackgroundTests {
     func variable(text: String, background: Background?) { #expect(Background(colorFGBG: text) == background) }
 
     @Test(
+        "slow answers press no key and swallow none, however they end and wherever they are split",
+        arguments: ["\u{7}", "\u{1b}\\", "\u{1b}", ""], [0, 60] as [Int64])
+    func slowAnswer(terminator: String, secondsLate: Int64) {
+        let bytes = Array("\u{1b}]11;rgb:ffff/ffff/ffff\(terminator)\u{1b}[?62;4c".utf8)
+        for cut in bytes.indices {
+            var decoder = KeyDecoder()
+            _ = decoder.askForBackground(at: 0)
+            var keys = decoder.decode(bytes[..<cut], at: secondsLate * 1_000_000_000)
+            keys += decoder.decode(bytes[cut...] + "=".utf8, at: (secondsLate + 2) * 1_000_000_000)
+            // Long after the question, an escape character by itself has to be the key.
+            if secondsLate > 0, bytes[..<cut].last == 0x1b { keys.removeAll { $0 == .escape } }
+            #expect(keys == [.character("=")], "\(cut)")
+            #expect(decoder.background == .light && decoder.askedAt == nil, "\(cut)")
+        }
+    }
+
+    @Test(
+        "keys work if the answer is missing or cut short",
+        arguments: ["", "\u{1b}]11;rgb:ff", "\u{1b}]11;rgb:f/f/f\u{1b}"])
+    func missingAnswer(text: String) {
+        var decoder = KeyDecoder()
+        _ = decoder.askForBackground(at: 0)
+        #expect(decoder.decode(Array(text.utf8), at: 1).isEmpty)
+        #expect(decoder.decode(Array("=".utf8), at: 2) == [.character("=")])
+    }
+
+    @Test(
         "the terminal's answer names the background, wherever it is split, and presses no key",
         arguments: [
             ("11;rgb:ffff/ffff/ffff\u{1b}\\", Background.light), ("11;rgb:fd/f6/e3\u{7}", .light),

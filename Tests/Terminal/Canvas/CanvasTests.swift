@@ -12,8 +12,8 @@ struct GlyphTests {
         "any text takes exactly its width in columns, and contains no control characters",
         arguments: [
             ("plain", "plain", 5), ("a\u{0}b\u{1b}[31m", "a\u{2400}b\u{241b}[31m", 8), ("\u{7f}", "\u{2421}", 1),
-            ("\u{9b}31m", "\u{fffd}31m", 4), ("a\u{202e}b", "a\u{fffd}b", 3),
-            ("\u{200d}\u{feff}", "\u{fffd}\u{fffd}", 2),
+            ("\u{9b}31m", "\u{fffd}31m", 4), ("a\u{202e}b", "ab", 2),
+            ("a\u{ad}\u{200c}\u{200d}\u{feff}b", "ab", 2),
             ("漢字", "漢字", 4), ("e\u{301}x", "e\u{301}x", 2), ("\u{301}x", "\u{25cc}\u{301}x", 2),
             ("e\u{301}\u{302}\u{303}\u{304}\u{305}", "e\u{301}\u{302}\u{303}", 1), ("❤\u{fe0f}", "❤", 1),
             ("a\nb\tc", "a\u{240a}b\u{2409}c", 5), ("\u{e000}\u{10ffff}", "\u{fffd}\u{fffd}", 2),

@@ -27,7 +27,8 @@ extension Model {
         }
         dismissNotices()
         guard case .character(let letter) = key else { return }
-        letter.isLowercase ? beginCommand(with: key) : reject("unknown key '\(letter)': ? lists the keys")
+        if letter.isLowercase { return beginCommand(with: key) }
+        reject("unknown key '\(letter)'\(letter.isUppercase ? " (is Caps Lock on?)" : ""): ? lists the keys")
     }
 
     private mutating func beginCommand(with key: Key) {

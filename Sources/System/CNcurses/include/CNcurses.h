@@ -31,7 +31,7 @@ void cn_read_interrupt(bool is_key);
 int cn_colors(void);
 
 /// Makes colour pair `pair` one of `ink` on the terminal's own background.
-void cn_define_pair(short pair, short ink);
+void cn_define_pair(short pair, int ink);
 
 /// Says that the terminal has this size now.
 void cn_resize(int rows, int columns);
