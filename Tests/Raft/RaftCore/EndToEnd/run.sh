@@ -7,7 +7,12 @@ root=$(cd "${0%/*}/../../../.." && pwd)
 directory=$(mktemp -d)
 trap 'rm -rf "$directory"' EXIT
 
-git clone -q "$root" "$directory/raft-tui"
+# A copy, because git refuses to clone another user's checkout, as in a container.
+mkdir "$directory/raft-tui"
+cp -R "$root"/* "$directory/raft-tui"
+git -C "$directory/raft-tui" init -q
+git -C "$directory/raft-tui" add -A
+git -C "$directory/raft-tui" -c user.name=test -c user.email=test@example.org commit -q --no-gpg-sign -m release
 git -C "$directory/raft-tui" tag 1.2.3
 mkdir "$directory/course"
 cd "$directory/course"
@@ -22,9 +27,10 @@ let package = Package(
 END
 mkdir -p Sources/counter
 page="$directory/raft-tui/assets/docs/library.md"
+# shellcheck disable=SC2016 # The backquotes are Markdown's.
 sed -n '/^```swift$/,/^```$/p' "$page" | grep -v '^```' >Sources/counter/main.swift
 # Each module in one compiler run, without an index and debug information, because the build is used once.
-once=(--quiet --disable-index-store -debug-info-format none -Xswiftc -wmo -Xswiftc -num-threads -Xswiftc 1)
+once=(--build-system native --quiet --disable-index-store -debug-info-format none -Xswiftc -wmo -Xswiftc -num-threads -Xswiftc 1)
 "${@:-swift}" run "${once[@]}" counter | tee counters
 diff counters <(awk '/^It prints:$/ { found = 1 } found && /^```$/ { fence++; next } found && fence == 1' "$page")
 echo "ok: the example of RaftCore prints what its page says"
