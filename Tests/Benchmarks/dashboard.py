@@ -1,5 +1,10 @@
 """The release binary's dashboard in a pseudo-terminal, for the measurements beside this."""
-import fcntl, os, pty, signal, struct, termios
+import fcntl
+import os
+import pty
+import signal
+import struct
+import termios
 
 BINARY = os.environ.get("RAFT_TUI") or os.path.join(os.path.dirname(__file__), "../../.build/release/raft-tui")
 

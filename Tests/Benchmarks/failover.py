@@ -6,7 +6,12 @@ usage: failover.py [RUNS]
 Plays a script on five real nodes at rate 1 with the release binary, each run with its own seed, and reads the moments
 in its trace. Prints minimum, median and maximum in milliseconds. Election timeouts are 150 to 300 ms.
 """
-import json, os, statistics, subprocess, sys, tempfile
+import json
+import os
+import statistics
+import subprocess
+import sys
+import tempfile
 
 runs = int(sys.argv[1]) if len(sys.argv) > 1 else 30
 binary = os.path.join(os.path.dirname(__file__), "../../.build/release/raft-tui")

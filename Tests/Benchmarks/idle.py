@@ -6,7 +6,10 @@ usage: idle.py [SECONDS [COLUMNS ROWS]]
 Starts the release binary in a pseudo-terminal as a user does (five nodes, live at 1/10), watches it, freezes it with
 the space key, and watches again.
 """
-import os, select, sys, time
+import os
+import select
+import sys
+import time
 
 import dashboard
 

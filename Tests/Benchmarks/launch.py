@@ -7,7 +7,12 @@ usage: launch.py [RUNS [COLUMNS ROWS]]
 Starts the release binary in a pseudo-terminal, reads what it writes, and prints minimum, median and maximum in
 milliseconds. The clock runs at rate 1 with the dashboard's usual latency; each run has its own seed.
 """
-import os, re, select, statistics, sys, time
+import os
+import re
+import select
+import statistics
+import sys
+import time
 
 import dashboard
 

@@ -7,7 +7,13 @@ Three nodes have the store on their disks and take 500 small writes a second. Me
 for one thing after the other: first for a single key, then for the keys with a prefix that none has, which searches all.
 Prints the writes' 99th percentile and the slowest for both, and whether the leader stayed.
 """
-import http.client, multiprocessing, os, shutil, subprocess, sys, tempfile, time
+import http.client
+import multiprocessing
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
 
 import transfer
 

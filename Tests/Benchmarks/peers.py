@@ -15,7 +15,18 @@ Each figure is measured on a fresh cluster, with nobody else's in between but th
 rounds the best counts, for everybody: what else a machine does makes a program slower, never faster. Beside them stands
 what the machine itself takes for a write to three disks that two have synced (Peers/floor.c).
 """
-import argparse, collections, contextlib, json, os, shutil, signal, socket, subprocess, sys, tempfile, time
+import argparse
+import collections
+import contextlib
+import json
+import os
+import shutil
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import time
 import urllib.request
 
 HERE = os.path.dirname(os.path.abspath(__file__))

@@ -9,7 +9,18 @@ leader stayed, the writes' 99th percentile before and meanwhile, and what the le
 other follower is killed during the transfer: writes wait until the new node has caught up, and then go on.
 Without --keys both stores of 300 MB are measured, each with and without --kill.
 """
-import argparse, json, os, selectors, shutil, signal, socket, statistics, subprocess, sys, tempfile, time
+import argparse
+import json
+import os
+import selectors
+import shutil
+import signal
+import socket
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
 
 here = os.path.dirname(os.path.abspath(__file__))
 release = os.path.join(here, "../../.build/release")
@@ -117,7 +128,8 @@ def measure(keys, size, rate, every, kills):
         memory, term = leader.memory("VmRSS"), leader.status()["term"]
         start = time.monotonic()
         third = nodes[3] = Node(3, data, every)
-        answers = lambda: (third.ask(f"/kv/key-{keys - 1}?read=local") or [0])[0] == 200
+        def answers():
+            return (third.ask(f"/kv/key-{keys - 1}?read=local") or [0])[0] == 200
         during, lost = writers.run(120, lambda: answers() or kills and time.monotonic() > start + 2)
         if kills and not answers():
             other.process.send_signal(signal.SIGKILL)

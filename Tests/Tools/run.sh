@@ -22,12 +22,12 @@ run_part() {
     return $status
 }
 
-names=() processes=() name= earlier=
+names=() processes=() process='' name='' earlier=''
 # Each part is a process group of its own, which ends with this script.
 set -m
 trap 'for process in "${processes[@]}"; do kill -- "-$process" 2>/dev/null; done; exit 130' HUP INT QUIT TERM
 for part in "$@"; do
-    [ "$part" != then ] || { earlier=$name; continue; }
+    [ "$part" != 'then' ] || { earlier=$name; continue; }
     name=${part%%=*}
     rm -f "$logs/$name.seconds"
     run_part "$name" "${part#*=}" "$earlier" >"$logs/$name.log" 2>&1 </dev/null &

@@ -3,11 +3,11 @@
 
 usage: animate.py RECORDING GIF
 """
-import json, sys
+import json
+import sys
 
 from PIL import Image, ImageChops
 
-sys.dont_write_bytecode = True
 import cells
 
 FRAME_SECONDS, LAST_FRAME_SECONDS, COLOURS = 0.08, 2, 63

@@ -6,7 +6,15 @@ This script reads the members' leaders from the whole logs itself, and checks wh
 
 usage: extracts.py BINARY COUNT SET...
 """
-import glob, gzip, json, os, random, re, subprocess, sys, tempfile
+import glob
+import gzip
+import json
+import os
+import random
+import re
+import subprocess
+import sys
+import tempfile
 from datetime import datetime
 
 binary, count, sets = sys.argv[1], int(sys.argv[2]), sys.argv[3:]

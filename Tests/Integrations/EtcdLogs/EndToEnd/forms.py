@@ -3,7 +3,14 @@
 
 usage: forms.py SEED SOURCE TARGET
 """
-import csv, gzip, io, json, os, random, re, sys
+import csv
+import gzip
+import io
+import json
+import os
+import random
+import re
+import sys
 from datetime import datetime
 
 seed, source, target = sys.argv[1], sys.argv[2], sys.argv[3]

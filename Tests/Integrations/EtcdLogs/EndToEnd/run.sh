@@ -5,7 +5,7 @@
 # usage: run.sh BINARY    With UPDATE_GOLDENS=1, the stored answers are written again.
 set -uo pipefail
 binary=$(realpath "$1")
-cd "${0%/*}"
+cd "${0%/*}" || exit
 failures=0
 folder=$(mktemp -d)
 trap 'rm -r "$folder"' EXIT
@@ -67,17 +67,20 @@ renamed() {
         done
         "$binary" why "$folder"/hosts/{"${names[0]}","${names[1]}","${names[2]}"}.txt 2>&1 | sed '2d; s/, also [^)]*//' |
             sed -E "s/\b(${names[0]})(\.txt|\b)/N1/g; s/\b(${names[1]})(\.txt|\b)/N2/g; s/\b(${names[2]})(\.txt|\b)/N3/g" | cksum
-    done | uniq | wc -l | grep -qx ' *1' && echo "ok: $1 with other names" || { echo "FAILED: $1 with other names"; failures=1; }
+    done | uniq | wc -l | grep -qx ' *1' && echo "ok: $1 with other names" && return
+    echo "FAILED: $1 with other names"
+    failures=1
 }
 
-sets=$(dirname ./*/n1.log.gz | sed 's#^./##')
-python3 answers.py "$binary" $sets || failures=1
-for set in $sets; do
+sets=(*/n1.log.gz)
+sets=("${sets[@]%/*}")
+python3 answers.py "$binary" "${sets[@]}" || failures=1
+for set in "${sets[@]}"; do
     forms "$set"
     wrapped "$set"
 done
 for set in ended moved stopped; do renamed $set; done
-python3 extracts.py "$binary" "${EXTRACTS:-$([ -n "${THOROUGH:-}" ] && echo 25 || echo 8)}" $sets || failures=1
+python3 extracts.py "$binary" "${EXTRACTS:-$([ -n "${THOROUGH:-}" ] && echo 25 || echo 8)}" "${sets[@]}" || failures=1
 
 # Options and files
 says 'takes a time' --at 25:99 ended

@@ -4,9 +4,11 @@
 #
 # usage: many.sh BINARY N [EXAMS AT ONCE]
 set -uo pipefail
-export BINARY=$(realpath "$1")
-cd "${0%/*}"
-export TMPDIR=$(mktemp -d)
+BINARY=$(realpath "$1")
+export BINARY
+cd "${0%/*}" || exit
+TMPDIR=$(mktemp -d)
+export TMPDIR
 trap 'rm -rf "$TMPDIR"' EXIT
 mistakes='no-retry restless old-leader no-step-down late-term stale-replies lost-vote longest-log blind-heartbeat cut-always
     match-by-length old-term-commit old-copies commit-unbounded early-answer old-clients followers two-crashes forgetful second-vote'

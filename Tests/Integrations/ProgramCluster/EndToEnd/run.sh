@@ -6,10 +6,12 @@
 #
 # The nodes run in simulated time, so a verdict depends on the seed alone. SEED names another one. The checks in real
 # time hold on a machine of any speed. many.sh counts the verdicts in real time.
+# shellcheck disable=SC2329 # The checks are passed by name to the function that runs them.
 set -uo pipefail
 binary=$(realpath "$1")
-cd "${0%/*}"
-export TMPDIR=$(mktemp -d)
+cd "${0%/*}" || exit
+TMPDIR=$(mktemp -d)
+export TMPDIR
 trap 'rm -rf "$TMPDIR"' EXIT
 # A version manager's python3 is a script, which is slow to start.
 python="'$(python3 -c 'import sys; print(sys.executable)')' -S raft.py"
@@ -33,20 +35,20 @@ says() {
     local output status=0
     output=$("$binary" exam "$3" --only "$2" "${simulated[@]}" 2>&1) || status=$?
     echo "$output"
-    grep -q "^$2 *$1" <<<"$output" && [ $status = "$([ "$1" = BROKEN ] && echo 1 || echo 0)" ]
+    grep -q "^$2 *$1" <<<"$output" && [ "$status" = "$([ "$1" = BROKEN ] && echo 1 || echo 0)" ]
 }
 
 # holds COMMAND: every scenario of a whole exam holds.
 holds() {
     "$binary" exam "$1" --random 1 "${simulated[@]}" | tee "$TMPDIR/exam" &&
-        [ "$(grep -c ' held$' "$TMPDIR/exam")" = $(($(ls ../../../../Sources/Teaching/Exam/Mistakes | wc -l) + 1)) ]
+        [ "$(grep -c ' held$' "$TMPDIR/exam")" = $(($(printf '%s\n' ../../../../Sources/Teaching/Exam/Mistakes/* | wc -l) + 1)) ]
 }
 
 # The same seed gives the same trace, and another seed another one.
 repeats() {
     local run
     for run in 7a 7b 8a; do
-        "$binary" run --on "$python" --simulated --seed ${run%?} --trace "$TMPDIR/$run" failover.raft || return
+        "$binary" run --on "$python" --simulated --seed "${run%?}" --trace "$TMPDIR/$run" failover.raft || return
     done
     cmp "$TMPDIR/7a" "$TMPDIR/7b" && ! cmp "$TMPDIR/7a" "$TMPDIR/8a"
 }
@@ -63,7 +65,7 @@ lacks_ticks() {
 # The clock library in a program that waits as neither Python nor JavaScript does.
 waits() {
     local sources=../../../../Sources/System/CNodeClock
-    $(command -v clang cc | head -n 1) -O1 -pthread -I $sources/include waits.c $sources/NodeClock.c -o "$TMPDIR/waits" &&
+    $(command -v clang cc | head -n 1) -O1 -pthread -I "$sources/include" waits.c "$sources/NodeClock.c" -o "$TMPDIR/waits" &&
         "$TMPDIR/waits" "$TMPDIR/page" &&
         LD_PRELOAD=$PWD/../../../../.build/libraft-tui-clock.so RAFT_TUI_CLOCK=$TMPDIR/page timeout 240 "$TMPDIR/waits"
 }

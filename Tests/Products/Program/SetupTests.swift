@@ -1,0 +1,67 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// Runs the setup on a pretended computer, whose compiler, sudo and package manager are small scripts.
+@Suite(.timeLimit(.minutes(10)))
+struct SetupTests {
+    private let computer: TemporaryDirectory
+
+    init() throws {
+        computer = try TemporaryDirectory()
+        let links = """
+            cd "$1"; ln -s "$2/assets" .; touch calls
+            for tool in bash sh env dirname readlink mkdir rm; do ln -s "$(command -v $tool)" .; done
+            """
+        #expect(try Program.command(["sh", "-ec", links, "-", computer.path, Page.root.path]).status == 0)
+        try pretend("uname", "echo Linux")
+        try pretend("id", "echo 1000")
+        try pretend("swift", "echo Swift version 6.4.1")
+        try pretend("clang", #"case "$*" in *Sodium*) exit 1; esac"#)
+        try pretend("sudo", "echo sudo >>calls; exit 1")
+        try pretend("apt-get", #"[ "$1" = update ] || echo "$*" >>calls"#)
+    }
+
+    private func pretend(_ program: String, _ script: String) throws {
+        let path = "\(computer.path)/\(program)"
+        try "#!/bin/sh\n\(script)\n".write(toFile: path, atomically: false, encoding: .utf8)
+        try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: path)
+    }
+
+    private func setUp(_ purpose: String) throws -> (ending: Program.Ending, calls: [Substring]) {
+        let command = #"cd "$1" && SWIFT=swift PATH=$1 assets/scripts/setup.sh $2"#
+        let ending = try Program.command(["sh", "-c", command, "-", computer.path, purpose])
+        return (ending, try String(contentsOfFile: computer.path + "/calls", encoding: .utf8).split(separator: "\n"))
+    }
+
+    @Test("the dashboard needs neither libsodium nor qrencode, and no sudo", arguments: [true, false])
+    func student(hasPackageManager: Bool) throws {
+        if !hasPackageManager { try FileManager.default.removeItem(atPath: computer.path + "/apt-get") }
+        let (ending, calls) = try setUp("program")
+        #expect(ending.status == 0 && calls.isEmpty, "\(ending.errors)")
+    }
+
+    @Test("after one refusal of sudo, the setup prints the command for the administrator")
+    func administrator() throws {
+        let (ending, calls) = try setUp("demo")
+        #expect(ending.status == 1 && calls == ["sudo"])
+        #expect(ending.errors.hasSuffix("apt-get install -y --no-install-recommends libsodium-dev curl\n"))
+    }
+
+    @Test("root is told what is missing, and gets it in one call")
+    func root() throws {
+        try pretend("id", "echo 0")
+        try pretend("clang", "exit 1")
+        let (ending, calls) = try setUp("test")
+        let packages = "libncurses-dev zlib1g-dev libsodium-dev tmux iproute2 procps python3 qrencode"
+        #expect(ending.status == 0 && ending.output.hasPrefix("installing \(packages) "))
+        #expect(calls == ["install -y --no-install-recommends \(packages)"])
+    }
+
+    @Test("an optional package that can't be installed is no failure", arguments: ["program", "demo"])
+    func optional(purpose: String) throws {
+        try pretend("id", "echo 0")
+        try pretend("apt-get", #"case "$*" in *qrencode*) exit 100; esac"#)
+        #expect(try setUp(purpose).ending.status == 0)
+    }
+}
