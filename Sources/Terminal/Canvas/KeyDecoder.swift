@@ -32,7 +32,7 @@ package struct KeyDecoder: Sendable {
     private static let answerDelay: Int64 = 5_000_000_000
     /// The first bytes of the answers to ``Background/query``, after the escape character.
     private static let answerStarts: [[UInt8]] = [Array("]1".utf8), Array("[?".utf8)]
-    private static let colorBytes = Set(":/0123456789abcdefABCDEF\u{1b}".utf8)
+    private static let colorBytes = Set(";rg:/#0123456789abcdefABCDEF\u{1b}".utf8)
     /// The number of bytes of an answer that are read.
     private static let answerMax = 40
 
@@ -107,8 +107,8 @@ package struct KeyDecoder: Sendable {
         if paste != nil { return KeyDecoder.pasteDelay }
         guard isEscape || isAfterEscape else { return askedAt == nil ? KeyDecoder.partDelay : KeyDecoder.answerDelay }
         let usual = isEscape ? escapeDelay : KeyDecoder.partDelay / 5
-        // These may be keys, so they wait for an answer only shortly after the question.
-        return max(usual, askedAt.map { $0 + KeyDecoder.answerDelay - now } ?? 0)
+        // These may be keys, so they wait only briefly for the rest of an answer.
+        return askedAt == nil ? usual : max(usual, KeyDecoder.partDelay / 3)
     }
 
     /// Whether only Esc is pending, once or several times.
@@ -151,7 +151,10 @@ package struct KeyDecoder: Sendable {
             if byte == 0x07 || byte == KeyDecoder.escape { background = Background(answer: answer) ?? background }
             let isEnd = byte == 0x07 || isAfterEscape && byte == 0x5c
             // A colour that is cut short mustn't swallow the keys after it.
-            if isEnd || answer.starts(with: "11;rgb".utf8) && (isAfterEscape || !KeyDecoder.colorBytes.contains(byte)) {
+            if isEnd
+                || askedAt != nil && answer.first == UInt8(ascii: "1")
+                    && (isAfterEscape || !KeyDecoder.colorBytes.contains(byte))
+            {
                 skip = nil
                 if isAfterEscape, byte == UInt8(ascii: "[") { pending.insert(KeyDecoder.escape, at: index) }
                 return isEnd ? index + 1 : index

@@ -240,6 +240,7 @@ package final class Terminal {
 
     /// Restores the terminal and stops the process. Opens the screen again when the process continues.
     package func suspend() {
+        awaitAnswers()
         // A parent process such as `make` may have stopped already, so that the shell has the terminal again. Without
         // this, resetting the terminal would stop this process before it stops itself.
         signal(SIGTTOU, SIG_IGN)

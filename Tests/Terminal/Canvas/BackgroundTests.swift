@@ -20,16 +20,21 @@ struct BackgroundTests {
             _ = decoder.askForBackground(at: 0)
             var keys = decoder.decode(bytes[..<cut], at: secondsLate * 1_000_000_000)
             keys += decoder.decode(bytes[cut...] + "=".utf8, at: (secondsLate + 2) * 1_000_000_000)
-            // Long after the question, an escape character by itself has to be the key.
-            if secondsLate > 0, bytes[..<cut].last == 0x1b { keys.removeAll { $0 == .escape } }
+            // An escape character that stays alone for so long has to be the key.
+            if bytes[..<cut].last == 0x1b { keys.removeAll { $0 == .escape } }
             #expect(keys == [.character("=")], "\(cut)")
             #expect(decoder.background == .light && decoder.askedAt == nil, "\(cut)")
+        }
+        var decoder = KeyDecoder()
+        _ = decoder.askForBackground(at: 0)
+        for (byte, tenth) in zip(bytes, (10 * secondsLate)...) {
+            #expect(decoder.decode([byte], at: tenth * 100_000_000).isEmpty)
         }
     }
 
     @Test(
         "keys work if the answer is missing or cut short",
-        arguments: ["", "\u{1b}]11;rgb:ff", "\u{1b}]11;rgb:f/f/f\u{1b}"])
+        arguments: ["", "\u{1b}]11;", "\u{1b}]11;rgb:ff", "\u{1b}]11;rgb:f/f/f\u{1b}"])
     func missingAnswer(text: String) {
         var decoder = KeyDecoder()
         _ = decoder.askForBackground(at: 0)
