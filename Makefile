@@ -3,6 +3,9 @@
 export SWIFT ?= swift
 # Where make install puts the program.
 PREFIX := /usr/local
+ZSH := zsh/site-functions
+# The command that installs packages as root.
+export ROOT := sudo
 # Further options for all nodes, as in make cluster OPTIONS=--breakable.
 export OPTIONS :=
 # The directory of those nodes, their secret, and their numbers and addresses.
@@ -33,7 +36,7 @@ endif
 .PHONY: $(shell grep -o '^[a-z-]*:' Makefile | tr -d :)
 
 help: ## list the targets
-	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z%-]+:.*## / { printf "make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 run: build ## build and open the dashboard
 	@$(BINARY)
@@ -57,7 +60,7 @@ stop: ## stop the nodes of make cluster; their data stays in .run
 cluster status logs stop:
 	@$(SCRIPTS)/cluster.sh $@
 
-node-%: setup-demo build # node-1, node-2, node-3: one of them in the foreground
+node-%: setup-node build ## run node-1, node-2 or node-3 in the foreground
 	@$(SCRIPTS)/cluster.sh node $*
 
 demo: cluster ## write and read keys on three nodes, and kill their leader
@@ -82,7 +85,7 @@ test-release: ## run all tests, and the seeded ones with more seeds
 install: $(BUILT) $(NODE_CLOCK) ## install the program, its manual page and completions, below PREFIX=/usr/local
 uninstall: ## remove what make install has installed
 install uninstall:
-	@$(SCRIPTS)/install.sh $@ $(PLACE)
+	@$(SCRIPTS)/install.sh $@ $(PLACE) $(ZSH)
 
 dist: setup-dist $(NODE_CLOCK) ## make a .tar.gz and a .deb in .build/dist, for machines without Swift
 	@$(SCRIPTS)/dist.sh

@@ -4,8 +4,9 @@
 # usage: cluster.sh cluster | node ID | status | logs | stop
 . assets/scripts/common.sh
 
-# The Makefile sets these.
+# The Makefile sets these. Not every shell expands the ~ in RUN=~/nodes.
 run=${RUN:?} secret=${SECRET:?} urls=${URLS:?}
+run=${run/#\~/$HOME} secret=${secret/#\~/$HOME}
 read -ra ids <<<"${IDS:?}"
 
 process_of() { cat "$run/node-$1.pid" 2>/dev/null || echo none; }
@@ -55,7 +56,7 @@ start() {
         echo "node $1 was suspended (SIGSTOP): it continues"
         kill -CONT "$(process_of "$1")"
     else
-        echo "node $1 runs already"
+        echo "node $1 runs already${OPTIONS:+: it keeps its options until make stop}"
     fi
 }
 
@@ -103,7 +104,9 @@ cluster)
     ;;
 node)
     ! is_running "$2" || fail "node $2 runs already: make stop ends it"
+    [[ " ${ids[*]} " == *" $2 "* ]] || fail "there is no node $2: the nodes are ${ids[*]}"
     create_secret
+    echo $$ >"$run/node-$2.pid"
     become_node "$2"
     ;;
 status) $binary status "$urls" || true ;;

@@ -8,7 +8,9 @@ test_bundle=.build/release/raft-tuiPackageTests.xctest
 # A later etcd than Debian's.
 later_etcd=.build/etcd-3.5/etcd
 apple_headers=.build/apple-headers
-read -ra swift <<<"${SWIFT:-swift}"
+# SWIFT is a part of a command line, and may have quotes or a ~.
+swift=()
+eval "swift=(${SWIFT:-swift})"
 
 fail() {
     echo "$*" >&2

@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
 # Installs or removes the program, its manual page and its completions.
 #
-# usage: install.sh install | uninstall PREFIX [ZSH-DIRECTORY]
+# usage: install.sh install | uninstall PREFIX ZSH-DIRECTORY
 . assets/scripts/common.sh
 umask 022
 
 prefix=$2
 manual=$prefix/share/man/man1/raft-tui.1
 for_bash=$prefix/share/bash-completion/completions/raft-tui
-for_zsh=$prefix/share/${3:-zsh/site-functions}/_raft-tui
+for_zsh=$prefix/share/${3:?PREFIX is empty}/_raft-tui
 for_fish=$prefix/share/fish/vendor_completions.d/raft-tui.fish
 
 # copy FILE DIRECTORY OPTION...
@@ -25,9 +25,11 @@ generate() {
 }
 
 if [ "$1" = uninstall ]; then
+    result="removed $prefix/bin/raft-tui"
+    [ -e "$prefix/bin/raft-tui" ] || result="$prefix/bin/raft-tui wasn't installed: check PREFIX"
     rm -rf "$prefix/bin/raft-tui" "$prefix/lib/raft-tui" "$prefix/share/raft-tui"
     rm -f "$manual" "$for_bash" "$for_zsh" "$for_fish"
-    echo "removed $prefix/bin/raft-tui"
+    echo "$result"
     exit
 fi
 copy $binary "$prefix/bin" -m 755 -s

@@ -3,6 +3,7 @@
 
 missing=()
 wanted=()
+sudo=${ROOT:-sudo}
 
 # `column` is the position of this system's name in a list of a package's names.
 if has apt-get; then
@@ -28,7 +29,7 @@ want() { wanted+=("$1"); }
 
 needs_sudo() { [ "$(id -u)" != 0 ] && [ "${installer[0]}" != brew ]; }
 
-as_root() { if needs_sudo; then sudo "$@"; else "$@"; fi; }
+as_root() { if needs_sudo; then "$sudo" "$@"; else "$@"; fi; }
 
 # Prints the command that installs the named packages.
 command_for() {
@@ -39,9 +40,9 @@ command_for() {
 # Installs with a single call of sudo, so that a refusal comes only once.
 call_installer() {
     [ -n "${installer[*]}" ] || return 1
-    ! needs_sudo || has sudo || return 1
+    ! needs_sudo || has "$sudo" || return 1
     local all=("${missing[@]}" "${wanted[@]}") command
-    echo "installing ${all[*]} with $(needs_sudo && echo 'sudo ')${installer[0]} ..."
+    echo "installing ${all[*]} with $(needs_sudo && echo "$sudo ")${installer[0]} ..."
     command=$(command_for "${all[@]}")
     # The system may not offer the optional package.
     if [ -n "${wanted[*]}" ] && [ -n "${missing[*]}" ]; then command+=" || ${installer[*]} ${missing[*]}"; fi

@@ -53,17 +53,19 @@ collect() {
         case $purpose in
         program)
             require_swift
+            has_library stdio.h c || need 'gcc libc6-dev' 'gcc glibc-devel' gcc
             ! is_linux || has_library curses.h ncursesw || need libncurses-dev ncurses-devel ncurses
             ! is_linux || has_library zlib.h z || need zlib1g-dev zlib-devel zlib
             has qrencode || [ -e $binary ] || want qrencode
             ;;
         secrets) has_sodium || need libsodium-dev libsodium libsodium ;;
+        node) collect program secrets ;;
         demo)
             collect program secrets
             has curl || need curl
             ;;
         test)
-            collect program secrets
+            collect demo
             has tmux || need tmux
             has ss || ! is_linux || need iproute2 iproute
             has pgrep || need procps procps-ng procps-ng

@@ -51,9 +51,9 @@ struct SetupTests {
     @Test("root is told what is missing, and gets it in one call")
     func root() throws {
         try pretend("id", "echo 0")
-        try pretend("clang", "exit 1")
+        try pretend("clang", #"case "$*" in *stdio.h*) ;; *) exit 1; esac"#)
         let (ending, calls) = try setUp("test")
-        let packages = "libncurses-dev zlib1g-dev libsodium-dev tmux iproute2 procps python3 qrencode"
+        let packages = "libncurses-dev zlib1g-dev libsodium-dev curl tmux iproute2 procps python3 qrencode"
         #expect(ending.status == 0 && ending.output.hasPrefix("installing \(packages) "))
         #expect(calls == ["install -y --no-install-recommends \(packages)"])
     }
