@@ -7,7 +7,7 @@
 # The tests that need no socket, no terminal and no other process.
 quick='BasicsTests|ByteCoding|Canvas|ConductorTests|DashboardTests|KeyValueTests|ClusterControl|Explanations|RaftAudit'
 quick+='|RaftCore|RaftReplica|RaftSimulator|RaftStorage|RaftEvents|ScriptTests|ScriptPlayerTests|LessonsTests|HomeworkTests'
-quick+='|PageLinksTests|EtcdLogsTests|GoLabTests|OutsideViewTests|PhonesTests|PictureTests|ScratchTests'
+quick+='|FuturesTests|PageLinksTests|EtcdLogsTests|GoLabTests|OutsideViewTests|PhonesTests|PictureTests|ScratchTests'
 # The tests that take minutes, or need more than the program and tmux.
 slow='EtcdLessons|ProgramTests.TransferTests'
 

@@ -139,6 +139,7 @@ extension OptionChange: CustomStringConvertible {
         case .heartbeat(let interval): "heartbeat \(DurationText.text(of: interval))"
         case .snapshotEvery(let count): "snapshot-every \(count.map { "\($0)" } ?? "off")"
         case .snapshotTrailing(let count): "snapshot-trailing \(count)"
+        case .entriesPerMessage(let count): "entries-per-message \(count.map { "\($0)" } ?? "off")"
         }
     }
 }

@@ -131,6 +131,9 @@ package enum OptionChange: Hashable, Sendable {
     case snapshotEvery(Int?)
     /// The number of entries that stay in the log although the snapshot covers them.
     case snapshotTrailing(Int)
+    /// The largest number of entries in a message, each of which then waits for the answer to the one before; `nil` for
+    /// the default.
+    case entriesPerMessage(Int?)
 
     /// Returns the changes that lead to the paper's Raft, or back to that of production systems.
     package static func paperMode(_ isOn: Bool) -> [OptionChange] {
@@ -149,6 +152,9 @@ package enum OptionChange: Hashable, Sendable {
         case .heartbeat(let interval): settings.timing.heartbeat = interval
         case .snapshotEvery(let count): settings.compaction.every = count
         case .snapshotTrailing(let count): settings.compaction.trailing = count
+        case .entriesPerMessage(let count):
+            settings.limits.entriesPerAppendMax = count ?? Limits().entriesPerAppendMax
+            settings.limits.inflightMessagesMax = count == nil ? Limits().inflightMessagesMax : 1
         }
     }
 }

@@ -54,6 +54,7 @@ extension SettingsChanged {
         if snapshotTrailing != former.snapshotTrailing, let snapshotTrailing {
             changes.append(.snapshotTrailing(snapshotTrailing))
         }
+        if entriesPerMessage != former.entriesPerMessage { changes.append(.entriesPerMessage(entriesPerMessage)) }
         let rules = Rule.allCases.filter { rulesOff.contains($0.name) != former.rulesOff.contains($0.name) }
         return changes.map { .option($0) } + rules.map { .rule($0, isOn: !rulesOff.contains($0.name)) }
     }

@@ -23,7 +23,10 @@ package struct RaftTUI: ParsableCommand {
                 ]),
             CommandGroup(
                 name: "Teachers'",
-                subcommands: [PresentLecture.self, PresentScript.self, MakeLink.self, Tasks.self, GradeScript.self]),
+                subcommands: [
+                    PresentLecture.self, PresentScript.self, ShowFutures.self, MakeLink.self, Tasks.self,
+                    GradeScript.self,
+                ]),
             CommandGroup(
                 name: "Raft authors'",
                 subcommands: [Examine.self, GoTests.self, MakeTests.self, Check.self, ReplayTrace.self]),

@@ -59,11 +59,14 @@ final class PageSession: Conductor {
         }
     }
 
+    /// The run on the screen, or the one to which a demonstration returns.
+    private var mainRun: Run { model.moment.classroom.shelves[.questioned]?.run ?? model.run }
+
     /// The commands of free play as a script; `nil` if there are none, or if a script can't repeat them.
     var ownPlay: String? {
-        let run = model.run
+        let run = mainRun
         guard workbench == nil, run.lecture == nil, run.isUsed, !run.chronicle.transcript.hadDisks else { return nil }
-        return script(named: Lecture.resumedName)
+        return run.chronicle.transcript.text(for: Lecture.resumedName, savedAt: date, after: run.audit)
     }
 
     func resume(_ text: String) {
@@ -99,15 +102,16 @@ final class PageSession: Conductor {
         var content = origin.link.content
         if workbench != nil { return try? PageLink(content, origin.link.variant) }
         if case .script = content, origin.script?.isOnlyTask == false {} else { content = .cluster }
-        if let name = model.run.lecture?.name, name != PageSession.linkedName, name != Lecture.resumedName {
+        let lecture = mainRun.lecture
+        if let name = lecture?.name, name != PageSession.linkedName, name != Lecture.resumedName {
             content = .lesson(name)
         }
-        return try? PageLink(content, step: model.run.lecture?.namedStep ?? 1, seed: origin.link.seed)
+        return try? PageLink(content, step: lecture?.namedStep ?? 1, seed: origin.link.seed)
     }
 
     /// Returns the commands so far as a script.
     func script(named name: String) -> String {
-        workbench?.draft.text ?? model.run.chronicle.transcript.text(for: name, savedAt: date, after: model.run.audit)
+        workbench?.draft.text ?? model.moment.script(for: name, savedAt: date)
     }
 
     /// Carries out what is due. Returns the nanoseconds until more is due; `nil` if only the user can change anything.

@@ -136,4 +136,8 @@ public struct LogPosition: Hashable, Comparable, Sendable, Codable, CustomString
 
     /// `12 (term 7)`.
     public var description: String { "\(index) (term \(term))" }
+
+    /// Returns true if a candidate whose log ends here may get the vote of a node whose log ends at `other` (paper §5.4.1).
+    @inlinable
+    package func isAtLeastAsUpToDate(as other: LogPosition) -> Bool { self >= other }
 }

@@ -261,7 +261,7 @@ extension Raft {
                 return rejection
             }
         }
-        if request.last < log.last, enforces(.electionRestriction) { return .newerLog }
+        if !request.last.isAtLeastAsUpToDate(as: log.last), enforces(.electionRestriction) { return .newerLog }
         return nil
     }
 

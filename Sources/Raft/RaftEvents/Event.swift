@@ -158,6 +158,8 @@ package struct SettingsChanged: Hashable, Sendable, Codable {
     package var snapshotEvery: Int?
     /// The number of entries that stay in the log although the snapshot covers them.
     package var snapshotTrailing: Int?
+    /// The largest number of entries in a message; `nil` for the default.
+    package var entriesPerMessage: Int?
 
     /// The name of the option for lease reads.
     private static let lease = "lease"
@@ -194,6 +196,8 @@ package struct SettingsChanged: Hashable, Sendable, Codable {
         rulesOff = settings.rules.broken.map { $0.name }
         snapshotEvery = settings.compaction.every
         snapshotTrailing = settings.compaction.trailing
+        let limit = settings.limits.entriesPerAppendMax
+        entriesPerMessage = limit == Limits().entriesPerAppendMax ? nil : limit
     }
 }
 

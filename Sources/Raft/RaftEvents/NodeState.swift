@@ -42,6 +42,8 @@ package struct NodeState: Hashable, Sendable {
     package private(set) var applied = LogIndex.zero
     /// The last entry on disk.
     package private(set) var durable = LogIndex.zero
+    /// The first of the entries that are removed from the log, but still on disk.
+    private var replacedFrom: LogIndex?
     /// The last entry covered by the snapshot on its disk; `nil` if there is no snapshot.
     package private(set) var snapshot: LogPosition?
     /// The members according to its log; `nil` if they are unknown.
@@ -86,6 +88,11 @@ package struct NodeState: Hashable, Sendable {
 
     /// Whether its disk was wiped and it hasn't started since. It has no term, vote or log.
     package var isWiped: Bool { !beforeWipe.isEmpty }
+
+    /// True if the disk may have other entries than the log up to ``durable``, also after a power cut.
+    package var isDiskUncertain: Bool {
+        durable < max(replacedFrom ?? .zero, isRunning ? log.base.index : log.last)
+    }
 
     /// The term of the last entry that it knows to be committed; `nil` if that is unknown.
     package var commitTerm: Term? { commit == log.base.index ? log.base.term : log.term(at: commit) }
@@ -166,7 +173,7 @@ package struct NodeState: Hashable, Sendable {
         (incarnation, vote, log, durable, port) = (
             before.incarnation, before.vote, before.log, before.durable, before.port
         )
-        (snapshot, members) = (before.snapshot, before.members)
+        (snapshot, members, replacedFrom) = (before.snapshot, before.members, before.replacedFrom)
         (hasLeft, isUnseen) = (stopped.hasLeft == true, stopped.isUnseen == true)
         switch stopped.how {
         case .kill: break
@@ -195,6 +202,7 @@ package struct NodeState: Hashable, Sendable {
         case .timerSet(let timer): self.timer = timer
         case .appended(let appended): log.append(appended.entries, from: appended.first)
         case .truncated(let truncated):
+            if truncated.first <= durable { replacedFrom = truncated.first }
             log.truncate(from: truncated.first)
             durable = min(durable, log.last)
         case .progressed(let progressed): peers[progressed.peer] = progressed

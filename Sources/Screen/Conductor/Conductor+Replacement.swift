@@ -19,15 +19,29 @@ package enum ClusterPurpose {
 extension Conductor {
     /// Presents a lesson from this step on, on a new cluster.
     package func begin(_ name: String, from step: Int) throws(CommandError) {
-        let script = try script(ofLesson: name)
-        let shelf = dashboard?.shelfDuringLesson(hasFixedPlace: stage.cluster.hasFixedPlace)
-        let purpose = ClusterPurpose.lesson(name, isBesideOwn: shelf == .own || stage.shelves[.own] != nil)
+        let isDemonstration = name == Lecture.demonstrationName
+        let text = isDemonstration ? dashboard?.moment.classroom.demonstration : name.hasPrefix("futures ") ? name : nil
+        let script =
+            if let made = text.flatMap({ try? Script(parsing: $0, nodes: nil) }) { made } else {
+                try script(ofLesson: name)
+            }
+        if !isDemonstration { endDemonstration() }
+        var shelf = dashboard?.shelfDuringLesson(hasFixedPlace: stage.cluster.hasFixedPlace)
+        if isDemonstration, stage.shelves[.questioned] == nil { shelf = .questioned }
+        let isBesideOwn = isDemonstration || shelf == .own || stage.shelves[.own] != nil
+        let purpose = ClusterPurpose.lesson(name, isBesideOwn: isBesideOwn)
         try replaceCluster(nodes: script.nodes, for: purpose, keepingOn: shelf)
         present(script, named: name, from: min(step, max(1, script.slideCount)))
     }
 
+    /// Brings back the cluster of which a demonstration shows a future, if there is one.
+    package func endDemonstration() {
+        if stage.shelves[.questioned] != nil { conduct(.bringBack(.questioned)) }
+    }
+
     /// Starts a new cluster for free use.
     func resize(to nodes: Int) throws(CommandError) {
+        endDemonstration()
         try replaceCluster(nodes: nodes, for: .resize, keepingOn: dashboard?.shelfAfterReplacement)
         stage.endLesson(given: present)
         update(.newCluster(limits: stage.cluster.limits))
@@ -75,6 +89,7 @@ extension Conductor {
     }
 
     func bringBack(from shelf: Shelf) throws(CommandError) {
+        if shelf == .own || shelf == .replaced { endDemonstration() }
         // A write among these events empties the shelf.
         readEvents()
         guard let frozen = stage.take(from: shelf) else { throw CommandError("the old cluster is gone after a write") }

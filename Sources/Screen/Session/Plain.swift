@@ -1,6 +1,7 @@
 import ClusterControl
 import Dashboard
 import Explanations
+import Futures
 import Lessons
 import Moment
 import RaftAudit
@@ -126,12 +127,23 @@ package struct Plain: Sendable {
         case .lesson(let name?): ([], [.lesson(name, step: Lesson.firstStep(of: name))])
         case .lesson(nil): (lessons.map { "\($0.name)  \($0.title)" }, [])
         case .faq(let words): (FrequentQuestion.matching(words).map { "lesson \($0.answer.name)  \($0.text)" }, [])
+        case .futures(let board): ([], [.lesson(board.line, step: 1)])
+        case .display(.futures): (futures, [])
         case .next: ([], [.turnPage])
         case .save(let path): ([], [.session(.save(path))])
         case .help(let filter): (Plain.help(matching: filter), [])
         case .quit: ([], [.quit])
         case .log, .why, .display, .previous, .hands, .presenter, .summary, .back, .live, .screenshot, .record:
             ([Plain.error("this needs a screen: start raft-tui without --plain")], [])
+        }
+    }
+
+    private var futures: [String] {
+        guard auditedState.audit.safety.findings.isEmpty else {
+            return [Plain.error("no verdict: a safety property was broken")]
+        }
+        do { return Outlook(try Board(disksOf: clusterState)).lines } catch {
+            return [Plain.error("no verdict: \(error)")]
         }
     }
 

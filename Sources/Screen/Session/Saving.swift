@@ -1,3 +1,4 @@
+import Moment
 import Platform
 import ProgramCluster
 import RaftAudit
@@ -10,11 +11,13 @@ enum Saving {
     ///
     /// - Throws: ``Failure`` if the file can't be written, or exists and isn't a saved script.
     static func save(
-        _ transcript: Transcript, of engine: Engine, breaking audit: Audit, to path: String
+        _ transcript: Transcript, of engine: Engine, breaking audit: Audit, at moment: Moment?, to path: String
     ) throws -> String {
         try Files.requireReplaceable(path, beginningWith: Transcript.mark, "a script that save wrote")
         let time = LocalTime.now("%Y-%m-%d %H:%M:%S %z")
-        try Files.write(transcript.text(for: path, savedAt: time, after: audit), to: path)
+        try Files.write(
+            moment?.script(for: path, savedAt: time) ?? transcript.text(for: path, savedAt: time, after: audit),
+            to: path)
         let option = if case .program(let command) = engine { command.quoted } else { "\(engine)" }
         return "saved to \(path). Replay it with raft-tui run \(path)\(engine == .raft ? "" : " --on \(option)")"
     }

@@ -72,6 +72,7 @@ extension Session {
 
     /// Saves the run if it has done something, and prints how to resume it. The nodes can't be used afterwards.
     func keepRun(_ launch: Launch) {
+        endDemonstration()
         guard let model = dashboard else { return }
         let setup = model.setup
         var run = LastRun(
@@ -95,6 +96,9 @@ extension Session {
 
     /// Returns the step to continue at; `nil` if the class hasn't got beyond the first one.
     private func step(at moment: Moment) -> LastRun.Step? {
+        if let lecture = moment.lecture, lecture.typed != nil, moment.plan.origin == nil {
+            return moment.run.isUsed || moment.hasOwnCluster ? LastRun.Step(lesson: lecture.name, number: 1) : nil
+        }
         let shown = moment.lecture.flatMap { $0.isSilent ? nil : ($0.name, $0.namedStep) }
         guard let (name, number) = moment.plan.origin ?? shown ?? moment.wayBack.map({ ($0.name, $0.step) }),
             !FrequentQuestion.isAnswer(name), number > 1 || moment.plan.part(before: name) != nil
@@ -120,7 +124,7 @@ extension Session {
             }
         }
         let (run, state) = (own.run, own.run.present)
-        guard run.isUsed, !state.isForeign else { return nil }
+        guard run.isUsed, run.lecture?.typed == nil, !state.isForeign else { return nil }
         own.faults.isFrozen = false
         let contents =
             try (own.cluster as? LiveCluster).map { try Session.contents(of: $0, wiped: own.faults.wipedNodes) }

@@ -195,7 +195,7 @@ package final class Session: @MainActor Conductor {
     private func save(to path: String) throws {
         let (transcript, audit) = (interface.transcript, interface.auditedState.audit)
         do {
-            update(.done(try Saving.save(transcript, of: engine, breaking: audit, to: path)))
+            update(.done(try Saving.save(transcript, of: engine, breaking: audit, at: dashboard?.moment, to: path)))
             saveError = nil
         } catch let error as WriteError {
             saveError = error
@@ -283,6 +283,7 @@ package final class Session: @MainActor Conductor {
 
     /// Replaces the nodes by phones. The lesson about them begins again, and any other one ends.
     private func openSeats() throws {
+        endDemonstration()
         readEvents()
         replaceCluster(by: try openPhones())
         if isAboutPhones { return present(try Lesson.onPhones.script(), named: Lesson.onPhones.name, from: 1) }

@@ -1,9 +1,12 @@
+import Futures
 import Painter
 
 /// The item under the mouse pointer.
 package enum MouseTarget: Hashable, Sendable {
     /// A node, in this pane; `nil` in the picture.
     case node(NodeID, Pane?)
+    /// A node's row in the view of the futures, or one of its entries.
+    case future(NodeID, LogPosition?)
     case link(NodeID, NodeID)
     /// The wall of a partition.
     case wall
@@ -41,6 +44,7 @@ package struct BodyView: View {
 
     /// Returns the item at a cell of the screen. A tap may miss it by a few cells.
     package func target(row: Int, column: Int, isTap: Bool) -> MouseTarget? {
+        if moment.lens == .futures { return (try? FuturesView(moment, in: area))?.target(row: row, column: column) }
         guard moment.lens == nil else { return nil }
         return moment.display.showsDetails
             ? details.target(row: row, column: column, isTap: isTap) : picture.target(row: row, column: column)
@@ -59,6 +63,10 @@ package struct BodyView: View {
                 TimePainter($0, size: size, selected: viewport.selected, isASCII: symbols.isASCII).paint()
             }
         case .view: painted = moment.viewpoint.map { ViewpointPainter($0, isASCII: symbols.isASCII).paint(size) }
+        case .futures:
+            do { return try FuturesView(moment, in: area).draw(on: &canvas) } catch {
+                lack = "No verdict on the futures: \(error)."
+            }
         case .checks:
             painted = moment.run.shownChecks.map {
                 ChecksPainter($0, age: moment.age(of: $0), above: moment.picture, isASCII: symbols.isASCII).paint(size)

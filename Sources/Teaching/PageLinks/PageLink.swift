@@ -12,6 +12,7 @@ package struct PageLink: Hashable, Sendable, CustomStringConvertible {
     package enum Content: Hashable, Sendable {
         /// A cluster to use freely.
         case cluster
+        /// A lesson's name, or a line `futures` with logs.
         case lesson(String)
         case task(String)
         /// The text of a script.
@@ -73,7 +74,8 @@ package struct PageLink: Hashable, Sendable, CustomStringConvertible {
             }
             return String(decoding: bytes, as: UTF8.self)
         }
-        let named = field("lesson").map { Content.lesson($0) } ?? field("task").map { .task($0) } ?? .cluster
+        let logs = field("futures").map { "futures " + String($0.map { $0 == "+" ? " " : $0 }) }
+        let named = (field("lesson") ?? logs).map { Content.lesson($0) } ?? field("task").map { .task($0) } ?? .cluster
         var variant: TaskVariant?
         guard field("variant") == nil || field("v") != nil else {
             throw CommandError("a variant can't be typed into a link: make it with raft-tui link --variant")
@@ -94,6 +96,8 @@ package struct PageLink: Hashable, Sendable, CustomStringConvertible {
             + field("variant", length: "v", variant?.word) + field("work", length: "w", work)
         return switch content {
         case .cluster: PageLink.version + options
+        case .lesson(let line) where line.hasPrefix("futures "):
+            "\(PageLink.version)&futures=\(String(line.dropFirst(8).map { $0 == " " ? "+" : $0 }))\(options)"
         case .lesson(let name): "\(PageLink.version)&lesson=\(name)\(options)"
         case .task(let name): "\(PageLink.version)&task=\(name)\(options)"
         case .script(let text): PageLink.version + options + field("script", length: "bytes", text)
@@ -105,6 +109,7 @@ package struct PageLink: Hashable, Sendable, CustomStringConvertible {
         let text: String
         switch content {
         case .cluster: return nil
+        case .lesson(let line) where line.hasPrefix("futures "): text = line
         case .lesson(let name):
             text = try PageLink.builtIn(name, among: Lesson(named: name).map { [$0] } ?? Lesson.all).textForStudent
         case .task(let name):

@@ -66,7 +66,7 @@ package enum Catalogue {
 
 /// The name of a line that only the prompt has.
 enum PromptName: String, CaseIterable {
-    case status, log, nodes
+    case status, log, nodes, futures
     case lesson, faq, next, previous, hands, presenter, summary, why, back, live, screenshot, save, record, help, quit
 
     /// The line that begins with `word`, which may be a short form, such as `q` for `quit`. `nil` if there is none.
@@ -195,6 +195,8 @@ extension CommandName {
                     "Set after how many log entries a node takes a snapshot by itself. The default is 10000.",
                 "option snapshot-trailing COUNT":
                     "Set how many of the entries that a snapshot covers stay in the log. The default is 1000.",
+                "option entries-per-message COUNT|off":
+                    "Let a leader send at most this many entries at a time, and wait for the answer.",
             ]
         case .undo: ["undo": "Undo the last fault."]
         case .reset: ["reset": "Start the same cluster again, with empty disks."]
@@ -217,6 +219,11 @@ extension PromptName {
         case .nodes: ["nodes COUNT": "Start a new cluster of 1 to 9 nodes. It asks before it deletes data."]
         case .lesson: ["lesson [LESSON]": "Start a lesson, or list them."]
         case .faq: ["faq [WORDS]": "List the questions that learners keep asking. A number plays its answer."]
+        case .futures:
+            [
+                "futures [LOG…]":
+                    "Show who can win, and what is safe. With logs such as 1,2 1,2 1: start nodes with them, also in a script."
+            ]
         case .next: ["next": "Go to the lesson's next step."]
         case .previous: ["previous": "Go back one step in the lesson."]
         case .hands: ["hands COUNT…": "Count a show of hands: a number for each choice of the question."]
@@ -260,6 +267,7 @@ extension ScriptName {
                 "display time": "Show the time diagram. In a script, display applies to the next step only.",
                 "display view N": "Show only what a node knows.",
                 "display checks [N]": "Show the checks behind the last decision of any node, or of node N.",
+                "display futures": "Show who can win, and which entries are safe.",
                 "display picture": "Show the picture.",
             ]
         case .ask:

@@ -8,11 +8,13 @@ package enum Lens: Hashable, Sendable {
     case view(NodeID)
     /// The checks of this node's latest decision; with `nil`, of any node's.
     case checks(NodeID?)
+    /// The nodes that can win, and the fates of the entries.
+    case futures
 
     /// The node that the view is about; `nil` if it is about all.
     package var node: NodeID? {
         switch self {
-        case .time: nil
+        case .time, .futures: nil
         case .view(let node): node
         case .checks(let node): node
         }
@@ -20,7 +22,7 @@ package enum Lens: Hashable, Sendable {
 
     /// The word after `display`.
     enum Name: String, CaseIterable {
-        case time, diagram, view, checks, picture
+        case time, diagram, view, checks, futures, picture
     }
 }
 
@@ -31,6 +33,7 @@ extension LineParser {
         case .time, .diagram: .time
         case .view: .view(try node())
         case .checks: .checks(next == nil ? nil : try node())
+        case .futures: .futures
         case .picture: nil
         }
     }
@@ -41,6 +44,7 @@ extension Lens: CustomStringConvertible {
     package var description: String {
         switch self {
         case .time: "time"
+        case .futures: "futures"
         case .view(let node): "view \(node.rawValue)"
         case .checks(let node): "checks" + (node.map { " \($0.rawValue)" } ?? "")
         }

@@ -1,4 +1,5 @@
 import ClusterControl
+import Futures
 import KeyValue
 import RaftAudit
 import RaftCore
@@ -98,6 +99,11 @@ package struct Script: Hashable, Sendable {
                 notes.append(Note(step: slideCount + 1, text: Script.trimmed(line.dropFirst(2))))
             }
             do throws(ScriptError) {
+                if let board = try Board(command: String(line)) {
+                    try begin(with: board, line: number)
+                    nodes = board.rows.count
+                    continue
+                }
                 guard let kind = try Statement.Kind(parsing: String(line), nodes: nodes) else { continue }
                 try checkPlace(of: kind)
                 if case .cluster(let count) = kind { nodes = count }
@@ -114,6 +120,15 @@ package struct Script: Hashable, Sendable {
     }
 
     private static let linesMax = 100_000
+
+    private mutating func begin(with board: Board, line: Int) throws(ScriptError) {
+        guard statements.allSatisfy({ $0.kind.isHeading }) else {
+            throw ScriptError("'futures' replaces 'cluster', and must come first, after title and source", column: 1)
+        }
+        statements += try Script(parsing: Origin(board).prologue, nodes: nil).statements.map {
+            Statement(line: line, kind: $0.kind)
+        }
+    }
 
     private static func trimmed(_ text: Substring.UnicodeScalarView) -> String {
         String(text).split(whereSeparator: { $0.isWhitespace }).joined(separator: " ")

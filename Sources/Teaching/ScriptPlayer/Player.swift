@@ -65,7 +65,7 @@ package struct Player {
     package private(set) var auditedState = AuditedState()
     /// The output lines since the last ``takeLines()``.
     private var lines: [String] = []
-    /// Those of them that report a rejected command.
+    /// Those of them that report a rejected command, or impossible disks.
     package private(set) var refusals: [String] = []
     package let script: Script
     var index = 0
@@ -243,6 +243,10 @@ package struct Player {
         // early.
         let mayStartLater = next?.kind.isPrologue == true || next?.kind == .command(.freeze)
         if !cluster.hasStarted, !mayStartLater || clusterState.rate == 0 {
+            if let warning = script.bootWarning(nodes: clusterState.nodes.count) {
+                lines.append(warning)
+                refusals.append(warning)
+            }
             cluster.start()
             state = .starting
             return nil

@@ -22,10 +22,12 @@ extension Transcript {
     package static let mark = "# Saved by raft-tui"
 
     /// Returns the script for a file. It has the file's name as its title, and tolerates the audit's findings.
-    package func text(for path: String, savedAt time: String, after audit: Audit) -> String {
+    package func text(for path: String, savedAt time: String, after audit: Audit, boots: [Boot] = []) -> String {
         let name = path.split { $0 == "/" }.last.map { String($0) } ?? path
         let broken = Set(audit.findings.map { $0.property }).sorted { $0.rawValue < $1.rawValue }
-        return text(titled: name.hasSuffix(".raft") ? String(name.dropLast(5)) : name, savedAt: time, breaking: broken)
+        return text(
+            titled: name.hasSuffix(".raft") ? String(name.dropLast(5)) : name, savedAt: time, breaking: broken,
+            boots: boots)
     }
 
     /// Returns the script.
@@ -34,8 +36,12 @@ extension Transcript {
     ///   - title: The script's title.
     ///   - time: The time of saving, for the first line.
     ///   - broken: The properties that were broken. The script tolerates them, because it may break them again.
-    package func text(titled title: String, savedAt time: String, breaking broken: [Property] = []) -> String {
+    ///   - boots: The disks at the start, if they weren't empty and are known.
+    package func text(titled title: String, savedAt time: String, breaking broken: [Property] = [], boots: [Boot] = [])
+        -> String
+    {
         var writer = TranscriptWriter(self)
+        if hadDisks { writer.boots = boots }
         writer.write(titled: title, savedAt: time, breaking: broken)
         return writer.lines.map { $0 + "\n" }.joined()
     }
@@ -44,6 +50,7 @@ extension Transcript {
 /// Writes a transcript line by line.
 private struct TranscriptWriter {
     private(set) var lines: [String] = []
+    var boots: [Boot] = []
     private let transcript: Transcript
     private let steps: [Transcript.Step]
     /// Elections that must have the same winner, by the index of the step before them; -1 for the beginning.
@@ -69,7 +76,9 @@ private struct TranscriptWriter {
 
     mutating func write(titled title: String, savedAt time: String, breaking broken: [Property]) {
         lines.append("\(Transcript.mark), \(time). You can edit the lines below.")
-        if transcript.hadDisks { lines.append("# The disks were not empty at the start. In this script they are.") }
+        if transcript.hadDisks, boots.isEmpty {
+            lines.append("# The disks were not empty at the start. In this script they are.")
+        }
         write(.title(title))
         if let began = transcript.began { writeBeginning(began) }
         for property in broken { write(.tolerate(property)) }
@@ -91,6 +100,7 @@ private struct TranscriptWriter {
     /// Writes the settings that must be in place before the nodes start.
     private mutating func writeBeginning(_ began: ClusterBegan) {
         write(.cluster(began.nodes))
+        for boot in boots { write(.boot(boot)) }
         if transcript.latency.upperBound > .zero { write(.links(.latency(transcript.latency), [])) }
         // etcd reads its settings when it starts.
         guard began.engine == nil else { return }

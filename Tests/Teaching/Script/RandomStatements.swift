@@ -129,6 +129,7 @@ extension Generator {
         case .heartbeat: .heartbeat(short)
         case .snapshotEvery: .snapshotEvery(chance(0.3) ? nil : one)
         case .snapshotTrailing: .snapshotTrailing(one)
+        case .entriesPerMessage: .entriesPerMessage(pick([nil, 1, 1_000]))
         }
     }
 

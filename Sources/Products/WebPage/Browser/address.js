@@ -2,7 +2,7 @@
 // then returns to the lesson or the cluster before. A frame shares its history with the page around it, and leaves it alone.
 
 /** Returns the link in the address. Some programs encode its signs. */
-const linkInAddress = () => location.hash.slice(1).replace(/%(26|3B|3D)/gi, decodeURIComponent) || 'v1'
+const linkInAddress = () => location.hash.slice(1).replace(/%(26|2B|2C|3B|3D)/gi, decodeURIComponent) || 'v1'
 /** Returns the whole address of a link. */
 const addressOf = link => `${location.href.split('#')[0]}#${link}`
 const withoutStep = link => link.replace(/&step=\d+/, '')

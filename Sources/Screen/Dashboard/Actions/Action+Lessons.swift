@@ -29,7 +29,7 @@ extension Action {
         }
         .label(.bar) {
             guard let lecture = $0.lecture else { return $0.isReplay && !$0.isPast ? "1,000 events on" : nil }
-            return lecture.isWorking ? "hurry" : "next"
+            return lecture.typed != nil ? nil : lecture.isWorking ? "hurry" : "next"
         }
         .label(.statusLine) { $0.isFrozen && $0.lecture?.isPresenting == true ? "next" : nil }
         .label(.help) { $0.lecture?.isWorking == true ? "Hurry to the end of this step" : "Go to the next step" }
@@ -41,7 +41,7 @@ extension Action {
         Action("back", keys: "Page Up", "p", does: "Go back one step, and restore the cluster as it was then.") {
             $0.run.lecture == nil && $0.classroom.plan.origin == nil ? $0.scrollEvents(by: 10) : $0.turnBack()
         }
-        .label(.bar) { $0.lecture == nil ? nil : "back" }
+        .label(.bar) { $0.lecture == nil || $0.lecture?.typed != nil ? nil : "back" }
         .label(.help, text: "Go back by a step")
         .button(.lesson) {
             guard let lecture = $0.lecture, !lecture.isSilent else { return nil }
@@ -86,20 +86,28 @@ extension Action {
             does: "End the lesson, and use your cluster again, or else the lesson's. n returns to the lesson.",
             while: { $0.lecture != nil },
             warning: {
+                if $0.lecture?.isDemonstration == true { return "press q again to return to the futures" }
+                if $0.lecture?.typed != nil, $0.plan.origin != nil { return "press q again to return to the lesson" }
+                if $0.lecture?.typed != nil, !$0.hasOwnCluster { return "press q again to use these nodes freely" }
                 if $0.hasOwnCluster { return "press q again to return to your cluster" }
                 return $0.plan.origin == nil
                     ? "press q again to end the lesson; the cluster keeps running"
                     : "press q again to leave this detour; n then returns to the lecture"
             }
         ) { $0.endLecture() }
-        .label(.barEnd) { $0.hasOwnCluster ? "your cluster" : "end the lesson" }
+        .label(.barEnd) { $0.wayOut ?? ($0.lecture?.typed == nil ? "end the lesson" : "leave") }
         .label(.help) { $0.hasOwnCluster ? "Return to your cluster" : "End the lesson" }
-        .label(.lesson) { $0.hasOwnCluster ? "your cluster" : "play freely" },
+        .label(.lesson) { $0.wayOut ?? "play freely" },
     ]
 }
 
 extension Moment {
     fileprivate enum WayOn { case step, questions, lessons }
+
+    /// The label of the way to a cluster that is set aside.
+    fileprivate var wayOut: String? {
+        lecture?.isDemonstration == true ? "return" : hasOwnCluster ? "your cluster" : nil
+    }
 
     fileprivate var hasLessons: Bool { !isReplay && setup.limits[.clock] == nil }
 

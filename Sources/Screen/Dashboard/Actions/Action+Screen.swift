@@ -86,7 +86,7 @@ extension Action {
 
     /// Returns an action that opens the details first.
     private static func onPanes(_ id: String, key: String, does sentence: String, body: @escaping Body) -> Action {
-        Action(id, keys: key, does: sentence) {
+        Action(id, keys: key, does: sentence, while: { $0.lens != .futures || key == "/" }) {
             $0.setup.display.showsDetails = true
             $0.run.viewport.show(nil)
             body(&$0)
@@ -97,7 +97,7 @@ extension Action {
         Action(id, keys: key, shownAs: "Up or Down", does: "Choose a node, or an event in Events.") {
             if $0.run.viewport.focus == .events { return $0.scrollEvents(by: -step) }
             $0.run.viewport.selectNext(step, among: $0.run.clusterState.nodes)
-            $0.run.showsNodeActions = true
+            $0.run.showsNodeActions = $0.moment.lens != .futures
         }
     }
 

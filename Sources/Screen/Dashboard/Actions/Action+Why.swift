@@ -39,7 +39,7 @@ extension Action {
             does: """
                 Open what the pane shows: the node, messages in Cluster, entries in Logs, the causes of an event in \
                 Events.
-                """
+                """, while: { $0.lens != .futures }
         ) {
             switch $0.run.viewport.focus {
             case .nodes, .store: $0.overlays.open(.node($0.run.viewport.selected))

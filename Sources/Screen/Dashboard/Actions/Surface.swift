@@ -10,6 +10,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     case help
     /// A browser's main row of buttons: in free play or for an overlay, in a task, and in a lesson.
     case browser, task, lesson
+    /// A browser's buttons for the view of the futures, before those.
+    case futures
     /// A browser's buttons beside the ruler, and those that switch the view.
     case clock, views
     /// A browser's menus for a node, and for the wall of a partition.
@@ -22,6 +24,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     /// Returns the IDs of the actions in their order.
     func ids(at moment: Moment) -> [String] {
         switch self {
+        case .bar where moment.lens == .futures:
+            ["next"] + Surface.futuresBar + ["picture"]
         case .bar: moment.lens == nil ? Surface.usualBar : Surface.lensBar
         case .barEnd: ["help", "end-lesson", "quit"]
         case .upperBar: ["next-node"]
@@ -33,20 +37,24 @@ package enum Surface: Hashable, Sendable, CaseIterable {
                 "write", "read", "console", "kill-leader", "revive-all", "partition", "heal", "old-cluster",
                 "continue-lesson",
             ]
+        case .futures: Surface.futuresBar
         case .task: ["kill", "elect", "freeze", "undo"]
         case .lesson: ["end-lesson", "back", "questions", "lessons", "next"]
         case .clock: ["freeze", "slower", "faster", "earlier", "later", "now"]
-        case .views: ["picture", "diagram", "node-view", "checks", "details"]
+        case .views: ["picture", "diagram", "node-view", "checks", "futures", "details"]
         case .nodeMenu: ["kill", "pause", "isolate", "elect", "write-here", "node-view", "inspect"]
         case .wallMenu: ["heal"]
         }
     }
 
     private static let usualBar = [
-        "next", "back", "console", "write", "kill", "heal", "partition", "mode", "resize", "lessons", "freeze",
+        "next", "back", "futures", "console", "write", "kill", "heal", "partition", "mode", "resize", "lessons",
+        "freeze",
         "earlier", "later", "first", "now", "picture", "diagram", "slower", "faster", "reset", "filter", "undo",
         "node-view", "checks", "command",
     ]
+
+    private static let futuresBar = ["next-entry", "show-me", "show-commit", "edit-logs", "show-history"]
 
     /// None of these labels reveals a fault, which a node's own view must hide.
     private static let lensBar = [
@@ -65,7 +73,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             if moment.lecture == nil { ids += ["mode", "resize", "freeze", "slower", "earlier"] }
         }
         return ids + [
-            "lessons", "questions", "diagram", "node-view", "checks", "explain", "picture", "end-lesson", "quit",
+            "lessons", "questions", "diagram", "node-view", "checks", "futures", "explain", "picture", "end-lesson",
+            "quit",
         ]
     }
 }
@@ -73,7 +82,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
 extension Action {
     /// The table of all actions outside overlays, in the order of the help and the manual.
     static let groups: [(title: String, actions: [Action])] = [
-        ("Nodes", nodes), ("Links", links), ("Writes", writes), ("Time", time), ("Why", lenses), ("Pages", pages),
+        ("Nodes", nodes), ("Links", links), ("Writes", writes), ("Time", time), ("Why", lenses), ("Futures", futures),
+        ("Pages", pages),
         ("Lessons", lessons), ("Screen", screen), ("Session", session),
     ]
     static let all: [Action] = groups.flatMap { $0.actions }

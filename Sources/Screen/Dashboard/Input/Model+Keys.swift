@@ -1,3 +1,5 @@
+import Futures
+
 // The way from a key or a button to its action: to the top overlay first, and then to the table of actions.
 
 extension Model {
@@ -74,7 +76,14 @@ extension Model {
             editor.insert(line)
             return editor.line
         }.filter { !$0.isEmpty && !$0.hasPrefix("#") }
-        if lines.isEmpty || overlays.top?.handle(.paste(lines.joined(separator: "\n")), in: &self) == true { return }
+        // The rows of a board make one command.
+        let isBoard = lines.count > 1 && lines.allSatisfy { Board.isRow($0) }
+        if isBoard, overlays.top == nil { openPrompt("futures ") }
+        if lines.isEmpty
+            || overlays.top?.handle(.paste(lines.joined(separator: isBoard ? " " : "\n")), in: &self) == true
+        {
+            return
+        }
         reject("pasted text does nothing here: press : first, then paste it")
     }
 }

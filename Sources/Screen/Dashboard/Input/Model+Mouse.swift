@@ -58,6 +58,9 @@ extension Model {
             run.showMoment(after: index)
         case .moment(run.chronicle.timeline.endIndex - 1): run.returnToPresent()
         case .moment(let index): run.showMoment(after: index)
+        case .future(let node, let entry):
+            select(node)
+            run.viewport.entry = entry
         case .pane(let pane): run.viewport.focus = pane
         case .link(let one, let other):
             order(.links(moment.isCut(one, other) ? .heal : .cut, [LinkReference(from: .node(one), to: .node(other))]))
@@ -72,7 +75,7 @@ extension Model {
         case .pane(.logs): run.scrollLogs(by: -step * Mouse.wheelLines)
         case .moment: step < 0 ? run.goBack(by: 1) : run.goForward(by: 1)
         case .line: overlays.top?.scroll(by: step, in: &self)
-        case .node, .pane, .link, .wall, nil: break
+        case .node, .future, .pane, .link, .wall, nil: break
         }
     }
 

@@ -11,12 +11,16 @@ extension Model {
     /// Starts a lesson on a fresh cluster, and discards earlier events.
     mutating func begin(_ script: Script, named name: String, from step: Int) {
         let lecture = Lecture(name: name, script: script, from: step)
+        let keepsView = lecture.typed != nil && run.viewport.lens == .futures
         run = Run()
+        run.boots = script.boots
+        if keepsView { run.show(.futures) }
         run.lecture = lecture
         (setup.speed, setup.slowsTo) = (setup.slowsTo ?? setup.speed, nil)
         keyboard.forgetScreen()
         overlays.closeAllButPrompt()
         if classroom.passage?.lesson != name || classroom.passage?.step != step { classroom.passage = nil }
+        guard !lecture.isDemonstration else { return }
         classroom.plan.begin(name)
         if !lecture.isSilent { classroom.plan.story.begin(name, title: lecture.title, from: step) }
     }
@@ -32,7 +36,9 @@ extension Model {
         if lecture.work == nil, progress.work != nil { run.pace.clearSubtitles() }
         let isNew = lecture.apply(progress, follows: follows, index: index)
         run.lecture = lecture
-        if let slide = lecture.slides.last?.slide, slide != before, !lecture.isRestoring { record(slide, in: lecture) }
+        if let slide = lecture.slides.last?.slide, slide != before, !lecture.isRestoring, !lecture.isDemonstration {
+            record(slide, in: lecture)
+        }
         if progress.ending?.isTrouble == false { finish(lecture) }
         if let command = classroom.whatIf, lecture.isPresenting, !lecture.isRestoring {
             classroom.whatIf = nil
@@ -57,7 +63,9 @@ extension Model {
         let step = max(lecture.firstStep, lecture.slides.count + 1)
         if !lecture.isTouched {
             let count = classroom.failure.map { $0.lesson == lecture.name && $0.step == step ? $0.count : 0 } ?? 0
-            guard Lesson(named: lecture.name) != nil, !present.isForeign, run.audit.findings.isEmpty, count < 2 else {
+            guard Lesson(named: lecture.name) != nil || lecture.isDemonstration, !present.isForeign,
+                run.audit.findings.isEmpty, count < 2
+            else {
                 return
             }
             classroom.failure = (lecture.name, step, count + 1)
@@ -67,6 +75,8 @@ extension Model {
 
     /// Continues after a lesson's last step: back from a detour, to the lecture's next lesson, or to its summary.
     private mutating func finish(_ lecture: Lecture) {
+        if lecture.isDemonstration { return endLecture() }
+        guard lecture.typed == nil else { return }
         classroom.plan.finish(lecture.name)
         if lecture.name == Lecture.resumedName {
             run.isUsed = true
@@ -86,7 +96,8 @@ extension Model {
 
     /// Starts a lesson. One outside the lecture is a detour, which returns to the step on the screen.
     mutating func visit(_ name: String) {
-        if let lecture = run.lecture, lecture.ending == nil, !lecture.isSilent, lecture.name != name,
+        if let lecture = (classroom.shelves[.questioned]?.run ?? run).lecture, lecture.ending == nil, !lecture.isSilent,
+            lecture.name != name,
             !classroom.plan.isChosen(name), !lecture.isAnswer
         {
             classroom.plan.origin = classroom.plan.origin ?? (lecture.name, lecture.namedStep)
@@ -122,6 +133,9 @@ extension Model {
         }
         if run.past != nil { return run.returnToPresent() }
         if lecture.ending?.isTrouble == true { return repeatStep() }
+        if lecture.typed != nil, classroom.plan.origin == nil {
+            return say("O shows the futures, and q q leaves these logs")
+        }
         if lecture.ending != nil {
             if lecture.isSilent { return endLecture() }
             if lecture.isAnswer { return listQuestions() }
@@ -202,6 +216,8 @@ extension Model {
             return
         }
         let isOver = lecture.ending?.isTrouble == false
+        // Typed logs keep their held timers and their options.
+        if lecture.typed != nil { return run.isUsed = true }
         if lecture.isSilent, !isOver { return }
         effects = []
         if isOver, !run.isUsed {
@@ -225,14 +241,18 @@ extension Model {
 
     /// Ends the lesson. The user's own cluster returns, or else the lesson's faults are undone.
     mutating func endLecture() {
+        if run.lecture?.isDemonstration == true { return effects.append(.bringBack(.questioned)) }
+        if run.lecture?.typed != nil, let (name, step) = classroom.plan.origin {
+            return effects.append(.lesson(name, step: step))
+        }
         if let lecture = run.lecture, moment.hasOwnCluster {
-            if !lecture.isAnswer || classroom.plan.origin != nil {
+            if !lecture.isAnswer && lecture.typed == nil || classroom.plan.origin != nil {
                 classroom.shelves[.own]?.run.ended = EndedLesson(lecture)
             }
             return effects.append(.bringBack(.own))
         }
         // A saved script is played to reach its final state, so don't undo anything.
-        let isKept = run.lecture.map { $0.isSilent && $0.ending != nil } ?? true
+        let isKept = run.lecture.map { $0.isSilent && $0.ending != nil && $0.typed == nil } ?? true
         closeLecture(at: run.chronicle.timeline.endIndex)
         run.returnToPresent()
         if isKept { return effects.append(.endLesson) }

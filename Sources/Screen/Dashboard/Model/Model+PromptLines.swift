@@ -36,6 +36,7 @@ extension Model {
             run.viewport.selected = node
             overlays.open(.node(node))
         case .log: overlays.open(.entries)
+        case .futures(let board): open(board)
         case .nodes(let count): resize(to: count)
         case .expect(let condition):
             run.notice = Notice(condition.answer(for: auditedState), isTrouble: !condition.holds(for: auditedState))

@@ -69,7 +69,7 @@ extension Model {
         setup.speedWithoutPhones = nil
         keyboard.forgetScreen()
         overlays.closeAllButPrompt()
-        say(shelf == .typing ? "" : "your cluster is back" + wayToLesson)
+        say(shelf == .typing || shelf == .questioned ? "" : "your cluster is back" + wayToLesson)
     }
 
     /// Continues with the cluster of an earlier run.

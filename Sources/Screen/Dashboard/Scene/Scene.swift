@@ -59,6 +59,8 @@ extension Screen {
         let content: Scene.Content? =
             switch lens {
             case .time: moment.timeDiagram.map { .time($0) }
+            // Only cells can show it, which the audience's phones don't get.
+            case .futures: .picture(moment.picture)
             case .view: moment.viewpoint.map { .viewpoint($0) }
             case .checks: moment.run.shownChecks.map { .checks($0, age: moment.age(of: $0), moment.picture) }
             }

@@ -27,7 +27,7 @@ struct KeyBar {
         if moment.run.showsNodeActions, !moment.isPast, !moment.isReplay {
             let heading = Button("", name: "\(moment.selected):")
             upper = KeyBar.place([heading] + buttons(on: .nodeBar), from: 0, to: columns).placed
-        } else if moment.hasTimelineBar, moment.lecture == nil {
+        } else if moment.hasTimelineBar && moment.lecture == nil || moment.lens == .futures {
             upper = KeyBar.place(buttons(on: .upperBar) + rest, from: 0, to: columns).placed
         }
     }

@@ -9,6 +9,8 @@ package struct Classroom: Sendable {
     package var passage: (lesson: String, step: Int, turns: Int)?
     /// The step that a built-in lesson has failed to reach, and how often.
     package var failure: (lesson: String, step: Int, count: Int)?
+    /// The script that shows an answer of the view of the futures.
+    package var demonstration: String?
     package var shelves: [Shelf: ShelvedRun] = [:]
     /// The number of the cluster on the screen, and the highest number so far.
     package var clusterNumber: Int = 0

@@ -1,3 +1,4 @@
+import Futures
 import Lessons
 
 /// A lesson that is presented: its slides (sentences and questions) so far, and the one on the screen.
@@ -5,6 +6,8 @@ package struct Lecture: Sendable {
     /// The lesson's name in the list of lessons, or the name of a script's file.
     package let name: String
     package let title: String
+    /// The logs that the user has typed, if this is their cluster. The name is their line then.
+    package let typed: Origin?
     /// Whether clients call the cluster in this lesson.
     package let hasCalls: Bool
     /// All slides of the lesson, with the answers to its questions.
@@ -43,11 +46,15 @@ package struct Lecture: Sendable {
     /// The name of a script that repeats the user's own play. It closes at its end.
     package static let resumedName: String = "Your cluster"
 
+    /// The name of a script that shows an answer of the view of the futures.
+    package static let demonstrationName: String = "Show me"
+
     package init(name: String, script: Script, from firstStep: Int = 1) {
         self.name = name
         self.firstStep = firstStep
         hiddenSteps = min(firstStep, Lesson.firstStep(of: name)) - 1
         title = script.title ?? name
+        typed = Board(line: name).map { Origin($0) }
         allSlides = script.slides
         notes = script.notes
         lenses = script.lenses
@@ -62,6 +69,8 @@ package struct Lecture: Sendable {
 
     /// True if the lesson answers a frequent question. After its end comes their list.
     package var isAnswer: Bool { FrequentQuestion.isAnswer(name) }
+
+    package var isDemonstration: Bool { name == Lecture.demonstrationName }
 
     /// Whether the steps before ``firstStep`` are being repeated.
     package var isRestoring: Bool { slides.count < firstStep && firstStep > 1 && ending == nil }
@@ -142,6 +151,9 @@ package struct Lecture: Sendable {
     package mutating func apply(_ progress: LectureProgress, follows: Bool, index: Int) -> Bool {
         isAbandoned = isDisturbed && progress.ending?.isTrouble == true
         (work, ending) = isAbandoned ? (nil, nil) : (progress.work, progress.ending)
+        if let typed, ending?.isTrouble == false {
+            ending = Notice(typed.board.renumbering + typed.sentence + " " + typed.choice)
+        }
         allowsSlowMotion = progress.allowsSlowMotion
         let count = slides.count
         for (number, slide) in progress.slides.enumerated() {

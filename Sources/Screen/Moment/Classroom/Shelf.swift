@@ -6,6 +6,8 @@ package enum Shelf: Hashable, Sendable {
     case replaced
     /// A lesson's cluster, or the one before a branch, while the letter that has replaced it may be the beginning of a command.
     case typing
+    /// The cluster of which a demonstration shows a future, with its lesson.
+    case questioned
 }
 
 /// The dashboard's state of a cluster that is set aside.

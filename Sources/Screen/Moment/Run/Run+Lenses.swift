@@ -20,7 +20,7 @@ extension Run {
         if past == nil { viewport.chosenDecision = nil }
         switch viewport.lens {
         case .time, .checks: chronicle.updateHistory()
-        case .view, nil: chronicle.discardHistory()
+        case .view, .futures, nil: chronicle.discardHistory()
         }
     }
 

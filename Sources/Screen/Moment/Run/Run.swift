@@ -36,6 +36,8 @@ package struct Run: Sendable {
 
     /// The lesson on the screen; `nil` if there is none.
     package var lecture: Lecture?
+    /// The disks with which a script has started the nodes.
+    package var boots: [Boot] = []
     /// The lesson that ended last. Page Down leads on from there.
     package var ended: EndedLesson?
     /// The timeline index at which the latest lesson ended. Earlier events belong to a cluster with the lesson's faults

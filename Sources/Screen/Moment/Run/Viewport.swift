@@ -2,6 +2,8 @@
 package struct Viewport: Sendable {
     /// The selected node. Keys such as `x` act on it.
     package var selected: NodeID = NodeID(1)
+    /// The chosen entry in the view of the futures; `nil` while a node is chosen.
+    package var entry: LogPosition?
     /// The pane that has the focus. Keys such as Enter act on it.
     package var focus: Pane = .nodes
     /// Whether the focused pane takes the space of all panes.
@@ -42,6 +44,7 @@ package struct Viewport: Sendable {
     /// Selects a node. The checks are then only that node's, or all nodes' again.
     package mutating func select(_ node: NodeID) {
         selected = node
+        entry = nil
         guard case .checks(let only) = lens else { return }
         let changed = Lens.checks(only == node ? nil : node)
         chosenDecision = nil
@@ -95,7 +98,7 @@ package enum Pane: Int, CaseIterable, Sendable {
 extension Lens {
     func isOfSameKind(as other: Lens) -> Bool {
         switch (self, other) {
-        case (.time, .time), (.view, .view), (.checks, .checks): true
+        case (.time, .time), (.view, .view), (.checks, .checks), (.futures, .futures): true
         default: false
         }
     }

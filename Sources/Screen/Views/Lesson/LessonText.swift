@@ -9,7 +9,7 @@ package struct LessonText: View {
     /// The height of the view: its title and its text; 0 without a lesson. It is the same for all steps if
     /// there is room for that, and always for a question and its answer, so that nothing below it moves.
     var rows: Int {
-        guard let lecture else { return 0 }
+        guard let lecture, lecture.typed == nil || moment.body.rows >= clusterState.nodes.count + 9 else { return 0 }
         let most = linesMax
         let longest = lecture.allSlides.map { lineCount(of: $0) }.max() ?? 1
         let own = lecture.slide.map { lineCount(of: $0) } ?? 1
@@ -41,7 +41,7 @@ package struct LessonText: View {
 
     func draw(_ pane: Size) -> Canvas {
         var canvas = Canvas(pane)
-        guard let lecture else { return canvas }
+        guard let lecture, pane.rows > 0 else { return canvas }
         let note =
             pane.columns < 70
             ? (lecture.isSilent ? nil : lecture.progress)
@@ -112,6 +112,10 @@ package struct LessonText: View {
     /// Returns what the user can do after the lesson has ended.
     private func afterEnding(of lecture: Lecture) -> String {
         if lecture.ending?.isTrouble == true { return "n: take this step again, on a fresh cluster." }
+        if lecture.typed != nil {
+            return moment.lens == .futures
+                ? "" : "O shows who can win, and what is safe. Timers are held: t starts an election."
+        }
         if lecture.isSilent { return "n closes the lesson. The cluster keeps running." }
         if lecture.isAnswer { return "n: more questions. Any command: use this cluster freely." }
         let next = moment.plan.part(after: lecture.name).map { "n: next lesson, \"\($0.title)\"." }

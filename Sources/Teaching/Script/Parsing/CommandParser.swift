@@ -204,6 +204,8 @@ extension LineParser {
             }
             return .heartbeat(range.lowerBound)
         case .snapshotEvery: return .snapshotEvery(takes("off") ? nil : try count("a number of entries", from: 1))
+        case .entriesPerMessage:
+            return .entriesPerMessage(takes("off") ? nil : try count("a number of entries", in: 1...1_000))
         case .snapshotTrailing: return .snapshotTrailing(try count("a number of entries", from: 0))
         }
     }
@@ -366,4 +368,5 @@ enum OptionName: String, CaseIterable {
     case heartbeat
     case snapshotEvery = "snapshot-every"
     case snapshotTrailing = "snapshot-trailing"
+    case entriesPerMessage = "entries-per-message"
 }

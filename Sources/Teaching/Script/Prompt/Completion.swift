@@ -90,6 +90,7 @@ package struct Completion: Hashable, Sendable {
         case .heartbeat: ["50ms"]
         case .snapshotEvery: ["off", "10", "10000"]
         case .snapshotTrailing: ["0", "1000"]
+        case .entriesPerMessage: ["1", "off"]
         }
     }
 

@@ -1,4 +1,5 @@
 import ClusterControl
+import Futures
 import RaftCore
 
 /// A line at the prompt.
@@ -12,6 +13,8 @@ package enum PromptLine: Hashable, Sendable {
     case log
     /// Replaces the cluster by a new one of this size.
     case nodes(Int)
+    /// Sets the cluster aside, and starts nodes with these logs.
+    case futures(Board)
     /// Shows whether a condition is true.
     case expect(Condition)
     /// A sentence for the audience.
@@ -53,6 +56,10 @@ package enum PromptLine: Hashable, Sendable {
     /// - Parameter lessonRefusal: Returns why no lesson has a name; `nil` if one has it.
     /// - Throws: ``ScriptError`` if the line is invalid, or works only in a script.
     package init?(parsing line: String, nodes: Int, lessonRefusal: (String) -> String?) throws(ScriptError) {
+        if let board = try Board(command: Board.isRow(line) ? "futures " + line : line) {
+            self = .futures(board)
+            return
+        }
         let parsed = try LineParser.read(line, nodes: nodes) { (parser) throws(ScriptError) in
             try PromptLine(&parser, lessonRefusal)
         }
@@ -69,6 +76,7 @@ package enum PromptLine: Hashable, Sendable {
         switch name {
         case .status: self = .status(parser.next == nil ? nil : try parser.node())
         case .log: self = .log
+        case .futures: self = .display(.futures)
         case .nodes:
             self = parser.next == nil ? .status(nil) : .nodes(try parser.count("a cluster's size", in: 1...9))
         case .help: self = .help(parser.next == nil ? "" : try parser.text("a command"))

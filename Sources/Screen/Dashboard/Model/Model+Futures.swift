@@ -1,0 +1,65 @@
+import Futures
+
+// Typed logs, and demonstrations of their futures.
+
+extension Model {
+    /// Starts nodes with these logs. The cluster or the lesson on the screen returns afterwards.
+    mutating func open(_ board: Board) {
+        guard classroom.plan.hasAnswers, !setup.isReplay else { return reject(Model.needsOwnNodes) }
+        guard setup.canSetAside || !run.isUsed || run.lecture != nil else { return reject(Model.needsShelf) }
+        visit(board.line)
+    }
+
+    private static let needsOwnNodes = "this needs raft-tui's own nodes: start raft-tui futures with these logs"
+    private static let needsShelf = "this cluster can't be set aside during --trace, a task, or phones as nodes"
+
+    mutating func editLogs() {
+        var board = try? moment.outlook().board
+        for node in 0..<(board?.rows.count ?? 0) { board?.rows[node].term = nil }
+        if board?.logs.contains([]) == true { board?.omitted = 0 }
+        if let typed = run.lecture?.typed?.given, typed.logs == board?.logs ?? typed.logs, !run.isUsed { board = typed }
+        openPrompt(board?.line ?? "futures ")
+    }
+
+    /// Moves to another entry. The first one is the open one with the most copies, if there is any.
+    mutating func chooseEntry(by step: Int) {
+        guard let outlook = try? moment.outlook() else { return }
+        let entries = outlook.board.entries
+        guard let index = entries.firstIndex(where: { $0 == run.viewport.entry }) else {
+            let open = entries.filter { outlook.fate(of: $0) == .open }
+            run.viewport.entry =
+                open.max { outlook.board.holders(of: $0).count < outlook.board.holders(of: $1).count } ?? entries.last
+            return
+        }
+        run.viewport.entry = entries[(index + step + entries.count) % entries.count]
+    }
+
+    /// Plays the chosen entry's loss or commit, or else the selected node's election.
+    mutating func demonstrate(isCommitted: Bool) {
+        do throws(BoardError) {
+            let outlook = try moment.outlook()
+            guard let entry = moment.chosenEntry else {
+                let node = min(Int(moment.selected.rawValue), outlook.board.rows.count) - 1
+                return demonstrate(try outlook.script(electing: node))
+            }
+            guard outlook.fate(of: entry) != (isCommitted ? .doomed : .safe) else {
+                return say("no future \(isCommitted ? "commits a doomed" : "loses a safe") entry")
+            }
+            demonstrate(try outlook.script(for: entry, isCommitted: isCommitted))
+        } catch {
+            reject(error.description)
+        }
+    }
+
+    mutating func demonstrateHistory() {
+        guard let origin = run.lecture?.typed else { return say("these logs weren't typed: Left shows how they arose") }
+        do { demonstrate(try origin.script()) } catch { reject(error.description) }
+    }
+
+    private mutating func demonstrate(_ script: String) {
+        guard classroom.plan.hasAnswers, !setup.isReplay else { return reject(Model.needsOwnNodes) }
+        guard setup.canSetAside, !setup.display.isWriting else { return reject(Model.needsShelf) }
+        classroom.demonstration = script
+        effects.append(.lesson(Lecture.demonstrationName, step: 1))
+    }
+}

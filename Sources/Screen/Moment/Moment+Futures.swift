@@ -1,0 +1,30 @@
+import Futures
+import RaftAudit
+import ScriptPlayer
+
+// The futures of the moment on the screen. Nothing is kept for them, so they cost nothing while their view is closed.
+
+extension Moment {
+    package func outlook() throws(BoardError) -> Outlook {
+        var board = try Board(disksOf: clusterState)
+        if run.audit.safety.findings.contains(where: isShown) { throw BoardError("a safety property was broken") }
+        board.omitted += omittedEntries
+        return Outlook(board)
+    }
+
+    /// The number by which the indices on the user's board exceed those on the nodes.
+    package var omittedEntries: UInt64 { lecture?.typed?.board.omitted ?? 0 }
+
+    /// The chosen entry; `nil` if a node is chosen, or the entry is gone.
+    package var chosenEntry: LogPosition? {
+        run.viewport.entry.flatMap { (try? outlook())?.board.entries.contains($0) == true ? $0 : nil }
+    }
+
+    /// Returns the script for `save`: that of a demonstration, or else the commands so far.
+    package func script(for path: String, savedAt time: String) -> String {
+        if lecture?.isDemonstration == true, let text = classroom.demonstration {
+            return "\(Transcript.mark), \(time).\n" + text
+        }
+        return run.chronicle.transcript.text(for: path, savedAt: time, after: run.audit, boots: run.boots)
+    }
+}

@@ -1,0 +1,69 @@
+import Conductor
+import RaftEvents
+import Testing
+
+@testable import Dashboard
+
+struct FuturesViewTests {
+    private let session = SimulatedSession()
+
+    private var logs: [[UInt64]] { session.present.nodes.map { $0.log.terms.map(\.rawValue) } }
+
+    /// Plays a demonstration to its end. Returns its last screen.
+    private func watch(_ key: String) throws -> String {
+        session.type(key, every: 3)
+        try #require(session.lecture?.isDemonstration == true)
+        var screen = ""
+        for _ in 1...30 where session.lecture?.isDemonstration == true {
+            session.awaitStep()
+            screen = session.screen
+            session.press(.pageDown, andWait: 0.5)
+        }
+        #expect(session.failures.isEmpty)
+        return screen
+    }
+
+    @Test("typed logs hide their futures until O, return after each demonstration, and give way to the user's cluster")
+    func typed() throws {
+        session.command("set x 1")
+        let own = logs
+        session.command("futures 1,2 1,2 1,2 1 1,3")
+        #expect(!session.screen.contains("t2 open") && session.screen.contains("Terms chosen"))
+        session.type("O", every: 3)
+        session.press(.tab)
+        for (key, ending) in [("\n", "has replaced entry 2"), ("+", "has committed"), ("B", "logs on the board")] {
+            #expect(try watch(key).contains(ending))
+            #expect(
+                session.screen.contains("on 3 of 5 disks, is open")
+                    && logs == [[1, 2], [1, 2], [1, 2], [1], [1, 3]])
+        }
+        session.type("E", every: 3)
+        for _ in 1...2 { session.press(.backspace) }
+        session.press(.enter, andWait: 1)
+        #expect(session.screen.contains("t2 safe"))
+        session.type("qq", every: 1)
+        #expect(session.lecture == nil && logs == own)
+    }
+
+    @Test("pasted rows make one line, whose timers stay held after a command, and whose disks are saved")
+    func pasted() {
+        session.press(.paste("S1: 1 1 2\nS2: 1 1\nS3: 1\n"))
+        session.press(.enter, andWait: 1)
+        session.command("kill 3")
+        session.wait(5)
+        #expect(logs == [[1, 1, 2], [1, 1], [1]] && session.present.leader == nil)
+        #expect(session.model.moment.script(for: "a", savedAt: "").contains("log=1:x=1,1:x=1,2:x=2"))
+    }
+
+    @Test("Figure 8's entry is open and then safe, and a demonstration returns to the step")
+    func lesson() throws {
+        try session.begin("figure-8", from: 10)
+        session.awaitStep()
+        #expect(session.screen.contains("t2 open"), "\(session.screen)")
+        _ = try watch("\n")
+        #expect(session.lecture?.name == "figure-8" && session.lecture?.step == 10)
+        session.press(.pageDown, andWait: 0.5)
+        session.awaitStep()
+        #expect(session.screen.contains("t2 safe") && session.screen.contains("t3 doomed"), "\(session.screen)")
+    }
+}
