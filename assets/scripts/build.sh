@@ -8,6 +8,9 @@
 # On Linux, the compiler is faster with large pages of memory.
 export GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864
 
+# See Package.swift.
+export RAFT_TUI_ALL_TESTS=1
+
 run_swift() {
     # The program and its tests share one build. It is optimized, because simulations need that.
     local options=(-c release -debug-info-format none)
