@@ -35,7 +35,8 @@ package struct ClassGrading {
     /// - Parameter version: The program's version. Marks that another version has left in `folder` aren't reused.
     package func grade(with task: ChosenTask, to folder: String, version: String) throws -> [String] {
         let own = [folder, task.name] + (students.map { [$0] } ?? [])
-        let roster = try students.map(roster)
+        let list = try students.map { (path: $0, bytes: try Files.bytes($0, max: Files.textBytesMax)) }
+        let roster = try list.map(roster)
         let grades = try roster.flatMap {
             try GradeImport($0.table, column: column, task: task.script.title ?? name, goals: task.script.goals.count)
         }
@@ -48,15 +49,17 @@ package struct ClassGrading {
             try FileManager.default.createDirectory(atPath: "\(folder)/feedback", withIntermediateDirectories: true)
         } catch { throw Failure("can't create the folder \(folder) for the results: name another one with --to") }
         let marking = Marking(task: task, programVersion: version, record: "\(folder)/\(Marking.fileName)")
-        let book = try GradeBook(files, roster: roster, due: due, by: marking)
+        var book = try GradeBook(files, roster: roster, due: due, by: marking)
+        if let list, !HandedText.isUnicode(list.bytes) {
+            book.warnings.append("\(list.path) was read as Windows-1252: if names look wrong, save it as CSV UTF-8.")
+        }
         try book.write(to: folder)
         let imports = try book.writeImports(grades, to: folder)
         let place = "The table is in \(folder)/grades.csv, and the students' pages are in \(folder)/feedback."
         return book.table + [place] + imports.map(Glyph.line)
     }
 
-    private func roster(in path: String) throws -> Roster {
-        let bytes = try Files.bytes(path, max: Files.textBytesMax)
+    private func roster(in path: String, bytes: [UInt8]) throws -> Roster {
         let roster = Roster(HandedText.decoded(bytes))
         guard !ZipArchive.isArchive(bytes), !roster.students.isEmpty else {
             throw Failure("\(path) is not a list of students: save it as CSV, or as text with a name in each line")

@@ -25,11 +25,14 @@ extension GradeBook {
         let named = rows.filter { $0.file != nil }.map { (row: $0, name: uploadName(of: $0)) }
         var used: Set<String> = []
         for case (let row, let name?) in named.prefix(ZipWriter.countMax) where used.insert(name).inserted {
+            var row = row
+            row.submission.name = row.submission.group?.name ?? row.submission.name
             archive.add(name, text: feedback(for: row))
         }
         if archive.count > 0 {
             try Files.write(bytes: archive.bytes, to: archivePath)
-            let rest = named.count > archive.count ? ", for \(archive.count) of \(named.count) students" : ""
+            let reached = named.count { $0.name.map(used.contains) == true }
+            let rest = named.count > reached ? ", for \(reached) of \(named.count) students" : ""
             sentences.append("\(archivePath) has the pages under the names that \(format.title) accepts\(rest).")
         } else if format == .moodle {
             sentences.append("To import grades and feedback, give Moodle's grading worksheet as --students.")
@@ -47,8 +50,9 @@ extension GradeBook {
         case .moodle:
             // Only the worksheet shows that a number is a participant's, and not a group's.
             guard let number = row.submission.listed.flatMap({ roster?.students[$0].participant }) else { return nil }
-            let name = row.submission.name.split { !$0.isLetter }.joined(separator: " ").prefix(50)
-            return "\(name)_\(number)_assignsubmission_file_feedback.txt"
+            let owner = row.submission.group ?? (row.submission.name, number)
+            let name = owner.name.split { !$0.isLetter }.joined(separator: " ").prefix(50)
+            return "\(name)_\(owner.id)_assignsubmission_file_feedback.txt"
         case .canvas:
             let label = row.file?.path.lazy.compactMap(ArchiveFormat.Label.init(canvas:)).first
             return label?.feedbackPrefix.map { "\($0)_feedback.txt" }

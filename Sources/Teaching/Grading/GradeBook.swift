@@ -11,7 +11,7 @@ struct GradeBook {
     let roster: Roster?
     private(set) var rows: [GradeRow] = []
     /// Sentences about what the teacher must know before using the grades.
-    private var warnings: [String]
+    var warnings: [String]
     /// The number of scripts that an earlier call has played.
     private let earlier: Int
 
@@ -27,6 +27,11 @@ struct GradeBook {
         for (submission, candidates) in zip(files.submissions, candidates) {
             var row = GradeRow(submission, candidates, marks: marks, due: due)
             row.page = GradeBook.pageName(of: submission, besides: &pages)
+            let story = row.mark.points.prefix(task.script.milestones.count)
+            row.missesStory = !story.isEmpty && !story.contains(true) && row.mark.sum > 0
+            if row.mark.status == .failed, (try? row.file?.contents()).map(HandedText.isUnicode) == false {
+                warnings.append("\(row.path) isn't UTF-8, and was read as Windows-1252.")
+            }
             rows.append(row)
         }
         let undated = rows.count { $0.file != nil && $0.file?.changed == nil }
@@ -88,10 +93,11 @@ struct GradeBook {
     /// The format, and everything that the teacher must check.
     private var account: [String] {
         let files = Set(rows.flatMap(\.submission.files).map(\.path)).count
-        let doubts = rows.filter { !$0.submission.doubt.isEmpty }.map { row in
-            "  \(row.submission.name)\(row.file == nil ? "" : " (\(row.path))"): \(row.submission.doubt)"
+        let doubts = rows.filter { !$0.doubts.isEmpty }.map { row in
+            "  \(row.submission.name)\(row.file == nil ? "" : " (\(row.path))"): \(row.doubts.joined(separator: "; "))"
+                + (row.grade == nil && roster != nil ? " (not imported)" : "")
         }
-        let isUnsure = roster != nil && rows.contains { $0.submission.listed == nil && $0.file != nil }
+        let isUnsure = roster != nil && rows.contains { !$0.submission.doubt.isEmpty && $0.file != nil }
         let missing = isUnsure && rows.contains { $0.mark.status == .missing }
         return ["Format: \(format.title), with \(files.of("file", "files")). --format chooses another."]
             + (warnings + (doubts.isEmpty ? [] : ["Check these:"]) + doubts).map(Glyph.line)
@@ -120,7 +126,7 @@ struct GradeBook {
         }
         let counts = Mark.Status.allCases.map { status in (rows.count { $0.mark.status == status }, status.rawValue) }
         let sums = (counts + [(rows.count(where: \.isLate), "late")]).filter { $0.0 > 0 }.map { "\($0) \($1)" }
-        let doubts = rows.count { !$0.submission.doubt.isEmpty }
+        let doubts = rows.count { !$0.doubts.isEmpty }
         let ending = [
             "\(rows.count.of("student", "students")): \(sums.joined(separator: ", ")).",
             doubts > 0 ? "Check the \(doubts.of("row", "rows")) listed at the top." : nil,

@@ -59,9 +59,7 @@ struct GradeImport {
 
     /// Returns the column that is certainly meant for these grades.
     private static func column(in table: RosterTable) -> Int? {
-        func values(_ column: Int) -> Set<String> {
-            Set(table.studentRows.map { table.cells(of: $0).dropFirst(column).first ?? "" })
-        }
+        func values(_ column: Int) -> Set<String> { Set(table.values(in: column)) }
         if table.isMoodleWorksheet {
             // In any language, the grade comes before the maximum, which is the same in each row.
             let maximum = table.titles.indices.dropFirst(3).first { column in

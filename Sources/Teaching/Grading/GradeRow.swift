@@ -10,6 +10,11 @@ struct GradeRow {
     /// The name of its page of feedback.
     var page = ""
 
+    /// True if the script meets none of its task's `once` goals, so that its points may be for doing nothing.
+    var missesStory = false
+    /// The reasons why files can't be read that may be better than the one that counts.
+    private var unread: [String] = []
+
     /// The number of a student's files that are played.
     static let filesMax = 10
 
@@ -40,6 +45,9 @@ struct GradeRow {
             if best.map({ $0.rank < row.rank }) ?? true { best = row }
         }
         self = best ?? self
+        for case (let file, .failure(let error)) in candidates where mark.status != .passed {
+            unread.append("\(file.name) can't be read: \(error)")
+        }
         if submission.files.count > GradeRow.filesMax, mark.status != .passed {
             self.submission.add(doubt: "only \(GradeRow.filesMax) of \(submission.files.count) files were played")
         }
@@ -61,5 +69,15 @@ struct GradeRow {
     }
 
     /// The points that go into the course's system; `nil` if the teacher must decide.
-    var grade: Int? { [.missing, .unreadable].contains(mark.status) ? nil : mark.sum }
+    var grade: Int? {
+        let isTooGood = missesStory && 2 * mark.sum > mark.points.count
+        return mark.status == .missing || !unread.isEmpty || !submission.doubt.isEmpty || isTooGood ? nil : mark.sum
+    }
+
+    /// The reasons why the teacher must check this row; empty if there are none.
+    var doubts: [String] {
+        let story =
+            "it has \(mark.sum) of \(mark.points.count) points, but meets no goal that begins with 'at some time'"
+        return [submission.doubt, missesStory ? story : ""].filter { !$0.isEmpty } + unread
+    }
 }

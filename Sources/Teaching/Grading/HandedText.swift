@@ -35,6 +35,9 @@ enum HandedText {
     static func script(in file: HandedFile) throws -> String {
         let (name, advice) = (file.name.lowercased(), "save the script as plain text")
         let named = formats.first { $0.endings.contains(where: name.hasSuffix) }
+        if name.hasSuffix(".zip"), file.size > HandedFile.innerArchiveMax {
+            throw Failure("the archive has more than \(HandedFile.innerArchiveMax >> 20) MiB: hand in only the script")
+        }
         guard file.size <= bytesMax else {
             throw Failure(
                 named.map { "it is \($0.name): \(advice)" } ?? "it has more than \(bytesMax) bytes: shorten it")
@@ -51,6 +54,8 @@ enum HandedText {
 
     /// The characters of Windows-1252 from 128 on, as far as they differ from Latin-1.
     private static let windows = "€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ"
+
+    static func isUnicode(_ bytes: [UInt8]) -> Bool { String(validating: Files.inUTF8(bytes), as: UTF8.self) != nil }
 
     /// Reads UTF-8 and UTF-16, and any other text as Windows-1252.
     static func decoded(_ bytes: [UInt8]) -> String {

@@ -30,7 +30,7 @@ extension Script {
     }
 
     /// The conditions that must have been true at some time (`once`).
-    var milestones: [Condition] {
+    package var milestones: [Condition] {
         statements.compactMap { if case .once(let condition) = $0.kind { condition } else { nil } }
     }
 

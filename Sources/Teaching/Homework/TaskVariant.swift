@@ -43,6 +43,24 @@ package struct TaskVariant: Hashable, Sendable {
         return varied
     }
 
+    /// Returns the words in a task's sentences that seem to name a node, a key or a value, and that no variant changes.
+    package static func unchangedWords(in task: Script) -> [String] {
+        let blank = Bytes("_".utf8)
+        let masked = Renaming(node: { _ in NodeID(63) }, key: { _ in blank }, value: { _ in blank })(task)
+        let sentences = masked.statements.compactMap { if case .say(let text) = $0.kind { text } else { nil } }
+        let text = ([masked.title ?? ""] + masked.hints + sentences).joined(separator: " ")
+        let words = text.split { !$0.isASCII || !$0.isLetter && !$0.isNumber }.map { String($0) }
+        let names = task.writes.flatMap { [$0.key, $0.value] }.map { String(decoding: $0, as: UTF8.self) }
+        let found = zip([""] + words, words).compactMap { before, word -> String? in
+            if word.count == 1, Int(word) != nil, !names.contains(word) {
+                return "\(before) \(word)"
+            }
+            let isNode = ["n", "s", "node"].contains(word.dropLast().lowercased()) && word.last?.isNumber == true
+            return isNode || names.contains(word) ? word : nil
+        }
+        return Set(found).sorted()
+    }
+
     /// Each node gets another number (Sattolo's algorithm). Keys and values get two more digits, so numbers stay
     /// numbers.
     func renaming(nodes count: Int) -> Renaming {

@@ -43,6 +43,17 @@ struct GradingTests {
         return (Dictionary(results) { $0 + $1 }, ending.output)
     }
 
+    @Test("a script that misses its task's story keeps its points, but isn't imported, and a guessed encoding is named")
+    func toCheck() throws {
+        try write(texts: ["in/Ann Ash.raft": Self.wrong, "in/Bob Birch.raft": Self.right])
+        try write(texts: ["in/3/a.raft": "kil 4", "in/3/b.docx": "PK\u{3}\u{4}\0"])
+        try write(["list.csv": Data("Name,ID\nAnn Ash,1\nBob Birch,2\n".utf8 + [0xa3] + "ukasz,3\n".utf8)])
+        let (rows, output) = try grade("in", "--students", directory.path + "/list.csv")
+        #expect(rows["Ann Ash"] == "4 failed" && output.contains("(not imported)") && output.contains("Windows-1252"))
+        #expect(
+            try Files.read(directory.path + "/out/import.csv").contains("Ann Ash,1,\r\nBob Birch,2,7\r\n£ukasz,3,\r\n"))
+    }
+
     @Test("each file of a folder gets its points, or the reason why it gets none, and a second call plays none again")
     func folder() throws {
         try write(texts: [
@@ -170,7 +181,8 @@ struct GradingTests {
         try write(texts: [
             "in/Rot_13_assignsubmission_file/a.txt": Self.right,
             "in/Rot_13_assignsubmission_onlinetext/onlinetext.html": "<p>Siehe Anhang.</p>",
-            "in/Blau_11_assignsubmission_file/a.raft": Self.wrong, "in/stray.raft": Self.right,
+            "in/Blau_11_assignsubmission_file/a.raft": Self.right + "set x 2",
+            "in/stray.raft": Self.right,
             "list.csv": """
             ID;Vollständiger Name;Status;Gruppe;Punktzahl;Bestwertung;Geändert
             Teilnehmer/in11;Zoe Ash;a;Rot;;10,00;-
@@ -180,9 +192,9 @@ struct GradingTests {
             """,
         ])
         let output = try grade(zipped(), "--students", "\(directory.path)/list.csv").output
-        #expect(try imported().map { $0[4] } == ["Punktzahl", "10", "10", "5,71", ""])
+        #expect(try imported().map { $0[4] } == ["Punktzahl", "10", "10", "8,57", ""])
         #expect(try imported()[1] == ["Teilnehmer/in11", "Zoe Ash", "a", "Rot", "10", "10,00", "-"])
-        #expect(try feedbackNames().last == "Zoe Ash_11_assignsubmission_file_feedback.txt")
+        #expect(try feedbackNames().map { $0.prefix(7) }.sorted() == ["Blau_11", "Rot_13_"])
         let top = output.split(separator: "\n").prefix(6)
         #expect(top.contains { $0.hasPrefix("Format: Moodle") } && top.contains { $0.contains("stray.raft") })
     }
@@ -202,7 +214,7 @@ struct GradingTests {
         _ = try grade(zipped(), "--students", "\(directory.path)/list.csv")
         #expect(
             try imported().dropFirst(2).map { $0.suffix(4) } == [
-                ["5.00", "14.00", "7", "(read only)"], ["3", "", "7", "60"], ["4", "EX", "4", "80"],
+                ["5.00", "14.00", "7", "(read only)"], ["3", "", "7", "60"], ["4", "EX", "", "80"],
             ])
         _ = try grade("in.zip", "--students", "\(directory.path)/list.csv", "--column", "raft")
         #expect(try imported().dropFirst(3).map { $0[4] } == ["14", "EX"])

@@ -34,5 +34,8 @@ extension ChosenTask {
         do {
             self.init(name: name, variant: variant, original: original, script: try variant?.of(original) ?? original)
         } catch { throw Failure("\(name): \(error)") }
+        let words = variant == nil ? "" : TaskVariant.unchangedWords(in: original).joined(separator: "', '")
+        guard !words.isEmpty else { return }
+        Console.report("the variant leaves '\(words)' in the text of \(name): write nodes as n1, and writes as x = 1")
     }
 }

@@ -21,6 +21,10 @@ struct ClassFiles {
         self.format = format ?? ArchiveFormat(of: files, depth: depth, roster: roster)
         let readMes = files.filter { [depth] in $0.isReadMe(at: depth) }
         if !readMes.isEmpty { notes.append("Not graded: \(readMes.map(\.name).joined(separator: ", ")).") }
+        if let file = files.first(where: \.isNameGuessed) {
+            notes.append(
+                "Names such as \(file.path.joined(separator: "/")) aren't UTF-8, so their letters were guessed.")
+        }
         let own = files.filter { [depth] in $0.path.count > depth && !$0.isReadMe(at: depth) }
         switch self.format {
         case .moodle, .canvas, .blackboard: divideByLabels(own)
@@ -56,8 +60,18 @@ struct ClassFiles {
 
     /// Adds a file whose student is only known by the name of the file or folder at a depth.
     private mutating func addAlone(_ file: HandedFile, depth: Int, doubt: String = "") {
+        if let owner = ClassFiles.owner(ofAttempt: file.path[depth]) {
+            return add(file, to: Submission(name: owner[1], id: owner[0], doubt: doubt), key: owner)
+        }
         let name = HandedText.withoutEndings(file.path[depth])
         add(file, to: Submission(name: name, doubt: doubt), key: ["path"] + file.path[..<depth] + [name])
+    }
+
+    /// Returns the number and the name in Brightspace's `41001-9001 - Jane Doe - Mar 1, 2027 1000 PM`.
+    private static func owner(ofAttempt name: String) -> [String]? {
+        let parts = name.split(separator: " - ").map(String.init)
+        let numbers = parts.first?.split(separator: "-") ?? []
+        return parts.count > 2 && numbers.count == 2 && numbers.allSatisfy { Int($0) != nil } ? Array(parts[..<2]) : nil
     }
 
     /// Adds the files whose names don't fit the format.
@@ -139,7 +153,9 @@ struct ClassFiles {
             placed.append(file)
             for owner in match.owners {
                 var submission = roster.submission(of: owner)
-                if match.owners.count > 1 {
+                if match.owners.count > 1,
+                    roster.groups[Roster.key(HandedText.withoutEndings(file.path[match.depth]))] == nil
+                {
                     submission.doubt = "it names \(match.owners.count) students, and counts for each"
                 }
                 if areTopsStudents, match.depth > depth { submission.doubt = "only a name inside of the folder fits" }
@@ -153,7 +169,10 @@ struct ClassFiles {
     private mutating func doubtLargeFolders() {
         for index in submissions.indices {
             let scripts = submissions[index].files.filter(\.isNamedScript)
-            let isOwn = submissions[index].listed != nil && Set(scripts.map { $0.path[depth] }).count == 1
+            let tops = scripts.map { $0.path[depth] }
+            let owners = Set(tops.map { ClassFiles.owner(ofAttempt: $0) ?? RosterSearch.lastingWords(in: $0) })
+            let isOwn =
+                owners.count == 1 && (submissions[index].listed != nil || ClassFiles.owner(ofAttempt: tops[0]) != nil)
             guard scripts.count > 1, !isOwn else { continue }
             submissions[index].add(doubt: "\(scripts.count) scripts count as one student's")
         }

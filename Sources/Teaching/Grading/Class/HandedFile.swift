@@ -12,6 +12,8 @@ struct HandedFile {
     var changed: Date?
     /// True if its name has Canvas's mark for late files.
     var isMarkedLate = false
+    /// True if its archive doesn't say in which encoding its name is.
+    var isNameGuessed = false
     var contents: () throws -> [UInt8] = { [] }
 
     var name: String { path.last ?? "" }
@@ -28,7 +30,7 @@ struct HandedFile {
 
     private static let countMax = ZipArchive.membersMax
     /// The size of the largest archive within the folder or the archive.
-    private static let innerArchiveMax = 64 << 20
+    static let innerArchiveMax = 64 << 20
     /// The limits for the sizes of all those archives together, and of all files that can be scripts.
     private static let innerArchivesMax: Int64 = 8 << 30
     private static let scriptsMax = 512 << 20
@@ -114,7 +116,10 @@ struct HandedFile {
         archive.members.compactMap { member in
             let path = member.name.split(separator: "/").map(String.init).filter { $0 != "." && $0 != ".." }
             guard !path.isEmpty, !path.contains(where: isLitter) else { return nil }
-            return HandedFile(path: folder + path, isFolder: member.name.hasSuffix("/"), size: member.size) {
+            return HandedFile(
+                path: folder + path, isFolder: member.name.hasSuffix("/"), size: member.size,
+                isNameGuessed: member.legacyName?.contains { $0 > 127 } == true
+            ) {
                 try contents(member)
             }
         }

@@ -33,7 +33,8 @@ extension Roster {
         var namesakes: [[Int]] = []
         for (submission, match) in zip(submissions, matches) {
             if case .namesakes(let students) = match {
-                namesakes.append(students)
+                let exact = students.filter { Roster.key(self.students[$0].name) == Roster.key(submission.name) }
+                namesakes.append(exact + students)
                 result.append(unlisted(submission, "several in the list have this name"))
             } else if match.students.isEmpty {
                 result.append(unlisted(submission, "not in the list"))
@@ -51,6 +52,9 @@ extension Roster {
             let isUnsure = namesakes.contains { $0.contains(index) }
             let doubt = "several in the list have this name: it isn't known which one is missing"
             result.append(isUnsure ? Submission(name: students[index].name, doubt: doubt) : submission(of: index))
+            if let group = students[index].group, served.contains(where: { students[$0].group == group }) {
+                result[result.count - 1].add(doubt: "another member of the group '\(group)' has handed in")
+            }
         }
         return result
     }
@@ -80,6 +84,7 @@ extension Roster {
         if result.id.isEmpty { result.id = submission.id }
         result.files = submission.files
         result.doubt = submission.doubt
+        if case .group = match { result.group = (submission.name, submission.id) }
         guard case .student(_, byID: true, byName: false) = match, !table.nameColumns.isEmpty else { return result }
         // Canvas drops letters with accents, and Moodle can put a group's name first.
         let letters = Roster.key(submission.name)

@@ -11,16 +11,20 @@ struct Roster {
         /// Its number in Moodle's grading worksheet.
         var participant: String?
         var isLate: Bool
+        /// The cell in a column with a title such as Group.
+        var group: String?
     }
 
     let table: RosterTable
     private(set) var students: [Student] = []
     /// The students by the forms in which a file can have their names, as ``key(_:)`` returns them: as written, in
     /// another order, and in a part such as the last name.
-    private(set) var written: [String: [Int]] = [:]
-    private(set) var turned: [String: [Int]] = [:]
+    private var written: [String: [Int]] = [:]
+    private var turned: [String: [Int]] = [:]
+    /// The students by any two words of their names. That is too little for a match, but enough for a doubt.
+    private var resembling: [String: [Int]] = [:]
     /// The students by their first and last names, without those in between.
-    private(set) var shortened: [String: [Int]] = [:]
+    private var shortened: [String: [Int]] = [:]
     private var partial: [String: [Int]] = [:]
     /// The words of all names.
     private(set) var nameWords: Set<String> = []
@@ -52,7 +56,10 @@ struct Roster {
                 name: shown, row: row, ids: ids + mails,
                 sureIDs: Set((ids + mails).filter { $0 == participant || $0.count >= 5 || Int($0) == nil }),
                 participant: participant,
-                isLate: cells(table.columns(titled: ["status"])).contains { RosterTable.words(in: $0).contains("late") }
+                isLate: cells(table.columns(titled: ["status"])).contains {
+                    RosterTable.words(in: $0).contains("late")
+                },
+                group: cells(table.titledGroupColumns).first
             ))
         let parts = name.split { $0 == " " || $0 == "," }
         let orders = parts.indices.map { (parts[$0...] + parts[..<$0]).joined() }
@@ -61,6 +68,8 @@ struct Roster {
         written.add(index, for: [name] + mails + mails.map { String($0.prefix { $0 != "@" }) } + ids)
         turned.add(index, for: orders)
         shortened.add(index, for: ends.map(String.init))
+        resembling.add(
+            index, for: parts.prefix(6).flatMap { one in parts.prefix(6).filter { $0 != one }.map { "\(one)\($0)" } })
         nameWords.formUnion(parts.map(Roster.key))
         partial.add(index, for: table.hasTitles ? cells(table.nameColumns) : texts)
         groups.add(index, for: cells(table.groupColumns))
@@ -81,7 +90,13 @@ struct Roster {
     /// Returns the students that a whole name can mean.
     func students(named name: String) -> [Int] {
         let key = Roster.key(name)
-        return written[key] ?? turned[key] ?? shortened[key] ?? partial[key] ?? []
+        return Set((students(withKey: key) ?? []) + (partial[key] ?? [])).sorted()
+    }
+
+    /// Returns all students that an ID or a full name can mean. No order of a name's words is likelier than another.
+    func students(withKey key: String) -> [Int]? {
+        let found = [written, turned, shortened].flatMap { $0[key] ?? [] }
+        return found.isEmpty ? nil : Set(found + (resembling[key] ?? [])).sorted()
     }
 
     /// Returns true if a student has both the name and the ID, or an ID that is certain.

@@ -49,11 +49,18 @@ struct RosterSearch {
             guard key.utf8.count >= RosterSearch.lengthMin, !words.prefix(length).allSatisfy(common.contains),
                 // Two numbers, as in a date, aren't one ID.
                 length == 1 || !key.allSatisfy(\.isNumber),
-                let students = roster.written[key] ?? roster.turned[key] ?? roster.shortened[key]
+                let students = roster.students(withKey: key)
             else { continue }
             return (students, length)
         }
         return nil
+    }
+
+    /// Returns the words of a name without those that count attempts, as in `v2` or `(1)`.
+    static func lastingWords(in name: String) -> [String] {
+        words(in: HandedText.withoutEndings(name)).filter {
+            !["v", "attempt", "final"].contains($0) && Int($0) ?? 10 > 9
+        }
     }
 
     /// Returns the runs of letters and those of digits, in lowercase.

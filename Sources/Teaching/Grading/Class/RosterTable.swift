@@ -32,19 +32,65 @@ struct RosterTable {
         isMoodleWorksheet =
             prefixes.count == 1 && !prefixes.contains(nil) && rows[0].count > 2
             && !rows[0][0].contains(where: \.isNumber)
+            && hasMoodlesForm
         // A title of the course can come before the headings.
         headingRow =
             isMoodleWorksheet ? 0 : rows.indices.prefix(5).first { cells(of: $0).contains(where: RosterTable.isName) }
         if headingRow == nil, rows.count > 1, !hasID(0), rows.indices.dropFirst().allSatisfy(hasID) { headingRow = 0 }
         nameColumns = titles.indices.filter { RosterTable.isName(titles[$0]) }
         idColumns = titles.indices.filter { !RosterTable.idTitles.isDisjoint(with: RosterTable.words(in: titles[$0])) }
-        guard isMoodleWorksheet else { return }
+        guard isMoodleWorksheet else {
+            if hasTitles, !isCanvasGradebook { findIDsByValues() }
+            return
+        }
         idColumns = [0] + idColumns.filter { $0 > 0 }
         // In anonymous grading, the second column is the status, which many rows share.
         let second = studentRows.compactMap { cells(of: $0).dropFirst().first }
         if nameColumns.isEmpty, 2 * Set(second).count > second.count, !columns(titled: ["status"]).contains(1) {
             nameColumns = [1]
         }
+    }
+
+    /// False for a teacher's own table that begins with `Section 1`. In an unknown language, it takes all of Moodle's
+    /// columns, with one maximum such as `100.00`.
+    private var hasMoodlesForm: Bool {
+        if ["partic", "partec", "teilnehm", "deelnem", "участник"].contains(
+            where: cells(of: 1)[0].lowercased().hasPrefix)
+        {
+            return true
+        }
+        return Set(rows.map { $0[0] }).count == rows.count
+            && rows[0].indices.dropFirst(3).dropLast(2).contains { column in
+                let cells = Set(rows.dropFirst().map { $0.dropFirst(column).first ?? "" })
+                return cells.count == 1 && cells.allSatisfy { $0.hasSuffix(".00") || $0.hasSuffix(",00") }
+            }
+    }
+
+    /// A title such as `Group number` can mislead, and one such as `NetID` is unknown. IDs differ from row to row.
+    private mutating func findIDsByValues() {
+        let names = studentRows.map { row in
+            nameColumns.flatMap { RosterTable.words(in: rows[row].dropFirst($0).first ?? "") }
+        }
+        func isID(_ cell: String, of name: [String]) -> Bool {
+            guard cell.allSatisfy({ $0.isLetter || $0.isNumber || ".-_".contains($0) }) else { return false }
+            guard cell.contains(where: \.isLetter) else { return cell.count(where: \.isNumber) >= 5 }
+            return cell.contains(where: \.isNumber)
+                || name.contains { cell.firstRange(of: Roster.key($0).prefix(4)) != nil }
+        }
+        let others = titles.indices.filter { !nameColumns.contains($0) && !titledGroupColumns.contains($0) }
+        idColumns = others.filter {
+            idColumns.contains($0) && 2 * Set(values(in: $0)).count >= values(in: $0).count { !$0.isEmpty }
+        }
+        for column in others where !idColumns.contains(column) {
+            let cells = values(in: column).filter { !$0.isEmpty }
+            // A column such as Partner has the IDs of other rows.
+            let isNew = Set(cells).subtracting(idColumns.flatMap(values)).count == cells.count
+            if isNew, 2 * zip(values(in: column), names).count(where: isID) > names.count { idColumns.append(column) }
+        }
+    }
+
+    func values(in column: Int) -> [String] {
+        studentRows.map { Spreadsheet.trimmed(rows[$0].dropFirst(column).first ?? "") }
     }
 
     /// Returns the cells of a row, with single spaces.
@@ -77,9 +123,13 @@ struct RosterTable {
     var groupColumns: [Int] {
         titles.indices.filter { column in
             !nameColumns.contains(column) && !idColumns.contains(column)
-                && (isMoodleWorksheet
-                    || !RosterTable.groupTitles.isDisjoint(with: RosterTable.words(in: titles[column])))
+                && (isMoodleWorksheet || titledGroupColumns.contains(column))
         }
+    }
+
+    var titledGroupColumns: [Int] {
+        titles.enumerated().filter { !RosterTable.groupTitles.isDisjoint(with: RosterTable.words(in: $1)) }.map(
+            \.offset)
     }
 
     func columns(titled names: Set<String>) -> [Int] {

@@ -11,6 +11,8 @@ struct Submission {
     var isMarkedLate = false
     /// The student's index in the class list; `nil` if that isn't certain.
     var listed: Int?
+    /// The group that has handed in the files, as the course's system names it.
+    var group: (name: String, id: String)?
     /// A doubt about whose files these are, which the teacher must check.
     var doubt = ""
 

@@ -7,7 +7,7 @@ struct ZipArchive {
     struct Member {
         var name: String
         /// The bytes of a name that isn't in UTF-8.
-        fileprivate var legacyName: [UInt8]?
+        var legacyName: [UInt8]?
         /// The size after unpacking, as the archive claims it.
         var size: Int
         fileprivate var method: Int
