@@ -10,7 +10,11 @@ extension AnswerAudit {
         let (term, known) = (request.message.term, nodes[message.from] ?? Knowledge())
         guard message.term == term, known.campaigned < term else { return }
         if let vote = known.vote, vote.term == term {
-            guard vote.candidate != message.to else { return }
+            // Only the vote has decided if the voter's log can't be newer than the candidate's.
+            let last = request.message.last ?? .zero
+            guard vote.candidate != message.to, known.certain.position <= last,
+                known.received.allSatisfy({ $0.value == .zero || LogPosition(term: $0.key, index: $0.value) <= last })
+            else { return }
             if known.started > vote.sequence { situations.insert(.votedBeforeRestart) }
             if known.led == term { situations.insert(.votedBeforeLeader) }
         } else if let last = request.message.last, last < known.certain.position,

@@ -135,7 +135,11 @@ struct LabObserver {
         guard let request = reading.message else { return noteGap(in: name, reading) }
         if !hadMismatch, let mismatch = reader.indices.mismatch { noteGap("logs and commits after \(mismatch)") }
         // An entry that was never sent can be of a leader that has crashed at once. But its election was recorded.
-        if request.kind == .vote, request.last?.term ?? .zero > term, !hasSentEntries, gaps.isEmpty {
+        // A candidate has no entry of its new term, so that is a placeholder.
+        if request.kind == .vote, let last = request.last, last.term > term, last.term < request.term,
+            !hasSentEntries,
+            gaps.isEmpty
+        {
             noteGap("the servers had entries on their disks before the recording began")
         }
         term = max(term, request.term)

@@ -150,8 +150,9 @@ package struct ShapeObserver: MessageObserver, Sendable {
         case .snapshot: message.last = asked.last
         }
         message.commit = answer.commit
-        learn(from: message)
         var sent = MessageSent(number: number, message: message, bytes: [], due: due)
+        sent.isTermAssumed = !isYes && answer.term == .zero
+        if !sent.isTermAssumed || term <= self.term(of: asked.to) { learn(from: message) }
         sent.replyTo = request.latestEnd == nil ? request.number : nil
         emit(.sent(sent))
     }

@@ -187,6 +187,8 @@ package struct MessageSent: Sendable {
     package var copyOf: UInt64?
     /// The number of the request that this message answers, if another program's calls show it.
     package var replyTo: UInt64?
+    /// True if another program's refusal names no term, so that the message has that of the request. Traces don't have it.
+    package var isTermAssumed: Bool = false
 
     /// The origin of the message.
     private enum Source {

@@ -53,6 +53,25 @@ struct FailureReportTests {
             ])
     }
 
+    @Test("different requests aren't one that was repeated, and a refusal without a term raises none")
+    mutating func onlyWhatWasSeen() {
+        vote(0, 1, term: 1)
+        for count in 1...6 { append(0, 1, Array(1...count), success: false) }
+        recording.call(
+            2, 1, "Raft.RequestVote", #"{"Term":6,"LastLogIndex":0,"LastLogTerm":0}"#,
+            #"{"Term":0,"VoteGranted":false}"#)
+        #expect(lines(at: 0).contains { $0.hasPrefix("  n2 (server 1): term 1;") })
+        #expect(lines(at: 0).contains { $0.contains("different requests, first entry 1") })
+    }
+
+    @Test("a placeholder of term 1 is no entry from a disk", arguments: [(1, 0, false), (4, 7, true)])
+    mutating func placeholder(term: Int, index: Int, isFromDisk: Bool) {
+        recording.call(
+            0, 1, "Raft.RequestVote", #"{"Term":\#(term),"LastLogIndex":\#(index),"LastLogTerm":1}"#,
+            #"{"Term":\#(term),"VoteGranted":true}"#)
+        #expect(recording.test.forEachEvent { _ in }.contains { $0.contains("their disks") } == isFromDisk)
+    }
+
     @Test("a leader that is cut off doesn't hide lost elections, and a follower that is cut off raises no alarm")
     mutating func cutOff() {
         vote(0, 1, term: 1)

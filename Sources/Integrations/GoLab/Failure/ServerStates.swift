@@ -35,11 +35,13 @@ struct ServerStates {
 
     /// The messages of a leader to a server since that server last made progress.
     private struct Inbox {
+        let first: RecordedMessage
         var last: RecordedMessage
         var since: Instant
         var count = 1
         var accepted = 0
         var rejected = 0
+        var areAllEqual = true
     }
 
     /// A test disconnects its servers just before it stops them.
@@ -57,7 +59,7 @@ struct ServerStates {
         case .node(let node, _, .started): start(node)
         case .node(let node, _, .stopped): servers[node]?.stoppedAt = now
         case .sent(let sent) where sent.replyTo == nil && sent.message.isStray != true: handle(request: sent.message)
-        case .sent(let sent): if let request { handle(answer: sent.message, to: request) }
+        case .sent(let sent): if let request { handle(answer: sent.message, hasTerm: !sent.isTermAssumed, to: request) }
         default: break
         }
     }
@@ -91,19 +93,22 @@ struct ServerStates {
         guard request.isFromLeader, request.term >= servers[request.to]?.inbox?.last.term ?? .zero else { return }
         if let inbox = servers[request.to]?.inbox, inbox.last.term == request.term {
             servers[request.to]?.inbox?.count += 1
+            if request.previous != inbox.first.previous || request.lastIndex != inbox.first.lastIndex {
+                servers[request.to]?.inbox?.areAllEqual = false
+            }
             // Heartbeats between the attempts say less than these.
             if request.hasContent || !inbox.last.hasContent { servers[request.to]?.inbox?.last = request }
         } else {
-            servers[request.to]?.inbox = Inbox(last: request, since: now)
+            servers[request.to]?.inbox = Inbox(first: request, last: request, since: now)
         }
     }
 
-    private mutating func handle(answer: RecordedMessage, to request: RecordedMessage) {
+    private mutating func handle(answer: RecordedMessage, hasTerm: Bool, to request: RecordedMessage) {
         guard var server = servers[answer.from] else { return }
         defer { servers[answer.from] = server }
         server.answeredAt = now
         guard request.isPreVote != true else { return }
-        server.term = max(server.term, answer.term)
+        if hasTerm { server.term = max(server.term, answer.term) }
         if answer.isGranted == true || answer.match != nil { server.promised = max(server.promised, answer.term) }
         if let isGranted = answer.isGranted { server.refusedVotes = isGranted ? 0 : server.refusedVotes + 1 }
         guard request.isFromLeader, request.term >= server.acknowledged?.term ?? .zero else { return }
@@ -165,13 +170,15 @@ struct ServerStates {
         guard server.term > .zero || server.request != nil || server.answeredAt ?? .zero > server.startedAt else {
             return server.starts > 1 ? "no message since its restart" : "no message"
         }
-        guard let (request, moment) = server.request, request.term == server.term else { return "term \(server.term)" }
+        guard let (request, moment) = server.request, request.term == server.term else {
+            return server.term == .zero ? "term unknown" : "term \(server.term)"
+        }
         if request.isFromLeader {
             return "led term \(server.term) until \(moment.seconds), with entries up to \(server.led.end) and commit "
                 + "\(server.led.commit)"
         }
         return "asked for votes in term \(server.term) at \(moment.seconds)"
-            + (request.last.map { ", with a log up to \($0.index) of term \($0.term)" } ?? "")
+            + (request.last.map { ", with a log up to \($0.words)" } ?? "")
     }
 
     private func answers(of server: Server) -> String? {
@@ -202,8 +209,17 @@ struct ServerStates {
             (inbox.rejected, "rejected"), (inbox.accepted, "accepted without progress"),
             (inbox.count - inbox.rejected - inbox.accepted, "not answered"),
         ].filter { $0.0 > 0 }.map { "\($0) \($1)" }
-        return "    \(inbox.last.from) kept sending it \(inbox.last.content): \(inbox.count) messages since "
+        let ends = inbox.last.content == inbox.first.content ? "such as" : "first \(inbox.first.content), later"
+        let sending = inbox.areAllEqual ? "kept sending it" : "sent it different requests, \(ends)"
+        return "    \(inbox.last.from) \(sending) \(inbox.last.content): \(inbox.count) messages since "
             + "\(inbox.since.seconds), \(outcomes.joined(separator: ", "))"
+    }
+}
+
+extension LogPosition {
+    /// No entry has term 0, so the lab has left that field unset.
+    fileprivate var words: String {
+        "\(index) of " + (term == .zero && index > .zero ? "an unknown term" : "term \(term)")
     }
 }
 
@@ -216,7 +232,7 @@ extension RecordedMessage {
     /// The content of a leader's message, in words.
     fileprivate var content: String {
         if kind == .snapshot { return "a snapshot up to \(lastIndex)" }
-        let place = previous.map { " after \($0.index) of term \($0.term)" } ?? ""
+        let place = previous.map { " after \($0.words)" } ?? ""
         guard let count = entries?.count, count > 0 else { return "heartbeats\(place)" }
         return (count == 1 ? "entry \(end)" : "entries up to \(end)") + place
     }

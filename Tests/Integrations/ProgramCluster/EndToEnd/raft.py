@@ -174,6 +174,9 @@ class Node:
             self.role, self.leader, self.beat = "leader", self.name, 0
             self.next = {peer: len(self.log) + 1 for peer in self.peers}
             self.match = {peer: 0 for peer in self.peers}
+            if os.environ.get("FIRST_ENTRY"):
+                self.log.append({"term": self.term, "op": {"type": "read", "key": 0}})
+                self.save()
 
     # Entries
 

@@ -95,6 +95,7 @@ finds suspected no-retry restless old-leader late-term two-crashes
 for scenario in lost-vote old-term-commit early-answer restless; do
     report "a correct node in $scenario" says held $scenario "$python"
 done
+FIRST_ENTRY=1 MISTAKE=lost-vote report "a refusal for the log says nothing about the vote" says 'not reached' lost-vote "$python"
 report "a node without ticks is told so" lacks_ticks
 for lesson in ../../../../Sources/Teaching/Lessons/Scripts/*.nodes.raft; do
     report "${lesson##*/}" "$binary" run --on "$python" "${simulated[@]}" "$lesson"
