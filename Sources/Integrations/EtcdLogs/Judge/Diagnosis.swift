@@ -47,6 +47,8 @@ package struct Diagnosis: Sendable {
         let ends = logs.timelines.compactMap { timeline in timeline.end.map { (timeline.id, $0) } }
         let consequences = [
             state.latest.map { .latest($0) } ?? Consequence.noElection,
+            state.hasNoLeader
+                ? .leaderless(state.leaderless.filter { !state.isOutranked($0) }.compactMap(\.writer)) : nil,
             state.latest.flatMap { $0.rivals.isEmpty ? nil : .rivals($0) }, ends.isEmpty ? nil : .ends(ends),
             logs.rebirth.map { .rebirth($0) },
         ]
@@ -66,6 +68,7 @@ package struct Diagnosis: Sendable {
             guard let latest = state.latest, state.isOutranked(line) else { return [.wrote(line)] }
             return [.wrote(line), .follows(.outranked(line, by: latest))]
         }
+        if !state.fitsOfStepDown.isEmpty { groups.append([.fits(state.fitsOfStepDown)]) }
         let ended = Set(state.exits.compactMap(\.writer))
         let absent = state.unreached.filter { !ended.contains($0.member) }
         // The old leader's absence is explained with its election.
@@ -90,7 +93,8 @@ package struct Diagnosis: Sendable {
         }
         let lines = (evidence + [loss, election.line].compactMap { $0 }).sorted { $0.isBefore($1) }
         let crash = Fit.crash(lines.filter { $0.event == .crashed })
-        return lines.map { .wrote($0) } + [.fits(crash.map { [$0] } ?? fits)]
+        let outage = election.outage.flatMap { $0.seconds < 1 ? nil : Consequence.outage($0.line, seconds: $0.seconds) }
+        return lines.map { .wrote($0) } + (outage.map { [.follows($0)] } ?? []) + [.fits(crash.map { [$0] } ?? fits)]
             + (missingLog(for: election, fits).map { [.check(.log(of: $0))] } ?? [])
     }
 

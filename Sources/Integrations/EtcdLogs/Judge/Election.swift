@@ -13,6 +13,9 @@ struct Election: Sendable {
     /// For each member that names this leader, its first line without a leader before, and the seconds between the two.
     private(set) var losses: [(line: LogLine, seconds: Double)] = []
 
+    /// The old leader's first line without a leader, if its log continues up to the election.
+    private var stepDown: LogLine?
+
     var isDatedByLeader: Bool { line.writer == leader }
 
     /// The leader of the term before; `nil` if no line names one.
@@ -47,6 +50,7 @@ struct Election: Sendable {
             var election = Election(term: naming.key, lines.map(\.line))
             election.earlier = elections.last.map { ($0.leader, $0.term, $0.line.moment) }
             election.findOldLeader(in: lines)
+            election.findStepDown(in: logs)
             elections.append(election)
         }
     }
@@ -73,6 +77,24 @@ struct Election: Sendable {
             losses.append((first, max(0, naming.moment - first.moment - first.time.slack)))
         }
         oldLeader = predecessor ?? oldLeader ?? earlier?.leader
+    }
+
+    private mutating func findStepDown(in logs: ClusterLogs) {
+        guard let old = oldLeader.flatMap({ logs[$0] }), old.lines.last?.moment ?? 0 >= line.moment else { return }
+        var since: [LogLine] = []
+        for next in old.news(from: earlier?.moment ?? -.infinity, to: line.moment) where next.knownTime != nil {
+            if case .leader(_, ..<term, _) = next.event { since = [] }
+            if next.event.isLoss, since.contains(where: \.event.isLoss) { since = [] }
+            if next.event.lacksLeader { since.append(next) }
+        }
+        stepDown = since.first
+    }
+
+    /// The time without a leader. It begins when the old leader steps down, if the new one notices the loss only later.
+    var outage: (line: LogLine, seconds: Double)? {
+        guard let stepDown, line.knownTime != nil else { return loss }
+        let seconds = max(0, line.moment - stepDown.moment - stepDown.time.slack)
+        return seconds > loss?.seconds ?? 0 ? (stepDown, seconds) : loss
     }
 
     /// The loss of the new leader itself, or else the shortest one.

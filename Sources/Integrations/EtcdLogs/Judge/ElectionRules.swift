@@ -184,6 +184,7 @@ struct ElectionRules {
             + fit(
                 .network, "the network cut @ off from the majority", .network,
                 stall.isEmpty && isOutvoted ? .likely : .plausible, [stepDown])
+            + (isOutvoted ? [] : Fit.silentMajority(after: stepDown))
     }
 
     /// A leader that was paused sends its heartbeats late, or still believes that it leads long after the election.

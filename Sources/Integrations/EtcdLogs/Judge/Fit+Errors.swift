@@ -57,6 +57,18 @@ extension Fit {
         (["not look like a TLS", "HTTP response to HTTPS"], "one side uses `http://` where the other uses `https://`"),
     ]
 
+    /// Returns the explanations of a leader's line that no majority has answered. They all look alike to it.
+    static func silentMajority(after line: LogLine) -> [Fit] {
+        let explanations: [(ElectionCause, String, CheckCommand)] = [
+            (.network, "the network cut @ off from the majority", .network),
+            (.majorityLost, "@ lost its majority, because other members ended", .status),
+            (.stall, "the other members stood still: they were paused, got no CPU time, or their disks hung", .status),
+        ]
+        return explanations.map {
+            Fit(cause: $0, member: $0 == .stall ? nil : line.writer, text: $1, check: $2, lines: [line])
+        }
+    }
+
     /// Returns the explanation of a fatal error; `nil` if its words aren't known.
     static func crash(_ lines: [LogLine]) -> Fit? {
         let text = lines.map(\.quote.string).joined(separator: "\n")

@@ -95,13 +95,29 @@ struct LastState: Sendable {
 
     /// A member that was added, and that no member has reached since.
     var awaited: String? {
-        unreached.map(\.member).first { member in
+        let latest = logs.news.last { if case .added(_, false) = $0.event { true } else { false } }
+        let isSuspect = hasNoLeader && latest.map { self.latest?.line.isBefore($0) == true } == true
+        let added = (isSuspect ? latest?.event.members ?? [] : []).filter {
+            logs[$0] == nil && !logs.removed.contains($0)
+        }
+        return (unreached.map(\.member) + added).first { member in
             let lines = logs.timelines.map(\.lines).joined()
             return logs.news.contains {
                 $0.event == .added(member, isLearner: false) || $0.event == .added(member, isLearner: true)
             }
                 && !lines.contains { $0.event == .reached(peer: member) }
         }
+    }
+
+    /// The explanations of the latest leader's step-down, if no line names a member that is absent.
+    var fitsOfStepDown: [Fit] {
+        guard hasNoLeader, unreached.isEmpty, exits.isEmpty,
+            let line = logs.news.last(where: { $0.event == .quorumLost }), latest?.line.isBefore(line) != false
+        else { return [] }
+        let added = awaited.map {
+            [Fit(member: $0, text: "@ was added before it ran, and the majority needed it", check: .members)]
+        }
+        return (added ?? []) + Fit.silentMajority(after: line)
     }
 
     /// Returns the explanations that fit a member that wasn't reached.

@@ -3,7 +3,7 @@ enum ReportStatement: Sendable {
     /// A member wrote this line, and other members wrote the same.
     case wrote(LogLine, alsoBy: [String] = [])
     case follows(Consequence)
-    /// At most three explanations that fit the lines, the likeliest first.
+    /// The explanations that fit the lines, the likeliest first.
     case fits([Fit])
     case check(CheckCommand)
 }
@@ -13,6 +13,10 @@ enum Consequence: Sendable {
     /// The election with the highest term in these logs, whatever the clocks say (paper, §5.1).
     case latest(Election)
     case noElection
+    /// The last lines of these members have no leader.
+    case leaderless([String])
+    /// The time from a member's line without a leader to the next leader.
+    case outage(LogLine, seconds: Double)
     case election(Election)
     /// A member's line is of an earlier term than the latest election, so it says nothing against that leader.
     case outranked(LogLine, by: Election)

@@ -87,7 +87,10 @@ struct MessageWords {
             if (isBracketed ? ["]"] : ends).contains(where: text[found.endIndex...].hasPrefix) {
                 let after = text[found.endIndex...].dropFirst(isBracketed ? 1 : 0)
                 let port = after.first == ":" ? after.dropFirst().prefix(while: \.isNumber) : ""
-                return (String(found), port.endIndex < text.endIndex ? Int(port) : nil)
+                // Of a connection's two ports, the higher one is the caller's temporary port.
+                let own = text[..<start.startIndex].dropLast(2).split(separator: ":").last.flatMap { Int($0) }
+                let isListening = "\(name)" != "->" || Int(port) ?? .max < own ?? 0
+                return (String(found), isListening && port.endIndex < text.endIndex ? Int(port) : nil)
             }
         }
         return nil

@@ -84,6 +84,11 @@ struct ReportWording {
             return "Latest election in these logs: \(names.name(election.leader)), term \(election.term)"
                 + time(of: election, onDayOf: nil)
         case .noElection: return "These logs show no election that has a winner"
+        case .leaderless(let members):
+            return "\(names.list(members)) last wrote that \(members.count == 1 ? "it" : "they") had no leader"
+        case .outage(let line, let seconds):
+            return
+                "\(names.name(line.writer)) had written \(ReportWording.duration(seconds)) earlier that it had no leader"
         case .election(let election):
             let old = election.predecessor.map { $0 == election.leader ? " again" : ", after \(names.name($0))" } ?? ""
             return "Term \(election.term): \(names.name(election.leader))\(old)\(time(of: election, onDayOf: day))"

@@ -67,11 +67,11 @@ extension WhyReport {
 
     private func item(_ election: Election, _ fits: [Fit]) -> Item {
         let supported = fits.first.flatMap { $0.likelihood >= .likely ? $0 : nil }
-        let seconds = ((election.loss?.seconds ?? 0) * 1_000).rounded() / 1_000
+        let seconds = ((election.outage?.seconds ?? 0) * 1_000).rounded() / 1_000
         return Item(
             time: election.line.time.text, term: election.term, from: election.oldLeader.map(names.name) ?? "unknown",
             to: names.name(election.leader), secondsWithoutLeader: seconds,
-            withoutLeaderAt: seconds > 0 ? names.name(election.loss?.line.writer) : nil,
+            withoutLeaderAt: seconds > 0 ? names.name(election.outage?.line.writer) : nil,
             cause: (supported?.cause ?? .unknown).rawValue, member: supported?.member.map(names.name),
             missingLog: diagnosis.missingLog(for: election, fits).map(names.name), partial: fits.count > 1 ? true : nil,
             proof: (supported?.lines.prefix(5) ?? []).map { Line(file: names.place(of: $0), text: names.text(of: $0)) },

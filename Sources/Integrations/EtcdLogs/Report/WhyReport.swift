@@ -52,7 +52,8 @@ package struct WhyReport {
     package var lines: [String] {
         let head = diagnosis.headline.flatMap(wording.sentences).map { $0 + "." }
         let horizon = diagnosis.logs.timelines.compactMap(\.horizon).max { $0.seconds < $1.seconds }
-        var lines = ["**\(head[0])**", head.dropFirst().joined(separator: " ")]
+        let bold = diagnosis.state.hasNoLeader ? 2 : 1
+        var lines = ["**\(head.prefix(bold).joined(separator: " "))**", head.dropFirst(bold).joined(separator: " ")]
         if let horizon { lines.append("The logs are long, so most lines before \(horizon.text) are left out.") }
         for section in sections {
             lines +=
