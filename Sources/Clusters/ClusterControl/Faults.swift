@@ -52,7 +52,8 @@ package struct Faults: Codable, Hashable, Sendable {
         var actions: [NodeAction] = []
         if wanted.isWiped, !present.isWiped {
             actions.append(.wipe)
-        } else if wanted.isDown != present.isDown, !present.isWiped {
+        } else if wanted.isDown || present.isDown, !present.isWiped {
+            // A node that seems to be down may be starting, because its first event comes later.
             actions.append(wanted.isDown ? .kill : .revive)
         }
         if !wanted.isDown, wanted.isPaused != present.isPaused { actions.append(wanted.isPaused ? .pause : .resume) }
