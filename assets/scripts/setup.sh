@@ -79,6 +79,7 @@ collect() {
         page)
             require_swift
             has node || need nodejs
+            has zopfli || need zopfli
             ! has apt-get || [ -d /usr/lib/wasm32-wasi ] || need wasi-libc
             ! has apt-get || wasm_builtins >/dev/null || need libclang-rt-19-dev-wasm32
             ;;

@@ -7,7 +7,6 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { gzipSync } from 'node:zlib'
 
 const here = 'Sources/Products/WebPage', built = '.build/page', collections = '.build/checkouts/swift-collections'
 const picture = 'Sources/Screen/WebPicture/Browser'
@@ -142,7 +141,8 @@ function inParts(text) {
     `<script type="application/octet-stream">${text.slice(index * length, (index + 1) * length)}</script><i></i>`).join('')
 }
 
-const packed = encoded(gzipSync(readFileSync(program), { level: 9 }))
+// Zopfli writes the format of gzip, in 4 % fewer bytes.
+const packed = encoded(execFileSync('zopfli', ['--i1', '-c', program], { maxBuffer: 64 << 20 }))
 const licences = [
   ['raft-tui', 'LICENSE'], ["Swift's standard library, swift-collections and LLVM's compiler-rt", `${collections}/LICENSE.txt`],
   ['wasi-libc, with parts of musl', '/usr/share/doc/wasi-libc/copyright'],
