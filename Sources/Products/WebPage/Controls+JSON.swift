@@ -27,6 +27,7 @@ extension Screen {
         return [
             ("theme", JSON(moment.display.theme.rawValue)), ("views", JSON(buttons: viewButtons)),
             ("buttons", JSON(buttons: buttons)), ("clock", clock), ("ruler", ruler.map { JSON($0) } ?? .null),
+            ("lensButtons", JSON(buttons: isAnythingOpen ? [] : Surface.futures.buttons(at: moment))),
             ("status", status), ("questions", questions ?? .null), ("lessons", JSON(list: lessons)),
             ("chosenLesson", chosenLesson.map { JSON($0) } ?? .null), ("console", moment.hasConsole ? console : .null),
         ]

@@ -105,6 +105,13 @@ await on(phone, '#v1&lesson=figure-7&step=2', "a phone shows where each of Figur
   await tab.until(`state.lesson && ${ends} === '10,9,4,11,12,7,11'`)
 })
 
+await on(laptop, '#v1&futures=1,2+1,2+1,2+1+1,3', 'a link opens typed logs, and stays while an entry gets lost', async tab => {
+  await tab.sees(/These logs can exist/)
+  for (const button of ['Futures', 'Next entry', 'Lose it']) await tab.tapButton(button)
+  await tab.sees(/n5 asks for votes in term 5/)
+  await tab.until(`state.link === 'v1&futures=1,2+1,2+1,2+1+1,3'`)
+})
+
 await on(laptop, '#v1&lesson=commit', "a double click on Next doesn't show the next question's answer", async tab => {
   await tab.tapButton('Next')
   await tab.sees(/Show the answer/)

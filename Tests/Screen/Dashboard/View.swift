@@ -34,6 +34,7 @@ enum View: String, CaseIterable {
     case why = "page-why"
     case past
     case frozen
+    case futures
     case picture
     case pictureSentence = "picture-sentence"
     case pictureQuestion = "picture-question"
@@ -73,6 +74,7 @@ enum View: String, CaseIterable {
         case .frozen: ["FROZEN"]
         case .time: ["kill 5", "down", "no-op"]
         case .viewpoint: ["n3 believes that it leads term 2.", "n5"]
+        case .futures: ["can win"]
         case .checks: ["Does a majority store entry 9?", "n3 commits entry 9"]
         case .picture: ["n3 ★ LEADER", "n3 leads term 2.", "copies 1/5", "n1→n2 cut"]
         }
@@ -113,6 +115,7 @@ enum View: String, CaseIterable {
         case .picture: stage.type("b")
         case .time: stage.type("bD")
         case .viewpoint: stage.type("b3V")
+        case .futures: stage.type("bO")
         case .checks: stage.type("bC3")
         }
         return stage

@@ -10,7 +10,7 @@ struct CatalogueTests {
         "KEY": "x", "VALUE": "1", "OLD": "1", "NEW": "2", "COUNT": "3", "PREFIX": "x", "LINK": "1-2", "CLIENT": "c2",
         "CLIENTS": "8", "RATE": "100", "RULE": "logMatching", "PROPERTY": "promise", "CONDITION": "leader",
         "COMMAND": "kill 1", "TERM": "2", "TEXT": "a sentence", "LESSON": "election", "FILE": "file", "NAME": "set",
-        "REVISION": "7", "CODE": "123456",
+        "REVISION": "7", "CODE": "123456", "LOG": "1,2",
     ]
 
     /// The lines that a form allows: with and without its optional part in brackets, and with each alternative.

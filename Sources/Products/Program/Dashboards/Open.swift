@@ -30,7 +30,7 @@ struct DashboardOptions: ParsableArguments {
 
     var on: Engine { engine.on }
 
-    @Flag(help: "Use simulated nodes. You can go back to any moment, and continue differently from there.")
+    @Flag(help: "Use simulated nodes. You can go back to an earlier moment, and continue differently from there.")
     var simulated = false
 
     @Option(

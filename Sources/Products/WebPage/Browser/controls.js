@@ -31,6 +31,7 @@ function showControls(changes) {
   if ('theme' in changes) document.documentElement.dataset.theme = theme
   if ('views' in changes) showViews(views)
   if ('buttons' in changes) showButtons($('buttons'), buttons)
+  if ('lensButtons' in changes) showButtons($('lensButtons'), controls.lensButtons)
   if ('clock' in changes) showClock(clock)
   if ('console' in changes) showConsole(controls.console)
   if ('ruler' in changes) showRuler(ruler)

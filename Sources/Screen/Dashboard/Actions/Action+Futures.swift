@@ -33,13 +33,14 @@ extension Action {
             $0.moment.chosenEntry == nil
                 ? $0.reject("choose an entry with Tab first") : $0.demonstrate(isCommitted: true)
         },
-        inFutures("edit-logs", key: "E", does: "Edit these logs at the prompt.", label: { _ in "edit logs" }) {
-            $0.editLogs()
-        },
-        Action(
-            "show-history", keys: "B", does: "Watch how typed logs can arise, from the beginning.",
-            while: { $0.lens == .futures || $0.lecture?.typed != nil }
-        ) { $0.demonstrateHistory() }
+        Action("edit-logs", keys: "E", does: "Edit these logs at the prompt.") {
+            $0.moment.lens == .futures ? $0.editLogs() : $0.say("E works in the futures (O); is Caps Lock on?")
+        }
+        .label(.bar, text: "edit logs")
+        .label(.futures) { $0.lens == .futures ? "edit logs" : nil },
+        Action("show-history", keys: "B", does: "Watch how typed logs can arise, from the beginning.") {
+            $0.demonstrateHistory()
+        }
         .label(.bar) { $0.historyLabel }
         .label(.futures) { $0.historyLabel },
     ]

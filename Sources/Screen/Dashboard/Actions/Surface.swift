@@ -10,7 +10,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     case help
     /// A browser's main row of buttons: in free play or for an overlay, in a task, and in a lesson.
     case browser, task, lesson
-    /// A browser's buttons for the view of the futures, before those.
+    /// A browser's buttons for the view of the futures, in a row above those.
     case futures
     /// A browser's buttons beside the ruler, and those that switch the view.
     case clock, views

@@ -52,7 +52,9 @@ extension Model {
     }
 
     mutating func demonstrateHistory() {
-        guard let origin = run.lecture?.typed else { return say("these logs weren't typed: Left shows how they arose") }
+        guard let origin = run.lecture?.typed else {
+            return say("B is for typed logs, and Left goes back in time; is Caps Lock on?")
+        }
         do { demonstrate(try origin.script()) } catch { reject(error.description) }
     }
 

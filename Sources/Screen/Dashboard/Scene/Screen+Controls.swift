@@ -7,7 +7,7 @@ extension Screen {
     package var buttons: [Button] {
         if let top = overlays.top { return top.actions(at: moment).compactMap { $0.button(on: .browser, at: moment) } }
         let surface: Surface = lecture != nil ? .lesson : moment.display.isWriting ? .task : .browser
-        return Surface.futures.buttons(at: moment) + surface.buttons(at: moment)
+        return surface.buttons(at: moment)
     }
 
     /// All keys that work over the cluster now, with their help, by group.

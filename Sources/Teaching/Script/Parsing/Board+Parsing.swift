@@ -54,7 +54,7 @@ extension Board {
     private static func isLabel(_ word: String) -> Bool {
         let name = word.filter { !"():".contains($0) }
         let isNumbered = name.last?.isNumber == true && ["s", "n", "server", "node"].contains(String(name.dropLast()))
-        return isNumbered || name == "leader" || name.count == 1 && word.count > 1
+        return isNumbered || word == "leader:" || name.count == 1 && word.count > 1
     }
 
     private static func isDownMark(_ word: String) -> Bool { word == "down" || word == "(down)" }

@@ -56,7 +56,9 @@ package enum PromptLine: Hashable, Sendable {
     /// - Parameter lessonRefusal: Returns why no lesson has a name; `nil` if one has it.
     /// - Throws: ``ScriptError`` if the line is invalid, or works only in a script.
     package init?(parsing line: String, nodes: Int, lessonRefusal: (String) -> String?) throws(ScriptError) {
-        if let board = try Board(command: Board.isRow(line) ? "futures " + line : line) {
+        if let board = try Board(
+            command: Board.isRow(line) && (try? Board(parsing: line))?.rows.count != 1 ? "futures " + line : line)
+        {
             self = .futures(board)
             return
         }
