@@ -28,14 +28,16 @@ struct EtcdLessons {
         }
     }
 
-    @Test("a step that was disturbed is repeated on a new cluster")
+    @Test("after a disturbance, the next step is played on a new cluster")
     func survives() throws {
         let tmux = try Tmux(columns: 100, rows: 32)
         try tmux.shell("\(Program.path) lesson minority --on etcd --step 2")
         try tmux.wait("the second step") { $0.contains("2 of ") && $0.contains("Two leaders") }
         try tmux.type("X", until: "You changed")
         try tmux.press("PageDown")
-        try tmux.wait("the step again") { !$0.contains("You changed") && $0.contains("Two leaders") }
+        try tmux.wait("the next step") {
+            $0.contains("Which write is committed?") && $0.contains("n2 ★ LEADER") && !$0.contains("✕ down")
+        }
     }
 
     @Test("the data of an etcd cluster that the first released version started is still there")
