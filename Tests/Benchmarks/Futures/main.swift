@@ -1,5 +1,6 @@
 // Measures the answers for 500 random boards of seven logs with up to twelve entries. They obey Log Matching, but many
 // can't exist, which makes the search for a history take longest.
+import Foundation
 import Futures
 import RaftCore
 
