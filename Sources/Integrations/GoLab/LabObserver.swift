@@ -140,7 +140,11 @@ struct LabObserver {
             !hasSentEntries,
             gaps.isEmpty
         {
-            noteGap("the servers had entries on their disks before the recording began")
+            let mayBePlaceholder = last.index.rawValue <= 1 && last.term.rawValue == 1
+            noteGap(
+                mayBePlaceholder
+                    ? "whether the first entry is a placeholder, or from before the recording"
+                    : "the servers had entries on their disks before the recording began")
         }
         term = max(term, request.term)
         hasSentEntries = hasSentEntries || request.entries?.isEmpty == false

@@ -64,7 +64,7 @@ struct FailureReportTests {
         #expect(lines(at: 0).contains { $0.contains("different requests, first entry 1") })
     }
 
-    @Test("a placeholder of term 1 is no entry from a disk", arguments: [(1, 0, false), (4, 7, true)])
+    @Test("a placeholder of term 1 is no entry from a disk", arguments: [(1, 0, false), (2, 0, false), (4, 7, true)])
     mutating func placeholder(term: Int, index: Int, isFromDisk: Bool) {
         recording.call(
             0, 1, "Raft.RequestVote", #"{"Term":\#(term),"LastLogIndex":\#(index),"LastLogTerm":1}"#,
