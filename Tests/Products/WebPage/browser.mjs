@@ -363,6 +363,7 @@ await on(laptop, '#v1', 'the console shows answers, and its cluster survives an 
   await tab.until("sessionStorage.getItem(ownPlay.key)?.includes('set mine 7') && location.hash === '#v1'")
   await tab.evaluate('self.isOld = true, location.reload()')
   await tab.until('!self.isOld && document.body?.innerText.includes("mine=7")')
+  await tab.sees(/your commands were repeated on new nodes/)
 })
 
 for (const device of [laptop, phone]) {

@@ -80,7 +80,8 @@ extension Model {
         classroom.plan.finish(lecture.name)
         if lecture.name == Lecture.resumedName {
             run.isUsed = true
-            return endLecture()
+            endLecture()
+            return say("your commands were repeated on new nodes, so elections may differ")
         }
         guard !lecture.isSilent else { return }
         if let (name, step) = classroom.plan.origin { return effects.append(.lesson(name, step: step)) }

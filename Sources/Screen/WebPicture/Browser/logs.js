@@ -62,7 +62,7 @@ function logBox(cell, isNarrow) {
   const { words, term, ink, isCommand, isCommitted, isAtFault } = cell
   const box = htmlOf('div', classesOf(`box ${ink}`, { command: isCommand, committed: isCommitted, atFault: isAtFault, narrow: isNarrow }),
     words !== '?' && htmlOf('span', isNarrow ? 'unseen' : '', words), ' ', htmlOf('small', '', 't', htmlOf('i', '', 'erm '), term),
-    htmlOf('i', 'unseen', isCommitted ? ', committed' : ', not committed'))
+    htmlOf('i', 'unseen', isCommitted ? ', committed' : ', not known to be committed'))
   if (words !== '?') box.title = words
   return box
 }
