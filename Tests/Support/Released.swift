@@ -8,10 +8,12 @@ package struct Released: Sendable, CustomStringConvertible {
     package static let first = Released(description: "c260ec8")
     /// The version with samples of frames, dialect files and a lesson.
     package static let fourth = Released(description: "2b6967e")
-    package static let all = [first, Released(description: "7f972f3"), Released(description: "eaea8c3"), fourth]
+    /// Version 0.2.0, with samples of `--resume`, `futures` and wire version 8.
+    package static let fifth = Released(description: "998eea0")
+    package static let all = [first, Released(description: "7f972f3")] + withHomework + [fifth]
 
     /// The versions that have links, homework, folders of results and a list of the fields of `why --json`.
-    package static let withHomework = Array(all.dropFirst(2))
+    package static let withHomework = [Released(description: "eaea8c3"), fourth]
 
     package var directory: String {
         URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()

@@ -127,4 +127,14 @@ import Testing
             for line in lines { #expect(fields.contains(line[1]), "\(logs) lacks \(line[1]): \(output)") }
         }
     }
+
+    @Test("futures --json has every field of a released version, with the same verdicts")
+    func futures() throws {
+        let old = try Released.fifth.text("futures.json")
+        let new = try Program.run(["futures", "--json", "1,2", "1,2", "1,3", "1", "1"]).output
+        let fields = try [old, new].map { Set(try JSONDecoder().decode(Fields.self, from: Data($0.utf8)).all) }
+        #expect(fields[0].isSubset(of: fields[1]))
+        let verdicts = [old, new].map { $0.matches(of: /"(?:canExist|canWin|fate)" : "?\w+/).map(\.0) }
+        #expect(verdicts[0].count > 3 && verdicts[0] == verdicts[1])
+    }
 }

@@ -94,4 +94,12 @@ struct SlipsInTmux {
             try Program.command(["curl", "-s", "127.0.0.1:\(http)/get?key=mine"]).output.contains("7")
         }
     }
+
+    @Test("a run that a released version has saved resumes with its settings", arguments: ["live", "simulated"])
+    func releasedRun(kind: String) throws {
+        let file = "\(Released.fifth.directory)/last-run-\(kind).json.gz"
+        try tmux.shell("mkdir -p ~/state/raft-tui; gzip -dc '\(file)' > \(lastRun); \(Program.path) --resume")
+        try tmux.wait { screen in ["x=2", "n2 ✕ down", "q quit"].allSatisfy(screen.contains) }
+        try tmux.type("o", until: "150ms..300ms")
+    }
 }

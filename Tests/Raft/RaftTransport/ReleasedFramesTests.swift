@@ -6,12 +6,12 @@ import Testing
 
 @testable import RaftTransport
 
-/// Frames of wire version 7, recorded between nodes of a released version.
+/// Frames of wire versions 7 and 8, recorded between nodes of released versions.
 struct ReleasedFramesTests {
     private var frames: [String: Frame] = [:]
 
     init() throws {
-        for line in try Released.fourth.lines("frames") {
+        for line in try Released.fourth.lines("frames") + Released.fifth.lines("frames").map({ "8-" + $0 }) {
             let words = line.split(separator: " ")
             let digits: [Int] = words[1].compactMap { $0.hexDigitValue }
             var buffer = ByteBuffer()
@@ -95,5 +95,16 @@ struct ReleasedFramesTests {
         let context: UInt64 = 0x5_0b06_413d_b238
         expect("read-index", .readIndexRequest(ReadIndexRequest(context: context)))
         expect("read-index-response", .readIndexResponse(ReadIndexResponse(context: context, index: LogIndex(4))))
+    }
+
+    @Test("the frames that version 8 has added have the same meaning")
+    func version8() {
+        guard case .hello(let hello)? = frames["8-hello"], case .version(8)? = frames["8-version"],
+            case .firstMembers? = frames["8-first-members"]
+        else {
+            Issue.record("a frame has the wrong kind: \(frames)")
+            return
+        }
+        #expect(hello.latestVersion == 8 && hello.call == 1)
     }
 }

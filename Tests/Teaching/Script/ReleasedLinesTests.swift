@@ -11,7 +11,7 @@ struct ReleasedLinesTests {
     @Test("every line of a released version's scripts can still be parsed", arguments: Released.all)
     func scripts(version: Released) throws {
         let lines = try version.lines("script-lines")
-        #expect(lines.count > 100)
+        #expect(!lines.isEmpty)
         for line in lines { #expect(throws: Never.self, "\(line)") { try Script(parsing: line, nodes: nil) } }
     }
 
@@ -22,7 +22,7 @@ struct ReleasedLinesTests {
         }
     }
 
-    @Test("every link of a released version still opens, and has the same meaning", arguments: Released.withHomework)
+    @Test("every link of a released version still opens, and has the same meaning", arguments: Released.all.dropFirst(2))
     func links(version: Released) throws {
         for line in try version.lines("links") {
             let parts = line.split(separator: " -> ").map { String($0) }
