@@ -203,6 +203,8 @@ package struct ClientCommand: Hashable, Sendable {
     package var isRetry: Bool
     /// Whether the script continues without waiting for the result.
     package var isBackground: Bool
+    /// See ``ClientCall/isPatient``. The command's text doesn't show it.
+    package var isPatient: Bool = false
 
     /// The client's name if a command doesn't give one.
     package static let defaultClient = "c1"
@@ -220,6 +222,13 @@ package struct ClientCommand: Hashable, Sendable {
 }
 
 extension Command {
+    /// The command as the dashboard gives it for its user: a write that waits stays one entry.
+    package var withPatientClient: Command {
+        guard case .client(var client) = self else { return self }
+        client.isPatient = true
+        return .client(client)
+    }
+
     /// The highest latency that a command can set.
     package static let latencyMax = Interval.seconds(10)
 

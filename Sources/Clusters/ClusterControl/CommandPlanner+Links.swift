@@ -53,7 +53,7 @@ extension CommandPlanner {
             switch change {
             case .cut, .hold: true
             case .heal, .release: false
-            case .latency(let range): range != untouchedLatency
+            case .latency(let range): range != untouchedLatency && range != restoredLatency
             case .loss(let share): share != 0
             }
         if isFault { remember(.links(ids.map { undo($0, change) })) }

@@ -13,8 +13,8 @@ extension CommandPlanner {
         if load != nil { commands.append(.load(nil)) }
         commands += nodes.filter { disks[$0, default: .ok] != .ok }.map { .disk(.node($0), .ok) }
         let links = allLinks.map(link)
-        if links.contains(where: { $0.latencyMin...$0.latencyMax != untouchedLatency }) {
-            commands.append(.links(.latency(untouchedLatency), []))
+        if links.contains(where: { $0.latencyMin...$0.latencyMax != restoredLatency }) {
+            commands.append(.links(.latency(restoredLatency), []))
         }
         if links.contains(where: { $0.loss > 0 }) { commands.append(.links(.loss(0), [])) }
         if links.contains(where: { $0.isCut }) { commands.append(.links(.heal, [])) }

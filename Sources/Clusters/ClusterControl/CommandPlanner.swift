@@ -15,6 +15,8 @@ package struct CommandPlanner: Sendable {
     package private(set) var settings: Settings
     /// The settings after a lesson: by default those that the cluster was started with. A reset doesn't change them.
     package var restoredSettings: Settings
+    /// The latency after a lesson. Like ``untouchedLatency``, it is no fault.
+    package var restoredLatency: ClosedRange<Interval>
     /// The clock's rate while it isn't frozen.
     package private(set) var speed: Double
     package private(set) var isFrozen = false
@@ -76,6 +78,7 @@ package struct CommandPlanner: Sendable {
         firstNodes = nodes
         self.settings = settings
         restoredSettings = settings
+        restoredLatency = latency
         self.speed = speed
         untouchedLatency = latency
     }
@@ -177,6 +180,7 @@ package struct CommandPlanner: Sendable {
     private mutating func reset() -> [Order] {
         var fresh = CommandPlanner(nodes: firstNodes, settings: settings, speed: speed, latency: untouchedLatency)
         fresh.restoredSettings = restoredSettings
+        fresh.restoredLatency = restoredLatency
         fresh.isFrozen = isFrozen
         self = fresh
         for node in nodes { standing[node] = .up }

@@ -96,10 +96,11 @@ extension LiveCluster {
     }
 
     private func call(_ command: ClientCommand, via: NodeID?) -> UInt64 {
-        let call = ClientCall(
+        var call = ClientCall(
             client: command.client, call: callNumbers.draw(), request: command.request, via: via,
             isRetry: command.isRetry)
-        track(clients.eventLoop.submit { [clients] in clients.value.call(call) })
+        call.isPatient = command.isPatient
+        track(clients.eventLoop.submit { [clients, call] in clients.value.call(call) })
         return call.call
     }
 
@@ -110,7 +111,7 @@ extension LiveCluster {
         stopAll(.wipe)
         dropJoined()
         clock = clock.changed(toRate: planner.rate / slowdown)
-        events.emit(beginning, at: clock.now)
+        events.emit(beginning(committed: nil), at: clock.now)
         for (index, clients) in allClients.enumerated() {
             clients.eventLoop.execute { [clock] in
                 clients.value.reset(sessionSuffix: index == 0 ? "" : ClientHost.randomSuffix)

@@ -32,8 +32,9 @@ package final class LiveCluster: RunningCluster {
         /// The latency of every link.
         package var latency: ClosedRange<Interval>
         package var settings: Settings
-        /// The settings after a lesson, if they differ from those at the start.
+        /// The settings and the latency after a lesson, if they differ from those at the start.
         package var restoredSettings: Settings?
+        package var restoredLatency: ClosedRange<Interval>?
         /// The number and the time of the first event. A cluster that replaces another one continues the other's
         /// numbers and time.
         package var beginning: (sequence: UInt64, at: Instant) = (1, .zero)
@@ -45,6 +46,8 @@ package final class LiveCluster: RunningCluster {
         package var temporaryParent: String?
         /// The initial contents of the temporary directory.
         package var disks: DataDirectory.Copy = [:]
+        /// The last entry that an earlier run has committed on these disks; `nil` if that is unknown.
+        package var committed: LogPosition?
 
         /// The timeout of client calls. A call that times out has an unknown result.
         package var callTimeout = Client.callTimeout
@@ -134,6 +137,7 @@ package final class LiveCluster: RunningCluster {
         planner = CommandPlanner(
             nodes: nodes, settings: options.settings, speed: options.speed, latency: options.latency)
         planner.restoredSettings = options.restoredSettings ?? options.settings
+        planner.restoredLatency = options.restoredLatency ?? options.latency
         clock = ClusterClock(rate: options.speed, from: options.beginning.at)
         servers = MultiThreadedEventLoopGroup(numberOfThreads: nodes.count + 1)
         disks = MultiThreadedEventLoopGroup(numberOfThreads: nodes.count)
@@ -160,7 +164,7 @@ package final class LiveCluster: RunningCluster {
             return NIOLoopBound(host, eventLoop: clientLoop)
         }.wait()
         shareHosts()
-        events.emit(beginning, at: clock.now)
+        events.emit(beginning(committed: options.committed), at: clock.now)
     }
 
     /// Returns the address on which `node` listens if the first node has the port `first`. If `first` is `nil`, the
@@ -220,8 +224,9 @@ package final class LiveCluster: RunningCluster {
     }
 
     /// The first events of the cluster's trace.
-    var beginning: [Event.Kind] {
-        let began = ClusterBegan(nodes: nodes.count, seed: seed, settings: planner.settings)
+    func beginning(committed: LogPosition?) -> [Event.Kind] {
+        var began = ClusterBegan(nodes: nodes.count, seed: seed, settings: planner.settings)
+        began.committed = committed
         return [.began(began), .clock(rate: planner.rate)] + planner.untouchedLinks.map { .link($0) }
     }
 

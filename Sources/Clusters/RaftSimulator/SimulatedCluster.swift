@@ -17,8 +17,9 @@ package final class SimulatedCluster: Cluster {
         /// The latency of every link, in addition to the network's own short delay.
         package var latency: ClosedRange<Interval>
         package var settings: Settings
-        /// The settings after a lesson, if they differ from those at the start.
+        /// The settings and the latency after a lesson, if they differ from those at the start.
         package var restoredSettings: Settings?
+        package var restoredLatency: ClosedRange<Interval>?
         /// How long clients wait before they give up, and a call's result is unknown.
         package var callTimeout = Client.callTimeout
 
@@ -57,6 +58,7 @@ package final class SimulatedCluster: Cluster {
         planner = CommandPlanner(
             nodes: world.nodes, settings: options.settings, speed: options.speed, latency: options.latency)
         planner.restoredSettings = options.restoredSettings ?? options.settings
+        planner.restoredLatency = options.restoredLatency ?? options.latency
         layLinks()
     }
 

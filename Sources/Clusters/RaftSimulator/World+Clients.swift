@@ -85,13 +85,16 @@ extension World {
 
     /// Starts a call and returns its number.
     @discardableResult
-    mutating func call(_ request: Request, by index: Int, via: NodeID? = nil, isRetry: Bool = false) -> UInt64 {
+    mutating func call(
+        _ request: Request, by index: Int, via: NodeID? = nil, isRetry: Bool = false, isPatient: Bool = false
+    ) -> UInt64 {
         let call = ClientCall(
             client: clients[index].client.name, call: nextCall, request: request, via: via, isRetry: isRetry)
         nextCall += 1
         clients[index].isBusy = true
         emit(.called(call))
         var begun = call
+        begun.isPatient = isPatient
         // The new client doesn't know that the write was sent before.
         if clients[index].named != nil { begun.isRetry = false }
         let actions = clients[index].client.begin(

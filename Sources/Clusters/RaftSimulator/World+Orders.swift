@@ -19,7 +19,9 @@ extension World {
         case .settings(let settings): adopt(settings)
         case .load(let load): setLoad(load)
         case .call(let command, let via):
-            return call(command.request, by: client(named: command.client), via: via, isRetry: command.isRetry)
+            return call(
+                command.request, by: client(named: command.client), via: via, isRetry: command.isRetry,
+                isPatient: command.isPatient)
         case .restart: restart()
         }
         return nil

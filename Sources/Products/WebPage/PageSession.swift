@@ -50,7 +50,7 @@ final class PageSession: Conductor {
         case .script(let text) where script?.isOnlyTask == false:
             try begin(PageSession.linkedName, from: link.step)
             // A link to the user's own play is about its last moment. The timeline has the way there.
-            if text.hasPrefix(Transcript.mark) { conduct(.hurry) }
+            if text.hasPrefix(Script.savedMark) { conduct(.hurry) }
         case .cluster: cluster.start()
         case .task, .script:
             workbench = script.map { Workbench($0) }
@@ -89,11 +89,15 @@ final class PageSession: Conductor {
     }
 
     private static func cluster(nodes: Int?, seed: UInt64?, isLesson: Bool) -> PacedCluster {
-        var options = SimulatedCluster.Options(latency: Stage.latency)
-        (options.nodes, options.seed) = (nodes ?? options.nodes, seed ?? options.seed)
+        // A link with a seed promises the same run in every version.
+        let freeTiming: ClusterTiming = seed == nil ? .textbook : .standard
+        let timing: ClusterTiming = isLesson ? .standard : freeTiming
+        var options = SimulatedCluster.Options(seed: seed ?? timing.seed, latency: timing.latency)
+        options.nodes = nodes ?? options.nodes
         // Free play always has the Raft that the lessons teach. A script begins with the defaults, as it does everywhere.
-        if isLesson { options.callTimeout = Stage.callTimeout } else { options.settings = .paper }
-        options.restoredSettings = .paper
+        if isLesson { options.callTimeout = Stage.callTimeout } else { options.settings = timing.applied(to: .paper) }
+        options.restoredSettings = freeTiming.applied(to: .paper)
+        options.restoredLatency = freeTiming.latency
         return PacedCluster(options)
     }
 

@@ -114,7 +114,7 @@ const program = make('raft-tui.wasm', objects, 'wasm-ld', [
 // The page.
 
 const scripts = (...names) => "'use strict'\n" + names.map(name => read(`${here}/Browser/${name}.js`)).join('\n')
-const scene = ['elements', 'ring', 'network', 'motion', 'logs', 'diagram', 'lenses', 'scene'].map(name => read(`${picture}/${name}.js`))
+const scene = ['elements', 'ring', 'space', 'network', 'motion', 'logs', 'diagram', 'lenses', 'scene'].map(name => read(`${picture}/${name}.js`))
 const script = [
   scripts('engine', 'signs', 'screen', 'speech', 'keys', 'pointers', 'controls', 'console', 'lessons', 'dialogs', 'homework', 'address', 'welcome'),
   ...scene, read(`${here}/Browser/main.js`),

@@ -48,6 +48,8 @@ package struct Client: Sendable {
         /// The call's earlier requests, to which no reply came in time. A late answer to one of them also ends the
         /// call: it is for the same write under the same number, or for a read that began after the call.
         var earlier: [RequestID] = []
+        /// For a patient write, the nodes that haven't replied to one of these requests yet.
+        var holders: [NodeID: RequestID] = [:]
         var target: NodeID?
         /// The last redirect: the node that has refused, and the leader that it has named.
         var redirect: (from: NodeID?, to: NodeID)?
@@ -112,10 +114,10 @@ package struct Client: Sendable {
                 nextSequence += 1
             }
         }
-        let action = ask(&open, at: now, nodes: nodes, id: nextID())
+        let actions = ask(&open, at: now, nodes: nodes, id: nextID())
         open.turn = open.target
         calls.append(open)
-        return [action]
+        return actions
     }
 
     /// Handles a reply from a node, or from the host if the node can't be reached.
@@ -149,10 +151,11 @@ package struct Client: Sendable {
     /// Handles a late reply to one of ``Call/earlier``. An answer or a final error ends the call. Other replies are
     /// outdated, and ignored.
     private mutating func takeLate(_ reply: Reply) -> [Action] {
-        guard let index = calls.firstIndex(where: { $0.earlier.contains(reply.id) }), !reply.isSessionGone else {
-            return []
-        }
-        return reply.isFinal || reply.result.isAnswer ? [finish(index, with: result(of: reply, calls[index]))] : []
+        guard let index = calls.firstIndex(where: { $0.earlier.contains(reply.id) }) else { return [] }
+        let holder = calls[index].holders.first { $0.value == reply.id }?.key
+        if let holder { calls[index].holders[holder] = nil }
+        guard !reply.isSessionGone, reply.isFinal || reply.result.isAnswer else { return [] }
+        return [finish(index, with: result(of: reply, calls[index]), from: holder)]
     }
 
     /// Returns the result of a call that `reply` ends. An error says that nothing was appended, which is certain only if
@@ -172,7 +175,7 @@ package struct Client: Sendable {
                 actions.append(finish(index, with: isUndone ? open.error ?? .notLeader(nil) : .unknown))
             } else if open.next <= now {
                 if open.request != nil { takeTurn(&open, nodes) }
-                actions.append(ask(&open, at: now, nodes: nodes, id: nextID()))
+                actions += ask(&open, at: now, nodes: nodes, id: nextID())
                 calls[index] = open
             }
         }
@@ -190,15 +193,20 @@ package struct Client: Sendable {
         return ClientAttempt(client: name, call: open.call.call, to: target, redirectedBy: origin)
     }
 
-    private mutating func ask(_ open: inout Call, at now: Instant, nodes: [NodeID], id: RequestID) -> Action {
+    private mutating func ask(_ open: inout Call, at now: Instant, nodes: [NodeID], id: RequestID) -> [Action] {
         let target = open.call.via ?? preferred.flatMap { nodes.contains($0) ? $0 : nil } ?? nodes.first ?? NodeID(1)
-        if let request = open.request { open.earlier.append(request) }
+        if let request = open.request {
+            if !open.earlier.contains(request) { open.earlier.append(request) }
+            if open.call.isPatient, open.sequence != nil, let silent = open.target { open.holders[silent] = request }
+        }
+        // A leader would append the write again, so keep waiting for its reply to the first request.
+        let held = open.holders.removeValue(forKey: target)
         open.target = target
-        open.request = id
+        open.request = held ?? id
         open.attempts += 1
         // A call that names its node (`via`) waits for that node until the call times out.
         open.next = open.call.via == nil ? now + Client.attemptTimeout : open.expires
-        return .send(ClientRequest(id: id, kind: kind(of: open)), to: target)
+        return held == nil ? [.send(ClientRequest(id: id, kind: kind(of: open)), to: target)] : []
     }
 
     /// Selects the next node in rotation.

@@ -10,6 +10,9 @@ package struct ClientCall: Hashable, Sendable {
     package var via: NodeID?
     /// Whether the client retries its last write, under the same sequence number.
     package var isRetry: Bool
+    /// True if the client never repeats a write at a node that hasn't replied to it. That suits only a client whose
+    /// requests can't get lost. Traces don't record it.
+    package var isPatient: Bool = false
 
     package init(client: String, call: UInt64, request: Request, via: NodeID? = nil, isRetry: Bool = false) {
         self.client = client

@@ -115,6 +115,8 @@ package struct ClusterBegan: Hashable, Sendable, Codable {
     package var engine: String?
     /// Whether the nodes' logs, too, were only derived from messages, so that they prove nothing; otherwise `nil`.
     package var isDerived: Bool?
+    /// The last entry that was committed in the run that this one resumes; otherwise `nil`.
+    package var committed: LogPosition?
 
     /// The members at the start of the trace.
     package var members: [NodeID] { running ?? (nodes > 0 ? (1...nodes).map { NodeID($0) } : []) }

@@ -119,7 +119,8 @@ private struct PageResponder: Responder {
             return String(cString: text)
         }
         let scripts = [
-            "elements", "ring", "network", "motion", "logs", "diagram", "lenses", "scene", "lectern", "node", "seat",
+            "elements", "ring", "space", "network", "motion", "logs", "diagram", "lenses", "scene", "lectern", "node",
+            "seat",
         ]
         return ByteBuffer(
             string: file("audience.html").replacing("{{style}}", with: file("scene.css"))

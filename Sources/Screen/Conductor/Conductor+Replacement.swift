@@ -111,7 +111,7 @@ extension Conductor {
         }
         let copy = dashboard.isAfterLetter ? cluster.copy() : nil
         let call = try cluster.branch(
-            after: sequence, restoring: restores, then: command, given: dashboard.run.clusterState)
+            after: sequence, restoring: restores, then: command.withPatientClient, given: dashboard.run.clusterState)
         if let copy {
             _ = try? copy.perform(.freeze, given: present)
             stage.put(Stage.Frozen(cluster: copy, presenter: nil, faults: Faults(present)), on: .typing)

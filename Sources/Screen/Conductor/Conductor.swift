@@ -70,7 +70,8 @@ extension Conductor {
         if try addToTask(command) { return }
         if command == .reset, resetByReplacing() { return }
         if case .speed(let rate) = command, stage.presenter?.play(at: rate) == true { return }
-        if let call = try stage.cluster.perform(command, given: present) {
+        if let call = try stage.cluster.perform(dashboard == nil ? command : command.withPatientClient, given: present)
+        {
             update(.called(call, line: command.description))
         }
     }

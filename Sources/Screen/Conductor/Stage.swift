@@ -24,9 +24,6 @@ package struct Stage {
         package let faults: Faults
     }
 
-    /// The latency of links in a dashboard, at which messages can be seen.
-    package static let latency: ClosedRange<Interval> = .milliseconds(10) ... .milliseconds(30)
-
     /// The time that a client waits for its response in a lesson: a day, because the presenter may talk meanwhile.
     package static let callTimeout: Interval = .seconds(86_400)
 

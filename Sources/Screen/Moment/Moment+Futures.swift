@@ -23,7 +23,7 @@ extension Moment {
     /// Returns the script for `save`: that of a demonstration, or else the commands so far.
     package func script(for path: String, savedAt time: String) -> String {
         if lecture?.isDemonstration == true, let text = classroom.demonstration {
-            return "\(Transcript.mark), \(time).\n" + text
+            return "\(Script.savedMark), \(time).\n" + text
         }
         return run.chronicle.transcript.text(for: path, savedAt: time, after: run.audit, boots: run.boots)
     }

@@ -30,6 +30,25 @@ extension Moment {
         run.past == nil && (!isStaged || lecture?.isWorking == true) ? run.pace.subtitle : nil
     }
 
+    /// Chooses the picture's sentence, and the messages that have words.
+    func addStory(to context: inout Picture.Context) {
+        if let subtitle {
+            context.sentence = .subtitle(subtitle)
+            context.heldLogs = run.pace.heldLogs
+        } else if isPast, lecture?.isAtLatest != false {
+            context.sentence = .recalled
+        } else {
+            return
+        }
+        if isPast || isFrozen || paceControl != .waits {
+            context.news = run.chronicle.news.news(at: run.shownIndex, clusterState)
+        }
+        // A user who freezes the clock without news wants to inspect the messages. A lesson has its own sentence, and
+        // the news doesn't cover all messages of other programs.
+        let isInspected = !isPast && isFrozen && context.news.isEmpty
+        context.isFocused = !isInspected && !isStaged && !clusterState.isForeign
+    }
+
     /// Seconds of the cluster's time in a second of real time, with slow motion.
     package var actualRate: Double { clusterState.rate / Double(run.pace.slowdown) }
 

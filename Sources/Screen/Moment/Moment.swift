@@ -77,7 +77,7 @@ package final class Moment: Sendable {
         context.removalsSince = lecture.flatMap { $0.isSilent || $0.isDisturbed ? nil : $0.indexOfChanges }
         context.storyEnd = lecture?.indexBeforeQuestion ?? .max
         context.plannedSide = plannedSide
-        context.subtitle = subtitle
+        addStory(to: &context)
         return Picture(clusterState, run.shownRecent, context)
     }
 

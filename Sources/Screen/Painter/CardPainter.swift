@@ -8,6 +8,8 @@ struct CardPainter {
     let card: Picture.Card
     let isSelected: Bool
     let isASCII: Bool
+    /// True in a list, which has a column for the timers.
+    var isTimerBeside: Bool = false
 
     private var ink: Ink {
         switch card.role {
@@ -53,12 +55,19 @@ struct CardPainter {
             canvas.frame(border, title: "", style: base, titleStyle: base)
         }
         switch size.rows {
-        case 1: drawTitleAndTerm(in: 0..<size.columns, on: &canvas)
+        case 1: drawOneRow(on: &canvas)
         case 2: drawTwoRows(on: &canvas)
         case 3: drawThreeRows(on: &canvas)
         default: drawLarge(on: &canvas)
         }
         return canvas
+    }
+
+    private func drawOneRow(on canvas: inout Canvas) {
+        drawTitleAndTerm(in: 0..<canvas.size.columns, on: &canvas)
+        guard !isTimerBeside, card.role == .follower, card.timer != nil else { return }
+        // A follower's timer says more than the name of its role.
+        drawStatus(row: 0, columns: "\(card.id) ".count..<titles[0].width, on: &canvas)
     }
 
     private func drawTwoRows(on canvas: inout Canvas) {

@@ -12,6 +12,7 @@ struct FreeSpace {
 
     let size: Size
     private var cells: [Use]
+    private var labels: [Rect] = []
 
     init(_ size: Size) {
         self.size = size
@@ -34,6 +35,22 @@ struct FreeSpace {
         }
     }
 
+    /// Takes the cells of a text, from which other texts keep their distance.
+    mutating func take(label: Rect) {
+        take(label)
+        labels.append(label)
+    }
+
+    /// Whether a text has a free row or two free columns between it and each label, except the one that it belongs to.
+    func isApart(_ rect: Rect, exceptFrom own: Rect? = nil) -> Bool {
+        labels.allSatisfy { $0 == own || rect.gap(to: $0).rows >= 1 || rect.gap(to: $0).columns >= 2 }
+    }
+
+    /// Whether a sign would be read as a part of a label in its row.
+    func isBesideLabel(_ sign: Rect) -> Bool {
+        labels.contains { sign.gap(to: $0).rows < 0 && sign.gap(to: $0).columns < 2 }
+    }
+
     /// Whether a rectangle covers nothing but lines.
     func isFree(_ rect: Rect) -> Bool {
         rect.rows.allSatisfy { row in rect.columns.allSatisfy { self[row, $0].rawValue < Use.wall.rawValue } }
@@ -43,7 +60,8 @@ struct FreeSpace {
     ///
     /// - Parameter cost: Returns the cost of covering a cell, in columns of distance; `nil` if it must not be covered.
     func place(
-        for label: Size, near point: Point, reach: Int, cost: (_ row: Int, _ column: Int, Use) -> Double?
+        for label: Size, near point: Point, reach: Int, belongingTo own: Rect? = nil,
+        cost: (_ row: Int, _ column: Int, Use) -> Double?
     ) -> (rect: Rect, cost: Double)? {
         let ideal = Rect(label, around: point)
         var best: (rect: Rect, cost: Double)?
@@ -60,7 +78,7 @@ struct FreeSpace {
                         sum += more
                     }
                 }
-                if sum < best?.cost ?? .infinity { best = (rect, sum) }
+                if sum < best?.cost ?? .infinity, isApart(rect, exceptFrom: own) { best = (rect, sum) }
             }
         }
         return best

@@ -6,29 +6,34 @@ import RaftCore
 struct LogColumns {
     struct Slot {
         /// The position among the picture's columns; `nil` for entries that are left out.
-        let column: Int?
+        var column: Int?
         /// The index of the first entry that it stands for.
         let first: LogIndex
         let start: Int
         let width: Int
         /// False if there is room only for the entries' terms.
         let hasWords: Bool
+        /// The width of the longest command for which the slot was made.
+        fileprivate var commandWidth = 0
 
         var columns: Range<Int> { start..<start + width }
     }
 
     private(set) var slots: [Slot] = []
+    /// The number of columns that each box has beyond its words.
+    private let growth: Int
 
     /// The width of the mark for entries that are left out.
     private static let gapWidth = 2
     private static let wordsMax = 14
 
-    init(_ logs: Picture.Logs, in columns: Range<Int>) {
-        let widths = logs.columns.indices.map { LogColumns.widths(of: $0, in: logs) }
+    /// - Parameter namesMembers: False if older changes of members give their room to commands, as no-ops do.
+    init(_ logs: Picture.Logs, in columns: Range<Int>, namesMembers: Bool) {
+        let widths = logs.columns.indices.map { LogColumns.widths(of: $0, in: logs, namesMembers: namesMembers) }
         var chosen = LogColumns.choose(from: logs, widths, room: columns.count)
         // Boxes grow with the window.
         let spare = columns.count - LogColumns.total(of: chosen, logs)
-        let growth = min(max(2, columns.count / 60 * 2), spare / max(6, chosen.count) / 2 * 2)
+        growth = min(columns.count / 60 * 2, spare / max(6, chosen.count) / 2 * 2)
         for (column, width) in chosen { chosen[column] = width + growth }
         var start = columns.lowerBound
         var next = LogIndex(1)
@@ -41,10 +46,29 @@ struct LogColumns {
             slots.append(
                 Slot(
                     column: column, first: logs.columns[column].index, start: start, width: width,
-                    hasWords: width >= widths[column].cut))
+                    hasWords: width >= widths[column].cut, commandWidth: widths[column].command))
             start += width
             next = logs.columns[column].index.next
         }
+    }
+
+    /// Returns the same slots for later logs, followed by slots for their new entries; `nil` if these don't fit, or if
+    /// a slot is too narrow for a new command.
+    func slots(continuedFor logs: Picture.Logs, in columns: Range<Int>) -> [Slot]? {
+        var slots = slots.filter { $0.first <= logs.columns.last?.index ?? .zero }
+        for (place, slot) in slots.enumerated() where slot.column != nil {
+            slots[place].column = logs.columns.firstIndex { $0.index == slot.first }
+            guard let widths = slots[place].column.map({ LogColumns.widths(of: $0, in: logs) }) else { continue }
+            if widths.command > slot.commandWidth, widths.full > slot.width { return nil }
+        }
+        for column in logs.columns.indices where logs.columns[column].index > slots.last?.first ?? .zero {
+            let index = logs.columns[column].index
+            let start = slots.last?.columns.upperBound ?? columns.lowerBound
+            let width = LogColumns.widths(of: column, in: logs).full + growth
+            guard index == (slots.last?.first ?? .zero).next, start + width <= columns.upperBound else { return nil }
+            slots.append(Slot(column: column, first: index, start: start, width: width, hasWords: true))
+        }
+        return slots
     }
 
     /// Returns the width that all columns need with their words.
@@ -57,10 +81,12 @@ struct LogColumns {
         var full = 0
         var cut = 0
         var narrow = 0
-        var hasCommand = false
+        /// The width of the longest words, apart from no-ops.
+        var command = 0
+        var needsWords = false
     }
 
-    private static func widths(of column: Int, in logs: Picture.Logs) -> Widths {
+    private static func widths(of column: Int, in logs: Picture.Logs, namesMembers: Bool = true) -> Widths {
         var widths = Widths()
         var (term, words) = (2, 0)
         for row in logs.rows {
@@ -68,7 +94,8 @@ struct LogColumns {
             case .entry(let entry):
                 term = max(term, 1 + "\(entry.term)".count)
                 words = max(words, min(wordsMax, entry.words.width))
-                widths.hasCommand = widths.hasCommand || entry.isCommand
+                if entry.kind != .blank { widths.command = max(widths.command, min(wordsMax, entry.words.width)) }
+                if entry.kind == .command || entry.kind == .members && namesMembers { widths.needsWords = true }
             // The last column of a snapshot has its name.
             case .compacted where column + 1 == row.cells.count || row.cells[column + 1] != .compacted:
                 widths.full = "snapshot".count + 2
@@ -78,7 +105,7 @@ struct LogColumns {
         widths.narrow = max(term + 2, "\(logs.columns[column].index)".count + 1)
         widths.full = max(widths.full, widths.narrow, term + 1 + words + 2)
         widths.cut = min(widths.full, max(widths.narrow + 1, term + 8))
-        widths.hasCommand = widths.hasCommand || words == 0
+        widths.needsWords = widths.needsWords || words == 0 || column == logs.columns.count - 1
         return widths
     }
 
@@ -99,11 +126,11 @@ struct LogColumns {
         // First the landmarks with their terms, then their words, and then the others as long as they fit whole.
         let landmarks = order.filter { logs.columns[$0].importance >= .high }
         for column in landmarks { _ = add(column, width: widths[column].narrow) }
-        for column in landmarks where chosen[column] != nil && widths[column].hasCommand {
+        for column in landmarks where chosen[column] != nil && widths[column].needsWords {
             _ = add(column, width: widths[column].full) || add(column, width: widths[column].cut)
         }
         for column in order.dropFirst(landmarks.count) {
-            let width = widths[column].hasCommand ? widths[column].full : widths[column].narrow
+            let width = widths[column].needsWords ? widths[column].full : widths[column].narrow
             if add(column, width: width) { continue }
             guard logs.columns[column].importance == .medium, add(column, width: widths[column].narrow) else { break }
         }

@@ -6,45 +6,19 @@ import RaftCore
 struct LogPainter {
     private let logs: Picture.Logs
     private let box: BoxPainter
-    private let slots: [LogColumns.Slot]
-    /// The columns of the boxes and the remarks after them.
-    private let boxes: Range<Int>
-    private let commits: Range<Int>
-    private let stores: Range<Int>
-    /// The number of free columns between a commit index and the store.
-    private let gap: Int
+    private let layout: LogLayout
 
-    /// The number of columns by which the room for the boxes grows.
-    private static let step = 24
-
-    init(_ logs: Picture.Logs, in area: Rect, rowHeight: Int, isASCII: Bool) {
+    /// - Parameter held: Earlier logs whose columns stay in their places.
+    init(_ logs: Picture.Logs, held: Picture.Logs?, in area: Rect, rowHeight: Int, _ options: Painter.Options) {
         self.logs = logs
-        box = BoxPainter(height: rowHeight, isASCII: isASCII)
-        let width = area.size.columns
-        gap = width < 60 ? 1 : 2
-        let commitWidth = width < 24 ? 0 : max(width < 50 ? 2 : 7, "\(logs.committed)".count + 1) + gap
-        // The place for remarks is always there, so that boxes don't move when one appears.
-        let isRemoving = logs.rows.contains { if case .removed = $0.remark { true } else { false } }
-        let remarks = width >= 100 ? 20 : width >= 60 ? (isRemoving ? 15 : 10) : isRemoving ? 6 : width >= 34 ? 3 : 0
-        // The stores get more than their share while the logs are short.
-        let spare = width - commitWidth - remarks - LogColumns.fullWidth(of: logs)
-        let longest = logs.rows.compactMap { $0.store?.words.first?.width }.max() ?? 0
-        // So do stores that then fit whole, such as two accounts.
-        let share = longest <= width / 4 ? longest : width / 5
-        let storeWidth = width < 34 ? 0 : min(max(longest, 5), max(7, share, min(spare, width / 3)))
-        slots = LogColumns(logs, in: area.columns.dropLast(storeWidth + commitWidth + remarks)).slots
-        // The commit indices and the stores follow the logs in large steps, so that they stay near and seldom move.
-        let used = (slots.last?.columns.upperBound ?? area.column) - area.column
-        let reserved = (max(1, used) + LogPainter.step - 1) / LogPainter.step * LogPainter.step
-        boxes = area.columns.dropLast(storeWidth + commitWidth).prefix(width < 60 ? width : reserved + remarks)
-        commits = area.columns.dropFirst(boxes.count).prefix(commitWidth)
-        stores = area.columns.dropFirst(boxes.count + commitWidth).prefix(storeWidth)
+        box = BoxPainter(height: rowHeight, isASCII: options.isASCII)
+        layout = LogLayout(logs, held: held, in: area.columns, expectsEntries: options.expectsEntries)
     }
 
     /// Draws the indices. A bar runs through those that are committed in the cluster.
     func drawHeading(row: Int, on canvas: inout Canvas) {
         var barEnd: Int?
-        for slot in slots {
+        for slot in layout.slots {
             if slot.first <= logs.committed {
                 barEnd = slot.columns.upperBound
                 canvas.fill(box.isASCII ? "=" : "━", row: row, columns: slot.columns, style: .faint)
@@ -54,25 +28,27 @@ struct LogPainter {
             canvas.write(text, row: row, column: slot.start + (slot.width - text.width) / 2, style: .plain.bold)
         }
         // Above a narrow column, the title reaches to the left.
-        let title = commits.upperBound - gap - "commit".count
-        let end = slots.last?.columns.upperBound ?? boxes.lowerBound
+        let title = layout.commits.upperBound - layout.gap - "commit".count
+        let end = layout.slots.last?.columns.upperBound ?? layout.boxes.lowerBound
         if let barEnd {
             canvas.write(box.isASCII ? "|" : "┫", row: row, column: barEnd - 1, style: .plain.bold)
             let forms = [" committed up to \(logs.committed)", " committed: \(logs.committed)"]
-            let words = (end == barEnd ? [" committed"] : forms).fitting(min(boxes.upperBound, title - 3) - end)
+            let words = (end == barEnd ? [" committed"] : forms).fitting(min(layout.boxes.upperBound, title - 3) - end)
             canvas.write(words ?? "", row: row, column: end, style: .faint)
         }
-        if !commits.isEmpty, end < title { canvas.write("commit", row: row, column: title, style: .faint) }
-        canvas.write("store", row: row, column: stores.lowerBound, style: .faint, limit: stores.count)
+        if !layout.commits.isEmpty, end < title + (layout.slots.last?.hasWords == true ? 4 : 0) {
+            canvas.write("commit", row: row, column: title, style: .faint)
+        }
+        canvas.write("store", row: row, column: layout.stores.lowerBound, style: .faint, limit: layout.stores.count)
     }
 
     func draw(_ log: Picture.Row, at row: Int, on canvas: inout Canvas) {
-        let own = slots.filter { $0.first <= log.last }
-        let end = own.last?.columns.upperBound ?? boxes.lowerBound
+        let own = layout.slots.filter { $0.first <= log.last }
+        let end = own.last?.columns.upperBound ?? layout.boxes.lowerBound
         var compacted: Range<Int>?
         for slot in own {
             switch slot.column.map({ log.cells[$0] }) {
-            case .compacted?: compacted = boxes.lowerBound..<slot.columns.upperBound
+            case .compacted?: compacted = layout.boxes.lowerBound..<slot.columns.upperBound
             case .entry(let entry)?: draw(entry, in: slot, isRunning: log.commit != nil, row: row, on: &canvas)
             case .unknown?: canvas.write("?".centred(in: slot.width), row: row, column: slot.start, style: .faint)
             case .empty?, nil: canvas.write("…", row: row, column: slot.start, style: .faint)
@@ -84,16 +60,16 @@ struct LogPainter {
             box.draw("", name, .filled, .grey, at: Rect(row: row, columns: compacted), on: &canvas)
         }
         // Dots lead the eye from a log to its commit index.
-        if box.height > 1, !commits.isEmpty {
-            for column in stride(from: commits.lowerBound, to: end, by: -2) {
+        if box.height > 1, !layout.commits.isEmpty {
+            for column in stride(from: layout.commits.lowerBound, to: end, by: -2) {
                 canvas.write("·", row: row, column: column, style: Style(.shade))
             }
         }
         if let remark = log.remark { draw(remark, row: row, from: end, on: &canvas) }
-        if !commits.isEmpty {
-            canvas.writeRight(log.commitText, row: row, before: commits.upperBound - gap)
+        if !layout.commits.isEmpty {
+            canvas.writeRight(log.commitText, row: row, before: layout.commits.upperBound - layout.gap)
         }
-        canvas.write(storeText(of: log), row: row, column: stores.lowerBound, limit: stores.count)
+        canvas.write(storeText(of: log), row: row, column: layout.stores.lowerBound, limit: layout.stores.count)
     }
 
     private func draw(
@@ -101,13 +77,14 @@ struct LogPainter {
     ) {
         let look: BoxPainter.Look = entry.isCommitted || entry.isAtFault ? .filled : isRunning ? .hollow : .broken
         let ink = entry.isAtFault ? .red : Ink(entry.term)
-        let words = slot.hasWords ? entry.words : ""
+        let fits = entry.kind != .blank || entry.words.width + "t\(entry.term) ".count <= slot.width - 2
+        let words = slot.hasWords && fits ? entry.words : ""
         box.draw("t\(entry.term)", words, look, ink, at: Rect(row: row, columns: slot.columns), on: &canvas)
         if entry.isAtFault { canvas.write("!", row: row, column: slot.start, style: .fault.reversed) }
     }
 
     private func draw(_ remark: Picture.Remark, row: Int, from start: Int, on canvas: inout Canvas) {
-        let room = boxes.upperBound + (commits.count > 7 ? 1 : 0) - start
+        let room = layout.boxes.upperBound + (layout.commits.count > 4 ? 1 : 0) - start
         guard let text = remark.words.flatMap({ [" \($0) ", " \($0)"] }).fitting(room) else { return }
         let style: Style =
             switch remark {
@@ -122,6 +99,6 @@ struct LogPainter {
     private func storeText(of log: Picture.Row) -> String {
         guard let store = log.store else { return log.commit == nil && !log.isUnknown ? "–" : "?" }
         let forms = store.words
-        return forms.fitting(stores.count) ?? forms.last?.cut(to: stores.count) ?? ""
+        return forms.fitting(layout.stores.count) ?? forms.last?.cut(to: layout.stores.count) ?? ""
     }
 }

@@ -5,12 +5,17 @@ import RaftCore
 /// Draws logs below a row of indices, each with its node's name.
 struct LogTablePainter {
     private let logs: Picture.Logs
+    private let held: Picture.Logs?
     private let cards: [Picture.Card]
     private let rowHeight: Int
     private let options: Painter.Options
 
     /// - Parameter cards: The card of each log's node.
-    init(_ logs: Picture.Logs, _ cards: [Picture.Card], rowHeight: Int, _ options: Painter.Options) {
+    init(
+        _ logs: Picture.Logs, _ cards: [Picture.Card], rowHeight: Int, _ options: Painter.Options,
+        held: Picture.Logs? = nil
+    ) {
+        self.held = held
         self.logs = logs
         self.cards = cards
         self.rowHeight = rowHeight
@@ -20,7 +25,7 @@ struct LogTablePainter {
     func draw(in area: Rect, on canvas: inout Canvas) {
         var area = area
         let names = area.takeLeft(area.size.columns < 60 ? 5 : 7)
-        let table = LogPainter(logs, in: area, rowHeight: rowHeight, isASCII: options.isASCII)
+        let table = LogPainter(logs, held: held, in: area, rowHeight: rowHeight, options)
         canvas.write("log", row: area.row, column: 1, style: .faint)
         table.drawHeading(row: area.row, on: &canvas)
         for (offset, card) in cards.enumerated() {

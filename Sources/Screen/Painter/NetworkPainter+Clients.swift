@@ -20,10 +20,8 @@ extension NetworkPainter {
                     (lines: form.lines, rect: $0.rect, cost: $0.cost + 2 * Double(rank * rank))
                 }
             }
-            guard let best = places.min(by: { $0.cost < $1.cost }) else {
-                drawOnEdge(of: card, client)
-                continue
-            }
+            // Without room, the row of calls or the console still shows the client.
+            guard let best = places.min(by: { $0.cost < $1.cost }) else { continue }
             var place = best.rect
             for line in best.lines {
                 write(line.centred(in: best.rect.size.columns), at: place.takeTop(1), style: .plain.reversed)
@@ -34,19 +32,10 @@ extension NetworkPainter {
         }
     }
 
-    /// Draws the tag over the last row of a card that has no room beside it.
-    private mutating func drawOnEdge(of card: Rect, _ client: Picture.Client) {
-        guard card.size.rows > 1 else { return }
-        let texts = client.words.map { "client \($0)" }
-        let text = texts.fitting(card.size.columns) ?? texts[0]
-        let edge = Rect(row: card.rows.upperBound - 1, columns: card.columns)
-        write(text.centred(in: card.size.columns), at: edge, style: style(of: client.outcome))
-    }
-
     private func style(of outcome: Picture.Outcome) -> Style {
         switch outcome {
         case .waiting: Style(.grey, isReversed: true)
-        case .answered: .plain.bold.reversed
+        case .answered, .redirected: .plain.bold.reversed
         case .stale, .failed: .fault.reversed
         }
     }
@@ -63,7 +52,7 @@ extension NetworkPainter {
             }
         }
         let places = (beside + stacked).filter {
-            room.isFree($0) && wall.side(row: $0.centre.row, column: $0.centre.column) == own
+            room.isFree($0) && room.isApart($0) && wall.side(row: $0.centre.row, column: $0.centre.column) == own
         }
         return places.map { rect in
             let lines = rect.rows.reduce(0) { sum, row in sum + rect.columns.count { room[row, $0] == .line } }

@@ -16,8 +16,8 @@ extension NetworkPainter {
             let widest = side.working * 2 > side.voters ? "majority" : "no majority"
             let verdict = side.verdict.isEmpty ? "" : side.verdict
             let forms: [(lines: [String], width: Int, cost: Double)] = [
-                ([side.share + (verdict.isEmpty ? "" : ": \(verdict)")], side.share.width + widest.width + 4, 0),
-                ([side.share, verdict], widest.width + 2, 6),
+                ([side.share + (verdict.isEmpty ? "" : ": \(verdict)")], side.share.width + widest.width + 2, 0),
+                ([side.share, verdict], widest.width, 6),
                 ([verdict.isEmpty ? side.share : verdict], widest.width, 20),
             ]
             let places = forms.compactMap { form in
@@ -48,7 +48,7 @@ extension NetworkPainter {
             guard let path = path(from: from, to: to) else { continue }
             let name = link.there == link.back ? "\(from)–\(to)" : "\(from)→\(to)"
             let short = link.there == link.back ? "✕" : path.direction.arrow + "✕"
-            let texts = (links.count <= 3 ? [" ✕ \(name) cut ", "✕ \(name)"] : []) + [" \(short) ", short]
+            let texts = (links.count <= 3 ? [" ✕ \(name) cut ", "✕ \(name)", "✕\(name)"] : []) + [" \(short) ", short]
             for text in texts {
                 guard let place = place(width: text.width, on: path, at: 0.5) else { continue }
                 write(text, at: place, style: .fault.reversed)
@@ -67,7 +67,7 @@ extension NetworkPainter {
                 ["\(card.id) hasn't", "heard of", "term \(term)"],
             ]
             for lines in forms {
-                let size = Size(rows: lines.count, columns: lines[0].width + (lines.count < 3 ? 2 : 0))
+                let size = Size(rows: lines.count, columns: lines[0].width)
                 let reach = (size.columns + rect.size.columns) / 2 + 8
                 // Where the leader's side has no room, the note is just behind the wall.
                 let place = room.place(for: size, near: rect.centre, reach: reach) { row, column, use in
@@ -89,16 +89,23 @@ extension NetworkPainter {
         let hasLeader = picture.cards.contains { $0.role == .leader }
         let routine = ["► heartbeat", options.isASCII ? "+ answer" : "▷ answer"]
         let signs = (hasLeader ? routine : []) + (isHeld ? ["‖ held"] : [])
-        let forms = picture.showsMessages ? [[signs.joined(separator: "  ")], signs] : [["messages", "can't be seen"]]
+        let isPolling = picture.messages.contains {
+            [.sign(.preVote), .sign(.preVoteGranted), .sign(.preVoteRefused)].contains($0.content)
+        }
+        let hasOthers = picture.messages.contains { $0.content == .sign(.other) }
+        let passing = (isPolling ? ["? pre-vote  ✓ yes  ✗ no"] : []) + (hasOthers ? ["• other message"] : [])
+        let row = signs.isEmpty ? [] : [signs.joined(separator: "  ")]
+        let forms = picture.showsMessages ? [row + passing, row, signs] : [["messages", "can't be seen"]]
         for lines in forms {
             let size = Size(rows: lines.count, columns: lines.map { $0.width }.max() ?? 0)
             let corners = [0, room.size.rows - size.rows].flatMap { row in
                 [1, room.size.columns - size.columns - 1].map { Rect(row: row, column: $0, size: size) }
             }
             let free = corners.first { corner in
-                corner.rows.allSatisfy { row in
-                    (corner.column - 1...corner.columns.upperBound).allSatisfy { room[row, $0] == .free }
-                }
+                room.isApart(corner)
+                    && corner.rows.allSatisfy { row in
+                        (corner.column - 1...corner.columns.upperBound).allSatisfy { room[row, $0] == .free }
+                    }
             }
             guard var place = free else { continue }
             for line in lines { write(line, at: place.takeTop(1), style: .faint) }

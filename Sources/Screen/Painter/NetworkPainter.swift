@@ -32,8 +32,11 @@ struct NetworkPainter {
     /// Things that stay get their places first, so that they don't move for things that pass.
     mutating func paint() -> Canvas {
         drawLinks()
-        for cell in wall.draw(on: &canvas, isASCII: options.isASCII, isPreview: picture.isPreview) {
-            room[cell.row, cell.column] = .wall
+        // Cards that change their seats would pass through the wall.
+        if options.glide == nil {
+            for cell in wall.draw(on: &canvas, isASCII: options.isASCII, isPreview: picture.isPreview) {
+                room[cell.row, cell.column] = .wall
+            }
         }
         drawCards()
         if options.glide == nil {
@@ -60,7 +63,7 @@ struct NetworkPainter {
     /// Writes a text, and takes its cells.
     mutating func write(_ text: String, at place: Rect, style: Style) {
         canvas.write(text, row: place.row, column: place.column, style: style)
-        room.take(place)
+        room.take(label: place)
     }
 
     private mutating func drawCards() {
@@ -68,12 +71,9 @@ struct NetworkPainter {
             guard let place = cards[card.id] else { continue }
             let painter = CardPainter(card: card, isSelected: card.id == options.selected, isASCII: options.isASCII)
             canvas.draw(painter.paint(place.size), row: place.row, column: place.column)
-            // Nothing of the same colour may touch a filled card.
-            let margin = card.role == .leader ? 1 : 0
+            // A label right beside a card would look like a part of it.
             room.take(
-                Rect(
-                    row: place.row, column: place.column - margin, rows: place.size.rows,
-                    columns: place.size.columns + 2 * margin))
+                Rect(row: place.row, column: place.column - 1, rows: place.size.rows, columns: place.size.columns + 2))
         }
     }
 
@@ -107,7 +107,7 @@ struct NetworkPainter {
         if link.there == .cut || link.back == .cut { return (Style(.red), 0) }
         if link.isFaulty { return (Style(.red), 2) }
         let carried = picture.messages.first { message in
-            !message.content.isRoutine && [message.from, message.to].sorted() == [link.one, link.other]
+            message.content.hasWords && [message.from, message.to].sorted() == [link.one, link.other]
         }
         if let carried { return (Style(Ink(carried.term)), 1) }
         return link.isInUse ? (.faint, 2) : (Style(.shade), 4)

@@ -38,7 +38,7 @@ extension Painter {
         let cards = area.takeLeft(1 + Painter.cardWidth)
         let status = area.takeLeft(area.size.columns >= 55 ? 14 : 0)
         let messages = area.takeLeft(area.size.columns >= 36 ? 10 : 7)
-        let table = LogPainter(picture.logs, in: area, rowHeight: 1, isASCII: options.isASCII)
+        let table = LogPainter(picture.logs, held: picture.heldLogs?.logs, in: area, rowHeight: 1, options)
         table.drawHeading(row: area.row, on: &canvas)
         let rows = listRows
         let first = picture.sides.first { side in rows.first?.node.map { side.nodes.contains($0) } ?? false }
@@ -51,7 +51,8 @@ extension Painter {
             }
             guard let index = picture.cards.firstIndex(where: { $0.id == item.node }) else { continue }
             let card = picture.cards[index]
-            let painter = CardPainter(card: card, isSelected: card.id == options.selected, isASCII: options.isASCII)
+            let painter = CardPainter(
+                card: card, isSelected: card.id == options.selected, isASCII: options.isASCII, isTimerBeside: true)
             drawSelection(of: card.id, row: item.row, on: &canvas)
             canvas.draw(
                 painter.paint(Size(rows: 1, columns: Painter.cardWidth)), row: item.row, column: cards.column + 1)
@@ -101,11 +102,12 @@ extension Painter {
         guard let message = arriving else { return }
         let start = canvas.write(message.mark, row: row, column: columns.lowerBound, style: .fault)
         let room = columns.upperBound - start
-        let style = Style(Ink(message.term), isBold: true, isReversed: !message.content.isRoutine)
+        let style = Style(Ink(message.term), isBold: true)
         let text =
             switch message.content {
             case .heartbeat: "◄"
             case .acknowledgement: options.isASCII ? "+" : "◁"
+            case .sign(let sign): "◄" + sign.rawValue
             case .words(let forms): "◄" + (forms.fitting(room - 1) ?? forms[0].cut(to: room - 1))
             }
         canvas.write(text, row: row, column: start, style: style)

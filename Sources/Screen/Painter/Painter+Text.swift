@@ -124,7 +124,7 @@ private struct CallText {
             tailStyle = .plain.bold.reversed
             headStyle = .plain.bold
             isWaiting = true
-        case .answered(let answer): tail = "→ \(answer)"
+        case .answered(let answer), .redirected(let answer): tail = "→ \(answer)"
         case .stale(let answer):
             tail = " → \(answer.cut(to: width / 4)): STALE "
             tailStyle = .fault.reversed

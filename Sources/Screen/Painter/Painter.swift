@@ -16,6 +16,8 @@ package struct Painter {
         package var isSentenceBlank = false
         /// Whether the clients' calls have a row.
         package var hasCalls = true
+        /// True if the logs keep room for one more entry. A lesson needs that room for the entries that it talks about.
+        package var expectsEntries: Bool = false
         /// A text before the calls, such as the rate of a load.
         package var callsNote = ""
         /// The seats that the cards are leaving, and the share of their way that they have covered.
@@ -36,8 +38,10 @@ package struct Painter {
         if let ring = layout.ring {
             var network = NetworkPainter(picture, ring, options)
             canvas.draw(network.paint(), row: layout.network.row, column: layout.network.column)
-            LogTablePainter(picture.logs, picture.cards, rowHeight: layout.logHeight, options)
-                .draw(in: layout.logs, on: &canvas)
+            LogTablePainter(
+                picture.logs, picture.cards, rowHeight: layout.logHeight, options, held: picture.heldLogs?.logs
+            )
+            .draw(in: layout.logs, on: &canvas)
         } else {
             drawList(on: &canvas)
         }

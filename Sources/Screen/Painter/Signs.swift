@@ -25,6 +25,11 @@ extension Direction {
         }
     }
 
+    /// Returns a text with the arrowhead at its front.
+    func pointing(_ text: String, gap: String = "") -> String {
+        self == .left ? arrow + gap + text : text + gap + arrow
+    }
+
     /// The arrowhead of the answer to a heartbeat.
     var hollowArrow: String {
         switch self {

@@ -5,7 +5,7 @@ import RaftCore
 /// The walls of a partition, and the territory of each side between them.
 ///
 /// The wall between two sides is straight where the cards leave room for that, or goes around a single card. Otherwise
-/// walls meet in the middle of the ring.
+/// each point belongs to the side of the nearest card.
 struct Wall {
     /// The border of a side's territory.
     private enum Fence {
@@ -30,7 +30,7 @@ struct Wall {
         size = ring.size
         guard sides.count > 1 else { return }
         let owners = seated.map { node in sides.firstIndex { $0.nodes.contains(node) } ?? 0 }
-        let side = (sides.count == 2 ? Wall.twoSides(of: owners, ring) : nil) ?? Wall.sectors(of: owners, ring)
+        let side = (sides.count == 2 ? Wall.twoSides(of: owners, ring) : nil) ?? Wall.nearestSide(of: owners, ring)
         self.sides.reserveCapacity(2 * size.rows * size.columns)
         for y in 0..<2 * size.rows {
             for x in 0..<size.columns { self.sides.append(UInt8(side(Point(x: Double(x) + 0.5, y: Double(y) + 0.5)))) }
@@ -105,18 +105,19 @@ struct Wall {
         return fence.map { fence in { fence.contains($0) ? smaller : 1 - smaller } }
     }
 
-    /// Gives each seat a sector of the ring.
-    private static func sectors(of owners: [Int], _ ring: Ring) -> (Point) -> Int {
-        let centres = ring.seats.map { $0.centre }
-        let middle = Point(
-            x: centres.reduce(0) { $0 + $1.x } / Double(centres.count),
-            y: centres.reduce(0) { $0 + $1.y } / Double(centres.count))
-        let width = max(1, centres.map { abs($0.x - middle.x) }.max() ?? 1)
-        let height = max(1, centres.map { abs($0.y - middle.y) }.max() ?? 1)
-        return { point in
-            let direction = Point(x: (point.x - middle.x) / width, y: (point.y - middle.y) / height)
-            let seat = owners.indices.max { ring.directions[$0].dot(direction) < ring.directions[$1].dot(direction) }
-            return owners[seat ?? 0]
+    /// Gives each point to the nearest card, which keeps the walls as far from the cards as possible.
+    private static func nearestSide(of owners: [Int], _ ring: Ring) -> (Point) -> Int {
+        { point in
+            var nearest = (side: 0, distance: Double.infinity)
+            for (side, seat) in zip(owners, ring.seats) {
+                // A wall is drawn below and to the right of its border. The ring is wide, so columns count half.
+                let offset = Point(x: point.x + 0.5, y: point.y + 0.5) - seat.centre
+                let across = max(0, abs(offset.x) - Double(seat.size.columns) / 2 - 1) / 2
+                let down = max(0, abs(offset.y) - Double(seat.size.rows))
+                let distance = across * across + down * down
+                if distance < nearest.distance { nearest = (side, distance) }
+            }
+            return nearest.side
         }
     }
 
@@ -131,11 +132,13 @@ struct Wall {
 
     /// Returns the straight fence with the most room on both sides; `nil` if none has room.
     private static func straight(between own: [Rect], and others: [Rect], normals: [Point]) -> Fence? {
-        var best: (room: Double, fence: Fence?) = (0.6, nil)
+        var best: (room: Double, fence: Fence?) = (0, nil)
         for normal in normals + normals.map({ Point(x: -$0.x, y: -$0.y) }) {
             let near = own.flatMap { $0.corners }.map { $0.dot(normal) }.max() ?? 0
             let far = others.flatMap { $0.corners }.map { $0.dot(normal) }.min() ?? 0
-            guard far - near > best.room else { continue }
+            // The wall itself takes half a cell, and needs a free column on each side.
+            let needed = 4 * abs(normal.x) + 1.5 * abs(normal.y)
+            guard far - near >= needed, far - near > best.room else { continue }
             // A horizontal wall fills exactly one row.
             let limit = normal.x == 0 ? 2 * ((near + far - 0.01) / 4).rounded(.down) + 1 : ((near + far) / 2).rounded()
             best = (far - near, .straight(normal: normal, limit: normal.x * normal.y == 0 ? limit : (near + far) / 2))
@@ -145,8 +148,10 @@ struct Wall {
 
     /// Returns a fence around a card that is open towards the nearest edges; `nil` if other cards are too near.
     private static func box(around card: Rect, beside others: [Rect], in size: Size) -> Fence? {
-        func isFree(_ rect: Rect) -> Bool { !others.contains { $0.overlaps(rect) } }
-        for (rows, columns) in [(2, 5), (1, 5), (2, 3), (1, 3), (1, 2)] {
+        func isFree(_ rect: Rect) -> Bool {
+            others.allSatisfy { $0.gap(to: rect).rows >= 0 || $0.gap(to: rect).columns >= 1 }
+        }
+        for (rows, columns) in [(2, 5), (1, 5), (2, 3), (1, 3)] {
             var top = card.row - rows
             var bottom = card.rows.upperBound + rows
             var left = card.column - columns

@@ -31,7 +31,13 @@ package struct CallReport: Hashable, Sendable {
         }
         if let node, answer.result.isAnswer { parts.append("by \(node.id)") }
         result = answer.result.wholeWords
-        detail = parts.joined(separator: ", ") + remark
+        detail = parts.joined(separator: ", ") + (CallReport.overlap(of: answer, recent) ?? remark)
+    }
+
+    /// Returns a remark if the call began before an earlier one had ended, so that either may have taken effect first.
+    package static func overlap(of answer: ClientReturn, _ recent: RecentEvents) -> String? {
+        guard answer.result.isAnswer, let earlier = recent.calls[answer.call]?.overlapped else { return nil }
+        return "; overlapped \(earlier.abridged.line.brief)"
     }
 
     /// Describes why a call has no answer yet.
@@ -54,9 +60,10 @@ package struct CallReport: Hashable, Sendable {
             if isCutOff { return "\(leader.id) can't reach a majority" }
             return "\(leader.id) " + (record.call.request.isRead ? "checks that it still leads" : "has the request")
         }
-        let voters = (leader.members ?? state.members).electorate.count
-        let copies = "entry \(entry.index) has \(state.copies(of: entry.index, knownTo: leader)) of \(voters) copies"
-        return (isCutOff ? "\(leader.id) can't reach a majority; " : "") + copies + leader.remarkOnRepeat(of: entry)
+        let needed = (leader.members ?? state.members).majority
+        let copies = state.copies(of: entry.index, knownTo: leader).of("copy", "copies")
+        let end = isCutOff ? "and reaches no majority" : "and needs \(needed)"
+        return "\(leader.id) knows of \(copies), \(end)"
     }
 }
 
@@ -67,7 +74,7 @@ extension NodeState {
         let again = (1...16).map { entry.index.advanced(by: $0) }.first { index in
             log.entry(at: index)?.command.map { $0.client == first.client && $0.sequence == first.sequence } ?? false
         }
-        return again.map { "; entry \($0) is the client's retry" } ?? ""
+        return again.map { "; entry \($0) is a retry" } ?? ""
     }
 }
 

@@ -85,6 +85,14 @@ extension Picture.Claim {
         }
     }
 
+    /// True for a lost majority and for a leader without one. News that has been read gives way to these.
+    var isGrave: Bool {
+        switch self {
+        case .tooFewWork, .noJointMajority, .noSideHasMajority, .noNodeReachesMajority, .leadsWithoutMajority: true
+        default: false
+        }
+    }
+
     private static func share(_ count: Int, of all: Int, _ areOthersDown: Bool) -> String {
         guard count > 0 else { return areOthersDown ? "No voter runs" : "No node can vote" }
         return "Only \(count) of \(all) " + (!areOthersDown ? "can vote" : count == 1 ? "runs" : "run")
@@ -99,8 +107,8 @@ extension Picture.Claim {
         case .noSideHasMajority: "No side has a majority."
         case .asksForVotes(let node, let term, _, _): "\(node) asks for votes in term \(term)."
         case .compete(let nodes, let term, isSplit: true): "Split vote in term \(term): \(nodes.inWords) can't win."
-        case .waitsForCopies(let write, _, let copies, let needed):
-            "\(write) waits: \(copies) of \(needed) needed copies."
+        case .waitsForCopies(let write, let leader, let copies, _):
+            "\(write) waits: \(leader) knows of \(copies.of("copy", "copies"))."
         case .removed(let nodes, let words): "\(nodes.inWords) removed \(words)."
         case .cutOneWay(let from, let to): "\(to) can't hear \(from)."
         case .steppedDown(let node, .laterTerm): "\(node) stepped down."

@@ -40,7 +40,7 @@ struct MessageWording {
         }
         return switch content {
         case .heartbeat: ["heartbeat", "beat"]
-        case .acknowledgement: ["ok"]
+        case .acknowledgement, .sign: ["ok"]
         case .words where message.isHeartbeat: ["heartbeat", "beat"]
         case .words(let words) where message.entries?.count != 1: words
         // The commands of labs are bare numbers.
@@ -108,8 +108,12 @@ extension ObservedEntry {
     /// ``words``, unless they could be taken for an index: the commands of labs are bare numbers.
     fileprivate var name: String? { Int64(words) == nil ? words : nil }
 
-    /// The entry's content in a box or a message: `x←3`, `no-op`.
+    /// The entry's content in a box or a message: `x←3`, `no-op`, `6 voters`.
     var words: String {
+        if case .payload(.configuration(let members)) = content {
+            if members.isJoint { return "old+new voters" }
+            return members.learners.isEmpty ? members.voters.count.of("voter", "voters") : "learner \(members.learners)"
+        }
         let text = abridged.shorthand
         return text.isEmpty ? "no-op" : text
     }

@@ -26,7 +26,7 @@ extension Picture {
         package var words: [String] {
             switch outcome {
             case .waiting: ["waits …"]
-            case .answered(let text), .failed(let text): ["→ \(text)", text]
+            case .answered(let text), .redirected(let text), .failed(let text): ["→ \(text)", text]
             case .stale(let text): ["→ \(text): STALE", "STALE"]
             }
         }
@@ -38,6 +38,8 @@ extension Picture {
         case answered(String)
         /// A read has returned this answer, although a newer value was acknowledged before it began.
         case stale(String)
+        /// The only node that the client asks isn't the leader. That is no fault (paper §8).
+        case redirected(String)
         /// The call has ended without an answer from the store.
         case failed(String)
     }
@@ -55,15 +57,10 @@ extension ClusterView {
         }
         var clients: [Picture.Client] = []
         for record in (overwritten + current).reversed() {
-            guard let node = record.node else { continue }
+            guard let node = record.node, !clients.contains(where: { $0.node == node }) else { continue }
             let call = call(record)
-            var outcomes = [(node, record.result?.shortFailure ?? call.outcome)]
-            if record.result == nil, context.now - record.at < heartbeat * 2, let origin = record.redirectedBy {
-                outcomes.append((origin, .failed("no: ask \(node)")))
-            }
-            for (node, outcome) in outcomes where !clients.contains(where: { $0.node == node }) {
-                clients.append(Picture.Client(node: node, request: call.request, outcome: outcome))
-            }
+            let outcome = record.result?.shortOutcome ?? call.outcome
+            clients.append(Picture.Client(node: node, request: call.request, outcome: outcome))
         }
         return clients
     }
@@ -85,16 +82,19 @@ extension ClientResult {
         if case .notLeader(let leader?) = self { "not the leader: ask \(leader)" } else { words }
     }
 
-    /// The usual failures in words that fit beside a card.
-    fileprivate var shortFailure: Picture.Outcome? {
+    /// The usual results without an answer, in words that fit beside a card.
+    fileprivate var shortOutcome: Picture.Outcome? {
         switch self {
-        case .notLeader(let leader): .failed(leader.map { "no: ask \($0)" } ?? "not leader")
+        case .notLeader(let leader): .redirected(leader.map { "ask \($0)" } ?? "not leader")
         case .unknown: .failed("no answer")
+        case .error: .failed("error")
         default: nil
         }
     }
 
-    var outcome: Picture.Outcome { isAnswer ? .answered(words) : .failed(words) }
+    package var isRedirect: Bool { if case .notLeader = self { true } else { false } }
+
+    var outcome: Picture.Outcome { isAnswer ? .answered(words) : isRedirect ? .redirected(words) : .failed(words) }
 
     /// The result in plain words.
     var words: String {

@@ -1,3 +1,4 @@
+import KeyValue
 import RaftCore
 import RaftEvents
 
@@ -121,7 +122,9 @@ extension ClusterView {
         switch role {
         case .leader:
             if let target = node.transferTarget { return .handsOver(to: target) }
-            if let round = node.readRound { return .confirmed(round.confirmedBy.count, of: round.voters) }
+            if let round = node.readRound, !isReadAnswered {
+                return .confirmed(round.confirmedBy.count, of: round.voters)
+            }
             return heard(by: node.id).map { .heard($0.intersection(voters).count, of: voters.count) }
         case .candidate: return state.isOnlyAsked ? nil : .votes(node.votes?.votes ?? 0, of: voters.count)
         case .preCandidate: return state.isOnlyAsked ? nil : .preVotes(node.votes?.votes ?? 1, of: voters.count)
@@ -131,6 +134,11 @@ extension ClusterView {
         case .down: return node.failure != nil ? .failed : node.isWiped ? .wiped : nil
         case .starting, .halted, .removed, .unknown: return nil
         }
+    }
+
+    /// True if all reads have their answers. A follower's repeated request can still start a round after that.
+    private var isReadAnswered: Bool {
+        recent.calls.records.contains { $0.call.request.isRead } && !state.openCalls.contains { $0.request.isRead }
     }
 
     /// Returns what a follower has done in this term's election, or whom it follows.

@@ -14,6 +14,13 @@ extension Picture {
         package let committed: LogIndex
     }
 
+    /// The logs from before the news that is being told. Painters keep their columns, so that nothing jumps meanwhile.
+    package struct HeldLogs: Sendable {
+        package let logs: Logs
+        /// The number of the first event with news.
+        package let since: UInt64
+    }
+
     package struct Column: Hashable, Sendable {
         package let index: LogIndex
         package let importance: Importance
@@ -67,11 +74,17 @@ extension Picture {
         package let term: Term
         /// The content: `x←3`, `no-op`; `?` if it is unknown.
         package let words: String
-        package let isCommand: Bool
+        package let kind: Kind
         /// True if this node knows that the entry is committed.
         package let isCommitted: Bool
         /// True if the entry is part of a broken property.
         package let isAtFault: Bool
+
+        package enum Kind: Sendable {
+            case command, members
+            /// A no-op, or an entry whose content is unknown.
+            case blank
+        }
     }
 
     /// A remark after the end of a log.
@@ -92,7 +105,11 @@ extension Picture {
             case .removed(let words, _, let count):
                 ["✕ \(words) and \(count - 1) more", "✕ \(count) removed", "✕ \(count)"]
             case .receivesSnapshot(let share): ["snapshot \(share) %", "\(share) %"]
-            case .copies(let count, let all): ["copies \(count)/\(all)", "\(count)/\(all)"]
+            case .copies(let count, let all):
+                [
+                    "knows of \(count)/\(all) copies", "knows of \(count)/\(all)", "knows \(count)/\(all)",
+                    "\(count)/\(all)",
+                ]
             case .progress(let next, let match): ["next \(next), match \(match)", "next \(next)"]
             }
         }
@@ -124,7 +141,7 @@ extension ClusterView {
         return Picture.Logs(columns: columns, rows: [row], committed: node.commit)
     }
 
-    private typealias Contents = [LogPosition: (words: String, isCommand: Bool)]
+    private typealias Contents = [LogPosition: (words: String, kind: Picture.Entry.Kind)]
 
     /// Returns the content of each entry that any of the nodes has revealed. Entries with the same index and term are
     /// equal (paper §5.3).
@@ -134,7 +151,8 @@ extension ClusterView {
             for column in columns {
                 guard let entry = node.log.entry(at: column.index) else { continue }
                 let position = LogPosition(term: entry.term, index: column.index)
-                if contents[position] == nil { contents[position] = (entry.words, entry.isCommand) }
+                guard contents[position] == nil else { continue }
+                contents[position] = (recent.retries.contains(position) ? "retry: skipped" : entry.words, entry.kind)
             }
         }
         return contents
@@ -178,10 +196,10 @@ extension ClusterView {
         guard let term = node.log.term(at: index) else { return node.snapshot == nil ? .unknown : .compacted }
         var content = contents[LogPosition(term: term, index: index)]
         // With a broken property, two entries at the same position may differ.
-        if !context.findings.isEmpty { content = node.log.entry(at: index).map { ($0.words, $0.isCommand) } }
+        if !context.findings.isEmpty { content = node.log.entry(at: index).map { ($0.words, $0.kind) } }
         return .entry(
             Picture.Entry(
-                term: term, words: content?.words ?? "?", isCommand: content?.isCommand ?? false,
+                term: term, words: content?.words ?? "?", kind: content?.kind ?? .blank,
                 isCommitted: node.isRunning && index <= node.commit,
                 isAtFault: context.findings.contains { $0.entry == index && $0.nodes.contains(node.id) }))
     }
@@ -217,6 +235,10 @@ extension ClusterView {
         let isTooShort = node.log.last.next < min(progress.next, leader.log.last.next)
         return progress.isProbing ? isTooShort || node.log.last < leader.commit : node.log.last.next < leader.commit
     }
+}
+
+extension ObservedEntry {
+    fileprivate var kind: Picture.Entry.Kind { isCommand ? .command : isNoop ? .blank : .members }
 }
 
 extension LogState {

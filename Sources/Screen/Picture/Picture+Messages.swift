@@ -26,8 +26,18 @@ extension Picture {
         case acknowledgement
         /// A message in words, in several lengths, the longest first.
         case words([String])
+        /// A pre-vote, or a message that the sentence isn't about.
+        case sign(Sign)
 
         package var isRoutine: Bool { self == .heartbeat || self == .acknowledgement }
+        package var hasWords: Bool { if case .words = self { true } else { false } }
+    }
+
+    package enum Sign: String, Sendable {
+        case preVote = "?"
+        case preVoteGranted = "✓"
+        case preVoteRefused = "✗"
+        case other = "•"
     }
 
     /// How far a message has come.
@@ -50,15 +60,17 @@ extension ClusterView {
     private static let wordsOnLinkMax = 2
 
     /// The messages in flight and those that were just lost. Equal ones on a link are shown once.
-    var messages: [Picture.Message] {
+    ///
+    /// - Parameter focus: The messages that have words; `nil` for all.
+    func messages(in focus: Focus?) -> [Picture.Message] {
         var byLink: [ClusterState.LinkID: [Picture.Message]] = [:]
         func add(_ flight: ClusterState.InFlight, _ progress: Picture.Progress) {
             let recorded = flight.sent.message
             let id = ClusterState.LinkID(from: recorded.from, to: recorded.to)
             let shown = byLink[id] ?? []
-            let isFull = shown.count { !$0.content.isRoutine } >= ClusterView.wordsOnLinkMax
+            let isFull = shown.count { $0.content.hasWords } >= ClusterView.wordsOnLinkMax
             if isFull, !recorded.isRoutine { return }
-            let message = message(flight, progress)
+            let message = message(flight, progress, focus)
             if let index = shown.firstIndex(where: { $0.content == message.content && $0.term == message.term }) {
                 // A follower repeats its answer with each heartbeat.
                 if !recorded.isAnswerToAppend { byLink[id]?[index].count += 1 }
@@ -70,12 +82,18 @@ extension ClusterView {
             if let progress = progress(of: flight) { add(flight, progress) }
         }
         for loss in recent.traffic.losses {
+            // In slow motion, a lost message would outlast its sentence.
+            let isOld =
+                focus != nil && context.now - loss.at > state.link(from: loss.link.from, to: loss.link.to).latencyMin
+            if isOld, loss.reason != .dropped, loss.reason != .chance { continue }
             if let progress = progress(of: loss) { add(loss.flight, progress) }
         }
         return byLink.values.flatMap { $0 }.sorted { ($0.rank, $0.number) < ($1.rank, $1.number) }
     }
 
-    private func message(_ flight: ClusterState.InFlight, _ progress: Picture.Progress) -> Picture.Message {
+    private func message(_ flight: ClusterState.InFlight, _ progress: Picture.Progress, _ focus: Focus?)
+        -> Picture.Message
+    {
         let message = flight.sent.message
         let number = flight.sent.number
         let travelTime: Interval =
@@ -85,9 +103,19 @@ extension ClusterView {
             case .held, .undeliverable, .dropped: .zero
             }
         let wording = MessageWording(message, sender: state[message.from], receiver: state[message.to])
+        var content = wording.content
+        // A held message keeps its words, because the user decides what happens to it.
+        if content.hasWords, progress != .held {
+            if message.isPreVote == true, focus != nil || !context.isStill {
+                content = .sign(message.isGranted.map { $0 ? .preVoteGranted : .preVoteRefused } ?? .preVote)
+            } else if focus?.includes(message) == false {
+                content = message.isHeartbeat ? .heartbeat : message.isRoutine ? .acknowledgement : .sign(.other)
+            }
+        }
         return Picture.Message(
-            number: number, from: message.from, to: message.to, term: message.term, content: wording.content,
-            detail: context.isStill ? recent.traffic.refusals[number] ?? wording.detail : nil, progress: progress,
+            number: number, from: message.from, to: message.to, term: message.term, content: content,
+            detail: context.isStill && content.hasWords ? recent.traffic.refusals[number] ?? wording.detail : nil,
+            progress: progress,
             travelTime: travelTime)
     }
 
@@ -129,8 +157,9 @@ extension Picture.Message {
     fileprivate var rank: Int {
         switch content {
         case .words: 0
-        case .heartbeat: 1
-        case .acknowledgement: 2
+        case .sign: 1
+        case .heartbeat: 2
+        case .acknowledgement: 3
         }
     }
 }

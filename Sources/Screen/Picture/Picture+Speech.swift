@@ -38,7 +38,7 @@ extension Picture {
     private func spoken(_ call: Call) -> String {
         switch call.outcome {
         case .waiting: "\(call.words) waits"
-        case .answered(let text), .failed(let text): "\(call.words): \(text)"
+        case .answered(let text), .redirected(let text), .failed(let text): "\(call.words): \(text)"
         case .stale(let text): "\(call.words): \(text), stale"
         }
     }

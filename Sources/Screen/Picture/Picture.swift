@@ -21,6 +21,7 @@ package struct Picture: Sendable {
     /// False if the cluster doesn't reveal its messages.
     package let showsMessages: Bool
     package let logs: Logs
+    package let heldLogs: HeldLogs?
     /// The clients' latest calls, the oldest first.
     package let calls: [Call]
     /// The clients beside the cards, the latest first.
@@ -48,10 +49,23 @@ package struct Picture: Sendable {
         package var storyEnd = Int.max
         /// The nodes that a planned partition cuts off.
         package var plannedSide: NodeSet?
-        /// The sentence of a moving picture; `nil` for a still one, which has time for several claims.
-        package var subtitle: Claim?
+        package var sentence: Sentence = .wholeMoment
+        /// The news that is fresh at this moment, unless the subtitle keeps up with it.
+        package var news: [News] = []
+        /// True if only the messages that the sentence and ``news`` are about have words.
+        package var isFocused: Bool = false
+        package var heldLogs: HeldLogs?
 
         package init(now: Instant) { self.now = now }
+    }
+
+    /// The source of a picture's sentence.
+    package enum Sentence: Sendable {
+        /// All claims, for a lesson's step, which leaves time to read them.
+        case wholeMoment
+        case subtitle(Claim)
+        /// The subtitle that belongs to an earlier moment.
+        case recalled
     }
 
     package init(_ state: ClusterState, _ recent: RecentEvents, _ context: Context) {
@@ -62,12 +76,13 @@ package struct Picture: Sendable {
         sides = groups.count > 1 ? groups.map { view.side(of: $0) } : []
         seats = Seating.seats(for: groups)
         links = view.links(within: groups)
-        messages = view.messages
+        claims = isPreview ? [.preview] : context.keepsSecrets ? [] : view.sentence
+        messages = view.messages(in: context.isFocused ? Focus(on: claims + context.news.map { .news($0) }) : nil)
         showsMessages = !state.isOnlyAsked
         logs = view.logs
         calls = view.calls
         clients = view.clients
-        claims = isPreview ? [.preview] : context.keepsSecrets ? [] : context.subtitle.map { [$0] } ?? view.claims
+        heldLogs = context.heldLogs
         story = recent.story.lines.filter { $0.index <= context.storyEnd }
     }
 }

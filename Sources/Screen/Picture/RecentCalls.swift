@@ -7,7 +7,7 @@ import RaftEvents
 struct RecentCalls: Sendable {
     struct Record: Sendable {
         let call: ClientCall
-        /// The node that has answered the call, or else the last one that is known to work on it.
+        /// The node that has answered the call, or else the last one that has accepted it.
         var node: NodeID?
         /// The node that has sent the client to ``node``.
         var redirectedBy: NodeID?
@@ -19,6 +19,8 @@ struct RecentCalls: Sendable {
         var result: ClientResult?
         /// True if another call or a fault has followed the result.
         var isOutdated = false
+        /// An earlier call that was still open when this one began, preferably a write.
+        var overlapped: Request?
 
         var entry: LogPosition? { entries.last }
     }
@@ -50,12 +52,13 @@ struct RecentCalls: Sendable {
                     doubtful = doubtful.suffix(RecentCalls.doubtfulMax - 1) + [old]
                 }
             }
-            records.append(Record(call: call, node: call.via, at: event.at))
+            let open = records.filter { $0.result == nil }.map { $0.call.request }
+            let overlapped = open.last { !$0.isRead } ?? open.last
+            records.append(Record(call: call, node: call.via, at: event.at, overlapped: overlapped))
         case .command(let command) where command.isFault || command.has(.repair): outdateResults()
         case .attempted(let attempt):
             guard let index = records.lastIndex(where: { $0.call.call == attempt.call }) else { return }
-            records[index].node = attempt.to
-            records[index].redirectedBy = attempt.redirectedBy
+            records[index].note(attempt, in: state)
         case .returned(let answer):
             guard let index = records.lastIndex(where: { $0.call.call == answer.call }) else { return }
             records[index].result = answer.result
@@ -83,6 +86,19 @@ struct RecentCalls: Sendable {
             guard let index else { continue }
             records[index].node = leader
             records[index].entries = records[index].entries.suffix(7) + [position]
+        }
+    }
+}
+
+extension RecentCalls.Record {
+    /// Moves the client to a node that will work on its call. While it looks for a leader, it asks another node every
+    /// 20 ms, and each of them refuses at once.
+    fileprivate mutating func note(_ attempt: ClientAttempt, in state: ClusterState) {
+        guard let asked = state[attempt.to] else { return }
+        if asked.isRunning, asked.role == .leader || asked.isPaused || call.request.isRead && asked.leader != nil {
+            (node, redirectedBy) = (attempt.to, attempt.redirectedBy)
+        } else if entry == nil || node == attempt.to || node.flatMap({ state[$0] })?.isRunning != true {
+            node = nil
         }
     }
 }

@@ -26,6 +26,7 @@ package struct RecentEvents: Sendable {
 
     private(set) var traffic = Traffic()
     private(set) var calls = RecentCalls()
+    private(set) var retries = Retries()
     private(set) var story = Story()
     package private(set) var rules = RuleChanges()
     /// The latest removal of each node.
@@ -42,7 +43,10 @@ package struct RecentEvents: Sendable {
 
     /// Returns the last entry that any node has known to be committed.
     package func committed(in state: ClusterState) -> LogIndex {
-        state.nodes.reduce(forgottenCommit) { max($0, $1.commit) }
+        let known = state.nodes.reduce(forgottenCommit) { max($0, $1.commit) }
+        guard let resumed = state.began?.committed, resumed.index > known else { return known }
+        // Another run may have replaced the disks of a data directory since then.
+        return state.nodes.contains { $0.log.term(at: resumed.index) == resumed.term } ? resumed.index : known
     }
 
     /// Applies the event at a timeline index. `state` doesn't include it yet.
@@ -51,6 +55,7 @@ package struct RecentEvents: Sendable {
         traffic.apply(event, index: index, before: state)
         rules.apply(event, index: index)
         calls.apply(event, before: state)
+        retries.apply(event, before: state)
         story.apply(event, index: index, before: state, calls)
         guard case .node(let id, let term, let nodeEvent) = event.kind else { return }
         switch nodeEvent {

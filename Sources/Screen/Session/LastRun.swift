@@ -2,6 +2,7 @@ import ClusterControl
 import Essentials
 import Moment
 import Platform
+import RaftCore
 import RealNode
 import Shell
 
@@ -17,6 +18,8 @@ package struct LastRun: Codable {
         let console: [ConsoleLog.Entry]
         /// The lesson that `n` returns to.
         var ended: EndedLesson?
+        /// The last committed entry. No disk has it, because nodes keep their commit index only in memory.
+        var committed: LogPosition?
     }
 
     package enum Contents: Codable {
@@ -41,6 +44,8 @@ package struct LastRun: Codable {
     let speed: Double
     let hasAutomaticPace: Bool
     let theme: String?
+    /// `nil` in a run that began with version 0.2.0. It keeps the timing of that version.
+    let allowsTextbookTiming: Bool?
 
     /// The largest size of all disks together.
     static let bytesMax: Int = 64 << 20

@@ -2,6 +2,7 @@ import Moment
 import Platform
 import ProgramCluster
 import RaftAudit
+import Script
 import ScriptPlayer
 import Shell
 
@@ -13,7 +14,7 @@ enum Saving {
     static func save(
         _ transcript: Transcript, of engine: Engine, breaking audit: Audit, at moment: Moment?, to path: String
     ) throws -> String {
-        try Files.requireReplaceable(path, beginningWith: Transcript.mark, "a script that save wrote")
+        try Files.requireReplaceable(path, beginningWith: Script.savedMark, "a script that save wrote")
         let time = LocalTime.now("%Y-%m-%d %H:%M:%S %z")
         try Files.write(
             moment?.script(for: path, savedAt: time) ?? transcript.text(for: path, savedAt: time, after: audit),

@@ -20,8 +20,9 @@ package struct ClusterRequest {
     package var inheritsDirectory: Bool = false
     /// True if a cluster that is set aside has the ports that the user has chosen.
     package var needsOtherPorts: Bool = false
-    /// The contents of a resumed cluster.
+    /// The contents of a resumed cluster, and its last committed entry.
     package var contents: LastRun.Contents?
+    package var committed: LogPosition?
 
     /// Throws if the user would go on without the data directory, and lose what seems to be kept there.
     package func check(dataDirectory: String?) throws {

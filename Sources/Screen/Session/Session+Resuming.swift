@@ -22,6 +22,8 @@ package struct Launch: Decodable {
     let command: String
     package let resumed: LastRun?
 
+    package var allowsTextbookTiming: Bool { resumed.map { $0.allowsTextbookTiming == true } ?? true }
+
     package init(arguments: [String], command: String, resumed: LastRun?) {
         self.arguments = arguments
         self.command = command
@@ -47,7 +49,8 @@ extension Session.Options {
             try DataDirectory(path: path).unwipe(cluster.faults.wipedNodes)
         }
         let isForScript = if case .script = cluster.contents { true } else { false }
-        return ClusterRequest(nodes: cluster.nodes, isForScript: isForScript, contents: cluster.contents)
+        return ClusterRequest(
+            nodes: cluster.nodes, isForScript: isForScript, contents: cluster.contents, committed: cluster.committed)
     }
 }
 
@@ -78,7 +81,8 @@ extension Session {
         var run = LastRun(
             arguments: launch.arguments, workingDirectory: FileManager.default.currentDirectoryPath,
             step: step(at: model.moment), speed: setup.speedWithoutPhones ?? setup.slowsTo ?? setup.speed,
-            hasAutomaticPace: setup.hasAutomaticPace, theme: setup.display.chosenTheme?.rawValue)
+            hasAutomaticPace: setup.hasAutomaticPace, theme: setup.display.chosenTheme?.rawValue,
+            allowsTextbookTiming: launch.allowsTextbookTiming ? true : nil)
         do {
             run.cluster = try ownCluster(at: model.moment)
             if run.cluster != nil, model.run.lecture == nil { run.step = nil }
@@ -131,7 +135,7 @@ extension Session {
             ?? .script(Session.script(of: run))
         return LastRun.Cluster(
             nodes: state.began?.nodes ?? state.nodes.count, contents: contents, faults: own.faults,
-            console: run.console.entries, ended: run.ended)
+            console: run.console.entries, ended: run.ended, committed: run.lastCommitted)
     }
 
     /// Returns the run's commands. A long pause is shortened to what an election needs, because the user waits for it.

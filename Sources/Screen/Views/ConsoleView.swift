@@ -1,34 +1,72 @@
 /// The console's commands and answers, between the picture and the prompt.
 package struct ConsoleView: View {
     package let moment: Moment
+    private let extent: Extent
 
-    package init(_ moment: Moment) { self.moment = moment }
-
-    /// The number of rows below the title.
-    package var height: Int { max(1, moment.consoleRows - 1) }
-    package var titleRow: Int { 1 + moment.body.rows }
-
-    /// Returns a scroll position within the rows that exist.
-    package func clamped(_ rowsBack: Int) -> Int {
-        max(0, min(rowsBack, lastRows(atLeast: rowsBack + height).count - height))
+    /// The rows that the console shows. Those beyond its own cover the lower part of the picture.
+    package enum Extent: Hashable, Sendable {
+        case ownRows
+        /// As many as the last answer needs.
+        case lastAnswer
+        /// Half the screen, scrolled back by this many rows.
+        case scrolled(Int)
     }
 
-    package func draw(rowsBack: Int, on canvas: inout Canvas) {
+    package init(_ moment: Moment, _ extent: Extent = .ownRows) {
+        self.moment = moment
+        self.extent = extent
+    }
+
+    /// The number of rows below the title.
+    private var height: Int {
+        let own = max(1, moment.consoleRows - 1)
+        switch extent {
+        case .ownRows: return own
+        case .lastAnswer: return max(own, min(pageHeight, lastRows(atLeast: 1).count))
+        case .scrolled: return max(own, min(pageHeight, lastRows(atLeast: pageHeight).count))
+        }
+    }
+
+    package var pageHeight: Int { moment.size.rows / 2 }
+    package var titleRow: Int { moment.body.rows + moment.consoleRows - height }
+    private var rowsBack: Int { if case .scrolled(let count) = extent { count } else { 0 } }
+
+    /// Returns the extent after scrolling down by some rows. The first step up only makes the console higher.
+    package func scrolled(by step: Int) -> Extent {
+        if step > 0, rowsBack == 0 { return .ownRows }
+        let wanted = height < pageHeight ? 0 : rowsBack - step
+        return .scrolled(max(0, min(wanted, lastRows(atLeast: wanted + pageHeight).count - pageHeight)))
+    }
+
+    /// - Parameter hint: The prompt's hint, for the title of a low console.
+    package func draw(hint: StyledText, on canvas: inout Canvas) {
         guard moment.consoleRows > 0 else { return }
-        let columns = moment.size.columns
+        let (columns, height, titleRow) = (moment.size.columns, height, titleRow)
         let rows = lastRows(atLeast: rowsBack + height + 1)
         let upper = rows.dropLast(max(0, min(rowsBack, rows.count - height)))
-        var keys = ["Esc: leave"]
-        if upper.count > height { keys.insert("Page Up: earlier", at: 0) }
-        if upper.count < rows.count { keys.insert("Page Down: later", at: 0) }
         for row in titleRow...titleRow + height { canvas.fill(row: row, columns: 0..<columns) }
-        canvas.fill(symbols.barLine, row: titleRow, columns: 0..<columns, style: .faint)
-        canvas.write(" Console ", row: titleRow, column: 1, style: .plain.bold)
-        let note = keys.suffix(columns < 64 ? 1 : 3).joined(separator: "  ")
-        canvas.writeRight(" \(note) ", row: titleRow, before: columns - 1, style: .plain)
         for (offset, row) in upper.suffix(height).reversed().enumerated() {
             canvas.write(row, row: titleRow + height - offset, column: 0, limit: columns)
         }
+        var keys = ["Esc: leave"]
+        if upper.count < rows.count { keys.append("Page Down: later") }
+        if moment.setup.limits[.clock] == nil { keys.append(moment.isFrozen ? "Ctrl-S: run" : "Ctrl-S: freeze") }
+        keys.append(moment.isPast ? "Shift-Right: forward" : "Shift-Left: back")
+        if upper.count > height { keys.append("Page Up: more") }
+        let note = moment.loadNote.isEmpty ? [] : [(moment.loadNote, Style.plain)] as StyledText
+        drawTitle(hint.isEmpty ? note : hint, keys: keys, row: titleRow, on: &canvas)
+    }
+
+    /// Draws the title with a note, and as many of the first keys as fit.
+    private func drawTitle(_ note: StyledText, keys: [String], row: Int, on canvas: inout Canvas) {
+        let columns = moment.size.columns
+        canvas.fill(symbols.barLine, row: row, columns: 0..<columns, style: .faint)
+        let title: StyledText =
+            [(" Console ", .plain.bold)] + (note.isEmpty ? [] : [(" ", .plain)] + note + [(" ", .plain)])
+        canvas.write(title, row: row, column: 1, limit: columns - 1, cutMark: symbols.ellipsis)
+        let room = columns - 3 - title.reduce(0) { $0 + Glyph.width(of: $1.text) }
+        let forms = keys.indices.map { " " + keys[...$0].reversed().joined(separator: "  ") + " " }
+        canvas.writeRight(forms.last { $0.count <= room } ?? "", row: row, before: columns - 1, style: .faint)
     }
 
     private func lastRows(atLeast count: Int) -> [StyledText] {
@@ -46,7 +84,9 @@ package struct ConsoleView: View {
         if !entry.detail.isEmpty, !answer.isEmpty { answer[answer.count - 1].append((": " + entry.detail, .plain)) }
         var rows = entry.line.isEmpty ? [] : wrapped([(entry.line, .plain)], after: "> ")
         if rows.count == 1, answer.count == 1 {
-            let gap = String(repeating: " ", count: max(1, 20 - Glyph.width(of: entry.line)))
+            let room =
+                moment.size.columns - 3 - symbols.arrow.count - answer[0].reduce(0) { $0 + Glyph.width(of: $1.text) }
+            let gap = String(repeating: " ", count: max(1, min(20, room) - Glyph.width(of: entry.line)))
             let joined = rows[0] + [(text: gap + symbols.arrow + " ", style: .faint)] + answer[0]
             if joined.reduce(0, { $0 + Glyph.width(of: $1.text) }) <= moment.size.columns {
                 (rows, answer) = ([joined], [])

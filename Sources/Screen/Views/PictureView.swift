@@ -30,7 +30,7 @@ package struct PictureView: View {
     /// The picture for the summary of a lecture.
     package var svg: String { painter(size: Size(rows: 19, columns: 80)).paint().svg(.light) }
 
-    private func painter(size: Size) -> Painter {
+    func painter(size: Size) -> Painter {
         var options = Painter.Options()
         options.isASCII = symbols.isASCII
         options.selected = viewport.selected
@@ -40,7 +40,8 @@ package struct PictureView: View {
         let hasCounter = moment.counterRows > 0
         options.hasCalls = lecture.map { $0.isSilent || !hasCounter && ($0.hasCalls || $0.promises != nil) } ?? true
         options.callsNote = hasCounter ? "" : moment.promiseLine ?? moment.loadNote
-        if moment.hasConsole, options.callsNote.isEmpty { options.hasCalls = false }
+        if moment.consoleRows > 0, moment.promiseLine == nil || hasCounter { options.hasCalls = false }
+        options.expectsEntries = !moment.isStaged && lecture?.typed == nil
         options.glide = moment.run.glide.way.map { ($0.from, $0.share * $0.share * (3 - 2 * $0.share)) }
         return Painter(moment.picture, size: size, options: options)
     }

@@ -29,13 +29,23 @@ extension Moment {
     package var isNarrow: Bool { size.rows >= Moment.fullSize.rows && size.columns < Moment.fullSize.columns }
 
     /// The size of the area between the status line and the lines at the bottom.
-    package var body: Size { Size(rows: size.rows - (hasTimelineBar ? 4 : 3) - consoleRows, columns: size.columns) }
+    package var body: Size {
+        let footerRows = hasTimelineBar ? 3 : hasHintRow ? 2 : 1
+        return Size(rows: size.rows - 1 - footerRows - consoleRows, columns: size.columns)
+    }
 
     /// The height of the console above the prompt, with its title. A browser draws the console itself.
+    ///
+    /// In a low window, the console and its prompt take only the four rows of the calls, the timeline and the keys.
     package var consoleRows: Int {
         guard hasConsole, !display.hasButtons else { return 0 }
-        return max(3, size.rows / (lecture == nil ? 4 : 6))
+        return isLow ? 3 : size.rows / (lecture == nil ? 5 : 6)
     }
+
+    /// False if the prompt is in the last row, and its hints are in the console's title.
+    package var hasHintRow: Bool { consoleRows == 0 || !isLow }
+
+    private var isLow: Bool { size.rows < 30 }
 
     /// Whether the timeline bar has a row of its own. Otherwise it shares the prompt's row.
     package var hasTimelineBar: Bool {

@@ -8,7 +8,7 @@ extension JSON {
     private static let storyMax = 8
 
     /// - Parameter cards: The card of each row.
-    init(_ logs: Picture.Logs, _ cards: [Picture.Card]) {
+    init(_ logs: Picture.Logs, _ cards: [Picture.Card], held: Picture.HeldLogs? = nil) {
         let columns = logs.columns.map { column in
             JSON(fields: ["index": JSON("\(column.index)"), "importance": JSON(column.importance.rawValue)])
         }
@@ -22,7 +22,9 @@ extension JSON {
                 "commit": JSON(row.commitText),
             ])
         }
-        self.init(fields: ["columns": JSON(list: columns), "rows": JSON(list: rows)])
+        self.init(fields: [
+            "columns": JSON(list: columns), "rows": JSON(list: rows), "hold": held.map { JSON("\($0.since)") },
+        ])
     }
 
     /// A cell is `null` after the log's end, a word for an entry that can't be shown, or the entry.
@@ -34,7 +36,7 @@ extension JSON {
         case .entry(let entry):
             self.init(fields: [
                 "words": JSON(entry.words), "term": JSON("\(entry.term)"), "ink": JSON(inkOf: entry.term),
-                "isCommand": JSON(ifTrue: entry.isCommand), "isCommitted": JSON(ifTrue: entry.isCommitted),
+                "isCommand": JSON(ifTrue: entry.kind == .command), "isCommitted": JSON(ifTrue: entry.isCommitted),
                 "isAtFault": JSON(ifTrue: entry.isAtFault),
             ])
         }
@@ -45,7 +47,7 @@ extension JSON {
             let answer =
                 switch call.outcome {
                 case .waiting: "waits"
-                case .answered(let text), .failed(let text): "→ \(text)"
+                case .answered(let text), .redirected(let text), .failed(let text): "→ \(text)"
                 case .stale(let text): "→ \(text): STALE"
                 }
             return JSON(fields: [
@@ -60,7 +62,7 @@ extension JSON {
         let name =
             switch outcome {
             case .waiting: "waiting"
-            case .answered: "answered"
+            case .answered, .redirected: "answered"
             case .stale: "stale"
             case .failed: "failed"
             }

@@ -73,9 +73,12 @@ extension JSON {
             let (progress, share) = message.progress.nameAndShare
             var words: JSON?
             if case .words(let all) = message.content { words = JSON(strings: all) }
+            var sign: JSON?
+            if case .sign(let own) = message.content { sign = JSON(own.rawValue) }
             return JSON(fields: [
                 "number": JSON("\(message.number)"), "from": JSON(message.from), "to": JSON(message.to),
-                "ink": JSON(inkOf: message.term), "words": words, "isAnswer": JSON(message.content == .acknowledgement),
+                "ink": JSON(inkOf: message.term), "words": words, "sign": sign,
+                "isAnswer": JSON(message.content == .acknowledgement),
                 "detail": message.detail.map { JSON($0) }, "count": JSON(message.count), "progress": JSON(progress),
                 "share": thousandths(share), "time": milliseconds(message.travelTime),
             ])

@@ -16,7 +16,7 @@ extension Scene {
         switch content {
         case .picture(let shown):
             picture = shown
-            logs = JSON(shown.logs, shown.cards)
+            logs = JSON(shown.logs, shown.cards, held: shown.heldLogs)
         case .time(let diagram): lens = JSON(fields: ["diagram": JSON(diagram)])
         case .viewpoint(let view):
             lens = JSON(fields: ["viewpoint": JSON(view)])
@@ -29,7 +29,7 @@ extension Scene {
         }
         let headline = JSON(fields: [
             "claims": JSON(list: sentence), "isAlarming": JSON(claims.first?.isAlarming ?? false),
-            "alarms": JSON(strings: alarms),
+            "alarms": JSON(strings: alarms), "notes": JSON(strings: notes),
         ])
         let parts: [(String, JSON?)] = [
             ("step", step.map { JSON($0) }), ("headline", headline), ("lens", lens),

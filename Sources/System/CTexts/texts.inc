@@ -280,4 +280,7 @@
 {"scene.js", (const char[]){
 #embed "../../Screen/WebPicture/Browser/scene.js"
 , 0}},
+{"space.js", (const char[]){
+#embed "../../Screen/WebPicture/Browser/space.js"
+, 0}},
 #endif

@@ -65,6 +65,12 @@ package struct Script: Hashable, Sendable {
     /// The presenter's notes: the text of the lines that begin with `#:`, each with the number of the next step.
     package private(set) var notes: [Note] = []
 
+    /// True if the text begins with ``savedMark``.
+    package private(set) var isSavedSession: Bool = false
+
+    /// The beginning of the first line that `save` writes. A file that begins so may be overwritten.
+    package static let savedMark: String = "# Saved by raft-tui"
+
     package struct Note: Hashable, Sendable {
         package let step: Int
         package let text: String
@@ -85,6 +91,7 @@ package struct Script: Hashable, Sendable {
         // Split by scalars, because `\r\n` is a single `Character`. The carriage return then counts as white space.
         // Some editors begin a file with a byte order mark.
         let scalars = text.unicodeScalars.drop { $0 == "\u{feff}" }
+        isSavedSession = scalars.starts(with: Script.savedMark.unicodeScalars)
         // Very old editors end lines with a carriage return alone.
         let end: Unicode.Scalar = scalars.contains("\n") ? "\n" : "\r"
         let lines = scalars.split(separator: end, maxSplits: Script.linesMax, omittingEmptySubsequences: false)

@@ -373,7 +373,8 @@ package struct Player {
     private mutating func order(_ command: Command, on cluster: any Cluster) throws(CommandError) -> UInt64? {
         // Before `perform`, which throws if the presenter has thawed the clock already.
         if command == .thaw { hasFrozenClock = false }
-        let call = try cluster.perform(command, given: clusterState)
+        let repeatsUser = performance != nil && script.isSavedSession
+        let call = try cluster.perform(repeatsUser ? command.withPatientClient : command, given: clusterState)
         if case .speed(let rate) = command { speed = rate }
         if command == .freeze {
             hasFrozenClock = true

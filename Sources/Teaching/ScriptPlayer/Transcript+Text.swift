@@ -18,9 +18,6 @@ import Script
 //   leadership, they decide who leads, and the script only leaves time for it.
 
 extension Transcript {
-    /// The beginning of the first line. A file that begins so may be overwritten.
-    package static let mark = "# Saved by raft-tui"
-
     /// Returns the script for a file. It has the file's name as its title, and tolerates the audit's findings.
     package func text(for path: String, savedAt time: String, after audit: Audit, boots: [Boot] = []) -> String {
         let name = path.split { $0 == "/" }.last.map { String($0) } ?? path
@@ -75,7 +72,7 @@ private struct TranscriptWriter {
     }
 
     mutating func write(titled title: String, savedAt time: String, breaking broken: [Property]) {
-        lines.append("\(Transcript.mark), \(time). You can edit the lines below.")
+        lines.append("\(Script.savedMark), \(time). You can edit the lines below.")
         if transcript.hadDisks, boots.isEmpty {
             lines.append("# The disks were not empty at the start. In this script they are.")
         }

@@ -63,6 +63,13 @@ extension Key {
         }
     }
 
+    /// Returns an arrow, Home or End together with modifiers; `nil` if that means nothing.
+    private func modified(by modifiers: Modifiers) -> Key? {
+        if modifiers.isEmpty { return self }
+        if modifiers.hasAlt || modifiers.hasControl { return withAlt }
+        return modifiers.hasOther ? nil : self == .left ? .shiftLeft : self == .right ? .shiftRight : nil
+    }
+
     /// The key of an ASCII character; `nil` if the program doesn't use it.
     init?(code: UInt32) {
         switch code {
@@ -88,6 +95,9 @@ extension Key {
         case UInt8(ascii: "Z"):
             self = .backTab
             return
+        // rxvt's arrows with Shift.
+        case UInt8(ascii: "c") where first == 0: key = .shiftRight
+        case UInt8(ascii: "d") where first == 0: key = .shiftLeft
         // Keyboards with more reports than usual: `ESC [ code ; modifiers u`, and `ESC [ 27 ; modifiers ; code ~`.
         case UInt8(ascii: "u"): key = Key(reported: report.numbers.first ?? [], modifiers)
         case UInt8(ascii: "~") where first == 27: key = Key(reported: [report.number(2)], modifiers)
@@ -96,7 +106,7 @@ extension Key {
             key = named
         default:
             guard let named = Key.lettered[report.final] else { return nil }
-            key = modifiers.isEmpty ? named : modifiers.hasAlt || modifiers.hasControl ? named.withAlt : nil
+            key = named.modified(by: modifiers)
         }
         guard let key else { return nil }
         self = key
@@ -106,7 +116,7 @@ extension Key {
     init?(applicationKey letter: UInt8, modifier: Int) {
         let modifiers = Modifiers(modifier)
         if let key = Key.lettered[letter] {
-            guard let key = modifiers.isEmpty ? key : key.withAlt else { return nil }
+            guard let key = key.modified(by: modifiers) else { return nil }
             self = key
             return
         }

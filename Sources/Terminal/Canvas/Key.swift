@@ -18,6 +18,8 @@ package enum Key: Hashable, Sendable {
     case down
     case left
     case right
+    case shiftLeft
+    case shiftRight
     case home
     case end
     case pageUp
@@ -48,6 +50,7 @@ extension Key {
     private static let names: [String: Key] = [
         "Space": .character(" "), "Left": .left, "Right": .right, "Up": .up, "Down": .down, "Home": .home, "End": .end,
         "Page Up": .pageUp, "Page Down": .pageDown, "Enter": .enter, "Esc": .escape, "Tab": .tab,
-        "Shift-Tab": .backTab, "Backspace": .backspace, "Delete": .delete,
+        "Shift-Tab": .backTab, "Backspace": .backspace, "Delete": .delete, "Shift-Left": .shiftLeft,
+        "Shift-Right": .shiftRight,
     ]
 }

@@ -102,4 +102,21 @@ struct SlipsInTmux {
         try tmux.wait { screen in ["x=2", "n2 ✕ down", "q quit"].allSatisfy(screen.contains) }
         try tmux.type("o", until: "150ms..300ms")
     }
+
+    @Test("after --resume, an entry stays committed although no node knows that yet")
+    func committedAfterResume() throws {
+        try startAndWrite("")
+        try tmux.type(":kill 1 2 3\n", until: "no majority")
+        try tmux.type("q", until: "To continue where you were")
+        try tmux.shell("\(Program.path) --resume", until: "your cluster is back")
+        try tmux.wait(for: "┫")
+    }
+
+    @Test(
+        "only free use at the automatic pace has the wide election timeouts",
+        arguments: ["", "--speed 1", "--latency 5ms", "lesson basics"])
+    func timing(arguments: String) throws {
+        try tmux.shell("\(Program.path) \(arguments)", until: "? help")
+        try tmux.type("o", until: arguments.isEmpty ? "150ms..900ms" : "150ms..300ms")
+    }
 }

@@ -6,6 +6,7 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { pageAddress, startChromium } from './chromium.mjs'
 import { test } from './test.mjs'
+import { watchPicture } from './tidiness.mjs'
 
 const laptop = { width: 1280, height: 720 }, phone = { width: 390, height: 760, isTouch: true }
 const linkTo = script => execFileSync(process.argv[2], ['link', '-', '--page', ''], { input: script, encoding: 'utf8' }).trim()
@@ -37,6 +38,23 @@ await on(laptop, '', 'keys write, kill the leader and go back in time, and a scr
   await tab.until("$('spoken').textContent.includes('PAST')")
   assert((await names()).includes('Nodes'))
 })
+
+for (const device of [laptop, phone]) {
+  await on(device, '#v1', `at ${device.width} px, nothing overlaps or jumps in a write, an election and a partition`, async tab => {
+    await tab.until("document.querySelectorAll('.box.committed').length >= 5")
+    await tab.evaluate(`(${watchPicture})()`)
+    await tab.press('=')
+    await tab.sees(/set x 1 → ok|set x 1 at n1\s+→ ok/)
+    await tab.press('|', '|')
+    await tab.sees(/two leaders/)
+    await tab.press('1', '@', '=')
+    await tab.sees(/set x 3 at n\d\s+→ ok/)
+    assert.deepEqual(await tab.evaluate('[...flaws]'), [])
+    assert(await tab.evaluate('labelCount') > 0)
+    await tab.call('Input.dispatchKeyEvent', { type: 'keyDown', key: 'ArrowLeft', modifiers: 8 })
+    await tab.sees(/x←3: committed. n\d answered the client/)
+  })
+}
 
 await on(laptop, '', 'a mouse alone begins, writes, kills, revives, partitions, heals, and drags the timeline', async tab => {
   await tab.sees(/Raft lets several servers[^]*★ LEADER/)

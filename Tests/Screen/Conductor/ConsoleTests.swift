@@ -17,9 +17,10 @@ struct ConsoleTests {
     @Test("an answer names its entry, term and node, below the picture")
     func answers() {
         enter("set a 100", "incr a -30", "cas a 1 2", "get a", "revive 1")
+        session.press(.pageUp)
         let end = "term 1, by n\(session.leader)"
         for text in [
-            "★ LEADER", "ok: entry 2, \(end)", "70: entry 3, \(end)", "not changed, the value is 70: entry 4",
+            "★ leader", "ok: entry 2, \(end)", "70: entry 3, \(end)", "not changed, the value is 70: entry 4",
             "70: read in \(end)", "→ n1 is already running",
         ] { #expect(session.screen.contains(text)) }
     }
@@ -27,10 +28,11 @@ struct ConsoleTests {
     @Test("a call that waits says why, and is completed in its place")
     func waiting() {
         enter("speed 1/100", "isolate leader", "set a 1 via leader")
-        #expect(session.screen.contains("can't reach a majority; entry 2 has 1 of 5 copies"))
+        #expect(session.screen.contains("knows of 1 copy, and reaches no majority"))
         enter("freeze")
         #expect(session.screen.contains("waits: the clock is frozen"))
         enter("heal", "thaw", "speed 1")
+        session.press(.pageUp)
         #expect(session.screen.contains("> set a 1 via leader  → ok: entry 2"))
     }
 

@@ -11,7 +11,7 @@ import Script
 
 @testable import Dashboard
 
-/// A whole session at 80x24 on simulated nodes. Real time is simulated, too.
+/// A whole session on simulated nodes. Real time is simulated, too.
 final class SimulatedSession: Conductor {
     var stage: Stage
     var model: Model
@@ -19,19 +19,27 @@ final class SimulatedSession: Conductor {
     private(set) var failures: [String] = []
     private(set) var hasQuit: Bool = false
     var scripts: [String: Script] = [:]
+    /// Runs after each change of the cluster or the screen.
+    var onLook: (SimulatedSession) -> Void = { _ in }
     private let seed: UInt64
     /// The real time in nanoseconds.
-    private var time: Int64 = 10_000_000_000
+    private(set) var time: Int64 = 10_000_000_000
 
     private static let frame: Int64 = 50_000_000
 
-    /// Starts five nodes, and waits until they have committed their first entry.
-    init(seed: UInt64 = 1) {
+    /// Starts the nodes, and waits until they have committed their first entry.
+    ///
+    /// - Parameter isPaced: True for the automatic pace, false for real time.
+    init(seed: UInt64 = 1, nodes: Int = 5, size: Size = Size(rows: 24, columns: 80), isPaced: Bool = false) {
         _ = setlocale(LC_CTYPE, "C.UTF-8")
         self.seed = seed
-        stage = Stage(SteppedCluster(.init(seed: seed, latency: Stage.latency)))
-        model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
+        let timing: ClusterTiming = isPaced ? .textbook : .standard
+        let settings = timing.applied(to: Settings())
+        stage = Stage(SteppedCluster(.init(nodes: nodes, seed: seed, latency: timing.latency, settings: settings)))
+        model = Model(Setup(size: size, speed: 1))
         model.setup.limits = stage.cluster.limits
+        model.setup.hasAutomaticPace = isPaced
+        model.setup.slowsTo = isPaced ? 0.1 : nil
         stage.cluster.start()
         wait { self.present.leader?.commit ?? .zero > .zero }
     }
@@ -66,7 +74,7 @@ final class SimulatedSession: Conductor {
     func wait(atMost seconds: Double = 600, until isDone: () -> Bool) -> Bool {
         let end = time + Int64(seconds * 1e9)
         while !isDone(), time < end {
-            let (cluster, rate) = (stage.cluster, present.rate)
+            let (cluster, rate) = (stage.cluster, present.rate / Double(model.slowdown))
             let before = cluster.now
             let step = max(1_000, min(SimulatedSession.frame, end - time, stage.delay(at: rate) ?? .max))
             cluster.waitForEvents(until: before + Interval(nanoseconds: Int64(Double(step) * rate) + 1))
@@ -86,6 +94,8 @@ final class SimulatedSession: Conductor {
     private func look() {
         readEvents()
         advanceLesson()
+        if model.setup.hasAutomaticPace { _ = model.keepPace(at: time) }
+        onLook(self)
         if let ending = lecture?.ending, ending.isTrouble, failures.last != ending.text { failures.append(ending.text) }
     }
 
@@ -109,7 +119,7 @@ final class SimulatedSession: Conductor {
     }
 
     func openCluster(nodes: Int?, for purpose: ClusterPurpose) -> any RunningCluster {
-        var options = SimulatedCluster.Options(nodes: nodes ?? 5, seed: seed, latency: Stage.latency)
+        var options = SimulatedCluster.Options(nodes: nodes ?? 5, seed: seed, latency: ClusterTiming.standard.latency)
         if case .lesson = purpose { options.callTimeout = Stage.callTimeout }
         return SteppedCluster(options)
     }

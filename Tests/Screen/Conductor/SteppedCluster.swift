@@ -6,7 +6,7 @@ import RaftSimulator
 
 /// A simulated cluster for a session, in which time passes only while the test waits for events.
 final class SteppedCluster: RunningCluster {
-    private let cluster: SimulatedCluster
+    let cluster: SimulatedCluster
     private(set) var isClosed: Bool = false
 
     init(_ options: SimulatedCluster.Options) { cluster = SimulatedCluster(options) }

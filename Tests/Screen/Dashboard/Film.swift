@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Conductor
 import Picture
 import Platform
 import RaftCore
@@ -24,7 +25,9 @@ struct Film {
     /// Starts the nodes, and waits until they have committed their first entry.
     init(nodes: Int = 5, seed: UInt64 = 1) {
         _ = setlocale(LC_CTYPE, "C.UTF-8")
-        cluster = SimulatedCluster(.init(nodes: nodes, seed: seed, latency: .milliseconds(10) ... .milliseconds(30)))
+        let timing = ClusterTiming.textbook
+        let settings = timing.applied(to: Settings())
+        cluster = SimulatedCluster(.init(nodes: nodes, seed: seed, latency: timing.latency, settings: settings))
         model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
         model.setup.slowsTo = 0.1
         model.setup.hasAutomaticPace = true
@@ -35,6 +38,15 @@ struct Film {
     var screen: String { model.view().text }
     var sentence: String { sentences.last?.text ?? "" }
     var leader: Int { Int(model.present.leader?.id.rawValue ?? 0) }
+
+    /// Returns the nodes that have asked for votes or pre-votes since a timeline index.
+    func campaigners(since index: Int) -> NodeSet {
+        NodeSet(
+            model.run.chronicle.timeline[index...].compactMap { event -> NodeID? in
+                guard case .sent(let sent) = event.kind, sent.message.kind == .voteRequest else { return nil }
+                return sent.message.from
+            })
+    }
 
     /// Presses keys, and lets seconds pass. Returns the sentences that appear.
     @discardableResult

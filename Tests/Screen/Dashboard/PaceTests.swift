@@ -1,3 +1,4 @@
+import Conductor
 import KeyValue
 import Picture
 import RaftCore
@@ -35,28 +36,33 @@ struct PaceTests {
     }
 
     @Test(
-        "an election without a split vote takes at most twelve seconds, and names the voters", arguments: [3, 5],
-        ["", "M"])
+        "three of four elections have one candidate, half take at most ten seconds, and the voters are named",
+        arguments: [3, 5], ["", "M"])
     func election(nodes: Int, mode: String) throws {
-        var decided = 0
-        for seed in Effort.rounds(25, thorough: 200) {
+        var (single, quick) = (0, 0)
+        for seed in 1...60 as ClosedRange<UInt64> {
             var film = Film(nodes: nodes, seed: seed)
             film.type(mode, andWait: 3)
             let old = try #require(film.model.present.leader)
+            let start = film.model.run.chronicle.timeline.endIndex
             film.type("X")
-            let seconds = film.wait { ($0.model.present.leader?.term ?? .zero) > old.term }
+            if film.wait(until: { ($0.model.present.leader?.term ?? .zero) > old.term }) <= 10 { quick += 1 }
             let new = try #require(film.model.present.leader)
+            if film.campaigners(since: start) == [new.id] { single += 1 }
             guard new.term == old.term.next else {
                 #expect(film.sentences.contains { $0.text.hasPrefix("Split vote") }, "seed \(seed): \(film.sentences)")
                 continue
             }
-            decided += 1
-            #expect((2.5...12).contains(seconds), "seed \(seed): \(film.sentences)")
-            film.wait(atMost: 3) { $0.sentence.hasPrefix("\(new.id) won term \(new.term): ") }
+            film.wait(atMost: 3) { $0.sentence.hasPrefix("\(new.id) won term \(new.term) ") }
             let named = film.model.present.nodes.filter { film.sentence.contains("\($0.id)") }
             #expect(named.count == nodes / 2 + 1 && named.allSatisfy { $0.vote == new.id }, "\(film.sentence)")
         }
-        #expect(decided >= 10)
+        #expect(single >= 45 && quick > 30)
+    }
+
+    @Test("the first election of the default seed has one candidate", arguments: 3...5)
+    func firstElection(nodes: Int) {
+        #expect(Film(nodes: nodes, seed: ClusterTiming.textbook.seed).campaigners(since: 0).count == 1)
     }
 
     @Test("in the first minute, nine in ten sentences stay for a second per twenty characters", arguments: [3, 5])
@@ -190,11 +196,8 @@ struct PaceTests {
         var film = Film()
         film.type(":transfer \(node)\n", andWait: 15)
         film.type(":set x 1\n", andWait: 1)
-        let expected = ["n\(node) waits …"] + (node == 1 ? [] : ["n1 → no: ask n\(node)"])
-        #expect(film.model.moment.picture.clients.map { "\($0.node) \($0.words[0])" } == expected)
-        #expect(
-            film.screen.contains("waits …") && (node == 1 || film.screen.contains("no: ask n\(node)")), "\(film.screen)"
-        )
+        #expect(film.model.moment.picture.clients.map { "\($0.node) \($0.words[0])" } == ["n\(node) waits …"])
+        #expect(film.screen.contains("waits …"), "\(film.screen)")
         film.wait { $0.model.moment.picture.clients.first?.outcome == .answered("ok") }
         #expect(film.model.present.leader.map { $0.commit == $0.log.last } == true)
         film.type("", andWait: 12)

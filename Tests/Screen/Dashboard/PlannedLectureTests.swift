@@ -82,7 +82,7 @@ struct PlannedLectureTests {
         var played = try PlayedLesson(try #require(Lesson(named: "copies")), rows: 24, columns: 80)
         while played.next() != nil {
             let screen = played.model.view().text
-            for word in ["quorum", "linearizable", "copies 1/1"] { #expect(!screen.contains(word), "\(screen)") }
+            for word in ["quorum", "linearizable", "1/1 copies"] { #expect(!screen.contains(word), "\(screen)") }
             #expect(screen.contains("x←cat") && screen.contains("┫"), "\(screen)")
         }
     }

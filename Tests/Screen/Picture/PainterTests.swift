@@ -23,7 +23,7 @@ struct PainterTests {
             for size in pictureSizes {
                 let text = Painter(picture, size: size).paint().text
                 let hidden = picture.cards.count { card in
-                    !card.role.words.contains { text.contains("\(card.id) \($0)") }
+                    !(card.role.words + ["▰", "▱"]).contains { text.contains("\(card.id) \($0)") }
                 }
                 #expect(hidden == 0 || text.contains("… \(hidden) more"), "\(text)")
             }
@@ -46,6 +46,28 @@ struct PainterTests {
                 #expect(centres.allSatisfy { network.wall.side(row: $0.row, column: $0.column) == index }, "\(text)")
             }
             #expect(text.matches(of: /majority/).count >= 2 && text.contains("no majority"), "\(text)")
+        }
+    }
+
+    @Test("no wall runs into a card, however the ring is divided", arguments: 2...7, pictureSizes)
+    func wallsAndCards(count: Int, size: Size) {
+        guard let ring = Layout(size, nodes: count, hasSentence: true, hasCalls: true).ring else { return }
+        let nodes = (1...count).map { NodeID($0) }
+        // Each bit stands for a wall after one seat.
+        for walls in 0..<1 << count where walls.nonzeroBitCount > 1 {
+            let groups = Dictionary(grouping: nodes) {
+                (walls % (1 << Int($0.rawValue - 1))).nonzeroBitCount % walls.nonzeroBitCount
+            }
+            let sides = groups.sorted { $0.key < $1.key }.map {
+                Picture.Side(nodes: NodeSet($0.value), working: 0, voters: count, hasMajority: nil)
+            }
+            let wall = Wall(between: sides, seated: nodes, on: ring)
+            let isHit = ring.seats.contains { seat in
+                seat.rows.contains { row in
+                    (seat.column - 1...seat.columns.upperBound).contains { wall.covers(row: row, column: $0) }
+                }
+            }
+            #expect(!isHit, "\(sides.map(\.nodes))")
         }
     }
 

@@ -73,7 +73,7 @@ struct Session {
 
     private mutating func takeEvents() {
         for event in cluster.takeEvents() {
-            news += reporter.news(in: event, before: state, recent.calls).map { [index = events.count] in ($0, index) }
+            news += reporter.news(in: event, before: state, recent).map { [index = events.count] in ($0, index) }
             recent.apply(event, index: events.count, before: state)
             state.apply(event)
             events.append(event)

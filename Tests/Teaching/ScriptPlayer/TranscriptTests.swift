@@ -96,7 +96,7 @@ struct TranscriptTests {
                 tolerate log-matching
 
                 """)
-        #expect(text.hasPrefix(Transcript.mark))
+        #expect(text.hasPrefix(Script.savedMark))
     }
 
     @Test("elapsed time becomes pauses in steps of 10 ms, and a shorter rest is added to the next one")

@@ -35,9 +35,7 @@ type_line() {
 
 # The animation: a write, a partition, a new leader, and the repair.
 recording=$(mktemp)
-open_dashboard 80 24 --paper --seed 4
-type_line 'transfer 1'
-wait_for 'leader n1'
+open_dashboard 80 24 --paper
 wait_for 'n1 leads term'
 sleep 2
 type_line "record $recording"

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Conductor
 import EtcdCluster
 import LiveCluster
 import OutsideView
@@ -22,8 +23,10 @@ struct ClusterOptions: ParsableArguments {
     @Option(help: "The port of the first node on 127.0.0.1. The others get the next ones (default: any free ports).")
     var port: Int?
 
-    @Option(help: "The seed of all random numbers.")
-    var seed: UInt64 = ClusterOptions.defaultSeed
+    @Option(name: .customLong("seed"), help: ArgumentHelp("The seed of all random numbers.", valueName: "seed"))
+    var givenSeed: UInt64?
+
+    var seed: UInt64 { givenSeed ?? ClusterOptions.defaultSeed }
 
     private static let defaultSeed: UInt64 = 1
 
@@ -102,24 +105,22 @@ struct ClusterOptions: ParsableArguments {
         return options
     }
 
-    /// The options of a cluster of real nodes. `latency` applies without `--latency`.
-    func live(
-        nodes: Int?, latency defaultLatency: ClosedRange<Interval> = .zero ... .zero
-    ) -> LiveCluster.Options {
-        var options = LiveCluster.Options(
-            nodes: nodes, dataDirectory: dataDir, basePort: port, seed: seed, speed: speed?.rate ?? 1,
-            latency: latency?.range ?? defaultLatency)
-        options.settings = settings
-        return options
+    /// The options of a cluster of real nodes. `--latency` and `--seed` override `timing`.
+    func live(nodes: Int?, timing: ClusterTiming? = nil) -> LiveCluster.Options {
+        LiveCluster.Options(
+            nodes: nodes, dataDirectory: dataDir, basePort: port, seed: givenSeed ?? timing?.seed ?? seed,
+            speed: speed?.rate ?? 1, latency: latency(in: timing), settings: settings)
     }
 
-    /// The options of a simulated cluster. `latency` applies without `--latency`.
-    func simulated(
-        nodes: Int?, latency defaultLatency: ClosedRange<Interval> = .zero ... .zero
-    ) -> SimulatedCluster.Options {
+    /// The same for a simulated cluster.
+    func simulated(nodes: Int?, timing: ClusterTiming? = nil) -> SimulatedCluster.Options {
         SimulatedCluster.Options(
-            nodes: nodes ?? LiveCluster.defaultSize, seed: seed, speed: speed?.rate ?? 1,
-            latency: latency?.range ?? defaultLatency, settings: settings)
+            nodes: nodes ?? LiveCluster.defaultSize, seed: givenSeed ?? timing?.seed ?? seed, speed: speed?.rate ?? 1,
+            latency: latency(in: timing), settings: settings)
+    }
+
+    func latency(in timing: ClusterTiming?) -> ClosedRange<Interval> {
+        latency?.range ?? timing?.latency ?? .zero ... .zero
     }
 }
 

@@ -75,8 +75,7 @@ struct DashboardOptions: ParsableArguments {
             // Without `--speed`, the clock starts at full speed, and slows down once a leader is elected.
             options.speed = clusterOptions.speed?.rate ?? 1
             options.slowsTo = clusterOptions.speed?.rate == nil ? Performance.defaultPace : nil
-            // Clients over HTTP wait in real time.
-            options.hasAutomaticPace = clusterOptions.speed?.rate == nil && http == nil
+            options.hasAutomaticPace = hasAutomaticPace
         }
         options.http = http.map { HTTPServers.Options(firstPort: $0, isShared: share) }
         (options.opensAudience, options.wantsPhones) = (audience || phones, phones)
@@ -86,8 +85,15 @@ struct DashboardOptions: ParsableArguments {
         try Session.run(options)
     }
 
-    /// The protocol's settings while no script plays.
-    private var freeSettings: Settings { clusterOptions.paper ? .paper : Settings() }
+    /// False with `--http`, because its clients wait in real time.
+    private var hasAutomaticPace: Bool { clusterOptions.speed?.rate == nil && http == nil }
+
+    /// The timing and the protocol's settings while no script plays.
+    private var freeTiming: ClusterTiming {
+        let isFree = clusterOptions.latency == nil && launch?.allowsTextbookTiming != false
+        return hasAutomaticPace && !screen.plain && isFree ? .textbook : .standard
+    }
+    private var freeSettings: Settings { freeTiming.applied(to: clusterOptions.paper ? .paper : Settings()) }
 
     /// Opens a cluster of this program's own nodes, as a ``ClusterSource``.
     private func openCluster(_ request: ClusterRequest) throws -> any RunningCluster {
@@ -97,24 +103,28 @@ struct DashboardOptions: ParsableArguments {
         }
         try request.check(dataDirectory: clusterOptions.dataDir)
         let nodes = request.nodes ?? (request.beginning == nil ? clusterOptions.nodes : LiveCluster.defaultSize)
+        let timing: ClusterTiming = request.isForScript ? .standard : freeTiming
         if simulated {
-            var options = clusterOptions.simulated(nodes: nodes, latency: Stage.latency)
+            var options = clusterOptions.simulated(nodes: nodes, timing: timing)
             if request.isForScript {
                 options.callTimeout = Stage.callTimeout
             } else {
                 options.settings = freeSettings
             }
             options.restoredSettings = freeSettings
+            options.restoredLatency = clusterOptions.latency(in: freeTiming)
             return PacedCluster(options)
         }
-        var options = clusterOptions.live(nodes: nodes, latency: Stage.latency)
+        var options = clusterOptions.live(nodes: nodes, timing: timing)
         if request.isForScript { options.callTimeout = Stage.callTimeout } else { options.settings = freeSettings }
         options.restoredSettings = freeSettings
+        options.restoredLatency = clusterOptions.latency(in: freeTiming)
         if let beginning = request.beginning {
             options.beginning = beginning
             if !request.inheritsDirectory { options.dataDirectory = nil }
         }
         if request.needsOtherPorts { options.basePort = nil }
+        options.committed = request.committed
         switch request.contents {
         case .disks(let disks):
             (options.dataDirectory, options.disks) = (nil, disks)

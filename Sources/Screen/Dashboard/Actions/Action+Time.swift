@@ -11,6 +11,12 @@ extension Action {
         .label(.help) { $0.isFrozen ? "Let the clock run" : "Freeze the clock" }
         .label(.task, text: "wait 1 s")
         .button(.clock) { Button($0.isFrozen ? "run" : "freeze", isEnabled: !$0.display.isWriting) },
+        Action(
+            "freeze-anywhere", keys: "Ctrl-S", needs: .clock, in: .everywhere,
+            does: "Freeze the clock or start it, also in the console."
+        ) {
+            if !$0.setup.display.isWriting { $0.perform($0.moment.isFrozen ? .thaw : .freeze) }
+        },
         speed("slower", key: "[", does: "Slow the clock down.", .slower)
             .label(.help, text: "Slow the clock down; ] speeds it up"),
         speed("faster", key: "]", does: "Speed the clock up.", .faster),
@@ -32,6 +38,18 @@ extension Action {
         .label(.bar) { $0.isPast ? "forward" : $0.isReplay ? "next event" : nil }
         .label(.help) { $0.isPast ? "Go forward by one event" : "Go to the next event" }
         .button(.clock) { Button("later", isEnabled: $0.isPast || $0.isFrozen) },
+        Action(
+            "earlier-sentence", keys: "Shift-Left", in: .everywhere,
+            does: "Go back to the previous sentence, also in the console."
+        ) { $0.run.goToEarlierSentence() }
+        .label(.bar) { $0.isPast ? "previous sentence" : nil }
+        .label(.help, text: "Show the previous sentence again"),
+        Action(
+            "later-sentence", keys: "Shift-Right", in: .everywhere,
+            does: "Go to the next sentence, and at last to the present."
+        ) {
+            $0.run.goToLaterSentence()
+        },
         Action("first", keys: "Home", does: "Go to the first event that is kept.") {
             $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: Int($0.run.longestLog)) : $0.run.showMoment(after: 0)
         }

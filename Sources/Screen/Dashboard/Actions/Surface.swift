@@ -50,7 +50,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     private static let usualBar = [
         "next", "back", "futures", "console", "write", "kill", "heal", "partition", "mode", "resize", "lessons",
         "freeze",
-        "earlier", "later", "first", "now", "picture", "diagram", "slower", "faster", "reset", "filter", "undo",
+        "earlier", "later", "first", "now", "earlier-sentence", "picture", "diagram", "slower", "faster", "reset",
+        "filter", "undo",
         "node-view", "checks", "command",
     ]
 
@@ -65,7 +66,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     private static func help(at moment: Moment) -> [String] {
         var ids = moment.lecture == nil ? [] : ["next", "back", "repeat"]
         if moment.isPast {
-            ids += ["now", "earlier", "later", "first"]
+            ids += ["now", "earlier", "later", "earlier-sentence", "first"]
         } else if moment.isReplay {
             ids += ["freeze", "later", "earlier", "now", "reset"]
         } else {

@@ -11,7 +11,11 @@ extension Model {
         if key == .control("c"), readsInterrupt, overlays.top?.traits.prompt == nil { return handle(.escape) }
         let action = Action.bound(to: key, at: moment)
         let isText = if case .character = key { overlays.isTyping } else { false }
-        guard let top = overlays.top, isText || action?.reach != .everywhere else { return press(key) }
+        guard let top = overlays.top else { return press(key) }
+        if !isText, action?.reach == .everywhere {
+            overlays.replaceTop(by: top.afterGlobalKey)
+            return press(key)
+        }
         if let own = top.actions(at: moment).first(where: { $0.keys.contains(key) }) { return own.attempt(in: &self) }
         if top.handle(key, in: &self) || overlays.isTyping { return }
         if overlays.giveWay(to: action?.reach ?? .cluster) {

@@ -31,7 +31,7 @@ extension Model {
         guard let past = run.past, !command.isOfClock else { return effects.append(.perform(command)) }
         guard run.lecture == nil else { return tryAtShownStep(command) }
         guard setup.canBranch else {
-            return reject(overlays.hasConsole ? "this is the past: live returns to now" : Run.pastNotice)
+            return reject(Run.pastNotice)
         }
         guard run.chronicle.timeline.startIndex == 0 else {
             return reject("can't branch here: the first events are no longer kept")

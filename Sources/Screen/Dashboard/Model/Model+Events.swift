@@ -60,7 +60,10 @@ extension Model {
             guard !overlays.hasConsole else { return }
             let hint = call.hint.map { " (\($0))" } ?? ""
             let words = answer.result.isAnswer ? answer.result.description : answer.result.wordsWithLeader
-            run.notice = Notice("\(call.line) \(moment.symbols.arrow) \(words)\(hint)", isTrouble: !answer.result.isOK)
+            let overlap = CallReport.overlap(of: answer, run.chronicle.recent) ?? ""
+            run.notice = Notice(
+                "\(call.line) \(moment.symbols.arrow) \(words)\(overlap)\(hint)",
+                isTrouble: !answer.result.isOK && !answer.result.isRedirect)
             showKeys(answer.result)
         case .called(let call) where !call.request.isRead && run.lecture == nil:
             run.isUsed = true

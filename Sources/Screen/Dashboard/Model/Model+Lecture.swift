@@ -81,6 +81,7 @@ extension Model {
         if lecture.name == Lecture.resumedName {
             run.isUsed = true
             endLecture()
+            run.pace = Pace()
             return say("your commands were repeated on new nodes, so elections may differ")
         }
         guard !lecture.isSilent else { return }

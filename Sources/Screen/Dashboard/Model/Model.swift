@@ -101,7 +101,7 @@ package struct Model: Sendable {
         context.plannedSide = moment.plannedSide
         var circumstances = Pace.Circumstances(control: moment.paceControl)
         circumstances.isStaged = moment.isStaged
-        circumstances.isTyping = overlays.top?.traits.prompt?.line.text.isEmpty == false
+        circumstances.isTyping = overlays.top?.traits.prompt.map { $0.isEdited && !$0.line.text.isEmpty } ?? false
         run.pace.advance(to: Instant(nanoseconds: time), present, run.chronicle.recent, context, circumstances)
         return moment.run.pace.subtitle != run.pace.subtitle || moment.run.pace.slowdown != run.pace.slowdown
     }

@@ -3,8 +3,7 @@ import Lessons
 /// The prompt that stays open, below its commands and their answers.
 final class ConsoleOverlay: Overlay {
     private let prompt: Prompt
-    /// The number of rows by which the answers are scrolled back.
-    private let rowsBack: Int
+    private let extent: ConsoleView.Extent
 
     private static let overview = """
         Keys:   set KEY VALUE, get KEY, del KEY, incr KEY -5, cas KEY OLD NEW, keys
@@ -13,7 +12,7 @@ final class ConsoleOverlay: Overlay {
         More:   status, log, faq, clear; help WORD explains a command
         """
 
-    init(_ prompt: Prompt, rowsBack: Int = 0) { (self.prompt, self.rowsBack) = (prompt, rowsBack) }
+    init(_ prompt: Prompt, _ extent: ConsoleView.Extent = .ownRows) { (self.prompt, self.extent) = (prompt, extent) }
 
     var traits: OverlayTraits {
         OverlayTraits(field: ("> ", "a command, such as set x 1", prompt.line), prompt: prompt, isConsole: true)
@@ -30,12 +29,14 @@ final class ConsoleOverlay: Overlay {
         let isEmpty = prompt.line.text.isEmpty
         switch key {
         // A presenter's remote has no other keys: it must not stay stuck here.
-        case .pageDown where rowsBack == 0 && model.run.lecture != nil:
+        case .pageDown where (extent == .ownRows || extent == .lastAnswer) && model.run.lecture != nil:
             if !isEmpty { model.setup.history.append(prompt.line.line) }
             model.overlays.pop()
             model.press(key)
-        case .pageUp, .pageDown: scroll(by: (key == .pageUp ? -1 : 1) * ConsoleView(model.moment).height, in: &model)
+        case .pageUp, .pageDown:
+            scroll(by: (key == .pageUp ? -1 : 1) * ConsoleView(model.moment).pageHeight, in: &model)
         case .control("d") where isEmpty: model.overlays.pop()
+        case .end where model.moment.isPast: model.run.returnToPresent()
         // These are typed out of habit.
         case .character(":") where isEmpty, .character(">") where isEmpty: break
         default: model.overlays.replaceTop(by: ConsoleOverlay(prompt.edited(by: key, in: model.present)))
@@ -43,19 +44,30 @@ final class ConsoleOverlay: Overlay {
         return true
     }
 
-    func draw(_ moment: Moment, on canvas: inout Canvas) { ConsoleView(moment).draw(rowsBack: rowsBack, on: &canvas) }
+    func draw(_ moment: Moment, on canvas: inout Canvas) {
+        // After the first command, the keys matter more than the examples.
+        let isKnown = prompt.line.text.isEmpty && prompt.waiting.isEmpty && !moment.run.console.entries.isEmpty
+        let hint = moment.hasHintRow || isKnown ? [] : prompt.hint(at: moment)
+        ConsoleView(moment, extent).draw(hint: hint, on: &canvas)
+    }
+
+    func line(row: Int, column: Int, at moment: Moment) -> Int? {
+        row >= ConsoleView(moment, extent).titleRow ? 0 : nil
+    }
 
     func scroll(by step: Int, in model: inout Model) {
-        let rowsBack = ConsoleView(model.moment).clamped(rowsBack - step)
-        model.overlays.replaceTop(by: ConsoleOverlay(prompt, rowsBack: rowsBack))
+        model.overlays.replaceTop(by: ConsoleOverlay(prompt, ConsoleView(model.moment, extent).scrolled(by: step)))
     }
+
+    /// The same console without the rows that it has borrowed.
+    var afterGlobalKey: any Overlay { ConsoleOverlay(prompt) }
 
     /// Runs the line. A list or a question that it opens lies over the console.
     private func submit(in model: inout Model) {
         let text = prompt.line.line
         let words = text.lowercased().split(separator: " ")
         if !words.isEmpty { model.remember(text) }
-        let next = ConsoleOverlay(prompt.next(after: model.setup.history))
+        let next = ConsoleOverlay(prompt.next(after: model.setup.history), .lastAnswer)
         model.overlays.show(next)
         guard words != ["clear"] else { return model.run.console = ConsoleLog() }
         do {

@@ -6,6 +6,8 @@ import Lessons
 /// because Embedded Swift has `any` only for classes.
 protocol Overlay: AnyObject, Sendable {
     var traits: OverlayTraits { get }
+    /// The overlay after a key that works everywhere, which it doesn't get itself.
+    var afterGlobalKey: any Overlay { get }
 
     /// Returns the overlay's own actions. Their labels for `.bar`, `.barEnd` and `.browser` appear in this order.
     func actions(at moment: Moment) -> [Action]
@@ -27,6 +29,7 @@ protocol Overlay: AnyObject, Sendable {
 }
 
 extension Overlay {
+    var afterGlobalKey: any Overlay { self }
     func handle(_ key: Key, in model: inout Model) -> Bool { false }
     func draw(_ moment: Moment, on canvas: inout Canvas) {}
     func question(at moment: Moment) -> String? { nil }

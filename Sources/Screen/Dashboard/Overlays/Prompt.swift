@@ -14,6 +14,8 @@ struct Prompt: Sendable {
     var isRejected = false
     /// Pasted lines that follow this one.
     var waiting: [String]
+    /// True if the user has typed in this line. A pasted line can wait for minutes.
+    private(set) var isEdited = false
 
     init(_ text: String = "", after history: [String], waiting: [String] = []) {
         line = LineEditor(text)
@@ -59,6 +61,7 @@ struct Prompt: Sendable {
     private mutating func handle(_ key: Key, in clusterState: ClusterState) {
         if key != .tab { (candidates, candidate) = ([], nil) }
         isRejected = false
+        isEdited = if case .paste = key { false } else { true }
         switch key {
         case .up, .control("p"): recall(index - 1)
         case .down, .control("n"): recall(index + 1)
@@ -104,6 +107,9 @@ struct Prompt: Sendable {
             return [("Enter: run, then \(count) more: \(next)\(count > 1 ? " …" : ""), Esc: cancel all", .faint)]
         }
         if line.line.isEmpty {
+            if moment.consoleRows > 0, !moment.hasHintRow {
+                return [("Try: set x 1, get x, kill 2, revive 2, split, help", .faint)]
+            }
             let end = moment.hasConsole ? "incr x 5, keys, help" : "nodes 3. Esc: cancel"
             return [("Try: set x 1, get x, del x, kill 2, revive 2, split, heal, \(end)", .faint)]
         }

@@ -10,6 +10,8 @@ package struct Scene: Sendable {
     package let claims: [Picture.Claim]
     /// The broken properties, and the rules that are off.
     package let alarms: [String]
+    /// Unusual states that are no faults, such as two leaders.
+    package let notes: [String]
     /// The counter of promised writes, or the rate of a load.
     package let note: String
     /// True if that counter has a lost write.
@@ -38,6 +40,7 @@ extension Screen {
         }
         return Scene(
             content: content, step: LessonStep(moment), claims: claims, alarms: StatusLine(moment).statusAlarms,
+            notes: moment.isStaged ? [] : StatusLine(moment).leaderCount.map { [$0] } ?? [],
             note: moment.promiseLine ?? moment.loadNote,
             isNoteAlarming: lecture?.promises?.count(at: moment.run.past?.index ?? .max).lost ?? 0 > 0,
             selected: moment.selected, rate: moment.isPast || moment.display.isWriting ? 0 : moment.actualRate)

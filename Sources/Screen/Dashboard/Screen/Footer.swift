@@ -30,7 +30,7 @@ struct Footer: View {
         let keyBar = keyBar
         keyBar.draw(on: &canvas)
         if let field = overlay?.traits.field {
-            drawLine(field.line, after: field.sign, row: size.rows - 2, on: &canvas)
+            drawLine(field.line, after: field.sign, row: size.rows - (moment.hasHintRow ? 2 : 1), on: &canvas)
         } else if let question, notice.text.isEmpty {
             write(question, row: size.rows - 2, .plain.bold)
         } else {
@@ -40,7 +40,7 @@ struct Footer: View {
             let room = (keyBar.lower.first?.columns.lowerBound ?? size.columns) - 1
             if lines.count > 1 { write(lines[1], row: size.rows - 1, notice.style, limit: room) }
         }
-        guard let hint = overlay?.traits.prompt?.hint(at: moment) else { return }
+        guard moment.hasHintRow, let hint = overlay?.traits.prompt?.hint(at: moment) else { return }
         guard !notice.isTrouble else { return write(notice.text, row: size.rows - 1, notice.style) }
         canvas.write(hint, row: size.rows - 1, column: 0, limit: size.columns, cutMark: symbols.ellipsis)
     }

@@ -58,7 +58,9 @@ package struct Screen: View {
         if row == footer.timelineRow {
             return TimelineBar(moment).index(atColumn: column, of: moment.size.columns).map { .moment($0) }
         }
-        if moment.consoleRows > 0, row >= ConsoleView(moment).titleRow { return .line(0) }
+        if moment.consoleRows > 0, let line = overlays.top?.line(row: row, column: column, at: moment) {
+            return .line(line)
+        }
         guard let top = overlays.top, top.traits.covers != .nothing else {
             return BodyView(moment).target(row: row, column: column, isTap: isTap)
         }

@@ -15,6 +15,7 @@ package struct Chronicle: Sendable {
     private(set) var calls = CallHistory()
     /// What the picture needs to know of the past.
     package private(set) var recent: RecentEvents = RecentEvents()
+    private(set) var news = NewsLog()
     /// The last use of each protocol rule.
     package private(set) var rulesAtWork: RulesAtWork = RulesAtWork()
     package var bar: TimelineMarks = TimelineMarks()
@@ -46,6 +47,12 @@ package struct Chronicle: Sendable {
     }
 
     mutating func discardHistory() { history = nil }
+
+    /// Records and returns the news in the event that is added next.
+    @discardableResult
+    mutating func findNews(in event: Event) -> [News] {
+        news.apply(event, index: timeline.endIndex, before: auditedState.clusterState, recent)
+    }
 
     /// Adds an event. Events about the clock aren't logged in a lesson, because it freezes the clock at every step.
     mutating func fold(_ event: Event, isInLesson: Bool) {

@@ -71,7 +71,7 @@ package struct Timeline: RandomAccessCollection, Sendable {
             clusterState.apply(event)
             calls.apply(event, index: first + offset, given: clusterState)
         }
-        return Past(index: index, clusterState: clusterState, calls: calls, recent: recent)
+        return Past(index: index, now: clusterState.now, clusterState: clusterState, calls: calls, recent: recent)
     }
 }
 
@@ -79,6 +79,8 @@ package struct Timeline: RandomAccessCollection, Sendable {
 package struct Past: Sendable {
     /// The timeline index of the last event that had happened by then.
     package var index: Int
+    /// The time of that event, or a time before the next one.
+    var now: Instant
     package var clusterState: ClusterState
     var calls: CallHistory
     var recent: RecentEvents

@@ -62,7 +62,7 @@ package struct ConsoleLog: Sendable {
         entries[index].result =
             String(report.result.prefix(ConsoleLog.resultMax)) + (rest > 0 ? " … and \(rest) more letters" : "")
         entries[index].detail = (isStale ? "STALE, " : "") + report.detail
-        entries[index].isTrouble = isStale || !answer.result.isOK
+        entries[index].isTrouble = isStale || !answer.result.isOK && !answer.result.isRedirect
         entries[index].openCall = nil
     }
 

@@ -49,6 +49,26 @@ extension Run {
         showMoment(after: later[later.startIndex + count - 1])
     }
 
+    /// Goes back to the moment of the previous sentence. At the first one, the screen stays as it is.
+    package mutating func goToEarlierSentence() {
+        if let stop = chronicle.news.stop(before: past?.index ?? .max, in: chronicle.timeline.window) { show(stop) }
+    }
+
+    /// Goes to the moment of the next sentence, or else to the present.
+    package mutating func goToLaterSentence() {
+        guard let past else { return }
+        guard let stop = chronicle.news.stop(after: past.index, in: chronicle.timeline.window) else {
+            return returnToPresent()
+        }
+        show(stop)
+    }
+
+    private mutating func show(_ stop: NewsLog.Stop) {
+        showMoment(after: stop.index)
+        let time = max(now, stop.at)
+        past?.now = time
+    }
+
     /// Shows the moment after the event at `index`, or after the first event that is kept.
     package mutating func showMoment(after index: Int) {
         guard !chronicle.timeline.isEmpty else { return }
@@ -72,7 +92,10 @@ extension Run {
         let events = Array(chronicle.timeline[...index])
         lectureEnd = min(lectureEnd, index + 1)
         (chronicle, past, openCall) = (Chronicle(), nil, nil)
-        for event in events { chronicle.fold(event, isInLesson: lecture != nil) }
+        for event in events {
+            chronicle.findNews(in: event)
+            chronicle.fold(event, isInLesson: lecture != nil)
+        }
         presentNow = present.now
         console.endCalls()
         pace = Pace()

@@ -57,7 +57,7 @@ package struct Run: Sendable {
     package var shownCalls: CallHistory { past?.calls ?? chronicle.calls }
     package var shownRecent: RecentEvents { past?.recent ?? chronicle.recent }
     /// The cluster's time at the moment on the screen.
-    package var now: Instant { past?.clusterState.now ?? presentNow }
+    package var now: Instant { past?.now ?? presentNow }
     /// The timeline index of the last event at the moment on the screen.
     package var shownIndex: Int { past?.index ?? chronicle.timeline.endIndex - 1 }
 
@@ -65,6 +65,13 @@ package struct Run: Sendable {
     package var hasData: Bool {
         present.hasData || chronicle.transcript.hadDisks
             || chronicle.calls.operations.contains { !$0.call.request.isRead }
+    }
+
+    /// The last entry that is committed in the cluster; `nil` if no log has it any more.
+    package var lastCommitted: LogPosition? {
+        let index = chronicle.recent.committed(in: present)
+        let newest = present.nodes.max { $0.log.end < $1.log.end }
+        return newest?.log.term(at: index).map { LogPosition(term: $0, index: index) }
     }
 
     /// The index of the last entry in any log.
@@ -80,7 +87,8 @@ package struct Run: Sendable {
 
     /// Adds an event to everything that is derived from events.
     package mutating func fold(_ event: Event) {
-        pace.apply(event, before: present, chronicle.recent)
+        let news = chronicle.findNews(in: event)
+        pace.apply(event, with: news, before: present, chronicle.recent)
         chronicle.fold(event, isInLesson: lecture != nil)
         if case .began = event.kind { console.endCalls() }
         if case .returned(let answer) = event.kind, event.answeredCall != nil { console.apply(answer, chronicle) }

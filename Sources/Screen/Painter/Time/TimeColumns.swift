@@ -188,14 +188,19 @@ extension TimeDiagram.Call {
 
     fileprivate var leastWidth: Int { (words.last?.width ?? 0) + 2 }
 
-    fileprivate var hasFailed: Bool { if case .answered = outcome { false } else { true } }
+    fileprivate var hasFailed: Bool {
+        switch outcome {
+        case .answered, .redirected: false
+        case .waiting, .stale, .failed: true
+        }
+    }
 
     fileprivate var answerWords: [String] {
         switch outcome {
         case .waiting: []
         case .answered(let answer): ["→ \(answer.cut(to: 12))"]
         case .stale(let answer): ["→ \(answer.cut(to: 12)): STALE"]
-        case .failed(let reason): ["→ \(reason)", "→ \(reason.cut(to: 14))"]
+        case .redirected(let reason), .failed(let reason): ["→ \(reason)", "→ \(reason.cut(to: 14))"]
         }
     }
 }

@@ -3,20 +3,22 @@ import RaftEvents
 
 // The messages and claims of the present moment, for the pace.
 
-extension ClusterView {
+extension ClusterState {
     /// The time that a node may need for its disk before it sends a message.
-    private static let diskTime = Interval.milliseconds(5)
+    fileprivate static let diskTime = Interval.milliseconds(5)
 
     /// The longest time from a request to its answer.
-    var roundTrip: Interval { (state.links.values.map { $0.latencyMax }.max() ?? .zero) * 2 + ClusterView.diskTime }
+    var roundTrip: Interval { (links.values.map { $0.latencyMax }.max() ?? .zero) * 2 + ClusterState.diskTime }
+}
 
+extension ClusterView {
     /// Returns the travel time of the fastest message with words that follows from news at a moment; `nil` if no such
     /// message moves. Later repeats don't count.
     func shortestCrossing(of subject: News.Subject, after moment: Instant) -> Interval? {
-        let end = moment + roundTrip
+        let end = moment + state.roundTrip
         func isFollowed(_ flight: ClusterState.InFlight, arrives: Bool) -> Bool {
             let message = flight.sent.message
-            guard subject.includes(message.kind), flight.at <= (arrives ? end : moment + ClusterView.diskTime) else {
+            guard subject.includes(message.kind), flight.at <= (arrives ? end : moment + ClusterState.diskTime) else {
                 return false
             }
             return !MessageWording(message, sender: state[message.from], receiver: state[message.to]).content.isRoutine
@@ -42,13 +44,25 @@ extension ClusterView {
         return claims
     }
 
+    /// The parts of the picture's sentence.
+    var sentence: [Picture.Claim] {
+        switch context.sentence {
+        case .wholeMoment: return claims
+        case .subtitle(let claim): return [claim]
+        case .recalled:
+            let standing = Array(standingClaims.prefix(1))
+            return context.news.isEmpty || standing.first?.isAlarming == true
+                ? standing : context.news.map { .news($0) }
+        }
+    }
+
     /// Trouble comes before calm, and what lasts before what would vanish unread.
     private func rank(of claim: Picture.Claim) -> Int {
         switch claim {
         case .violation, .staleRead, .halted, .preview, .news: 0
         case .waitsForNode, .waitsForLeader: 1
         case .waitsForCopies:
-            recent.calls.records.contains { $0.result == nil && context.now - $0.at > roundTrip } ? 1 : 9
+            recent.calls.records.contains { $0.result == nil && context.now - $0.at > state.roundTrip } ? 1 : 9
         case .tooFewWork, .noJointMajority, .noSideHasMajority, .noNodeReachesMajority: 2
         case .leadsWithoutMajority, .leaderPaused: 3
         case .leaderDown, .noLeader, .leaderUnknown: 4
@@ -62,7 +76,7 @@ extension ClusterView {
 }
 
 extension News.Subject {
-    fileprivate func includes(_ kind: RecordedMessage.Kind) -> Bool {
+    func includes(_ kind: RecordedMessage.Kind) -> Bool {
         switch kind {
         case .voteRequest, .voteResponse, .timeoutNow, .transferRequest: self == .votes
         case .readIndexRequest, .readIndexResponse: self == .read

@@ -7,7 +7,9 @@ package enum News: Hashable, Sendable {
     // Writes (paper §5.3).
     case askedToWrite(NodeID, redirectedBy: NodeID?)
     case sends(NodeID, LogPosition, String)
-    case stored(NodeID, String)
+    case stored(NodeID, String, leader: NodeID)
+    /// A leader has appended a write that its log already had.
+    case retried(NodeID, String)
     /// `stored` is `nil` if the leader's count can't be seen.
     case committed(NodeID, LogPosition, String, stored: Int?, voters: Int)
     case answered(NodeID?, Request, ClientResult)
@@ -58,7 +60,7 @@ package enum News: Hashable, Sendable {
 
     var subject: Subject? {
         switch self {
-        case .sends, .rejected, .sentMissing, .overwritten, .sentSnapshot, .installedSnapshot: .entries
+        case .sends, .retried, .rejected, .sentMissing, .overwritten, .sentSnapshot, .installedSnapshot: .entries
         case .forwardedRead, .checkedLeadership, .confirmedLeader: .read
         case .askedForPreVotes, .askedForVotes, .handedOver: .votes
         case .askedToWrite, .stored, .committed, .answered, .refusedOlderLog, .splitVote, .won, .steppedDown,
@@ -70,7 +72,7 @@ package enum News: Hashable, Sendable {
     var weight: Weight {
         switch self {
         case .overwritten, .clientOfOverwritten: .turningPoint
-        case .committed, .splitVote, .won, .steppedDown, .restarted, .healed, .caughtUp, .tookSnapshot,
+        case .committed, .retried, .splitVote, .won, .steppedDown, .restarted, .healed, .caughtUp, .tookSnapshot,
             .installedSnapshot:
             .outcome
         // After a commit, the ok is no surprise.
@@ -101,25 +103,28 @@ package enum News: Hashable, Sendable {
         case .askedToWrite(let node, nil): "The client asked \(node) to write."
         case .askedToWrite(let node, let origin?): "\(origin) redirected the client to \(node)."
         case .sends(let node, _, let entry): "\(node) sends \(entry)."
-        case .stored(let node, let entry): "\(node) stored \(entry)."
-        case .committed(_, _, let entry, let stored?, let voters):
-            "\(stored) of \(voters) \(stored == 1 ? "has" : "have") \(entry): committed."
+        case .retried(let node, let entry):
+            "The client sent \(entry) again. \(node) logs the retry, but won't apply it."
+        case .stored(let node, let entry, _): "\(node) stored \(entry)."
+        case .committed(let node, _, let entry, let stored?, let voters):
+            "\(node) learned that \(stored) of \(voters) \(stored == 1 ? "has" : "have") \(entry): committed."
         case .committed(let node, _, let entry, nil, _): "\(node) committed \(entry)."
-        case .answered(let node?, _, .notLeader): "\(node) refused the client: only a leader can answer."
+        case .answered(let node?, _, .notLeader(let leader?)): "\(node) redirected the client to \(leader)."
+        case .answered(let node?, _, .notLeader): "\(node) told the client that it knew no leader."
         case .answered(_, let request, .unknown): "No answer came for \(request.abridged.line.brief)."
         case .answered(let node?, _, let result) where result.isAnswer:
             "\(node) answered the client: \(result.words.brief)."
-        case .answered(_, _, let result): "The client got: \(result.words.brief(40))."
+        case .answered(_, _, let result): "The client got: \(result.words.brief(58))."
         case .forwardedRead(let node, let leader): "To read, \(node) asked the leader \(leader)."
         case .checkedLeadership(let node): "\(node) asked: do I still lead?"
-        case .confirmedLeader(let node, let count, let all): "\(count) of \(all) confirmed \(node)."
-        case .askedForPreVotes(let node): "\(node) timed out, and asked for pre-votes."
+        case .confirmedLeader(let node, let count, let all): "\(node) got yes from \(count) of \(all)."
+        case .askedForPreVotes(let node): "\(node) timed out, and asked: could I win?"
         case .askedForVotes(let node, _, hasTimedOut: true): "\(node) timed out, and asked for votes."
         case .askedForVotes(let node, let term, hasTimedOut: false): "\(node) asked for votes in term \(term)."
         case .refusedOlderLog(let node, let candidate): "\(node) refused: \(candidate)'s log was behind."
         case .splitVote(let term): "Split vote: no one got a majority in term \(term)."
         case .won(let node, let term, []): "\(node) won term \(term)."
-        case .won(let node, let term, let voters): "\(node) won term \(term): \(voters.inWords) voted for it."
+        case .won(let node, let term, let voters): "\(node) won term \(term) once it got yes from \(voters.inWords)."
         case .steppedDown(let node, let reason): Picture.Claim.steppedDown(node, reason).text
         case .handedOver(let node, let target): "\(node) asked \(target) to take over."
         case .restarted(let node): "\(node) started again."

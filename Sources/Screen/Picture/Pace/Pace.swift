@@ -2,7 +2,7 @@ import KeyValue
 import RaftCore
 import RaftEvents
 
-/// The automatic pace: it turns events into subtitles, and says how much the cluster's clock must slow down, so that an
+/// The automatic pace: it turns news into subtitles, and says how much the cluster's clock must slow down, so that an
 /// audience can follow. Lessons, free use and replays have the same one, in a terminal and in a browser.
 ///
 /// Only news slows the clock: while its messages cross, and while its subtitle waits for the one before.
@@ -22,7 +22,7 @@ package struct Pace: Sendable {
         package var control: Control
         /// True if a lesson gives the commands. They are meant to be watched, however close they are.
         package var isStaged = false
-        /// True while a command is being typed, or a pasted one waits.
+        /// True while a command is being typed.
         package var isTyping = false
 
         package init(control: Control) { self.control = control }
@@ -33,7 +33,9 @@ package struct Pace: Sendable {
     /// The real time of the next call of ``advance(to:_:_:_:_:)``, if no event comes earlier.
     package private(set) var deadline: Instant?
 
-    private var reporter = Reporter()
+    /// `nil` while no news is being told.
+    package private(set) var heldLogs: Picture.HeldLogs?
+
     private var subtitles = Subtitles()
     private var bursts = Bursts()
     /// The input since the last advance, the oldest first.
@@ -64,14 +66,21 @@ package struct Pace: Sendable {
     package var isWaiting: Bool { slowdown == Pace.waitingSlowdown }
 
     /// Applies an event that `state` and `recent` don't include yet.
-    package mutating func apply(_ event: Event, before state: ClusterState, _ recent: RecentEvents) {
+    package mutating func apply(_ event: Event, with news: [News], before state: ClusterState, _ recent: RecentEvents) {
         switch event.kind {
         case .began: self = Pace()
-        case .called(let call) where Load.number(of: call.client) == nil: add(.call)
+        case .called(let call) where Load.number(of: call.client) == nil:
+            add(.call)
+            // The logs make room for the next entry before it appears.
+            if !call.request.isRead { heldLogs = nil }
         case .returned(let answer) where Load.number(of: answer.client) == nil: add(.result(answer.result))
         default: break
         }
-        for news in reporter.news(in: event, before: state, recent.calls) { add(.news(news, at: event.at)) }
+        guard !news.isEmpty else { return }
+        for item in news { add(.news(item, at: event.at)) }
+        guard heldLogs == nil else { return }
+        let view = ClusterView(state: state, recent: recent, context: Picture.Context(now: event.at))
+        heldLogs = Picture.HeldLogs(logs: view.logs, since: event.sequence)
     }
 
     /// Notes a command of the user. Its effect replaces the subtitle at once.
@@ -102,9 +111,10 @@ package struct Pace: Sendable {
         if crossing != nil {
             if state.rate > 0 { subtitles.expectNews(at: time) }
         } else if !followed.isEmpty {
-            followed = followed.filter { context.now <= $0.value + view.roundTrip }
+            followed = followed.filter { context.now <= $0.value + state.roundTrip }
         }
         subtitles.advance(to: time, claims: view.standingClaims, state)
+        if !subtitles.hasNews, state.openCalls.isEmpty || control == .waits { heldLogs = nil }
         if control == .waits, subtitles.isBehind {
             slowdown = Pace.waitingSlowdown
         } else if control >= .slows, let crossing {
@@ -125,7 +135,10 @@ package struct Pace: Sendable {
         case .command:
             subtitles.interrupt(at: time)
             bursts.noteCommand(at: time)
-        case .call: bursts.noteCall(at: time)
+        case .call:
+            bursts.noteCall(at: time)
+            followed = [:]
+            subtitles.expectCall(at: time)
         case .result(let result): bursts.note(result, at: time)
         case .news(let news, let moment):
             let control = control(at: time, circumstances)

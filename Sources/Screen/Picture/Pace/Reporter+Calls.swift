@@ -8,13 +8,13 @@ extension Reporter {
     /// The number of newly committed entries among which one is looked for that is worth naming.
     private static let searchedMax: UInt64 = 8
 
-    mutating func callNews(in event: NodeEvent, of node: NodeState, _ state: ClusterState, _ calls: RecentCalls)
+    mutating func callNews(in event: NodeEvent, of node: NodeState, _ state: ClusterState, _ recent: RecentEvents)
         -> [News]
     {
         guard node.role == .leader, case .raft(let observation) = event else { return [] }
         switch observation {
-        case .appended(let appended): return news(in: appended, of: node, state, calls)
-        case .committed(let committed): return news(in: committed, of: node, state, calls)
+        case .appended(let appended): return news(in: appended, of: node, state, recent.calls)
+        case .committed(let committed): return news(in: committed, of: node, state, recent)
         case .readRound(let step) where step.voters > 1 && step.reads > 0:
             // A follower repeats its request until it has the answer, so one read may cause several rounds.
             guard step.isConfirmed || step.peer == nil, let read = state.openCalls.last(where: { $0.request.isRead }),
@@ -35,7 +35,7 @@ extension Reporter {
             message.match ?? .zero >= position.index
         else { return [] }
         unconfirmed = nil
-        return [.stored(message.from, name)]
+        return [.stored(message.from, name, leader: message.to)]
     }
 
     mutating func news(in answer: ClientReturn, _ state: ClusterState, _ calls: RecentCalls) -> [News] {
@@ -52,23 +52,34 @@ extension Reporter {
         let position = LogPosition(term: entry.term, index: appended.first.advanced(by: appended.entries.count - 1))
         let isAlone = (leader.members ?? state.members).members.count == 1
         let sending: [News] = isAlone ? [] : [.sends(leader.id, position, entry.subject)]
-        if entry.isEmpty { return isNew(.noop, in: state) ? sending : [] }
+        if entry.isNoop { return isNew(.noop, in: state) ? sending : [] }
         guard entry.isCommand else { return sending }
         let record = calls.records.last { $0.result == nil && entry.contains($0.call.request) }
         // A client that waits sends its write again and again.
         guard record?.entries.contains(where: { $0.term == entry.term }) != true else { return [] }
         if let record, calls.isOvertaken(record) { return [] }
+        if Retries.isSkipped(entry, after: leader.log, in: state) { return [.retried(leader.id, entry.subject)] }
         unconfirmed = (position, entry.subject)
         return (record.map { [.askedToWrite(leader.id, redirectedBy: $0.redirectedBy)] } ?? []) + sending
     }
 
-    private func news(in committed: Committed, of leader: NodeState, _ state: ClusterState, _ calls: RecentCalls)
+    private func news(in committed: Committed, of leader: NodeState, _ state: ClusterState, _ recent: RecentEvents)
         -> [News]
     {
-        guard leader.log.entry(at: committed.to.next)?.isCommand != true else { return [] }
+        func isRetry(_ index: LogIndex) -> Bool {
+            leader.log.term(at: index).map { recent.retries.contains(LogPosition(term: $0, index: index)) } ?? false
+        }
+        let next = committed.to.next
+        guard leader.log.entry(at: next)?.isCommand != true || isRetry(next) else { return [] }
+        // A later leader learns again what is committed. Without an earlier run's word, that may be all it has inherited.
+        let known = max(recent.committed(in: state), state.began?.committed == nil ? inherited : .zero)
+        let latestTerm = max(leader.term, recent.lastLeader?.term ?? .zero)
         var index = committed.to
         while index > committed.from, committed.to.rawValue - index.rawValue < Reporter.searchedMax {
-            if let entry = leader.log.entry(at: index), !entry.isEmpty, !entry.isInternal(state, calls) {
+            if let entry = leader.log.entry(at: index), !entry.isNoop, !entry.isInternal(state, recent.calls),
+                !isRetry(index)
+            {
+                guard index > known || entry.term == latestTerm else { return [] }
                 // An entry of an earlier term is committed with a later one, and not by its copies (paper §5.4.2).
                 let isCounted = entry.term == leader.term && leader.members?.isJoint != true
                 let position = LogPosition(term: entry.term, index: index)
@@ -96,7 +107,7 @@ extension ObservedEntry {
         state.isForeign && !state.isDerived && !calls.records.contains { contains($0.call.request) }
     }
 
-    fileprivate var isEmpty: Bool { content == .payload(.noop) }
+    var isNoop: Bool { content == .payload(.noop) }
 
     /// The entry's name in a sentence.
     fileprivate var subject: String {

@@ -41,12 +41,15 @@ struct Reporter: Sendable {
     var unconfirmed: (position: LogPosition, name: String)?
     /// The follower whose repair is being reported.
     var repaired: NodeID?
+    /// The last entry on any disk before the first election.
+    private(set) var inherited = LogIndex.zero
 
     /// The number of election timeouts without a repeat after which a topic is new again.
     private static let memory: Int64 = 4
 
-    /// Returns the news in an event that `state` and `calls` don't include yet.
-    mutating func news(in event: Event, before state: ClusterState, _ calls: RecentCalls) -> [News] {
+    /// Returns the news in an event that `state` and `recent` don't include yet.
+    mutating func news(in event: Event, before state: ClusterState, _ recent: RecentEvents) -> [News] {
+        let calls = recent.calls
         isLoaded = state.load != nil || isLoaded && state.openCalls.contains { Load.number(of: $0.client) != nil }
         switch event.kind {
         case .command(let command) where command.changesCluster: repeats = [:]
@@ -56,9 +59,10 @@ struct Reporter: Sendable {
             return callNews(in: sent.message, state) + repairNews(in: sent.message, state)
         case .node(let id, let term, let event):
             guard let node = state[id] else { break }
+            if winner == nil, state.began?.running == nil { inherited = max(inherited, node.log.last) }
             let news = electionNews(in: event, of: node, term: term, state)
             guard !isLoaded else { return news }
-            return news + callNews(in: event, of: node, state, calls) + repairNews(in: event, of: node, state, calls)
+            return news + callNews(in: event, of: node, state, recent) + repairNews(in: event, of: node, state, calls)
         default: break
         }
         return []
@@ -79,7 +83,7 @@ struct Reporter: Sendable {
 
 extension CommandDone {
     /// False for the commands of clients and of the clock.
-    fileprivate var changesCluster: Bool {
+    var changesCluster: Bool {
         name == .snapshot || name?.traits.subtracting([.changesClock]).isEmpty == false
     }
 }

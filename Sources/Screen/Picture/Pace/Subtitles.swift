@@ -29,6 +29,9 @@ struct Subtitles: Sendable {
     /// True if the clock should wait, because the next sentence is due and this one is still being read.
     var isBehind: Bool { queue.contains { $0.isAwaited } }
 
+    /// True while news is on the screen, or waits for its place.
+    var hasNews: Bool { if case .news? = current { true } else { !queue.isEmpty } }
+
     /// Returns the next time at which the sentence may change without an event.
     func deadline(after time: Instant) -> Instant? {
         [readAt, staysUntil, (commandAt ?? .zero) + Subtitles.settling].filter { $0 > time }.min()
@@ -56,6 +59,11 @@ struct Subtitles: Sendable {
         if case .news? = current, commandAt == nil { staysUntil = max(staysUntil, time + Subtitles.expectation) }
     }
 
+    /// Keeps the place free for the news of the user's call, whose client may first ask a node that is down.
+    mutating func expectCall(at time: Instant) {
+        if commandAt != nil { staysUntil = max(staysUntil, time + Subtitles.expectation * 3) }
+    }
+
     /// Shows the next sentence if it is due.
     ///
     /// - Parameter claims: What is true of the cluster now. The first one is shown while there is no news.
@@ -74,7 +82,10 @@ struct Subtitles: Sendable {
         let lags = queue.contains { !$0.isAwaited && $0.news.weight > .step }
         if isTrue, state.rate == 0, commandAt == nil, !lags { return }
         if !queue.isEmpty {
-            if !isTrue || time >= readAt { show(.news(queue.removeFirst().news), at: time) }
+            if !isTrue || time >= readAt {
+                show(.news(queue.removeFirst().news), at: time)
+                if claims.contains(where: { $0.isGrave }) { staysUntil = readAt }
+            }
         } else if !isTrue || time >= staysUntil {
             show(claims.first, at: time)
         }

@@ -15,17 +15,26 @@ package struct StatusLine: View {
     package func draw(on canvas: inout Canvas) {
         let clock = clockStatus
         let room = moment.size.columns - Glyph.width(of: clock.text)
-        let items = statusItems
-        for rank in stride(from: 5, through: -1, by: -1) {
-            let separator: StyledText = [(rank < 0 ? "  " : " \(symbols.separator) ", .faint)]
-            let parts = items.filter { $0.rank <= max(0, rank) }.map { [($0.text, $0.style)] as StyledText }
-            let text = Array(parts.joined(separator: separator))
-            guard rank < 0 || text.reduce(2, { $0 + Glyph.width(of: $1.text) }) <= room else { continue }
-            canvas.write(text, row: 0, column: 1, limit: room - 2, cutMark: "…")
-            break
+        var items = statusItems
+        func text(separatedBy separator: String) -> StyledText {
+            Array(items.map { [($0.text, $0.style)] as StyledText }.joined(separator: [(separator, .faint)]))
         }
+        var isTooLong: Bool { items.reduce(-1) { $0 + Glyph.width(of: $1.text) + 3 } > room }
+        while isTooLong, let rank = items.map({ $0.rank }).max(), rank > 0,
+            let last = items.lastIndex(where: { $0.rank == rank })
+        {
+            if items[last].text == "\(safe) linearizable \(symbols.tick)" {
+                items[last].text = safe
+            } else {
+                items.remove(at: last)
+            }
+        }
+        let separator = isTooLong ? "  " : " \(symbols.separator) "
+        canvas.write(text(separatedBy: separator), row: 0, column: 1, limit: room - 2, cutMark: "…")
         canvas.writeRight(clock.text, row: 0, before: moment.size.columns, style: clock.style)
     }
+
+    private var safe: String { "safe \(symbols.tick)" }
 
     /// The clock's state. It stands out while the clock is frozen or the screen shows an earlier moment.
     package var clockStatus: (text: String, style: Style) {
@@ -38,7 +47,8 @@ package struct StatusLine: View {
         }
         // In a lesson, the clock is frozen while the presenter speaks. That needs no warning.
         if lecture?.isPresenting == true { return (isShort ? "Page Down " : "n or Page Down ", .plain) }
-        let hint = isShort ? "" : "\(symbols.separator) \(moment.size.columns < 120 ? "Space" : "Space continues") "
+        let key = moment.hasConsole ? "Ctrl-S" : "Space"
+        let hint = isShort ? "" : "\(symbols.separator) \(key)\(moment.size.columns < 120 ? "" : " continues") "
         return (" FROZEN " + hint, .plain.bold.reversed)
     }
 
@@ -63,23 +73,31 @@ package struct StatusLine: View {
         // There is no verdict before the cluster has started.
         guard count > 0 else { return items }
         let isBad = wasFound(audit.findings) || isStale || !alarms.isEmpty
-        if !verdict.isEmpty { items.append((verdict, isBad ? 0 : 2, isBad ? .fault.reversed : .faint)) }
+        if !verdict.isEmpty { items.append((verdict, isBad || wasStale ? 0 : 2, isBad ? .fault.reversed : .faint)) }
         if !moment.isAsking, lecture?.hasSaid("majorit") != false { items.append(majority) }
         return items
     }
 
     /// The items of the first line that report trouble, without the part of a verdict that is good.
     package var statusAlarms: [String] {
-        let safe = "safe \(symbols.tick) "
+        let safe = safe + " "
         return statusItems.filter { $0.style.ink == .red }.map {
             $0.text.hasPrefix(safe) ? String($0.text.dropFirst(safe.count)) : $0.text
         }
     }
 
+    /// The nodes that lead, without locked phones, which would all stay leaders.
+    private var leaders: [NodeState] { clusterState.leaders.filter { !moment.setup.hasPhones || !$0.isPaused } }
+
+    /// The number of leaders, if there are several. That is no fault: only that of the latest term can commit.
+    package var leaderCount: String? {
+        let count = moment.lens?.hidesCluster == true ? 0 : leaders.count
+        return count < 2 ? nil : count == 2 ? "two leaders" : "\(count) leaders"
+    }
+
     /// The leader of the latest term with its own term and commit index, and then each other leader with its term.
     private var leaderItems: [StatusItem] {
-        // Locked phones would all stay leaders.
-        let leaders = clusterState.leaders.filter { !moment.setup.hasPhones || !$0.isPaused }
+        let leaders = leaders
         let running = clusterState.nodes.filter { $0.isRunning }
         // If no node runs, use the terms on the disks.
         let term =
@@ -88,17 +106,16 @@ package struct StatusLine: View {
         let none = clusterState.nodes.contains { $0.isUnseen } ? "leader unknown" : "no leader"
         let name = leaders.first.map { "\(symbols.star) leader \($0.id)" + ($0.isPaused ? " (paused)" : "") } ?? none
         // A phone has room only for the leader.
-        let rank = moment.size.columns < 60 ? 3 : 0
+        let rank = moment.size.columns < 60 ? 3 : 1
         return [(name, 0, .plain), ("term \(term)", rank, Style(Ink(term))), ("commit \(commit)", rank, .faint)]
-            + leaders.dropFirst().map {
-                ("also \($0.id) in term \($0.term)", moment.display.showsDetails ? 1 : 3, .faint)
-            }
+            + (lecture == nil ? leaderCount.map { [($0, rank - 1, .plain.bold)] } ?? [] : [])
+            + leaders.dropFirst().map { ("also \($0.id) in term \($0.term)", lecture == nil ? 3 : 1, .faint) }
     }
 
     /// The number of voters that are a majority, or that there is none. During joint consensus, each configuration
     /// needs one.
     private var majority: StatusItem {
-        guard clusterState.hasMajority else { return ("no majority", lecture == nil ? 1 : 5, .fault) }
+        guard clusterState.hasMajority else { return ("no majority", moment.isStaged ? 5 : 0, .fault) }
         let members = clusterState.members
         let sets = members.isJoint ? [members.voters, members.outgoing] : [members.voters]
         let shares = sets.map { "\(Configuration.majority(of: $0)) of \($0.count)" }
@@ -109,9 +126,7 @@ package struct StatusLine: View {
     private var modeText: [(text: String, rank: Int)] {
         guard !clusterState.isDerived, let mode = clusterState.settings?.mode else { return [] }
         if mode == .paper {
-            return [
-                (lecture == nil ? "CheckQuorum off" : "as in the paper", moment.size.columns >= 100 ? 2 : 3)
-            ]
+            return lecture == nil ? [("paper mode", moment.size.columns >= 80 ? 0 : 3)] : [("as in the paper", 3)]
         }
         return moment.size.columns >= 100 ? [("CheckQuorum on", 4)] : []
     }

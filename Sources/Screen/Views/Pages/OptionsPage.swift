@@ -27,7 +27,14 @@ struct OptionsPage: View {
             line(
                 "snapshot-trailing", settings.snapshotTrailing.map(String.init) ?? "?",
                 "how many of these entries stay in the log", .type("option snapshot-trailing ")),
-        ]
+        ] + (latency.map { [line("latency", $0, "how long a message takes", .type("latency "))] } ?? [])
+    }
+
+    /// The range of all links' latencies; `nil` if no link has reported one.
+    private var latency: String? {
+        let ends = clusterState.links.values.flatMap { [$0.latencyMin, $0.latencyMax] }
+        guard let least = ends.min(), let most = ends.max() else { return nil }
+        return (least == most ? [least] : [least, most]).map(DurationText.text(of:)).joined(separator: "..")
     }
 
     private func line(

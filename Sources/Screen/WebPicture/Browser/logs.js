@@ -1,23 +1,26 @@
 // The logs as a table, the clients' calls, and the story.
 
 /** The widths of the table's parts in em: a node's name, its remark, commit index and store, and a box with only a term. */
-const logWidths = { name: 2.6, remark: 4.6, shortRemark: 2.6, commit: 3, store: 4.4, narrow: 1.6 }
+const logWidths = { name: 2.6, remark: 4.6, shortRemark: 2.6, nextEntry: 7, commit: 3, store: 4.4, narrow: 1.6 }
 /** The letters of small text in one em. */
 const lettersPerEm = 2
-const entryLettersMax = 11
+const entryLettersMax = 14
+
+const wordsIn = ({ rows }, place) => rows.map(row => row.cells[place]?.words ?? row.cells[place] ?? '').filter(words => words !== '?')
+
+/** Returns the width of a column with its words. A compact box has its term beside them. */
+const fullWidth = (logs, place, isCompact) =>
+  Math.min(entryLettersMax, Math.max(5, ...wordsIn(logs, place).map(words => words.length))) * .5 + (isCompact ? 1.9 : 1.2)
 
 /**
  * Returns the most important columns that fit into `room`, in their order, each with its place and its width. Where the
  * logs differ in more columns than fit with their words, most boxes have only their terms.
  */
-function fittingColumns({ columns, rows }, room, isCompact) {
-  const wordsAt = place => rows.map(row => row.cells[place]?.words ?? row.cells[place] ?? '').filter(words => words !== '?')
-  const longest = Math.max(5, ...columns.flatMap((_, place) => place >= columns.length - 8 ? wordsAt(place).map(words => words.length) : []))
-  // A compact box has its term beside its words.
-  const wide = Math.min(entryLettersMax, longest) * .56 + (isCompact ? 1.8 : 1.1)
+function fittingColumns(logs, room, isCompact) {
+  const { columns } = logs, wordsAt = place => wordsIn(logs, place)
   const all = columns.map(({ importance }, place) => ({ place, importance, isNarrow: !wordsAt(place).some(Boolean) }))
     .sort((one, other) => other.importance - one.importance || other.place - one.place)
-  const widthOf = ({ isNarrow }) => isNarrow ? logWidths.narrow : wide
+  const widthOf = ({ isNarrow, place }) => isNarrow ? logWidths.narrow : fullWidth(logs, place, isCompact)
   // Entries without a command are the first to lose their words.
   if (all.reduce((sum, each) => sum + widthOf(each), 0) > room) {
     for (const column of all) column.isNarrow ||= wordsAt(column.place).every(words => !words || words === 'no-op')
@@ -30,24 +33,44 @@ function fittingColumns({ columns, rows }, room, isCompact) {
     .map(column => ({ ...column, width: widthOf(column) })).sort((one, other) => one.place - other.place)
 }
 
-/** Returns the table for a width in em. */
-function logTable(logs, width, isCompact) {
-  const { columns, rows } = logs, storeLetters = Math.max(0, ...rows.map(row => row.store?.[0].length ?? 0))
-  const isTight = width < 28 || columns.length > 8
-  const leastRemark = isTight ? logWidths.shortRemark : logWidths.remark, leastStore = storeLetters && logWidths.store
+/** Returns the columns of the boxes, and the widths of the remarks and the stores. A new entry takes its room from the remarks. */
+function logLayout(logs, expectsEntries, width, isCompact) {
+  const storeLetters = Math.max(0, ...logs.rows.map(row => row.store?.[0].length ?? 0)), isTight = width < 28 || logs.columns.length > 8
+  const leastRemark = expectsEntries ? logWidths.nextEntry : isTight ? logWidths.shortRemark : logWidths.remark
+  const leastStore = storeLetters || expectsEntries ? logWidths.store : 0
   const room = width - logWidths.name - leastRemark - logWidths.commit - leastStore
   const shown = fittingColumns(logs, room, isCompact)
-  // The stores get the room that the boxes leave, and the remarks get a little of what is left then.
+  // Long stores get the room that the boxes leave.
   const spare = Math.max(0, shown.reduce((rest, column) => rest - column.width, room))
-  const forRemark = Math.max(0, Math.min(3, spare, spare + leastStore - 1 - storeLetters / lettersPerEm))
-  const remark = leastRemark + forRemark, store = leastStore + spare - forRemark
+  const forStore = Math.max(0, Math.min(spare, 1 + storeLetters / lettersPerEm - leastStore))
+  return { shown, remark: leastRemark + spare - forStore, store: leastStore + forStore }
+}
+
+/** Returns the layout of earlier logs with the new entries after it; nothing if it can't show `logs`. */
+function continuedLayout({ shown, remark, store }, earlier, logs, isCompact) {
+  const placeOf = ({ place }) => logs.columns.findIndex(({ index }) => index === earlier.columns[place].index)
+  const hasOutgrown = column => fullWidth(logs, placeOf(column), isCompact) > column.width
+    && logs.rows.some(({ cells }) => cells[placeOf(column)]?.isCommand && !wordsIn(earlier, column.place).includes(cells[placeOf(column)].words))
+  if (shown.some(column => placeOf(column) < 0 || hasOutgrown(column))) return
+  const columns = shown.map(column => ({ ...column, place: placeOf(column) }))
+  for (let place = (columns.at(-1)?.place ?? -1) + 1; place < logs.columns.length; place++) {
+    columns.push({ place, width: fullWidth(logs, place, isCompact) })
+    remark -= columns.at(-1).width
+  }
+  if (remark > .4) return { shown: columns, remark, store }
+}
+
+/** Returns the table for a width in em. It keeps the columns of `held`, which are earlier logs, if it can. */
+function logTable(logs, held, expectsEntries, width, isCompact) {
+  const { columns, rows } = logs, layoutOf = each => logLayout(each, expectsEntries, width, isCompact)
+  const { shown, remark, store } = held && continuedLayout(layoutOf(held), held, logs, isCompact) || layoutOf(logs)
   const indexAt = order => Number(columns[shown[order]?.place]?.index ?? 0)
   const head = (width, classes, text) => Object.assign(htmlOf('th', classes, text), { style: `width: ${width}em` })
   const heads = shown.map(({ width, isNarrow }, order) =>
     head(width, classesOf('', { narrow: isNarrow, gap: indexAt(order) > indexAt(order - 1) + 1 }), htmlOf('span', '', indexAt(order))))
   const table = htmlOf('table', 'logs',
     htmlOf('tr', '', htmlOf('th', '', 'log'), ...heads, head(remark, 'tail', columns.length ? '' : htmlOf('span', '', 'all empty')),
-      head(logWidths.commit, 'commit', htmlOf('span', '', 'commit')), head(store, 'tail store', storeLetters > 0 && htmlOf('span', '', 'store'))),
+      head(logWidths.commit, 'commit', htmlOf('span', '', 'commit')), head(store, 'tail store', store > 1 && htmlOf('span', '', 'store'))),
     ...rows.map(row => htmlOf('tr', classesOf('', { faulty: row.isFaulty, down: row.isDown, unknown: row.isUnknown }),
       Object.assign(htmlOf('th', '', (row.isLeader ? '★' : '') + row.node), { scope: 'row' }),
       ...shown.map(({ place, isNarrow }) => htmlOf('td', '', logBox(row.cells[place], isNarrow))),

@@ -49,6 +49,7 @@ class MotionView {
   /** The element and the animation of each message, by its number and its look. */
   #shown = new Map()
   #onPress
+  #nextFrame = 0
 
   /** `onPress` gets the number of a message, and the pointer's event. */
   constructor(parent, onPress) {
@@ -62,21 +63,11 @@ class MotionView {
     this.#shown.clear()
   }
 
-  show(messages, ring, em) {
+  show(messages, ring, space) {
     const isStill = prefersStillness.matches, before = this.#shown, waiting = new Map()
-    // Of two labels that would cover each other on a link, the later one is shown.
-    const isCovered = one => one.words && one.progress === 'travelling' && messages.some(other =>
-      other.words && other.progress === one.progress && other.from === one.from && other.to === one.to
-      && Number(other.number) > Number(one.number) && Math.abs(other.share - one.share) < 400)
-    const spaced = messages.map(message => isCovered(message) ? { ...message, words: undefined } : message)
-    const detailed = spaced.find(({ detail, words, progress }) => detail && words && ['travelling', 'held'].includes(progress))
+    const detailed = messages.find(({ detail, words, progress }) => detail && words && ['travelling', 'held'].includes(progress))
     this.#shown = new Map()
-    const labels = new Set()
-    for (let message of spaced) {
-      // Labels overlap in a small ring and at a wall. There, only the first of a node's identical messages gets a label.
-      const label = message.from + message.words, isRepeat = labels.has(label) && message.progress !== 'held'
-      labels.add(label)
-      if (isRepeat && (ring.radius < 2.2 * em || message.progress === 'blocked')) message = { ...message, words: undefined }
+    for (const message of messages) {
       const { number, from, to, words, progress, share, time, count } = message
       // Without motion, heartbeats would only flash.
       if (!ring.places.has(from) || !ring.places.has(to) || isStill && time && !words) continue
@@ -84,8 +75,8 @@ class MotionView {
       if (progress === 'held') waiting.set(from + to, place + 1)
       const isLost = ['dropped', 'undeliverable'].includes(progress) || progress === 'blocked' && share >= 1000
       const detail = message === detailed && ring.captionLines > 1 ? message.detail : ''
-      const key = [number, !words, progress, isLost, count, place, detail].join()
-      const shown = before.get(key) ?? this.#add(message, { isLost, place, detail }, ring, em)
+      const key = [number, words?.[0], progress, isLost, count, place, detail].join()
+      const shown = before.get(key) ?? this.#add(message, { isLost, place, detail }, ring, space)
       before.delete(key)
       // A heartbeat that rushes by must not catch a click on its link.
       shown.element.classList.toggle('clickable', !!this.#onPress && (!!words || !time || time > 600))
@@ -98,22 +89,52 @@ class MotionView {
       animation.cancel()
       element.remove()
     }
+    this.#separateLabels()
   }
 
-  #add({ from, to, words, isAnswer, ink, progress, count }, { isLost, place, detail }, ring, em) {
-    const way = ring.way(from, to, words ? .5 * em : .35 * em), length = Math.hypot(way[1].x - way[0].x, way[1].y - way[0].y)
-    const text = words && (progress === 'held' ? '‖ ' : isLost ? '✕ ' : '')
-      + wordsWithin(words, Math.max(9, Math.min(20, length / (.75 * em)))) + (count > 1 ? ` ×${count}` : '')
-    const body = htmlOf('span', '', text || isLost && '✕', detail && htmlOf('small', '', detail))
-    const element = htmlOf('div', classesOf(`message ${ink}`, { dot: !words, answer: isAnswer, lost: isLost, undeliverable: progress === 'undeliverable' }), body)
-    // A label keeps away from both nodes, so that it covers neither.
-    const inset = words ? Math.min(.3, 1.6 * em / length) : 0
-    const [first, last] = {
-      travelling: [inset, 1 - inset], undeliverable: [1 - inset, 1 - inset], dropped: [.5, .5],
+  /** Shows a label as a dot while it would touch a more important one. This repeats for each frame in which labels move. */
+  #separateLabels() {
+    cancelAnimationFrame(this.#nextFrame)
+    const labels = [...this.#shown.values()].filter(({ size }) => size), taken = []
+    for (const { element, animation, ends, size } of labels) {
+      const area = { ...pointBetween(...ends, Math.min(1, animation.currentTime / 1000)), ...size }
+      const isCrowded = taken.some(other => areTouching(area, other, 5))
+      element.classList.toggle('dot', isCrowded)
+      if (!isCrowded) taken.push(area)
+    }
+    if (labels.length > 1 && labels.some(({ animation }) => animation.playState === 'running')) {
+      this.#nextFrame = requestAnimationFrame(() => this.#separateLabels())
+    }
+  }
+
+  #add(message, { isLost, place, detail }, ring, space) {
+    const { from, to, words, sign, isAnswer, ink, progress } = message, { em } = ring
+    const way = ring.way(from, to, .35 * em), length = Math.hypot(way[1].x - way[0].x, way[1].y - way[0].y)
+    const flags = { answer: isAnswer, other: words || sign, lost: isLost, undeliverable: progress === 'undeliverable' }
+    const body = htmlOf('span'), element = htmlOf('div', classesOf(`message ${ink}`, flags), body)
+    this.#element.append(element)
+    const shares = {
+      travelling: words ? [.2, .85] : [0, 1], undeliverable: [1, 1], dropped: [.5, .5],
       held: Array(2).fill(Math.min(.8, (words ? .42 : .3) + .24 * place)), blocked: [0, Math.max(0, (ring.shareAtWall(way) ?? .5) - (words ? 2 : 1) * em / length)],
     }[progress]
-    this.#element.append(element)
-    const animation = element.animate([first, last].map(share => ({ transform: translationTo(pointBetween(...way, share)) })), wholeWay)
-    return { element, animation }
+    const label = words && this.#fitLabel(body, message, isLost, detail, way, size => space.stretch(way, shares, size))
+    if (!label) {
+      element.classList.add('dot')
+      body.replaceChildren(isLost ? '✕' : sign === '•' ? '' : sign ?? '')
+    }
+    const ends = label?.ends ?? shares.map(share => pointBetween(...way, share))
+    return { element, ends, size: label?.size, animation: element.animate(ends.map(end => ({ transform: translationTo(end) })), wholeWay) }
+  }
+
+  /** Fills `body` with the longest words that have room. Returns their size and the ends of their way; nothing if none have. */
+  #fitLabel(body, { words, progress, count }, isLost, detail, [start, end], stretch) {
+    const arrow = Object.assign(htmlOf('i', 'heading'), { style: `transform: rotate(${Math.atan2(end.y - start.y, end.x - start.x)}rad)` })
+    const mark = progress === 'held' ? '‖ ' : isLost ? '✕ ' : ''
+    for (const [text, small] of [...detail ? [[words[0], detail]] : [], ...words.map(text => [text])]) {
+      const line = [mark + text + (count > 1 ? ` ×${count}` : ''), arrow]
+      body.replaceChildren(htmlOf('b', '', ...end.x < start.x ? line.reverse() : line, small && htmlOf('small', '', small)))
+      const size = { halfX: body.offsetWidth / 2, halfY: body.offsetHeight / 2 }, ends = stretch(size)
+      if (ends) return { size, ends }
+    }
   }
 }

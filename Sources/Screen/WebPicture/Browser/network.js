@@ -7,6 +7,7 @@ class NetworkView {
   #motion
   #actions
   #ring
+  #space
   /** The size, seats and sides for which the ring was laid out, and the links and labels that are drawn on it. */
   #layout = ''
   #links = ''
@@ -23,15 +24,16 @@ class NetworkView {
     if (layout !== this.#layout) {
       // Nodes glide to other seats, but follow a new size at once.
       this.element.classList.toggle('gliding', this.#ring?.width === area.width && this.#ring.height === area.height)
+      // The nodes would pass through the wall and the labels, so those appear afterwards.
+      if (this.element.matches('.gliding') && `${this.#ring.seats}` !== `${network.seats}` && !prefersStillness.matches) {
+        for (const layer of this.element.querySelectorAll(':scope > :not(.node)')) layer.animate({ opacity: [0, 0] }, 600)
+      }
       this.#ring = new Ring(area, network.seats, network.sides)
       this.#layout = layout
       this.element.style.setProperty('--radius', `${this.#ring.radius}px`)
       this.#motion.clearMessages()
     }
     const links = JSON.stringify([layout, network.links, network.sides, network.isPreview])
-    const labels = JSON.stringify([layout, network.sides, network.clients])
-    if (labels !== this.#shownLabels) this.#showLabels(network)
-    this.#shownLabels = labels
     if (links !== this.#links) this.#showLinks(network)
     this.#links = links
     for (const [name, node] of this.#nodes) {
@@ -40,11 +42,26 @@ class NetworkView {
       this.#nodes.delete(name)
     }
     for (const card of network.nodes) this.#showNode(card, card.name === network.selected, area.em)
+    const fixed = this.#fixedTexts(), labels = JSON.stringify([layout, network.sides, network.clients, fixed])
+    if (labels !== this.#shownLabels) this.#showLabels(network, fixed)
+    this.#shownLabels = labels
   }
 
-  move(motion, em) {
+  /** @returns {Area[]} The captions of the nodes, and the marks on links. */
+  #fixedTexts() {
+    const ring = this.#ring, { em, captionLines } = ring
+    // A short caption keeps the room of a usual one, so that the labels beside it stay in place.
+    const captions = [...ring.places].map(([name, { x, y, isUpper }]) => {
+      const halfX = Math.max(2.9 * em, this.#nodes.get(name).captionWidth / 2), halfY = captionLines * em / 2
+      return { x: Math.max(halfX, Math.min(ring.width - halfX, x)), y: y + (isUpper ? -1 : 1) * (ring.radius + 8 + halfY), halfX, halfY }
+    })
+    const marks = [...this.#lines.querySelectorAll('text.cut')].map(mark => mark.getBBox())
+    return [...captions, ...marks.map(({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2, halfX: width / 2, halfY: height / 2 }))]
+  }
+
+  move(motion) {
     for (const [name, node] of this.#nodes) node.showTimer(motion.timers.find(timer => timer.node === name))
-    this.#motion.show(motion.messages, this.#ring, em)
+    this.#motion.show(motion.messages, this.#ring, this.#space)
   }
 
   #showNode(card, isSelected, em) {
@@ -69,22 +86,31 @@ class NetworkView {
         event => this.#actions.wall(event))))
   }
 
-  /** Shows the clients at their nodes, and the label of each side. */
-  #showLabels({ sides, clients }) {
-    const ring = this.#ring, present = clients.filter(({ node }) => ring.places.has(node)), places = ring.clientPlaces(present)
-    const tags = present.map(({ node, request, look, answer }, index) => {
-      const { x, y } = places[index]
+  /** Shows the label of each side, and the clients at their nodes. A client without room is still in the list of calls. */
+  #showLabels({ sides, clients }, fixed) {
+    const ring = this.#ring, before = this.#space
+    this.#space = new FreeSpace(ring)
+    this.#space.taken.push(...fixed)
+    this.#labels.replaceChildren()
+    const place = (element, cost) => {
+      this.#labels.append(element)
+      const area = this.#space.take(element, cost)
+      if (area) element.style = `left: ${area.x}px; top: ${area.y}px`
+      else element.className = 'unseen'
+    }
+    for (const { nodes, share, verdict, isStuck } of sides) {
+      const label = htmlOf('p', classesOf('side', { stuck: isStuck }),
+        htmlOf('span', 'unseen', `The side of ${nodes.join(', ')}: `), htmlOf('b', '', share), ' ', verdict)
+      place(label, area => ring.sideCost(area, nodes))
+    }
+    for (const { node, request, look, answer } of clients.filter(({ node }) => ring.places.has(node))) {
       const tag = htmlOf('p', `client ${look}`, htmlOf('small', '', `client at ${node}`), htmlOf('span', '', request), htmlOf('b', '', wordsWithin(answer, 10)))
       // A screen reader has the list of calls.
       tag.setAttribute('aria-hidden', true)
-      return Object.assign(tag, { style: `left: ${x}px; top: ${y}px` })
-    })
-    this.#labels.replaceChildren(...tags, ...ring.labelPlaces(sides, places).map(({ x, y }, index) => {
-      const { nodes, share, verdict, isStuck } = sides[index]
-      const label = htmlOf('p', classesOf('side', { stuck: isStuck }),
-        htmlOf('span', 'unseen', `The side of ${nodes.join(', ')}: `), htmlOf('b', '', share), ' ', verdict)
-      return Object.assign(label, { style: `left: ${x}px; top: ${y}px` })
-    }))
+      place(tag, area => ring.tagCost(area, node))
+    }
+    // The messages need new ways around these.
+    if (JSON.stringify(before?.taken) !== JSON.stringify(this.#space.taken)) this.#motion.clearMessages()
   }
 
   #link({ one, other, there, back, isInUse }) {
@@ -144,6 +170,8 @@ class NodeView {
     this.#caption.replaceChildren(...caption.filter(Boolean))
     this.disc.setAttribute('aria-label', `${name} ${[role[0], term && `term ${term}`, condition, fact?.[0], missed].filter(Boolean).join(', ')}`)
   }
+
+  get captionWidth() { return this.#caption.offsetWidth }
 
   showTimer(timer) { this.#timer.show(timer) }
 }

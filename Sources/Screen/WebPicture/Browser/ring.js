@@ -39,14 +39,16 @@ class Ring {
     const smaller = arcs.sort((one, other) => one.half - other.half).slice(0, -1), far = 6
     if (smaller.length === 1) {
       const [{ middle, half }] = smaller, inner = Math.cos(half), outer = Math.cos(half + this.step)
-      if ((inner - outer) / 2 * Math.min(this.reach.x, this.reach.y) > this.radius) {
+      if ((inner - outer) / 2 * Math.min(this.reach.x, this.reach.y) > this.radius + 8 + .3 * this.em) {
         const distance = (inner + outer) / 2
         return [[-far, far].map(along => this.at(middle + Math.atan2(along, distance), Math.hypot(along, distance)))]
       }
     }
     return smaller.map(({ middle, half }) => {
       const [first, last] = [-1, 1].map(sign => middle + sign * (half + this.step / 2))
-      return [this.at(first, far), this.at(first, .6), this.at(last, .6), this.at(last, far)]
+      // In a small ring, the wall must come nearer to the centre, to leave the nodes room.
+      const depth = Math.max(0, Math.min(.6, 1 - (this.radius + 8 + this.em) / Math.min(this.reach.x, this.reach.y)))
+      return [this.at(first, far), this.at(first, depth), this.at(last, depth), this.at(last, far)]
     })
   }
 
@@ -74,25 +76,6 @@ class Ring {
    * @typedef {{ x: number, y: number, halfX: number, halfY: number }} Area
    */
 
-  /** @returns {Area[]} The areas of the nodes and of their captions. */
-  #nodeAreas() {
-    const { em, radius } = this
-    return [...this.places.values()].flatMap(({ x, y, isUpper }) => [
-      { x, y, halfX: radius + 7, halfY: radius + 7 },
-      { x, y: y + (isUpper ? -1 : 1) * (radius + 8 + this.captionLines * em / 2), halfX: 4 * em, halfY: this.captionLines * em / 2 },
-    ])
-  }
-
-  /**
-   * Returns the square pixels in which an area covers others.
-   * @param {Area} area
-   * @param {Area[]} others
-   */
-  #overlap({ x, y, halfX, halfY }, others) {
-    return others.reduce((sum, other) =>
-      sum + Math.max(0, halfX + other.halfX - Math.abs(x - other.x)) * Math.max(0, halfY + other.halfY - Math.abs(y - other.y)), 0)
-  }
-
   /**
    * Returns the number of an area's corners that a wall separates from a point.
    * @param {Area} area
@@ -104,46 +87,28 @@ class Ring {
   }
 
   /**
-   * Returns the area of each client's tag: at its node, on that side of the walls, and clear of its links if there is room.
-   * @param {{ node: string }[]} clients
-   * @returns {Area[]}
+   * Returns the cost of a place for a client's tag: at its node, on that side of the walls, and clear of its links.
+   * @param {Area} area
    */
-  clientPlaces(clients) {
-    const { width, height, em, radius } = this, halfX = 2.8 * em, halfY = 1.4 * em, taken = this.#nodeAreas()
-    const within = (value, margin, length) => Math.max(margin, Math.min(length - margin, value))
-    return clients.map(({ node }) => {
-      const own = this.places.get(node)
-      const steps = [-1, -.5, 0, .5, 1], reach = radius + 8
-      const offsets = [-1, 1].flatMap(sign => steps.flatMap(step => [[sign * (reach + halfX), step * reach], [step * halfX, sign * (reach + halfY)]]))
-      const areas = offsets.map(([x, y]) => ({ x: within(own.x + x, halfX, width), y: within(own.y + y, halfY, height), halfX, halfY }))
-      // The node's messages would cover the tag.
-      const ways = this.seats.filter(other => other !== node).flatMap(other =>
-        [.1, .3, .5].map(share => ({ ...pointBetween(...this.way(node, other), share), halfX: em, halfY: .6 * em })))
-      const cost = area => 3 * this.#overlap(area, taken) + this.#overlap(area, ways)
-        + this.#cornersBehindWall(area, own) * 3 * em * em + Math.hypot(area.x - own.x, area.y - own.y)
-      const best = areas.reduce((one, other) => cost(other) < cost(one) ? other : one)
-      taken.push(best)
-      return best
-    })
+  tagCost(area, node) {
+    const gapTo = ({ x, y }) => Math.hypot(Math.max(0, Math.abs(x - area.x) - area.halfX), Math.max(0, Math.abs(y - area.y) - area.halfY))
+    const own = this.places.get(node), { em } = this
+    if (gapTo(own) > this.radius + 4 * em) return Infinity
+    const crossings = this.seats.filter(other => other !== node).flatMap(other =>
+      [.2, .5].filter(share => gapTo(pointBetween(...this.way(node, other), share)) < em))
+    return Math.hypot(area.x - own.x, area.y - own.y) + (4 * crossings.length + 5 * this.#cornersBehindWall(area, own)) * em
   }
 
-  /** Returns the middle of each side's label: on that side of the walls, clear of nodes, captions and `tags`, and near its nodes. */
-  labelPlaces(sides, tags) {
-    const { width, height, em } = this, half = { x: 2.9 * em, y: 1.25 * em }, steps = [...Array(13).keys()].map(step => step / 12)
-    const taken = [...this.#nodeAreas(), ...tags]
-    const places = steps.flatMap(across => steps.map(down => ({ x: half.x + across * (width - 2 * half.x), y: half.y + down * (height - 2 * half.y) })))
-    return sides.map(({ nodes }) => {
-      const own = nodes.map(name => this.places.get(name))
-      const cost = ({ x, y }) => {
-        const area = { x, y, halfX: half.x, halfY: half.y }
-        const overlap = this.#overlap(area, taken), outside = this.#cornersBehindWall(area, own[0])
-        // Links run inside the ring.
-        const inside = Math.max(0, 1 - Math.hypot((x - this.centre.x) / this.reach.x, (y - this.centre.y) / this.reach.y))
-        return overlap + outside ** 2 * em * em * 2 + inside * 30 * em + Math.min(...own.map(node => Math.hypot(x - node.x, y - node.y))) / 4
-      }
-      const best = places.map(place => ({ ...place, cost: cost(place) })).reduce((one, other) => other.cost < one.cost ? other : one)
-      taken.push({ ...best, halfX: half.x, halfY: half.y })
-      return best
-    })
+  /**
+   * Returns the cost of a place for a side's label: on that side of the walls, clear of the links, and near its nodes.
+   * @param {Area} area
+   */
+  sideCost(area, nodes) {
+    const own = nodes.map(name => this.places.get(name)), { x, y } = area
+    if (this.shareAtWall([own[0], area]) !== undefined) return Infinity
+    // Links run inside the ring.
+    const inside = Math.max(0, 1 - Math.hypot((x - this.centre.x) / this.reach.x, (y - this.centre.y) / this.reach.y))
+    const distance = Math.min(...own.map(node => Math.hypot(x - node.x, y - node.y)))
+    return (this.#cornersBehindWall(area, own[0]) + inside) * 30 * this.em + distance / 4
   }
 }

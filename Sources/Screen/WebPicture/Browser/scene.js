@@ -18,7 +18,7 @@ class SceneView {
   #calls = htmlOf('div', 'calls')
   #story = htmlOf('ol', 'story')
   #legend = htmlOf('p', 'legend', ...[
-    ['beat', 'heartbeat'], ['beat answer', 'its answer'], ['clock', 'election timer'], ['stopped', 'timer held'],
+    ['beat', 'heartbeat'], ['beat answer', 'answer'], ['other', 'other message'], ['clock', 'election timer'], ['stopped', 'timer held'],
     ['entry committed', 'known to be committed'], ['entry', 'not known yet'], ['noop', 'no-op: a new leader\'s empty entry'],
   ].map(([sign, words]) => htmlOf('span', `for-${sign.split(' ')[0]}`, htmlOf('i', sign), words)))
   #records = htmlOf('div', 'records', this.#logs, this.#calls, this.#story)
@@ -28,6 +28,8 @@ class SceneView {
   /** The sizes in pixels. They are measured when they change, because measuring for each frame is slow. */
   #area
   #recordsWidth = 0
+  #shownLogs
+  #heldLogs
 
   constructor(root, actions) {
     this.#root = root
@@ -57,11 +59,14 @@ class SceneView {
       this.#network.show(network, this.#area)
       this.#root.classList.toggle('holding', network.nodes.some(node => node.condition))
     }
-    if (network && ('motion' in changes || 'network' in changes)) this.#network.move(motion, this.#em)
+    if (network && ('motion' in changes || 'network' in changes)) this.#network.move(motion)
     if (logs && 'logs' in changes) {
       this.#root.classList.toggle('crowded', logs.rows.length > 6)
       this.#root.classList.toggle('withNoop', logs.rows.some(row => row.cells.some(cell => cell?.words === 'no-op')))
-      this.#logs.replaceChildren(logTable(logs, this.#recordsWidth / this.#em, this.#root.matches('.low, .crowded')))
+      // While news is told, the table keeps the columns that it had before.
+      if (logs.hold !== this.#shownLogs?.hold) this.#heldLogs = logs.hold && this.#shownLogs
+      this.#shownLogs = logs
+      this.#logs.replaceChildren(logTable(logs, this.#heldLogs, !step?.count, this.#recordsWidth / this.#em, this.#root.matches('.low, .crowded')))
     }
     if ('calls' in changes) this.#calls.replaceChildren(...calls ? callList(calls, this.#root.matches('.wide:not(.low)') ? 3 : 2) : [])
     if ('story' in changes) this.#story.replaceChildren(...storyList(story ?? [], this.#actions))
@@ -103,9 +108,9 @@ class SceneView {
     if (hadFocus) this.#actions?.lostFocus()
   }
 
-  #showHeadline({ claims, isAlarming, alarms }) {
+  #showHeadline({ claims, isAlarming, alarms, notes }) {
     const sentence = htmlOf('p', isAlarming ? 'fault' : '')
-    this.#headline.replaceChildren(sentence, ...alarms.map(text => htmlOf('b', '', text)))
+    this.#headline.replaceChildren(sentence, ...alarms.map(text => htmlOf('b', '', text)), ...notes.map(text => htmlOf('b', 'note', text)))
     this.#headline.classList.toggle('alarming', isAlarming || alarms.join('').length > 14)
     this.#headline.hidden = !!this.parts.lens && !claims.length && !alarms.length
     // Each claim has a long and a short wording. The first claim is always shown.

@@ -1,0 +1,55 @@
+import KeyValue
+import RaftCore
+import RaftEvents
+
+/// The latest entries that repeat an earlier entry's write, because its client has sent it again. The store applies
+/// only the first one (paper §8).
+struct Retries: Sendable {
+    private var positions: [LogPosition] = []
+
+    private static let positionsMax = 64
+    /// The number of earlier entries with which an entry is compared.
+    private static let distanceMax: UInt64 = 32
+
+    func contains(_ entry: LogPosition) -> Bool { positions.contains(entry) }
+
+    /// Applies an event that `state` doesn't include yet.
+    mutating func apply(_ event: Event, before state: ClusterState) {
+        guard state.load == nil, case .node(let id, _, let change) = event.kind, let node = state[id] else { return }
+        switch change {
+        case .raft(.appended(let appended)) where node.role == .leader:
+            guard let entry = appended.entries.last, Retries.isSkipped(entry, after: node.log, in: state) else {
+                return
+            }
+            add(LogPosition(term: entry.term, index: appended.first.advanced(by: appended.entries.count - 1)))
+        // The rule may have changed meanwhile, or the entry was on the disk at the start.
+        case .applied(let applied):
+            guard let term = node.log.term(at: applied.index) else { return }
+            let position = LogPosition(term: term, index: applied.index)
+            if applied.isDuplicate { add(position) } else { positions.removeAll { $0 == position } }
+        default: break
+        }
+    }
+
+    /// Whether the store will skip an entry that a leader appends to this log.
+    static func isSkipped(_ entry: ObservedEntry, after log: LogState, in state: ClusterState) -> Bool {
+        guard state.settings?.rulesOff.contains(Rule.exactlyOnce.name) != true, let write = entry.write else {
+            return false
+        }
+        return (0..<min(distanceMax, log.last.rawValue)).contains { distance in
+            log.entry(at: LogIndex(log.last.rawValue - distance))?.write.map { $0 == write } ?? false
+        }
+    }
+
+    private mutating func add(_ position: LogPosition) {
+        if !contains(position) { positions = positions.suffix(Retries.positionsMax - 1) + [position] }
+    }
+}
+
+extension ObservedEntry {
+    /// The session and the number of the write; `nil` if it has no session, or is too long to decode often.
+    fileprivate var write: (client: String, sequence: UInt64)? {
+        guard byteCount <= 8_192, let command, !command.client.isEmpty else { return nil }
+        return (command.client, command.sequence)
+    }
+}

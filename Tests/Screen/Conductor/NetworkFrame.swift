@@ -1,0 +1,110 @@
+import Dashboard
+import Picture
+
+@testable import Painter
+
+/// The network's cells in one frame, read as a viewer reads them: words that are close together form one label.
+struct NetworkFrame {
+    private let picture: Picture
+    private let canvas: Canvas
+    private let cards: [NodeID: Rect]
+    private let wall: Wall
+
+    /// `nil` if the window has no room for a ring.
+    init?(_ painter: Painter) {
+        guard let ring = painter.layout.ring else { return nil }
+        var network = NetworkPainter(painter.picture, ring, painter.options)
+        picture = painter.picture
+        canvas = network.paint()
+        cards = network.cards
+        wall = network.wall
+    }
+
+    var flaws: [String] { cardFlaws + labels.compactMap(flaw(of:)) }
+
+    private var cardFlaws: [String] {
+        picture.cards.compactMap { card in
+            guard let place = cards[card.id] else { return "a card is missing" }
+            let alone = CardPainter(card: card, isSelected: false, isASCII: false).paint(place.size)
+            for row in place.rows {
+                let columns = place.column - 1...place.columns.upperBound
+                if columns.contains(where: { wall.covers(row: row, column: $0) }) { return "a wall runs into a card" }
+                if text(in: Rect(row: row, columns: place.columns)) != alone.row(row - place.row).map(\.text).joined() {
+                    return "a label covers a card"
+                }
+            }
+            return nil
+        }
+    }
+
+    private func flaw(of label: [Rect]) -> String? {
+        // The legend is the only faint text. It has several parts.
+        if label.allSatisfy({ canvas[$0.row, $0.column].style == .faint }) { return nil }
+        let words = label.map(text(in:)).joined().prefix { $0 != "×" }.letters
+        if messageTexts.contains(where: { $0.letters == words }) {
+            let isFilled = canvas[label[0].row, label[0].centre.column].style.isReversed
+            return isFilled ? "a message is filled like a node" : nil
+        }
+        return otherTexts.contains { $0.letters == words } ? nil : "labels touch"
+    }
+
+    private var messageTexts: [String] {
+        picture.messages.flatMap { message -> [String] in
+            guard case .words(let forms) = message.content else { return [] }
+            return forms.map { $0.cut(to: 22) }
+        }
+    }
+
+    private var otherTexts: [String] {
+        let tags = picture.clients.flatMap { client in
+            let requests = ["client" + client.request, "client" + client.request.cut(to: 11), "client"]
+            return (requests + [client.request.cut(to: 11)]).flatMap { head in
+                client.words.flatMap { [head + $0, head + $0.cut(to: 11)] }
+            }
+        }
+        let sides = picture.sides.flatMap { [$0.share + $0.verdict, $0.verdict] }
+        let notes = picture.cards.compactMap { card in card.missedTerm.map { "\(card.id) hasn't heard of term \($0)" } }
+        let cuts = picture.links.filter(\.isFaulty).flatMap { ["\($0.one) \($0.other)", "\($0.one) \($0.other) cut"] }
+        return tags + sides + notes + cuts
+    }
+
+    // MARK: - Finding labels
+
+    /// The lines of each label. Lines belong together if they touch, also at a corner.
+    private var labels: [[Rect]] {
+        var labels: [[Rect]] = []
+        for line in (0..<canvas.size.rows).flatMap(lines(in:)) {
+            func touches(_ label: [Rect]) -> Bool {
+                label.contains { line.gap(to: $0).rows <= 0 && line.gap(to: $0).columns <= 0 }
+            }
+            labels = labels.filter { !touches($0) } + [labels.filter(touches).flatMap { $0 } + [line]]
+        }
+        return labels
+    }
+
+    /// Returns the texts of a row outside the cards. Two free cells end a text.
+    private func lines(in row: Int) -> [Rect] {
+        let taken = cards.values.filter { $0.rows.contains(row) }.map(\.columns)
+        var spans: [Range<Int>] = []
+        for column in 0..<canvas.size.columns where canvas[row, column].isWriting {
+            guard !taken.contains(where: { $0.contains(column) }) else { continue }
+            let continues = spans.last.map { column - $0.upperBound < 2 } ?? false
+            spans.append((continues ? spans.removeLast().lowerBound : column)..<column + 1)
+        }
+        return spans.map { Rect(row: row, columns: $0) }.filter { !text(in: $0).letters.isEmpty }
+    }
+
+    private func text(in line: Rect) -> String { line.columns.map { canvas[line.row, $0].text }.joined() }
+}
+
+extension Canvas.Cell {
+    /// False for an empty cell, the dots of a link, and the blocks of a wall.
+    fileprivate var isWriting: Bool {
+        guard text != " ", let code = text.unicodeScalars.first?.value else { return style.isReversed }
+        return !(0x2800...0x28ff).contains(code) && !(0x2580...0x259f).contains(code)
+    }
+}
+
+extension StringProtocol {
+    fileprivate var letters: String { String(filter { $0.isLetter || $0.isNumber }) }
+}

@@ -1,0 +1,98 @@
+import Conductor
+import Dashboard
+import Picture
+import RaftSimulator
+import ScreenSupport
+
+@testable import Painter
+@testable import Views
+
+/// Watches a session, and collects what is untidy or untrue.
+final class Viewer {
+    /// The first screen with each flaw.
+    private(set) var flaws: [String: String] = [:]
+    private(set) var sentenceCount: Int = 0
+    private var sentence: Picture.Claim?
+    private var announced: Set<LogPosition> = []
+    /// The real time of the next frame, in nanoseconds.
+    private var nextFrame: Int64 = 0
+    /// The row of the log's indices when the present write or election was first told, with the log's length.
+    private var heading: (text: String, length: UInt64, size: Size)?
+    /// The length of the longest log in the previous frame, and the number of the latest write.
+    private var lastLength: UInt64 = 0
+    private var lastWrite: UInt64 = 0
+    private var witness = NewsWitness()
+
+    func look(at session: SimulatedSession) {
+        guard let cluster = (session.stage.cluster as? SteppedCluster)?.cluster else { return }
+        let moment = session.model.moment
+        let timeline = moment.run.chronicle.timeline
+        witness.observe(cluster)
+        let newest = moment.clusterState.openCalls.last { !$0.request.isRead }?.call ?? 0
+        if newest > lastWrite { (lastWrite, heading) = (newest, nil) }
+        guard session.time >= nextFrame, cluster.isSettled else { return }
+        nextFrame = session.time + 50_000_000
+        let view = BodyView(moment).picture
+        let painter = view.painter(size: view.area.size)
+        let picture = painter.picture
+        var found = (NetworkFrame(painter)?.flaws ?? []) + flaws(inMessagesOf: picture)
+        if haveColumnsJumped(in: painter, length: moment.run.longestLog) { found.append("the log's columns jump") }
+        if picture.clients.count(where: { $0.outcome == .waiting }) > moment.clusterState.openCalls.count {
+            found.append("a client is in two places")
+        }
+        if let claim = picture.claims.first, claim != sentence {
+            sentence = claim
+            sentenceCount += 1
+            found += flaws(in: claim, picture, Truth(cluster, events: Array(timeline)))
+        }
+        for flaw in found + flaws(inFirstLineOf: moment) where flaws[flaw] == nil { flaws[flaw] = session.screen }
+    }
+
+    private func flaws(in claim: Picture.Claim, _ picture: Picture, _ truth: Truth) -> [String] {
+        guard case .news(let news) = claim else { return truth.holds(claim, picture) ? [] : ["untrue: \(claim.text)"] }
+        if case .committed(_, let entry, _, _, _) = news, !announced.insert(entry).inserted {
+            return ["an entry is announced as committed twice"]
+        }
+        return witness.hasSeen(news) ? [] : ["untrue: \(claim.text)"]
+    }
+
+    /// Messages with words must all be about votes, or none of them, and have one node in common.
+    private func flaws(inMessagesOf picture: Picture) -> [String] {
+        let worded = picture.messages.filter { if case .words = $0.content { true } else { false } }
+        if worded.contains(where: { $0.content == .words(["pre-vote?"]) }) { return ["a pre-vote has words"] }
+        let text = picture.claims.first?.text ?? ""
+        let hasHub = picture.cards.contains { card in worded.allSatisfy { $0.from == card.id || $0.to == card.id } }
+        let isAboutVotes = ["vote", "won", "refused", "take over"].contains { text.contains($0) }
+        let isAstray = !hasHub || !isAboutVotes && worded.contains { $0.content == .words(["vote?"]) }
+        return isAstray ? ["a message has words, but the sentence isn't about it"] : []
+    }
+
+    private func flaws(inFirstLineOf moment: Moment) -> [String] {
+        var canvas = Canvas(Size(rows: 1, columns: moment.size.columns))
+        StatusLine(moment).draw(on: &canvas)
+        let (state, line) = (moment.clusterState, canvas.text)
+        let facts = [
+            "leaders": state.leaders.count > 1, "no majority": !state.hasMajority,
+            "paper": state.settings?.mode == .paper,
+        ]
+        return facts.filter { line.contains($0.key) != $0.value }.map { "the first line is wrong about '\($0.key)'" }
+    }
+
+    /// While news is told and at most one entry is added, each index and each title must stay in its column.
+    private func haveColumnsJumped(in painter: Painter, length: UInt64) -> Bool {
+        defer { lastLength = length }
+        guard case .news? = painter.picture.claims.first else {
+            heading = nil
+            return false
+        }
+        let size = painter.layout.size
+        let text = painter.paint().row(painter.layout.logs.row).map(\.text).joined()
+            .replacing(/committed( up to \d+|: \d+)?/) { String(repeating: " ", count: $0.0.count) }
+        guard let before = heading, before.size == size else {
+            heading = (text, heading?.length ?? lastLength, size)
+            return false
+        }
+        guard (before.length...before.length + 1).contains(length) else { return false }
+        return zip(before.text, text).contains { ($0.isNumber || $0.isLetter) && $0 != $1 }
+    }
+}

@@ -1,0 +1,328 @@
+import Explanations
+import KeyValue
+import RaftEvents
+import RaftStorage
+
+@testable import ClusterTime
+@testable import Picture
+@testable import RaftCore
+@testable import RaftReplica
+@testable import RaftSimulator
+
+/// The state of the simulated nodes, read from their memory.
+package struct Truth {
+    private let replicas: [NodeID: Replica]
+    private let events: [Event]
+    private let now: Instant
+
+    package init(_ cluster: SimulatedCluster, events: [Event]) {
+        replicas = Dictionary(uniqueKeysWithValues: cluster.world.servers.map { ($0.id, $0.replica) })
+        self.events = events
+        now = cluster.now
+    }
+
+    private func raft(_ node: NodeID) -> Raft? { replicas[node]?.node?.raft }
+
+    private func isAwake(_ node: NodeID) -> Bool { raft(node) != nil && replicas[node]?.isPaused == false }
+
+    private func isCut(_ from: NodeID, _ to: NodeID) -> Bool { replicas[from]?.links[to].isCut == true }
+
+    private func leads(_ node: NodeID, _ term: Term) -> Bool {
+        raft(node)?.role.name == .leader && raft(node)?.currentTerm == term
+    }
+
+    /// The latest term in which a node was elected.
+    private var latestLedTerm: Term {
+        events.reduce(.zero) { latest, event in
+            guard case .node(_, let term, .raft(.roleChanged(let change))) = event.kind, change.role == .leader else {
+                return latest
+            }
+            return max(latest, term)
+        }
+    }
+
+    private var leaders: [Raft] { replicas.keys.compactMap(raft).filter { $0.role.name == .leader } }
+
+    /// The configurations that running nodes have. An observer must use one of them.
+    private var configurations: [Configuration] {
+        let logged = events.compactMap { event -> Configuration? in
+            if case .node(_, _, .raft(.configured(let configured))) = event.kind { configured.members } else { nil }
+        }
+        let known = replicas.values.map { $0.node?.raft.configuration ?? $0.identity.configuration }
+        // The disk of a node that is down may have any that was logged.
+        return known + (replicas.keys.allSatisfy { raft($0) != nil } ? [] : logged)
+    }
+
+    private func working(_ members: Configuration) -> NodeSet {
+        NodeSet(members.electorate.filter { isAwake($0) && raft($0)?.incarnation == members.incarnation(of: $0) })
+    }
+
+    private func reachesMajority(_ node: NodeID) -> Bool {
+        guard let leader = raft(node) else { return false }
+        let reached = working(leader.configuration).filter { other in
+            other == node
+                || !isCut(node, other) && !isCut(other, node) && replicas[other]?.term ?? .zero <= leader.currentTerm
+        }
+        return leader.configuration.isMajority(NodeSet(reached))
+    }
+
+    private func copies(of index: LogIndex, _ leader: Raft) -> Int {
+        guard case .leader(let leadership) = leader.role else { return 0 }
+        let followers = leadership.peers.filter {
+            $0.match >= index && $0.incarnation == leader.configuration.incarnation(of: $0.peer)
+        }
+        let nodes = followers.map(\.peer) + (leader.durableIndex >= index ? [leader.id] : [])
+        return nodes.count(where: leader.configuration.electorate.contains)
+    }
+
+    private func ballot(of node: NodeID) -> Ballot? {
+        switch raft(node)?.role {
+        case .candidate(let ballot)?, .preCandidate(let ballot)?: ballot
+        default: nil
+        }
+    }
+
+    package func falsehoods(in picture: Picture) -> [String] {
+        var wrong = picture.cards.filter { !holds($0) }.map { "\($0)" }
+        wrong += picture.logs.rows.filter { !holds($0, picture.logs) }.map { "\($0)" }
+        wrong += picture.sides.filter { !holds($0) }.map { "\($0)" }
+        wrong += picture.links.filter { !holds($0) }.map { "\($0)" }
+        wrong += picture.messages.filter { !holds($0) }.map { "\($0)" }
+        wrong += picture.claims.filter { !holds($0, picture) }.map(\.text)
+        let commits = events.map { event -> LogIndex in
+            if case .node(_, _, .raft(.committed(let committed))) = event.kind { committed.to } else { .zero }
+        }
+        if picture.logs.committed != commits.max() { wrong.append("committed up to \(picture.logs.committed)") }
+        return wrong
+    }
+
+    // MARK: - Cards and logs
+
+    private func holds(_ card: Picture.Card) -> Bool {
+        guard let raft = raft(card.id) else { return [.down, .removed, .starting].contains(card.role) }
+        let members = raft.configuration
+        let role: Picture.Role =
+            switch raft.role.name {
+            case _ where !isAwake(card.id): .paused
+            case _ where raft.violation != nil: .halted
+            case .leader: .leader
+            case .candidate: .candidate
+            case .precandidate: .preCandidate
+            case .follower:
+                members.learners.contains(card.id) ? .learner : members.contains(card.id) ? .follower : .outsider
+            }
+        let isMissed = card.missedTerm.map { term in
+            term > raft.currentTerm && term == latestLedTerm
+        }
+        let share = raft.electionTimer.map { Double(($0.deadline - now).nanoseconds) / Double($0.timeout.nanoseconds) }
+        return card.role == role && card.term == raft.currentTerm && isMissed != false
+            && (card.timer == nil || card.timer == share.map { min(1, max(0, $0)) })
+            && [card.fact, card.condition].allSatisfy { $0.map { holds($0, of: raft) } ?? true }
+    }
+
+    private func holds(_ fact: Picture.Fact, of raft: Raft) -> Bool {
+        let voters = raft.configuration.electorate
+        switch fact {
+        case .heard(let count, let all):
+            // A node that was paused reads its messages when it resumes.
+            let recent = events.reversed().prefix { now - $0.at <= .milliseconds(100) }
+            guard !recent.contains(where: { $0.kind == .node(raft.id, raft.currentTerm, .resumed) }) else {
+                return true
+            }
+            let senders = recent.compactMap { event -> NodeID? in
+                if case .delivered(let delivered) = event.kind, delivered.to == raft.id { delivered.from } else { nil }
+            }
+            return count == NodeSet(senders).with(raft.id).intersection(voters).count && all == voters.count
+        case .votes(let count, let all), .preVotes(let count, let all):
+            return count == ballot(of: raft.id)?.granted.count && all == voters.count
+        case .confirmed(let count, let all): return count <= all && raft.role.name == .leader
+        case .handsOver(let target):
+            return if case .leader(let leadership) = raft.role { leadership.transfer?.target == target } else { false }
+        case .votedFor(let candidate): return raft.votedFor == candidate
+        case .refused(let candidate):
+            return raft.votedFor == nil
+                && events.contains { event in
+                    guard case .sent(let sent) = event.kind else { return false }
+                    return (sent.message.kind, sent.message.from, sent.message.term) == (
+                        .voteRequest, candidate, raft.currentTerm
+                    )
+                }
+        case .follows(let leader): return raft.leader == leader
+        case .mayNotVote: return raft.configuration.incarnation(of: raft.id) != raft.incarnation
+        case .disk(let condition): return replicas[raft.id]?.disk == condition
+        case .excluded(let reason): return replicas[raft.id]?.exclusion == reason
+        case .pausedAs(let role): return raft.role.name == role
+        case .timerHeld: return replicas[raft.id]?.isTimerHeld == true
+        case .silent, .timerUnknown, .wiped, .failed: return false
+        }
+    }
+
+    private func holds(_ row: Picture.Row, _ logs: Picture.Logs) -> Bool {
+        guard let node = replicas[row.node]?.node else {
+            let isFilled = row.cells.contains { if case .entry(let entry) = $0 { entry.isCommitted } else { false } }
+            return row.commit == nil && row.store == nil && !isFilled
+        }
+        let raft = node.raft
+        let areCellsTrue = zip(logs.columns, row.cells).allSatisfy { column, cell in
+            switch cell {
+            case .empty: return column.index > raft.log.lastIndex
+            case .compacted: return column.index < raft.log.firstIndex
+            case .unknown: return false
+            case .entry(let shown):
+                guard raft.log.term(at: column.index) == shown.term,
+                    let entry = raft.log.entries(from: column.index, maxCount: 1).first
+                else { return false }
+                let write = ObservedEntry(entry).command
+                let first = raft.log.entries(from: raft.log.firstIndex).firstIndex {
+                    ObservedEntry($0).command.map { $0.client == write?.client && $0.sequence == write?.sequence }
+                        ?? false
+                }
+                let isRetry = first.map { raft.log.firstIndex.advanced(by: $0) < column.index } ?? false
+                // The first entry of a write may be in the snapshot.
+                let mayBeRetry = isRetry || write != nil && raft.log.firstIndex > LogIndex(1)
+                return
+                    (shown.words == "retry: skipped"
+                    ? mayBeRetry : !isRetry && shown.words == ObservedEntry(entry).words)
+                    && shown.isCommitted == (column.index <= raft.commitIndex)
+            }
+        }
+        let store = node.machine.store
+        let pairs = (store.keys() ?? []).map { "\(Word.shown($0))=\(Word.shown(store[$0] ?? []))" }
+        return areCellsTrue && row.commit == raft.commitIndex && row.store?.pairs == pairs
+            && row.remark.map { holds($0, of: raft) } ?? true
+    }
+
+    private func holds(_ remark: Picture.Remark, of raft: Raft) -> Bool {
+        switch remark {
+        case .copies(let count, let all):
+            count == copies(of: raft.log.lastIndex, raft) && all == raft.configuration.electorate.count
+                && raft.commitIndex < raft.log.lastIndex
+        case .progress(let next, let match):
+            leaders.contains { leader in
+                guard case .leader(let leadership) = leader.role else { return false }
+                return leadership.peers.contains { $0.peer == raft.id && $0.next == next && $0.match == match }
+            }
+        case .receivesSnapshot: raft.incoming != nil
+        case .removed: hasTruncated(raft.id)
+        }
+    }
+
+    private func hasTruncated(_ node: NodeID) -> Bool {
+        events.reversed().prefix { now - $0.at < .milliseconds(400) }.contains { event in
+            if case .node(node, _, .raft(.truncated)) = event.kind { true } else { false }
+        }
+    }
+
+    // MARK: - The network
+
+    private func holds(_ side: Picture.Side) -> Bool {
+        let others = NodeSet(replicas.keys).subtracting(side.nodes)
+        let isWalled = side.nodes.allSatisfy { node in others.allSatisfy { isCut(node, $0) && isCut($0, node) } }
+        return isWalled
+            && configurations.contains { members in
+                let own = working(members).intersection(side.nodes)
+                return (own.count, members.electorate.count, members.isMajority(own))
+                    == (side.working, side.voters, side.hasMajority == true)
+            }
+    }
+
+    private func holds(_ link: Picture.Link) -> Bool {
+        func passage(_ from: NodeID, _ to: NodeID) -> Picture.Passage {
+            isCut(from, to) ? .cut : replicas[from]?.links[to].isHeld == true ? .held : .open
+        }
+        return link.there == passage(link.one, link.other) && link.back == passage(link.other, link.one)
+    }
+
+    private func holds(_ message: Picture.Message) -> Bool {
+        let sent = events.reversed().lazy.compactMap { event -> RecordedMessage? in
+            if case .sent(let sent) = event.kind, sent.number == message.number { sent.message } else { nil }
+        }.first
+        guard let sent, (sent.from, sent.to, sent.term) == (message.from, message.to, message.term) else {
+            return false
+        }
+        if case .words(let words) = message.content {
+            if words == ["yes"], sent.isGranted != true, sent.round == nil || sent.isRejection { return false }
+            if words == ["no"], !sent.isRejection, sent.kind != .readIndexResponse { return false }
+        }
+        return switch message.progress {
+        case .travelling: !isCut(message.from, message.to)
+        case .held: replicas[message.from]?.links[message.to].isHeld == true
+        case .blocked: isCut(message.from, message.to)
+        case .undeliverable: raft(message.to) == nil
+        case .dropped:
+            events.contains { if case .lost(let lost) = $0.kind { lost.number == message.number } else { false } }
+        }
+    }
+
+    // MARK: - The sentence
+
+    package func holds(_ claim: Picture.Claim, _ picture: Picture) -> Bool {
+        switch claim {
+        case .violation, .staleRead, .leaderUnknown, .preview, .news: return false
+        case .halted(let node): return raft(node)?.violation != nil
+        case .noJointMajority: return configurations.contains(where: \.isJoint) && !isAnyCommitPossible
+        case .noNodeReachesMajority: return picture.links.contains(where: \.isFaulty) && !isAnyCommitPossible
+        case .tooFewWork(let count, let all, let areOthersDown, _):
+            return configurations.contains { members in
+                working(members).count == count && members.electorate.count == all
+                    && !members.isMajority(working(members))
+                    && areOthersDown == members.electorate.subtracting(working(members)).allSatisfy { raft($0) == nil }
+            } && !isAnyCommitPossible
+        case .noSideHasMajority: return picture.sides.count > 1 && !isAnyCommitPossible
+        case .leads(let node, let term): return leads(node, term) && isAwake(node) && reachesMajority(node)
+        case .leadsWithoutMajority(let node, let term, let isReplaced, _):
+            return leads(node, term) && !reachesMajority(node)
+                && isReplaced == (latestLedTerm > term)
+        case .leaderPaused(let node, let term): return leads(node, term) && !isAwake(node)
+        case .leaderDown(let node): return raft(node) == nil && leaders.isEmpty
+        case .noLeader, .waitsForLeader: return leaders.isEmpty
+        case .asksForVotes(let node, let term, let votes, let needed):
+            return raft(node)?.role.name == .candidate && raft(node)?.currentTerm == term
+                && ballot(of: node)?.granted.count == votes && raft(node)?.configuration.majority == needed
+        case .askForPreVotes(let nodes): return nodes.allSatisfy { raft($0)?.role.name == .precandidate }
+        case .compete(let nodes, let term, let isSplit):
+            return nodes.allSatisfy { node in
+                guard let own = raft(node), own.role.name == .candidate, own.currentTerm == term else { return false }
+                let possible = replicas.keys.compactMap(raft).filter { voter in
+                    voter.currentTerm == term && voter.votedFor == node
+                        || isAwake(voter.id) && (voter.currentTerm < term || voter.votedFor == nil)
+                            && working(own.configuration).contains(voter.id)
+                }
+                return !isSplit || !own.configuration.isMajority(NodeSet(possible.map(\.id)))
+            }
+        case .steppedDown(let node, let reason):
+            if case .laterTerm(let term) = reason, raft(node)?.currentTerm ?? .zero < term { return false }
+            return raft(node).map { $0.role.name != .leader } ?? false
+        case .waitsForCopies(let write, let node, let count, let needed):
+            guard let leader = raft(node), count < needed, needed == leader.configuration.majority else { return false }
+            return leader.log.entries(from: leader.commitIndex.next).enumerated().contains { offset, entry in
+                ObservedEntry(entry).shorthand == write
+                    && copies(of: leader.commitIndex.advanced(by: offset + 1), leader) == count
+            }
+        case .waitsForNode(_, let node): return !isAwake(node)
+        case .holdsBack(let node, let index, let term):
+            guard let leader = raft(node), leader.commitIndex < index, term < leader.currentTerm else { return false }
+            return leader.log.term(at: index) == term && copies(of: index, leader) >= leader.configuration.majority
+        case .repairs(let node, let followers):
+            return raft(node)?.role.name == .leader
+                && followers.allSatisfy { raft($0)?.log.last != raft(node)?.log.last }
+        case .removed(let nodes, _): return nodes.allSatisfy(hasTruncated)
+        case .sendsSnapshot(let node, let follower):
+            guard case .leader(let leadership)? = raft(node)?.role else { return false }
+            return leadership.peers.contains { $0.peer == follower && $0.installing != nil }
+        case .cutOneWay(let from, let to): return isCut(from, to) && !isCut(to, from)
+        case .cut(let one, let other): return isCut(one, other) && isCut(other, one)
+        case .cutLinks(let count):
+            return count == picture.links.count { isCut($0.one, $0.other) || isCut($0.other, $0.one) }
+        case .cutOff(let nodes):
+            return nodes == NodeSet(picture.sides.filter { $0.hasMajority == false }.flatMap(\.nodes)) && !nodes.isEmpty
+        case .absent(let nodes, let count, let all):
+            return configurations.contains { members in
+                members.electorate.subtracting(working(members)) == nodes && members.isMajority(working(members))
+                    && (count, all) == (working(members).count, members.electorate.count)
+            }
+        }
+    }
+
+    private var isAnyCommitPossible: Bool { leaders.contains { isAwake($0.id) && reachesMajority($0.id) } }
+}
