@@ -26,7 +26,7 @@ extension NetworkPainter {
                 let place = room.place(for: size, near: anchor, reach: 30) { row, column, use in
                     use == .wall
                         ? (side.working * 2 > side.voters ? nil : 1.5)
-                        : wall.side(row: row, column: column) != index ? nil : use == .line ? 2 : 0
+                        : wall.side(row: row, column: column) != index ? nil : use == .line ? 6 : 0
                 }
                 return place.map { (lines: form.lines, rect: $0.rect, cost: $0.cost + form.cost) }
             }

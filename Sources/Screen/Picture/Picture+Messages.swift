@@ -108,15 +108,24 @@ extension ClusterView {
         if content.hasWords, progress != .held {
             if message.isPreVote == true, focus != nil || !context.isStill {
                 content = .sign(message.isGranted.map { $0 ? .preVoteGranted : .preVoteRefused } ?? .preVote)
-            } else if focus?.includes(message) == false {
+            } else if let focus, !focus.includes(message) || isFutile(message) {
                 content = message.isHeartbeat ? .heartbeat : message.isRoutine ? .acknowledgement : .sign(.other)
             }
         }
+        let isRetold = if case .recalled = context.sentence { focus != nil } else { false }
+        let hasDetail = context.isStill && content.hasWords && !isRetold
         return Picture.Message(
             number: number, from: message.from, to: message.to, term: message.term, content: content,
-            detail: context.isStill && content.hasWords ? recent.traffic.refusals[number] ?? wording.detail : nil,
+            detail: hasDetail ? recent.traffic.refusals[number] ?? wording.detail : nil,
             progress: progress,
             travelTime: travelTime)
+    }
+
+    /// Whether a message goes to a node that is down, or answers a leader that has stepped down. Its words would seem
+    /// to come from that node, or to belong to the new leader's messages.
+    private func isFutile(_ message: RecordedMessage) -> Bool {
+        guard let receiver = state[message.to], receiver.isRunning else { return true }
+        return message.isAnswerToAppend && receiver.role != .leader
     }
 
     /// A cut link loses a message at once. It is shown on its way for half of the link's usual delay.
@@ -156,10 +165,10 @@ extension Picture.Message {
     /// The message's place in the order of importance.
     fileprivate var rank: Int {
         switch content {
-        case .words: 0
-        case .sign: 1
-        case .heartbeat: 2
-        case .acknowledgement: 3
+        case .words: if case .blocked = progress { 1 } else { 0 }
+        case .sign: 2
+        case .heartbeat: 3
+        case .acknowledgement: 4
         }
     }
 }

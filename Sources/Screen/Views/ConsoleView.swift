@@ -62,7 +62,8 @@ package struct ConsoleView: View {
         let columns = moment.size.columns
         canvas.fill(symbols.barLine, row: row, columns: 0..<columns, style: .faint)
         let title: StyledText =
-            [(" Console ", .plain.bold)] + (note.isEmpty ? [] : [(" ", .plain)] + note + [(" ", .plain)])
+            [(moment.isPast ? " Console (now) " : " Console ", .plain.bold)]
+            + (note.isEmpty ? [] : [(" ", .plain)] + note + [(" ", .plain)])
         canvas.write(title, row: row, column: 1, limit: columns - 1, cutMark: symbols.ellipsis)
         let room = columns - 3 - title.reduce(0) { $0 + Glyph.width(of: $1.text) }
         let forms = keys.indices.map { " " + keys[...$0].reversed().joined(separator: "  ") + " " }

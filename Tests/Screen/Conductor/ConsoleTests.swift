@@ -25,14 +25,13 @@ struct ConsoleTests {
         ] { #expect(session.screen.contains(text)) }
     }
 
-    @Test("a call that waits says why, and is completed in its place")
+    @Test("a call that waits says why, and its answer comes into sight")
     func waiting() {
         enter("speed 1/100", "isolate leader", "set a 1 via leader")
         #expect(session.screen.contains("knows of 1 copy, and reaches no majority"))
         enter("freeze")
         #expect(session.screen.contains("waits: the clock is frozen"))
         enter("heal", "thaw", "speed 1")
-        session.press(.pageUp)
         #expect(session.screen.contains("> set a 1 via leader  → ok: entry 2"))
     }
 

@@ -56,7 +56,8 @@ struct StoryTests {
         enter("kill 1 2", "set x 2", "get x", wait: 3)
         enter("revive all", "get x", wait: 30)
         let entries = session.model.run.console.entries
-        #expect(entries.map { $0.detail.hasSuffix("; overlapped set x 2") } == [false, false, true, false, false])
+        #expect(
+            entries.filter { $0.line == "get x" }.map { $0.detail.hasSuffix("; overlapped set x 2") } == [true, false])
     }
 
     @Test("a redirect is no error")

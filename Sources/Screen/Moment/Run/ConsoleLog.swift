@@ -53,7 +53,7 @@ package struct ConsoleLog: Sendable {
 
     package mutating func endAnswer() { isAnswering = false }
 
-    /// Completes the entry of a call. `chronicle` must include the answer.
+    /// Completes the entry of a call, and moves it to the end, where it is in sight. `chronicle` must include the answer.
     mutating func apply(_ answer: ClientReturn, _ chronicle: Chronicle) {
         guard let index = entries.lastIndex(where: { $0.openCall == answer.call }) else { return }
         let report = CallReport(answer, chronicle.auditedState.clusterState, chronicle.recent)
@@ -64,6 +64,7 @@ package struct ConsoleLog: Sendable {
         entries[index].detail = (isStale ? "STALE, " : "") + report.detail
         entries[index].isTrouble = isStale || !answer.result.isOK && !answer.result.isRedirect
         entries[index].openCall = nil
+        entries.append(entries.remove(at: index))
     }
 
     /// Ends the open calls, because their client is gone.

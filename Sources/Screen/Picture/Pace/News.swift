@@ -12,7 +12,8 @@ package enum News: Hashable, Sendable {
     case retried(NodeID, String)
     /// `stored` is `nil` if the leader's count can't be seen.
     case committed(NodeID, LogPosition, String, stored: Int?, voters: Int)
-    case answered(NodeID?, Request, ClientResult)
+    /// `during` is a write that was still open when a read began.
+    case answered(NodeID?, Request, ClientResult, during: Request?)
 
     // Reads (thesis §6.4).
     case forwardedRead(NodeID, leader: NodeID)
@@ -76,7 +77,7 @@ package enum News: Hashable, Sendable {
             .installedSnapshot:
             .outcome
         // After a commit, the ok is no surprise.
-        case .answered(_, _, let result): result == .ok ? .step : .outcome
+        case .answered(_, _, let result, _): result == .ok ? .step : .outcome
         case .askedToWrite, .sends, .stored, .forwardedRead, .checkedLeadership, .confirmedLeader, .askedForPreVotes,
             .askedForVotes, .refusedOlderLog, .handedOver, .rejected, .sentMissing, .sentSnapshot:
             .step
@@ -109,12 +110,14 @@ package enum News: Hashable, Sendable {
         case .committed(let node, _, let entry, let stored?, let voters):
             "\(node) learned that \(stored) of \(voters) \(stored == 1 ? "has" : "have") \(entry): committed."
         case .committed(let node, _, let entry, nil, _): "\(node) committed \(entry)."
-        case .answered(let node?, _, .notLeader(let leader?)): "\(node) redirected the client to \(leader)."
-        case .answered(let node?, _, .notLeader): "\(node) told the client that it knew no leader."
-        case .answered(_, let request, .unknown): "No answer came for \(request.abridged.line.brief)."
-        case .answered(let node?, _, let result) where result.isAnswer:
-            "\(node) answered the client: \(result.words.brief)."
-        case .answered(_, _, let result): "The client got: \(result.words.brief(58))."
+        case .answered(let node?, _, .notLeader(let leader?), _): "\(node) redirected the client to \(leader)."
+        case .answered(let node?, _, .notLeader, _): "\(node) told the client that it knew no leader."
+        case .answered(_, let request, .unknown, _): "No answer came for \(request.abridged.line.brief)."
+        case .answered(let node?, _, .ok, _): "\(node) answered the client: ok."
+        case .answered(let node?, let request, let result, let write) where result.isAnswer:
+            "\(node) answered \(request.abridged.line.brief): \(result.words.brief)."
+                + (write.map { " The read began before \($0.abridged.line.brief) was done." } ?? "")
+        case .answered(_, _, let result, _): "The client got: \(result.words.brief(58))."
         case .forwardedRead(let node, let leader): "To read, \(node) asked the leader \(leader)."
         case .checkedLeadership(let node): "\(node) asked: do I still lead?"
         case .confirmedLeader(let node, let count, let all): "\(node) got yes from \(count) of \(all)."

@@ -42,7 +42,8 @@ extension Reporter {
         guard let record = calls[answer.call], record.call.client == answer.client, !calls.isOvertaken(record),
             answer.result != .unknown || isNew(.result(call: answer.call), in: state)
         else { return [] }
-        return [.answered(answer.node, record.call.request, answer.result)]
+        let write = record.call.request.isRead && record.overlapped?.isRead == false ? record.overlapped : nil
+        return [.answered(answer.node, record.call.request, answer.result, during: write)]
     }
 
     private mutating func news(in appended: Appended, of leader: NodeState, _ state: ClusterState, _ calls: RecentCalls)

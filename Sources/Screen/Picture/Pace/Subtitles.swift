@@ -84,7 +84,7 @@ struct Subtitles: Sendable {
         if !queue.isEmpty {
             if !isTrue || time >= readAt {
                 show(.news(queue.removeFirst().news), at: time)
-                if claims.contains(where: { $0.isGrave }) { staysUntil = readAt }
+                if claims.first?.isGrave == true { staysUntil = readAt }
             }
         } else if !isTrue || time >= staysUntil {
             show(claims.first, at: time)

@@ -19,8 +19,9 @@ package struct StatusLine: View {
         func text(separatedBy separator: String) -> StyledText {
             Array(items.map { [($0.text, $0.style)] as StyledText }.joined(separator: [(separator, .faint)]))
         }
-        var isTooLong: Bool { items.reduce(-1) { $0 + Glyph.width(of: $1.text) + 3 } > room }
-        while isTooLong, let rank = items.map({ $0.rank }).max(), rank > 0,
+        func fits(gap: Int) -> Bool { items.reduce(2 - gap) { $0 + Glyph.width(of: $1.text) + gap } <= room }
+        // Before an important item is left out, the separators become narrower.
+        while let rank = items.map({ $0.rank }).max(), rank > 0, !fits(gap: rank > 2 ? 3 : 2),
             let last = items.lastIndex(where: { $0.rank == rank })
         {
             if items[last].text == "\(safe) linearizable \(symbols.tick)" {
@@ -29,7 +30,7 @@ package struct StatusLine: View {
                 items.remove(at: last)
             }
         }
-        let separator = isTooLong ? "  " : " \(symbols.separator) "
+        let separator = fits(gap: 3) ? " \(symbols.separator) " : "  "
         canvas.write(text(separatedBy: separator), row: 0, column: 1, limit: room - 2, cutMark: "…")
         canvas.writeRight(clock.text, row: 0, before: moment.size.columns, style: clock.style)
     }

@@ -1,7 +1,7 @@
 // The logs as a table, the clients' calls, and the story.
 
 /** The widths of the table's parts in em: a node's name, its remark, commit index and store, and a box with only a term. */
-const logWidths = { name: 2.6, remark: 4.6, shortRemark: 2.6, nextEntry: 7, commit: 3, store: 4.4, narrow: 1.6 }
+const logWidths = { name: 2.6, remark: 4.6, shortRemark: 2.6, nextEntry: 6.3, shortStore: 2.6, commit: 3, store: 4.4, narrow: 1.6 }
 /** The letters of small text in one em. */
 const lettersPerEm = 2
 const entryLettersMax = 14
@@ -10,7 +10,7 @@ const wordsIn = ({ rows }, place) => rows.map(row => row.cells[place]?.words ?? 
 
 /** Returns the width of a column with its words. A compact box has its term beside them. */
 const fullWidth = (logs, place, isCompact) =>
-  Math.min(entryLettersMax, Math.max(5, ...wordsIn(logs, place).map(words => words.length))) * .5 + (isCompact ? 1.9 : 1.2)
+  Math.min(entryLettersMax, Math.max(3, ...wordsIn(logs, place).map(words => words.length))) * .56 + (isCompact ? 1.9 : 1.4)
 
 /**
  * Returns the most important columns that fit into `room`, in their order, each with its place and its width. Where the
@@ -37,7 +37,8 @@ function fittingColumns(logs, room, isCompact) {
 function logLayout(logs, expectsEntries, width, isCompact) {
   const storeLetters = Math.max(0, ...logs.rows.map(row => row.store?.[0].length ?? 0)), isTight = width < 28 || logs.columns.length > 8
   const leastRemark = expectsEntries ? logWidths.nextEntry : isTight ? logWidths.shortRemark : logWidths.remark
-  const leastStore = storeLetters || expectsEntries ? logWidths.store : 0
+  const usualStore = width < 28 && storeLetters > 0 && storeLetters < 5 ? logWidths.shortStore : logWidths.store
+  const leastStore = storeLetters || expectsEntries ? usualStore : 0
   const room = width - logWidths.name - leastRemark - logWidths.commit - leastStore
   const shown = fittingColumns(logs, room, isCompact)
   // Long stores get the room that the boxes leave.
@@ -74,7 +75,7 @@ function logTable(logs, held, expectsEntries, width, isCompact) {
     ...rows.map(row => htmlOf('tr', classesOf('', { faulty: row.isFaulty, down: row.isDown, unknown: row.isUnknown }),
       Object.assign(htmlOf('th', '', (row.isLeader ? '★' : '') + row.node), { scope: 'row' }),
       ...shown.map(({ place, isNarrow }) => htmlOf('td', '', logBox(row.cells[place], isNarrow))),
-      logRemark(row, remark * lettersPerEm + 1), htmlOf('td', 'commit', htmlOf('span', '', row.commit)),
+      logRemark(row, remark * lettersPerEm), htmlOf('td', 'commit', htmlOf('span', '', row.commit)),
       htmlOf('td', 'tail store', row.store && htmlOf('span', '', wordsWithin(row.store, store * lettersPerEm))))))
   table.setAttribute('aria-label', 'The log of each node')
   return table

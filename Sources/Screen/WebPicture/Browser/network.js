@@ -49,12 +49,7 @@ class NetworkView {
 
   /** @returns {Area[]} The captions of the nodes, and the marks on links. */
   #fixedTexts() {
-    const ring = this.#ring, { em, captionLines } = ring
-    // A short caption keeps the room of a usual one, so that the labels beside it stay in place.
-    const captions = [...ring.places].map(([name, { x, y, isUpper }]) => {
-      const halfX = Math.max(2.9 * em, this.#nodes.get(name).captionWidth / 2), halfY = captionLines * em / 2
-      return { x: Math.max(halfX, Math.min(ring.width - halfX, x)), y: y + (isUpper ? -1 : 1) * (ring.radius + 8 + halfY), halfX, halfY }
-    })
+    const captions = [...this.#nodes].map(([name, node]) => this.#ring.captionArea(name, node.captionWidth))
     const marks = [...this.#lines.querySelectorAll('text.cut')].map(mark => mark.getBBox())
     return [...captions, ...marks.map(({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2, halfX: width / 2, halfY: height / 2 }))]
   }

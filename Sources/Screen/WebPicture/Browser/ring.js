@@ -41,7 +41,8 @@ class Ring {
       const [{ middle, half }] = smaller, inner = Math.cos(half), outer = Math.cos(half + this.step)
       if ((inner - outer) / 2 * Math.min(this.reach.x, this.reach.y) > this.radius + 8 + .3 * this.em) {
         const distance = (inner + outer) / 2
-        return [[-far, far].map(along => this.at(middle + Math.atan2(along, distance), Math.hypot(along, distance)))]
+        const wall = [-far, far].map(along => this.at(middle + Math.atan2(along, distance), Math.hypot(along, distance)))
+        if (this.seats.every(name => !this.cornersBehindWall(this.captionArea(name), this.places.get(name), [wall]))) return [wall]
       }
     }
     return smaller.map(({ middle, half }) => {
@@ -61,9 +62,9 @@ class Ring {
   }
 
   /** Returns the share of a way at which it meets a wall; nothing if no wall crosses it. */
-  shareAtWall([start, end]) {
+  shareAtWall([start, end], walls = this.walls) {
     const cross = (a, b, c, d) => (b.x - a.x) * (d.y - c.y) - (b.y - a.y) * (d.x - c.x)
-    const shares = this.walls.flatMap(points => points.slice(1).flatMap((last, index) => {
+    const shares = walls.flatMap(points => points.slice(1).flatMap((last, index) => {
       const first = points[index], area = cross(start, end, first, last)
       const shares = [cross(start, first, first, last) / area, cross(start, first, start, end) / area]
       return shares.every(share => share >= 0 && share <= 1) ? shares[0] : []
@@ -76,14 +77,20 @@ class Ring {
    * @typedef {{ x: number, y: number, halfX: number, halfY: number }} Area
    */
 
+  /** @returns {Area} A node's caption. A short one keeps the room of a usual one, so that the labels beside it stay in place. */
+  captionArea(name, width = 0) {
+    const { x, y, isUpper } = this.places.get(name), halfX = Math.max(2.9 * this.em, width / 2), halfY = this.captionLines * this.em / 2
+    return { x: Math.max(halfX, Math.min(this.width - halfX, x)), y: y + (isUpper ? -1 : 1) * (this.radius + 8 + halfY), halfX, halfY }
+  }
+
   /**
    * Returns the number of an area's corners that a wall separates from a point.
    * @param {Area} area
    * @param {{ x: number, y: number }} point
    */
-  #cornersBehindWall({ x, y, halfX, halfY }, point) {
+  cornersBehindWall({ x, y, halfX, halfY }, point, walls = this.walls) {
     const corners = [[-1, -1], [-1, 1], [1, -1], [1, 1]].map(([across, down]) => ({ x: x + across * halfX, y: y + down * halfY }))
-    return corners.filter(corner => this.shareAtWall([point, corner]) !== undefined).length
+    return corners.filter(corner => this.shareAtWall([point, corner], walls) !== undefined).length
   }
 
   /**
@@ -96,7 +103,7 @@ class Ring {
     if (gapTo(own) > this.radius + 4 * em) return Infinity
     const crossings = this.seats.filter(other => other !== node).flatMap(other =>
       [.2, .5].filter(share => gapTo(pointBetween(...this.way(node, other), share)) < em))
-    return Math.hypot(area.x - own.x, area.y - own.y) + (4 * crossings.length + 5 * this.#cornersBehindWall(area, own)) * em
+    return Math.hypot(area.x - own.x, area.y - own.y) + (4 * crossings.length + 5 * this.cornersBehindWall(area, own)) * em
   }
 
   /**
@@ -109,6 +116,6 @@ class Ring {
     // Links run inside the ring.
     const inside = Math.max(0, 1 - Math.hypot((x - this.centre.x) / this.reach.x, (y - this.centre.y) / this.reach.y))
     const distance = Math.min(...own.map(node => Math.hypot(x - node.x, y - node.y)))
-    return (this.#cornersBehindWall(area, own[0]) + inside) * 30 * this.em + distance / 4
+    return (this.cornersBehindWall(area, own[0]) + inside) * 30 * this.em + distance / 4
   }
 }

@@ -50,7 +50,8 @@ class FreeSpace {
   stretch(way, [first, last], size) {
     const runs = [[]]
     for (let share = 0; share <= 1; share += 1 / 32) {
-      if (this.isFree({ ...pointBetween(...way, share), ...size })) runs.at(-1).push(share)
+      const area = { ...pointBetween(...way, share), ...size }
+      if (this.isFree(area) && !this.#ring.cornersBehindWall(area, way[0])) runs.at(-1).push(share)
       else runs.push([])
     }
     const common = run => Math.min(last, run.at(-1)) - Math.max(first, run[0])
