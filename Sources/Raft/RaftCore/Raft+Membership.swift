@@ -98,7 +98,10 @@ extension Raft {
             append(Configuration(present.members.filter { present.voters.contains($0.id) }, voters: present.voters))
         } else if !present.isSettled {
             let learning = present.target.subtracting(present.voters)
-            if learning.allSatisfy(hasCaughtUp) { append(step(from: present)) }
+            guard learning.allSatisfy(hasCaughtUp) else { return }
+            // Their answers as learners didn't count, and the next check of the quorum may come before their next ones.
+            leaderState?.recentlyActive = leadership.recentlyActive.union(learning)
+            append(step(from: present))
         } else if !present.voters.contains(id) {
             transferAfterRemoval()
         }

@@ -1,5 +1,6 @@
-import RaftCore
 import Testing
+
+@testable import RaftCore
 
 /// Membership changes, from the request to the end (paper §6, thesis §4).
 struct MembershipTests {
@@ -43,6 +44,22 @@ struct MembershipTests {
         bench.settleChange(removing: [n2, n4])
         #expect(bench[n1].changes.suffix(2) == ["n1 with n1,n2,n4", "n1"])
         #expect(bench[n1].commitIndex == bench[n1].log.lastIndex)
+    }
+
+    @Test("a leader passes a check of its quorum right after its learners have become most of the voters")
+    func quorumAfterPromotion() {
+        var bench = Workbench.led(3)
+        bench.start(n4)
+        bench.start(n5)
+        bench.change(adding: [n4, n5], removing: [n2, n3])
+        for _ in 1...50 where !bench[n1].configuration.isJoint {
+            if bench.wire.isEmpty { bench.reachDeadline(of: n1) }
+            bench.deliverOnce()
+        }
+        var leader = bench[n1]
+        leader.settings.options.checkQuorum = true
+        leader.checkQuorum()
+        #expect(leader.configuration.isJoint && leader.role.name == .leader)
     }
 
     @Test("joint consensus ends only after its configuration is committed (paper §6, Figure 11)")
