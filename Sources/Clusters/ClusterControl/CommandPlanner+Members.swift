@@ -53,8 +53,12 @@ extension CommandPlanner {
         guard Int(node.rawValue) == next else {
             throw CommandError("\(node) doesn't exist: the next new node is \(next)")
         }
+        let isRestored =
+            restoredLatency != untouchedLatency && !allLinks.isEmpty
+            && allLinks.allSatisfy { isInEffect(.latency(restoredLatency), on: $0) }
         nodes.append(node)
-        return [.create(node)] + start(node)
+        let newLinks = isRestored ? allLinks.filter { $0.from == node || $0.to == node } : []
+        return [.create(node)] + change(newLinks, .latency(restoredLatency)) + start(node)
     }
 
     private func checkChange(

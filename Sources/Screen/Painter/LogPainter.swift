@@ -84,7 +84,7 @@ struct LogPainter {
     }
 
     private func draw(_ remark: Picture.Remark, row: Int, from start: Int, on canvas: inout Canvas) {
-        let room = layout.boxes.upperBound + (layout.commits.count > 4 ? 1 : 0) - start
+        let room = layout.boxes.upperBound + (layout.commits.count > 4 && logs.committed < LogIndex(9) ? 1 : 0) - start
         guard let text = remark.words.flatMap({ [" \($0) ", " \($0)"] }).fitting(room) else { return }
         let style: Style =
             switch remark {

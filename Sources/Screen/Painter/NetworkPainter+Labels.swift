@@ -61,6 +61,10 @@ extension NetworkPainter {
     mutating func drawMissedTerms() {
         for card in picture.cards {
             guard let term = card.missedTerm, let rect = cards[card.id] else { continue }
+            // The messages of the sentence need the room.
+            if picture.messages.contains(where: { $0.content.hasWords && [$0.from, $0.to].contains(card.id) }) {
+                continue
+            }
             let own = wall.side(row: rect.centre.row, column: rect.centre.column)
             let forms = [
                 ["\(card.id) hasn't heard of term \(term)"], ["\(card.id) hasn't heard", "of term \(term)"],

@@ -110,6 +110,14 @@ struct NetworkPainter {
             message.content.hasWords && [message.from, message.to].sorted() == [link.one, link.other]
         }
         if let carried { return (Style(Ink(carried.term)), 1) }
-        return link.isInUse ? (.faint, 2) : (Style(.shade), 4)
+        // A line leads from each message to its sender, also if that has stepped down meanwhile.
+        let isCrossed =
+            !link.isInUse
+            && picture.messages.contains { message in
+                [message.from, message.to].sorted() == [link.one, link.other]
+                    && !(message.content.isRoutine
+                        && picture.cards.contains { $0.id == message.to && $0.role == .down })
+            }
+        return link.isInUse || isCrossed ? (.faint, 2) : (Style(.shade), 4)
     }
 }

@@ -6,8 +6,6 @@ struct Ring {
     /// The size of the whole network.
     let size: Size
     let seats: [Rect]
-    /// The direction from the centre to each seat, on a circle.
-    let directions: [Point]
 
     /// The sizes of cards, the largest first, each with the room that it needs between neighbours, and the share of the
     /// network's width that it may take.
@@ -27,7 +25,7 @@ struct Ring {
         self.size = size
         // An even number of cards has two at the top, because a screen is wider than high.
         let start = count.isMultiple(of: 2) ? -0.5 : 0
-        directions = (0..<count).map { seat in
+        let directions = (0..<count).map { seat in
             let angle = 2 * Double.pi * (Double(seat) + start) / Double(count)
             return Point(x: sin(angle), y: -cos(angle))
         }

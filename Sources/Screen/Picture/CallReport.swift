@@ -61,7 +61,9 @@ package struct CallReport: Hashable, Sendable {
             return "\(leader.id) " + (record.call.request.isRead ? "checks that it still leads" : "has the request")
         }
         let needed = (leader.members ?? state.members).majority
-        let copies = state.copies(of: entry.index, knownTo: leader).of("copy", "copies")
+        let count = state.copies(of: entry.index, knownTo: leader)
+        guard count > 0 else { return "\(leader.id) writes entry \(entry.index) to its disk" }
+        let copies = count.of("copy", "copies")
         let end = isCutOff ? "and reaches no majority" : "and needs \(needed)"
         return "\(leader.id) knows of \(copies), \(end)"
     }

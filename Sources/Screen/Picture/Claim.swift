@@ -111,6 +111,7 @@ extension Picture.Claim {
             "\(write) waits: \(leader) knows of \(copies.of("copy", "copies"))."
         case .removed(let nodes, let words): "\(nodes.inWords) removed \(words)."
         case .cutOneWay(let from, let to): "\(to) can't hear \(from)."
+        case .news(.overwritten(let entry, others: 0, let node)): "\(entry) was overwritten on \(node)."
         case .steppedDown(let node, .laterTerm): "\(node) stepped down."
         default: text
         }

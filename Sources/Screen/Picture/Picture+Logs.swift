@@ -214,8 +214,9 @@ extension ClusterView {
         guard !state.isOnlyAsked else { return nil }
         if node.standing == .leader {
             let voters = members(accordingTo: node).electorate.count
-            return node.commit < node.log.last
-                ? .copies(state.copies(of: node.log.last, knownTo: node), of: voters) : nil
+            let copies = node.commit < node.log.last ? state.copies(of: node.log.last, knownTo: node) : 0
+            // The leader's own copy counts once it is on disk, an instant after its box has appeared.
+            return copies > 0 || node.commit < node.log.last && node.disk != .ok ? .copies(copies, of: voters) : nil
         }
         guard let leader = state.leader, let progress = leader.peers[node.id], !state.isForeign else { return nil }
         return needsRepair(node, by: leader) ? .progress(next: progress.next, match: progress.match) : nil

@@ -20,7 +20,7 @@ struct SlipsInTmux {
     func interrupt() throws {
         try startAndWrite("")
         try tmux.type(">set half", until: "> set half")
-        try tmux.press("C-c", until: "Try: set x 1")
+        try tmux.press("C-c", until: "Shift-Left: back")
         try tmux.press("C-c", until: "q quit")
         try tmux.type("T", until: "colours: light")
         try tmux.press("C-c", until: "To continue where you were")

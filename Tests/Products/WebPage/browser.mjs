@@ -52,7 +52,7 @@ for (const device of [laptop, phone]) {
     assert.deepEqual(await tab.evaluate('[...flaws]'), [])
     assert(await tab.evaluate('labelCount') > 0)
     await tab.call('Input.dispatchKeyEvent', { type: 'keyDown', key: 'ArrowLeft', modifiers: 8 })
-    await tab.sees(/x←3: committed. n\d answered the client/)
+    await tab.sees(/x←3: committed[^]*the past/)
   })
 }
 

@@ -127,4 +127,12 @@ struct StoryTests {
         session.wait(2)
         #expect(session.present.acknowledgedWrites == 1)
     }
+
+    @Test("a command of the console returns real nodes to the present")
+    func commandInPast() {
+        enter("set x 1")
+        session.press(.shiftLeft)
+        enter("set x 2")
+        #expect(session.present.acknowledgedWrites == 2 && !session.model.moment.isPast)
+    }
 }

@@ -92,7 +92,9 @@ final class Viewer {
             heading = (text, heading?.length ?? lastLength, size)
             return false
         }
-        guard (before.length...before.length + 1).contains(length) else { return false }
+        // Two writes in a row may need more room than the logs keep.
+        let base = min(before.length, painter.picture.heldLogs?.logs.columns.last?.index.rawValue ?? .max)
+        guard length >= before.length, length <= base + 1 else { return false }
         return zip(before.text, text).contains { ($0.isNumber || $0.isLetter) && $0 != $1 }
     }
 }

@@ -22,7 +22,7 @@ struct ReleasedLinesTests {
         }
     }
 
-    @Test("every link of a released version still opens, and has the same meaning", arguments: Released.all.dropFirst(2))
+    @Test("every link of a released version still opens with the same meaning", arguments: Released.all.dropFirst(2))
     func links(version: Released) throws {
         for line in try version.lines("links") {
             let parts = line.split(separator: " -> ").map { String($0) }

@@ -24,7 +24,7 @@ function nameOf(event) {
   if (metaKey || event.isComposing) return
   // With a selection, Ctrl-C copies it.
   if (ctrlKey && key === 'c') return state.typed && !hasSelection() && $('field').selectionStart === $('field').selectionEnd && 'Ctrl-C'
-  if (ctrlKey && !altKey && key === 's') return 'Ctrl-S'
+  if (ctrlKey && !altKey && key === 's') return controls.console && 'Ctrl-S'
   // In a line with text, these select its letters.
   if (shiftKey && !ctrlKey && !altKey && /^Arrow(Left|Right)$/.test(key)) return !(target === $('field') && target.value) && `Shift-${keyNames[key]}`
   if (target === $('field')) {

@@ -12,8 +12,8 @@ extension Action {
         .label(.task, text: "wait 1 s")
         .button(.clock) { Button($0.isFrozen ? "run" : "freeze", isEnabled: !$0.display.isWriting) },
         Action(
-            "freeze-anywhere", keys: "Ctrl-S", needs: .clock, in: .everywhere,
-            does: "Freeze the clock or start it, also in the console."
+            "freeze-in-console", keys: "Ctrl-S", needs: .clock, in: .everywhere,
+            does: "In the console: freeze the clock, or start it again.", while: { $0.hasConsole }
         ) {
             if !$0.setup.display.isWriting { $0.perform($0.moment.isFrozen ? .thaw : .freeze) }
         },

@@ -91,6 +91,12 @@ final class ConsoleOverlay: Overlay {
             let entry = Catalogue.entry(for: word)
             return model.say(entry.map { "\($0.form)\n\($0.sentence)" } ?? ConsoleOverlay.overview)
         }
+        // The next line of a demo follows a look back. Real nodes can run it only in the present.
+        switch line {
+        case .command, .shorthand:
+            if !model.setup.canBranch, !model.setup.isReplay, model.run.lecture == nil { model.run.returnToPresent() }
+        default: break
+        }
         model.carryOut(line)
         guard let page = model.overlays.top?.traits.page else { return }
         model.overlays.pop()

@@ -40,7 +40,8 @@ extension Screen {
         }
         return Scene(
             content: content, step: LessonStep(moment), claims: claims, alarms: StatusLine(moment).statusAlarms,
-            notes: moment.isStaged ? [] : StatusLine(moment).leaderCount.map { [$0] } ?? [],
+            notes: moment.isStaged
+                ? [] : [StatusLine(moment).leaderCount, moment.isPast ? "the past" : nil].compactMap { $0 },
             note: moment.promiseLine ?? moment.loadNote,
             isNoteAlarming: lecture?.promises?.count(at: moment.run.past?.index ?? .max).lost ?? 0 > 0,
             selected: moment.selected, rate: moment.isPast || moment.display.isWriting ? 0 : moment.actualRate)

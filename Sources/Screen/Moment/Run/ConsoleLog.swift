@@ -51,6 +51,13 @@ package struct ConsoleLog: Sendable {
         return entries.last?.hint
     }
 
+    /// Notes, before the command that causes it, that the cluster has returned to an earlier moment.
+    mutating func noteBranch() {
+        endCalls()
+        let note = Entry(line: "", result: "back at an earlier moment: what happened after it is undone")
+        entries.insert(note, at: entries.count - (isAnswering ? 1 : 0))
+    }
+
     package mutating func endAnswer() { isAnswering = false }
 
     /// Completes the entry of a call, and moves it to the end, where it is in sight. `chronicle` must include the answer.

@@ -97,7 +97,7 @@ extension Run {
             chronicle.fold(event, isInLesson: lecture != nil)
         }
         presentNow = present.now
-        console.endCalls()
+        console.noteBranch()
         pace = Pace()
         staleReads = staleReads.filter { $0.sequence <= present.sequence }
         reportedFindings = audit.findings.count

@@ -34,6 +34,11 @@ package struct NewsLog: Sendable {
                 && (last.news.last.map { news.first?.completes($0.news) == true } ?? true)
         }
         if isContinued != true {
+            // Two leaders and a waiting call have had their own sentence during the pause before this event.
+            let isAfterPause = passages.last.map { state.now - $0.at > state.freshness } ?? false
+            if isAfterPause, isCommand, state.leaders.count > 1 || !state.openCalls.isEmpty {
+                passages.append(Passage(index: index - 1, at: state.now, news: []))
+            }
             if passages.count >= NewsLog.passagesMax { passages.removeFirst(NewsLog.passagesMax / 4) }
             passages.append(Passage(index: index, at: event.at, news: []))
         }
@@ -44,7 +49,7 @@ package struct NewsLog: Sendable {
     /// Returns the news that is fresh after the event at `index`, which has led to `state`.
     package func news(at index: Int, _ state: ClusterState) -> [News] {
         guard let passage = passages.last(where: { $0.index <= index }),
-            state.now - passage.at <= state.roundTrip + (state.settings?.heartbeat ?? .zero) * 3
+            state.now - passage.at <= state.freshness
         else { return [] }
         return passage.news.filter { $0.index <= index && $0.news.isTrue(in: state) }.map { $0.news }
     }
@@ -72,11 +77,16 @@ package struct NewsLog: Sendable {
     }
 }
 
+extension ClusterState {
+    /// The time for which news stays the sentence.
+    fileprivate var freshness: Interval { roundTrip + (settings?.heartbeat ?? .zero) * 3 }
+}
+
 extension News {
     /// Whether this is the answer that the earlier news has made possible.
     fileprivate func completes(_ earlier: News) -> Bool {
         switch (earlier, self) {
-        case (.committed, .answered), (.confirmedLeader, .answered): true
+        case (.committed, .answered(_, _, _, during: nil)), (.confirmedLeader, .answered(_, _, _, during: nil)): true
         default: false
         }
     }

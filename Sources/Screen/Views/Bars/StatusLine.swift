@@ -14,7 +14,8 @@ package struct StatusLine: View {
     /// Draws the first line: the leader with its term and commit index, the audit's verdict, and the clock's rate.
     package func draw(on canvas: inout Canvas) {
         let clock = clockStatus
-        let room = moment.size.columns - Glyph.width(of: clock.text)
+        // The automatic rate changes its width, which must not rearrange the line.
+        let room = moment.size.columns - max(Glyph.width(of: clock.text), moment.paceControl == .none ? 0 : 12)
         var items = statusItems
         func text(separatedBy separator: String) -> StyledText {
             Array(items.map { [($0.text, $0.style)] as StyledText }.joined(separator: [(separator, .faint)]))

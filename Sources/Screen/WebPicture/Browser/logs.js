@@ -93,7 +93,7 @@ function logBox(cell, isNarrow) {
 
 function logRemark({ remark, isDown }, letters) {
   if (isDown) return htmlOf('td', 'tail', htmlOf('span', '', wordsWithin(['on its disk', 'on disk', ''], letters)))
-  return htmlOf('td', 'tail', remark && htmlOf('b', '', wordsWithin(remark, letters)))
+  return htmlOf('td', 'tail', remark && htmlOf('b', '', wordsWithin([...remark, ''], letters)))
 }
 
 /** Returns the latest call, those that wait, and as many other late ones as there is room for. */

@@ -75,7 +75,7 @@ class MotionView {
       if (progress === 'held') waiting.set(from + to, place + 1)
       const isLost = ['dropped', 'undeliverable'].includes(progress) || progress === 'blocked' && share >= 1000
       const detail = message === detailed && ring.captionLines > 1 ? message.detail : ''
-      const key = [number, words?.[0], progress, isLost, count, place, detail].join()
+      const key = [number, words?.[0], words && !time && share, progress, isLost, count, place, detail].join()
       const shown = before.get(key) ?? this.#add(message, { isLost, place, detail }, ring, space)
       before.delete(key)
       // A heartbeat that rushes by must not catch a click on its link.
@@ -117,13 +117,18 @@ class MotionView {
       travelling: words ? [.2, .85] : [0, 1], undeliverable: [1, 1], dropped: [.5, .5],
       held: Array(2).fill(Math.min(.8, (words ? .42 : .3) + .24 * place)), blocked: [0, Math.max(0, (ring.shareAtWall(way) ?? .5) - (words ? 2 : 1) * em / length)],
     }[progress]
-    const label = words && this.#fitLabel(body, message, isLost, detail, way, size => space.stretch(way, shares, size))
+    // A label that stands still takes a place for itself. Where its link is short, any label may move beside it.
+    const isResting = !message.time, here = shares[0] + (shares[1] - shares[0]) * message.share / 1000
+    const resting = [...this.#shown.values()].filter(other => other.isResting && other.size).map(({ ends, size }) => ({ ...ends[0], ...size }))
+    const stretch = size => [.35, -.35, 1, -1, 1.7, -1.7].reduce((found, aside) =>
+      found ?? space.stretch(ring.way(from, to, aside * em), isResting ? [here, here] : shares, size, resting), undefined)
+    const label = words && this.#fitLabel(body, message, isLost, detail, way, stretch)
     if (!label) {
       element.classList.add('dot')
       body.replaceChildren(isLost ? '✕' : sign === '•' ? '' : sign ?? '')
     }
     const ends = label?.ends ?? shares.map(share => pointBetween(...way, share))
-    return { element, ends, size: label?.size, animation: element.animate(ends.map(end => ({ transform: translationTo(end) })), wholeWay) }
+    return { element, ends, isResting, size: label?.size, animation: element.animate(ends.map(end => ({ transform: translationTo(end) })), wholeWay) }
   }
 
   /** Fills `body` with the longest words that have room. Returns their size and the ends of their way; nothing if none have. */

@@ -23,9 +23,10 @@ class NetworkView {
     const layout = JSON.stringify([area, network.seats, network.sides.map(side => side.nodes)])
     if (layout !== this.#layout) {
       // Nodes glide to other seats, but follow a new size at once.
-      this.element.classList.toggle('gliding', this.#ring?.width === area.width && this.#ring.height === area.height)
+      const isGliding = this.#ring?.width === area.width && this.#ring.height === area.height && `${this.#ring.seats}` !== `${network.seats}`
+      this.element.classList.toggle('gliding', isGliding)
       // The nodes would pass through the wall and the labels, so those appear afterwards.
-      if (this.element.matches('.gliding') && `${this.#ring.seats}` !== `${network.seats}` && !prefersStillness.matches) {
+      if (isGliding && !prefersStillness.matches) {
         for (const layer of this.element.querySelectorAll(':scope > :not(.node)')) layer.animate({ opacity: [0, 0] }, 600)
       }
       this.#ring = new Ring(area, network.seats, network.sides)

@@ -103,7 +103,7 @@ class Ring {
     if (gapTo(own) > this.radius + 4 * em) return Infinity
     const crossings = this.seats.filter(other => other !== node).flatMap(other =>
       [.2, .5].filter(share => gapTo(pointBetween(...this.way(node, other), share)) < em))
-    return Math.hypot(area.x - own.x, area.y - own.y) + (4 * crossings.length + 5 * this.cornersBehindWall(area, own)) * em
+    return Math.hypot(area.x - own.x, area.y - own.y) + (4 * crossings.length + 12 * this.cornersBehindWall(area, own)) * em
   }
 
   /**

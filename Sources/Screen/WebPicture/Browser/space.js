@@ -46,12 +46,14 @@ class FreeSpace {
    * Returns the ends of the free stretch of a way for a label, as near to two shares of the way as possible; nothing if
    * the label has no room there.
    * @param {{ halfX: number, halfY: number }} size
+   * @param {Area[]} labels The labels of other messages that stand still.
    */
-  stretch(way, [first, last], size) {
+  stretch(way, [first, last], size, labels) {
     const runs = [[]]
     for (let share = 0; share <= 1; share += 1 / 32) {
       const area = { ...pointBetween(...way, share), ...size }
-      if (this.isFree(area) && !this.#ring.cornersBehindWall(area, way[0])) runs.at(-1).push(share)
+      const isClear = this.isFree(area) && !labels.some(label => areTouching(area, label, 6))
+      if (isClear && !this.#ring.cornersBehindWall(area, way[0])) runs.at(-1).push(share)
       else runs.push([])
     }
     const common = run => Math.min(last, run.at(-1)) - Math.max(first, run[0])
