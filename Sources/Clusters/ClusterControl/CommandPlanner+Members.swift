@@ -46,7 +46,7 @@ extension CommandPlanner {
             }
             return []
         }
-        let next = nodes.count + 1
+        let next = Int(nodes.max()?.rawValue ?? 0) + 1
         guard next <= CommandPlanner.nodesMax else {
             throw CommandError("a cluster has at most \(CommandPlanner.nodesMax) nodes")
         }

@@ -261,7 +261,9 @@ struct Names {
             return leader
         case .node(let node):
             guard nodes.contains(node) else {
-                throw CommandError("\(node) doesn't exist: the cluster has \(nodes.count.of("node", "nodes"))")
+                let hasGaps = nodes.contains { Int($0.rawValue) > nodes.count }
+                let all = hasGaps ? "\(NodeSet(nodes))" : nodes.count.of("node", "nodes")
+                throw CommandError("\(node) doesn't exist: the cluster has \(all)")
             }
             return node
         }

@@ -13,8 +13,8 @@ package struct NodeStatus: Codable, Hashable, Sendable {
     package var halted: String?
     /// Why the node takes no part in the cluster; `nil` if it does, as far as it knows.
     package var excluded: String?
-    /// The ID of its cluster's founding in hexadecimal digits; `nil` until the first commit, and if there is no ID.
-    package var founding: String?
+    /// The cluster ID in hexadecimal digits; `nil` until the first commit, and if there is no ID.
+    package var clusterID: String?
     package var term: Term
     /// The leader, if the node knows one.
     package var leader: NodeID?
@@ -39,10 +39,17 @@ package struct NodeStatus: Codable, Hashable, Sendable {
     package var firstMembers: [NodeID]?
     /// `nil` if there are none, and from nodes of 0.1.0.
     package var problems: [NodeProblem]?
+    /// The voters that keep up with this leader, with itself; `nil` from other nodes, and from versions before 0.3.0.
+    package var answeringVoters: [NodeID]?
+    /// `nil` unless the disk hangs.
+    package var diskHangSeconds: Int?
 
     private enum CodingKeys: String, CodingKey {
-        case node, role, halted, excluded, founding, term, leader, commit, applied, last, snapshot, members, keys,
+        case node, role, halted, excluded, term, leader, commit, applied, last, snapshot, members, keys,
             faults, undo, problems
+        case clusterID = "founding"
+        case answeringVoters = "answering_voters"
+        case diskHangSeconds = "disk_hang_seconds"
         case firstMembers = "first_members"
         case isVoter = "voter"
         case leaderAddress = "leader_address"

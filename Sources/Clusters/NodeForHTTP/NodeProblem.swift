@@ -1,6 +1,6 @@
 import RaftCore
 
-/// A problem between a node and one of its peers that the operator should know.
+/// A problem that the operator should know: one between a node and a peer, or one of the node itself.
 package struct NodeProblem: Codable, Hashable, Sendable {
     package let peer: NodeID
     /// The cause and the remedy.
@@ -12,6 +12,10 @@ package struct NodeProblem: Codable, Hashable, Sendable {
         self.peer = peer
         self.text = text
         self.isExpectedWhileDown = isExpectedWhileDown
+    }
+
+    package static func hangingDisk(of node: NodeID) -> NodeProblem {
+        NodeProblem(with: node, "the disk of \(node) hangs: check its device before you stop another node")
     }
 
     private enum CodingKeys: String, CodingKey {

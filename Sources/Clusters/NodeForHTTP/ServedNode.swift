@@ -52,17 +52,21 @@ package struct ServedStatus: Hashable, Sendable {
     /// Whether the node's vote counts. That of a halted or excluded node doesn't. After its disk was replaced, it
     /// doesn't until the node is removed from the cluster and added again.
     package var isVoter: Bool
-    package var founding: Founding
+    package var clusterID: ClusterID
     package var counters: NodeCounters
     package var firstMembers: FirstMembers = FirstMembers()
     package var problems: [NodeProblem] = []
+    /// The voters that keep up with this leader, with itself; `nil` unless the node is a standalone leader.
+    package var answeringVoters: [NodeID]?
+    /// The whole seconds for which the disk has completed none of the waiting writes; `nil` unless it hangs.
+    package var diskHangSeconds: Int?
 
     package init(
         term: Term, state: NodeKeyframe, leaderAddress: String? = nil, isVoter: Bool = true,
-        founding: Founding = Founding(), counters: NodeCounters = .init()
+        clusterID: ClusterID = ClusterID(), counters: NodeCounters = .init()
     ) {
         self.isVoter = isVoter && state.halted == nil && state.excluded == nil
-        self.founding = founding
+        self.clusterID = clusterID
         self.term = term
         self.state = state
         self.leaderAddress = leaderAddress

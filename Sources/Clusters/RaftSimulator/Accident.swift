@@ -58,7 +58,7 @@ struct Accident {
 
     // MARK: - Accidents
 
-    /// Founds a cluster while its first leaders fail. All its nodes must end up with the same founding.
+    /// Founds a cluster while its first leaders fail. All its nodes must end up with the same cluster ID.
     private mutating func found(nodes: Int) throws(Verdict) {
         startCluster(nodes: nodes)
         let end = world.now + world.settings.timing.electionTimeout.upperBound * 10
@@ -67,8 +67,8 @@ struct Accident {
         // A restart that is still scheduled would start a node that the accident has stopped.
         try wait(for: "the last restart") { $0.now > end + World.restartDelays.upperBound }
         try settle()
-        guard Set(world.servers.map { $0.replica.founding }).count == 1 else {
-            throw .stuck("the nodes of one cluster have different foundings")
+        guard Set(world.servers.map { $0.replica.clusterID }).count == 1 else {
+            throw .stuck("the nodes of one cluster have different cluster IDs")
         }
         if let server = world.servers.first(where: { $0.replica.hasMetStrangers }) {
             throw .stuck("\(server.id) took a node of its own cluster for a stranger")
@@ -142,7 +142,7 @@ struct Accident {
     // MARK: - Steps
 
     private mutating func startCluster(nodes: Int) {
-        let profile = FaultProfile(founding: random.next())
+        let profile = FaultProfile(bootstrapping: random.next())
         world = World(
             seed: random.next(), nodes: nodes, profile: profile, sabotage: world.sabotage,
             keepsEvents: world.keepsEvents, after: world)
@@ -197,7 +197,7 @@ struct Accident {
 
 extension FaultProfile {
     /// Draws a profile in which leaders fail about as often as they are elected.
-    init(founding seed: UInt64) {
+    init(bootstrapping seed: UInt64) {
         self.init()
         var random = Generator(seed: seed, stream: 1)
         settings.options.preVote = random.chance(0.5)

@@ -7,31 +7,37 @@ import RaftStorage
 
 /// An operator of five standalone nodes who makes ordinary mistakes, and finally follows the program's advice.
 ///
-/// The nodes may form several clusters. Those with one founding accept each other's messages, so they must commit the
-/// same entries. The operator avoids what the manual lists as undetectable: an emptied disk gets `--replaces`, and a
-/// backup is salvaged.
+/// The nodes may form several clusters. Those with one cluster ID accept each other's messages, so they must commit the
+/// same entries. A supervisor restarts nodes at any moment. The operator avoids what the manual lists as undetectable:
+/// no emptied disk votes or catches up unnoticed, and a backup is salvaged.
 struct Operator {
-    private var world: World
-    private var random: Generator
+    var world: World
+    var random: Generator
     /// The nodes on each node's command line, with itself.
-    private var lists: [NodeSet]
-    private var incarnations: [Incarnation]
+    var lists: [NodeSet]
+    /// The nodes that have `--replaces` on their command lines.
+    var replacements = NodeSet()
+    private var lastIncarnation = Incarnation.first
+    /// The nodes whose disks were emptied by accident. They may halt.
+    var emptied = NodeSet()
+    /// A node that can reach at most one peer.
+    var confined: (node: NodeID, peer: NodeID?)?
     /// The nodes on one side of a partition.
-    private var side = NodeSet()
+    var side = NodeSet()
     private var backups: [(index: Int, disk: SimulatedDisk)] = []
-    /// The committed entries of each founding.
+    /// The committed entries of each cluster ID.
     private var histories: [UInt64: [LogIndex: Entry]] = [:]
     /// The operator's actions in words.
-    private var diary: [String] = []
+    var diary: [String] = []
 
-    private typealias Verdict = SimulationRun.Verdict
+    typealias Verdict = SimulationRun.Verdict
 
     private static let all = NodeSet((1...5).map { NodeID($0) })
     private static let actionCount = 14
 
     init(after previous: World) {
         random = Generator(seed: previous.seed, stream: 10)
-        var profile = FaultProfile(founding: random.next())
+        var profile = FaultProfile(bootstrapping: random.next())
         profile.faults = [:]
         profile.settings.options.noop = true
         world = World(
@@ -39,7 +45,6 @@ struct Operator {
             isControlled: true, after: previous)
         world.isAudited = false
         lists = Operator.all.map { _ in Operator.all }
-        incarnations = Operator.all.map { _ in .first }
     }
 
     mutating func run() -> SimulationRun.Verdict {
@@ -52,7 +57,8 @@ struct Operator {
             for index in world.servers.indices { restart(index, with: Operator.all) }
             for _ in 0..<Operator.actionCount {
                 try pass()
-                act(on: pick(lists.count))
+                try act(on: pick(lists.count))
+                try supervise(pick(lists.count), chance: 0.2)
             }
             try followAdvice()
             return .passed
@@ -63,11 +69,11 @@ struct Operator {
 
     // MARK: - Mistakes
 
-    private mutating func act(on index: Int) {
-        switch pick(12) {
+    private mutating func act(on index: Int) throws(Verdict) {
+        switch pick(13) {
         case 0: restart(index, with: someNodes().with(world.servers[index].id))
         case 1: restart(index, with: Operator.all)
-        case 2: replaceDisk(of: index)
+        case 2: try replaceDisk(of: index)
         case 3: backUp(index)
         case 4: salvage(index, from: nil)
         case 5:
@@ -76,6 +82,7 @@ struct Operator {
         case 6, 7:
             let (nodes, adds) = (someNodes(), random.chance(0.7))
             for leader in leaders { change(adding: adds ? nodes : [], removing: adds ? [] : nodes, at: leader) }
+        case 8: try loseDisk()
         default:
             side = side.isEmpty ? NodeSet((leaders.prefix(1) + [index]).map { world.servers[$0].id }) : []
             diary.append(side.isEmpty ? "heal" : "cut off \(side)")
@@ -83,7 +90,7 @@ struct Operator {
         }
     }
 
-    private mutating func pick(_ count: Int) -> Int { Int(random.below(UInt64(count))) }
+    mutating func pick(_ count: Int) -> Int { Int(random.below(UInt64(count))) }
 
     private mutating func someNodes() -> NodeSet { NodeSet(Operator.all.filter { _ in random.chance(0.5) }) }
 
@@ -98,19 +105,21 @@ struct Operator {
             try pass(.seconds(2))
             for _ in 0..<10 where servingLeader == nil { try pass(.seconds(1)) }
             guard let leader = servingLeader, let raft = world.servers[leader].replica.node?.raft else {
-                recoverMajority()
+                try recoverMajority()
                 continue
             }
-            let founding = world.servers[leader].replica.founding
+            let clusterID = world.servers[leader].replica.clusterID
             let missing = world.servers.indices.filter { index in
                 let replica = world.servers[index].replica
-                return replica.founding != founding || replica.exclusion != nil
+                return replica.clusterID != clusterID || replica.standing != .voter
                     || !raft.configuration.voters.contains(replica.id)
                     || raft.configuration.incarnation(of: replica.id) != replica.node?.raft.incarnation
             }
             if missing.isEmpty { return }
-            for index in missing where ![0, founding.id].contains(world.servers[index].replica.founding.id) {
-                replaceDisk(of: index)
+            for index in missing {
+                let replica = world.servers[index].replica
+                let isForeign = ![0, clusterID.number].contains(replica.clusterID.number)
+                if isForeign || replica.standing == .halted { try replaceDisk(of: index) }
             }
             guard raft.configuration.isSettled else { continue }
             let nodes = NodeSet(missing.map { world.servers[$0].id })
@@ -121,12 +130,18 @@ struct Operator {
     }
 
     /// Salvages the longest log. If all disks are lost, sets the cluster up again.
-    private mutating func recoverMajority() {
+    private mutating func recoverMajority() throws(Verdict) {
         let ends = world.servers.map { $0.replica.node?.raft.log.last ?? .zero }
         for index in world.servers.indices { order(.stop(.kill), on: index) }
-        let survivor = ends.firstIndex { $0 == ends.max() && $0 != .zero }
-        for index in world.servers.indices where index != survivor { replaceDisk(of: index, joining: survivor != nil) }
-        if let survivor { salvage(survivor, from: nil) }
+        guard let survivor = ends.firstIndex(where: { $0 == ends.max() && $0 != .zero }) else {
+            diary.append("set the cluster up again")
+            replacements = []
+            for index in world.servers.indices { order(.stop(.wipe), on: index) }
+            for index in world.servers.indices { restart(index, with: Operator.all) }
+            return
+        }
+        salvage(survivor, from: nil)
+        for index in world.servers.indices where index != survivor { try replaceDisk(of: index) }
     }
 
     private var leaders: [Int] {
@@ -134,7 +149,7 @@ struct Operator {
     }
 
     /// A leader that accepts clients, and has committed an entry of its term.
-    private var servingLeader: Int? {
+    var servingLeader: Int? {
         leaders.first { index in
             let replica = world.servers[index].replica
             return replica.exclusion == nil
@@ -144,16 +159,18 @@ struct Operator {
 
     // MARK: - Steps
 
-    private mutating func order(_ intervention: Intervention, on index: Int) {
+    mutating func order(_ intervention: Intervention, on index: Int) {
         world.carryOut(intervention, on: index)
         while !world.servers[index].replica.isSettled { world.step() }
     }
 
-    private mutating func restart(_ index: Int, with list: NodeSet) {
+    mutating func restart(_ index: Int, with list: NodeSet) {
         order(.stop(.power), on: index)
         var identity = world.servers[index].replica.identity
         identity.configuration = Configuration(list.map { Configuration.Member(id: $0) })
-        identity.incarnation = incarnations[index]
+        lastIncarnation = lastIncarnation.next
+        identity.incarnation = replacements.contains(identity.node) ? lastIncarnation : .first
+        identity.isReplacement = replacements.contains(identity.node) && !world.sabotage.contains(.ignoredReplaces)
         world.servers[index].replica.begin(anew: identity)
         if list != lists[index] { diary.append("start \(identity.node) as one of \(list)") }
         lists[index] = list
@@ -162,19 +179,33 @@ struct Operator {
     }
 
     /// Cuts the links of the partition, and those between nodes that don't list each other.
-    private mutating func connect() {
+    mutating func connect() {
         for (from, own) in zip(Operator.all, lists) {
             for (to, other) in zip(Operator.all, lists) where to != from {
+                let isConfined =
+                    from == confined?.node && to != confined?.peer || to == confined?.node && from != confined?.peer
                 world.cuts[ClusterState.LinkID(from: from, to: to)] =
-                    side.contains(from) != side.contains(to) || !own.contains(to) || !other.contains(from)
+                    side.contains(from) != side.contains(to) || !own.contains(to) || !other.contains(from) || isConfined
             }
         }
     }
 
-    private mutating func replaceDisk(of index: Int, joining: Bool = true) {
+    /// With this chance, restarts a node with its present command line, and lets it run for a while.
+    private mutating func supervise(_ index: Int, chance: Double) throws(Verdict) {
+        guard random.chance(chance) else { return }
+        diary.append("the supervisor restarts \(world.servers[index].id)")
+        restart(index, with: lists[index])
+        try pass(random.interval(in: .zero ... .milliseconds(400)))
+    }
+
+    /// Follows ``Violation/diskAdvice``.
+    private mutating func replaceDisk(of index: Int) throws(Verdict) {
         diary.append("replace the disk of \(world.servers[index].id)")
+        replacements.insert(world.servers[index].id)
+        try supervise(index, chance: 0.3)
         order(.stop(.wipe), on: index)
-        incarnations[index] = joining ? incarnations[index].next : .first
+        emptied.remove(world.servers[index].id)
+        try supervise(index, chance: 0.3)
         restart(index, with: lists[index])
     }
 
@@ -202,7 +233,7 @@ struct Operator {
     }
 
     /// Lets every leader append a write of its own, lets time pass, and compares what the nodes have committed.
-    private mutating func pass(_ time: Interval? = nil) throws(Verdict) {
+    mutating func pass(_ time: Interval? = nil) throws(Verdict) {
         let end = world.now + (time ?? random.interval(in: .milliseconds(20) ... .seconds(2)))
         for leader in leaders {
             let write = Request.write(.set(key: Bytes("x".utf8), value: Bytes("\(random.next())".utf8)))
@@ -213,13 +244,14 @@ struct Operator {
         if let reason = world.startFailure { throw .unreadable(reason) }
         for server in world.servers {
             guard let raft = server.replica.node?.raft else { continue }
+            if case .diskLost = raft.violation, emptied.contains(server.id) { continue }
             if let violation = raft.violation { throw failure("\(server.id) has halted: \(violation)") }
             var index = raft.log.firstIndex
             while index <= raft.commitIndex {
-                let known = histories[server.replica.founding.id, default: [:]].updateValue(
+                let known = histories[server.replica.clusterID.number, default: [:]].updateValue(
                     raft.log[index], forKey: index)
                 if let known, known != raft.log[index] {
-                    throw failure("nodes of one founding committed different entries \(index)")
+                    throw failure("nodes of one cluster committed different entries \(index)")
                 }
                 index = index.next
             }

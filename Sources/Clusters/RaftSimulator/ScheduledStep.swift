@@ -26,7 +26,7 @@ enum ScheduledStep: Sendable {
     /// A node handles the requests that it has gathered.
     case requests(server: Int)
     /// A request arrives that another node has forwarded.
-    case forwarded(ClientRequest, server: Int, from: Requester, Founding)
+    case forwarded(ClientRequest, server: Int, from: Requester, ClusterID)
     /// The leader's reply to a forwarded request arrives at the node that forwarded it, or that node stops waiting
     /// for it.
     case leaderReply(Reply, server: Int, run: UInt64)

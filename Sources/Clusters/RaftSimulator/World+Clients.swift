@@ -183,7 +183,7 @@ extension World {
         guard let time = timeOfTravel(from: servers[server].id, to: forwarded.leader) else { return }
         let requester = Requester(Int(run) << 8 | server, peer: servers[server].id)
         schedule(
-            .forwarded(request, server: index(of: forwarded.leader), from: requester, forwarded.founding), after: time)
+            .forwarded(request, server: index(of: forwarded.leader), from: requester, forwarded.clusterID), after: time)
     }
 
     /// Sends a reply, unless the network loses it.

@@ -51,7 +51,7 @@ extension World {
     private mutating func salvage(_ index: Int, random: UInt64) throws(StorageError) {
         servers[index].disk.condition = .ok
         guard let salvage = try Salvage(reading: servers[index].disk) else { return }
-        if sabotage.contains(.keptFounding), salvage.members == salvage.newMembers { return }
+        if sabotage.contains(.keptClusterID), salvage.members == salvage.newMembers { return }
         servers[index].disk = try salvage.carryOut(on: servers[index].disk, random: random)
     }
 

@@ -31,8 +31,8 @@ package struct World: Sendable {
     package internal(set) var steps = 0
 
     var servers: [SimulatedServer]
-    /// Whether the nodes draw founding IDs, as standalone nodes do.
-    private let drawsFoundings: Bool
+    /// Whether the nodes draw cluster IDs, as standalone nodes do.
+    private let drawsClusterIDs: Bool
     /// False while the nodes may form several clusters, which the audit would take for one.
     var isAudited = true
     /// A node with the disk of another cluster. Its events are not part of this cluster's history.
@@ -83,8 +83,8 @@ package struct World: Sendable {
         case lyingSync = "lying-sync"
         /// Votes are never written.
         case forgottenVote = "forgotten-vote"
-        /// Leaders draw no founding ID.
-        case noFounding = "no-founding"
+        /// Leaders draw no cluster ID.
+        case noClusterID = "no-founding"
         /// Logs are written in the format that can have sectors of zeros.
         case unmarkedSectors = "unmarked-sectors"
         /// A damaged disk is replaced with an earlier copy.
@@ -94,7 +94,11 @@ package struct World: Sendable {
         /// Nodes neither state nor check their first members.
         case noFirstMembers = "no-first-members"
         /// The salvage of a cluster's only member changes nothing.
-        case keptFounding = "kept-founding"
+        case keptClusterID = "kept-founding"
+        /// `--replaces` has no effect on a disk from which the node has started before.
+        case ignoredReplaces = "ignored-replaces"
+        /// A node doesn't store that it has lost its disk.
+        case forgottenHalt = "forgotten-halt"
     }
 
     /// Creates the world of `seed`. Its nodes and clients start by themselves, unless `isControlled` is true.
@@ -105,7 +109,7 @@ package struct World: Sendable {
         seed: UInt64, nodes: Int, profile: FaultProfile, sabotage: Set<Sabotage> = [], keepsEvents: Bool = false,
         isControlled: Bool = false, after previous: World? = nil
     ) {
-        drawsFoundings = previous != nil && !sabotage.contains(.noFounding)
+        drawsClusterIDs = previous != nil && !sabotage.contains(.noClusterID)
         if let previous {
             now = previous.now
             steps = previous.steps
@@ -147,8 +151,8 @@ package struct World: Sendable {
     func replica(_ identity: Identity) -> Replica {
         var replica = Replica(identity: identity, settings: settings, seed: seed)
         replica.appliesLater = profile.appliesLater
-        replica.drawsFounding = drawsFoundings
-        replica.checksFirstMembers = drawsFoundings && !sabotage.contains(.noFirstMembers)
+        replica.drawsClusterID = drawsClusterIDs
+        replica.checksFirstMembers = drawsClusterIDs && !sabotage.contains(.noFirstMembers)
         return replica
     }
 
@@ -196,8 +200,8 @@ package struct World: Sendable {
         case .snapshotTask(let server, let run): performSnapshotTask(server, run: run)
         case .request(let request, let server, let client): receive(request, at: server, from: client)
         case .requests(let server): handleRequests(server)
-        case .forwarded(let request, let server, let requester, let founding):
-            handle(.forwarded(request, from: requester, founding), on: server)
+        case .forwarded(let request, let server, let requester, let clusterID):
+            handle(.forwarded(request, from: requester, clusterID), on: server)
         case .leaderReply(let reply, let server, let run):
             if servers[server].replica.runCount == run { handle(.leaderReply(reply), on: server) }
         case .reply(let reply, let client): receive(reply, at: client)
@@ -273,7 +277,7 @@ package struct World: Sendable {
         for (message, number) in actions.messages { send(message, number: number) }
         for (notice, peer) in actions.notices { send(notice, from: servers[index].id, to: peer) }
         if actions.hasWrites {
-            write(actions.writes, founding: actions.founding, identity: actions.identity, of: index)
+            write(actions.writes, clusterID: actions.clusterID, identity: actions.identity, of: index)
         }
         if let draft = actions.draft { write(draft, of: index) }
         if let task = actions.task { begin(task, of: index) }
@@ -359,14 +363,15 @@ package struct World: Sendable {
 
     // MARK: - Disks
 
-    private mutating func write(_ writes: [Write], founding: Founding?, identity: Identity?, of index: Int) {
+    private mutating func write(_ writes: [Write], clusterID: ClusterID?, identity: Identity?, of index: Int) {
         do throws(StorageError) {
             let writes = writes.map(sabotaged)
-            if let identity, var disk = servers[index].files?.log.disk {
+            if var identity, var disk = servers[index].files?.log.disk {
+                if sabotage.contains(.forgottenHalt) { identity.loss = nil }
                 try identity.write(to: &disk)
                 servers[index].files?.log.disk = disk
             }
-            try servers[index].files?.log.append(writes, founding: founding)
+            try servers[index].files?.log.append(writes, clusterID: clusterID)
             let time = random.interval(in: profile.sync) + servers[index].extraSyncTime
             schedule(.synced(server: index, run: servers[index].replica.runCount), after: time)
         } catch {

@@ -1,3 +1,4 @@
+import Dispatch
 import Explanations
 import NodeForHTTP
 import Platform
@@ -13,6 +14,7 @@ package final class Journal: Sendable {
     /// Whether the node was started with addresses of other nodes.
     private let hasPeers: Bool
     private let state = Mutex(State())
+    private let lines: LogQueue
 
     private struct State {
         var failure: String?
@@ -28,7 +30,16 @@ package final class Journal: Sendable {
     package init(id: NodeID, hasPeers: Bool) {
         self.id = id
         self.hasPeers = hasPeers
+        lines = LogQueue(write: Console.tryToWriteError) { count in
+            Journal.line("warning \(id): count=\(count) [raft_tui] log lines dropped", at: time(nil))
+        }
     }
+
+    /// The number of lines that were lost because standard error didn't accept them.
+    package var droppedLineCount: Int { lines.droppedCount }
+
+    /// Waits for at most a second until all lines are written.
+    package func flush() { lines.flush(within: .seconds(1)) }
 
     /// Why the node can't start or has failed; `nil` while it is healthy.
     package var failure: String? { state.withLock(\.failure) }
@@ -48,10 +59,13 @@ package final class Journal: Sendable {
         write("warning", metadata, "HTTPAPI", message)
     }
 
-    /// Writes a line to standard error, at once as a whole, because several threads log.
     private func write(_ level: String, _ metadata: [String: String], _ source: String, _ message: String) {
         let details = metadata.sorted { $0.key < $1.key }.map { " \($0.key)=\($0.value)" }.joined()
-        Console.writeError("\(LocalTime.now("%Y-%m-%dT%H:%M:%S%z")) \(level) \(id):\(details) [\(source)] \(message)\n")
+        lines.add { [id, now = time(nil)] in Journal.line("\(level) \(id):\(details) [\(source)] \(message)", at: now) }
+    }
+
+    private static func line(_ text: String, at seconds: Int) -> String {
+        "\(LocalTime.local(seconds, "%Y-%m-%dT%H:%M:%S%z")) \(text)\n"
     }
 
     /// Logs what happened to the node.
@@ -76,7 +90,8 @@ package final class Journal: Sendable {
             if let leader = new.leader { metadata["leader"] = "\(leader)" }
             log("state changed", metadata)
         case .noticed(let event): warn("cluster problem", ["event": event.explanation.sentence])
-        case .problem(let problem): warn("problem with a peer", ["problem": problem.text])
+        case .problem(let problem):
+            warn(problem.peer == id ? "problem with this node" : "problem with a peer", ["problem": problem.text])
         case .hungUp(let reason): if isNew(reason) { warn("connection closed", ["reason": "\(reason)"]) }
         case .failed(let reason):
             state.withLock { $0.failure = $0.failure ?? reason }

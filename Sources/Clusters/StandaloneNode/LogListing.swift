@@ -79,8 +79,8 @@ package struct LogListing {
         case .start(let start):
             return ["start of file \(start.segment): \(text(of: start.hardState)), last entry \(start.last)"]
         case .length(let length): return ["the file has at least \(length) bytes"]
-        case .founding(let founding):
-            return ["founding \(String(founding.id, radix: 16))" + (founding.isBound ? ", committed" : "")]
+        case .clusterID(let clusterID):
+            return ["founding \(String(clusterID.number, radix: 16))" + (clusterID.isBound ? ", committed" : "")]
         case .continued: return ["another file follows"]
         case .hardState(let state):
             hardState = state

@@ -51,6 +51,9 @@ final class NodeCommands: Sendable {
             let removed = NodeSet(removed.compactMap { if case .node(let node) = $0 { node } else { nil } })
             try await lead { host in
                 let reason = host.replica.node?.raft.rejectionOfChange(adding: NodeSet(added), removing: removed)
+                if reason == nil, let refusal = host.refusalOfChange(adding: NodeSet(added), removing: removed) {
+                    return refusal
+                }
                 host.handle(.intervention(.changeMembers(adding: NodeSet(added), removing: removed)))
                 return reason.map { "\(host.id) rejects the membership change: \($0.sentence)" }
             }

@@ -1,3 +1,4 @@
+import ClusterTime
 import NodeForHTTP
 import RaftCore
 import RaftReplica
@@ -10,25 +11,31 @@ import RealNode
 extension NodeHost {
     var problems: [NodeProblem] {
         guard replica.checksFirstMembers, let raft = replica.node?.raft else { return [] }
-        let objection = raft.leader == nil && raft.isVoter ? replica.inquiry?.objection : nil
+        let objection = raft.leader == nil && raft.isVoter ? replica.bootstrap?.objection : nil
         let strangers = replica.exclusion == nil ? replica.strangers : NodeSet()
         let connections = (endpoint?.problems ?? [:]).sorted { $0.key < $1.key }
-        return (objection.map { [problem(with: $0.peer, $0.objection)] } ?? [])
+        let disk = replica.diskHang(at: clock.now) == nil ? [] : [NodeProblem.hangingDisk(of: id)]
+        return disk + (objection.map { [problem(with: $0.peer, $0.objection)] } ?? [])
             + strangers.map {
-                let text = "\($0) has the disk of a cluster with another beginning: if its keys aren't needed, "
+                let text = "\($0) has the disk of another cluster: if its keys aren't needed, "
                 return NodeProblem(with: $0, text + Violation.diskAdvice, isExpectedWhileDown: true)
             }
             + connections.map(problem) + memberProblems(raft) + voteProblems(raft)
     }
 
-    private func problem(with peer: NodeID, _ objection: Inquiry.Objection) -> NodeProblem {
+    private func problem(with peer: NodeID, _ objection: Bootstrap.Objection) -> NodeProblem {
         let reason =
             switch objection {
             case .hasCluster:
-                "\(peer) has one: to join it, move the directory of \(id) away, start \(id) with --replaces, and add it in raft-tui watch"
+                "\(peer) has one: to join it, restart \(id) with --replaces, and type add \(id.rawValue) in raft-tui watch"
             case .proposes(let members):
                 "\(peer) has the first members \(members): start all nodes with the same members, and with empty directories"
-            case .lacksNode: "\(peer) runs without it: restart \(peer) with \(id) in --peers"
+            case .rejectsNode where endpoint?.problems[peer] == .unlisted:
+                "\(peer) runs without it: \(listingAdvice(for: peer))"
+            case .rejectsNode where endpoint?.problems[peer]?.isRejection == true:
+                "\(peer) rejects it and may have one: raft-tui status names the reason"
+            case .rejectsNode:
+                "\(peer) has rejected it and may have one: start \(peer), or restart \(id) if \(peer) is gone for good"
             }
         return NodeProblem(with: peer, "\(id) founds no cluster, because \(reason)")
     }
@@ -41,7 +48,7 @@ extension NodeHost {
                 "\(id) can't reach \(place) (\(reason)): if \(peer) runs, compare its --raft with --peers, and check the firewall"
             case .unanswered:
                 "\(place) closes connections without an answer: upgrade it if its version is older, or correct --peers"
-            case .unlisted: "\(peer) rejects \(id): restart \(peer) with \(id) in --peers"
+            case .unlisted: "\(peer) rejects \(id): \(listingAdvice(for: peer))"
             case .otherSecret:
                 "\(min(id, peer)) and \(max(id, peer)) have different secrets"
                     + (secret?.hasByteOrderMark == true
@@ -51,6 +58,14 @@ extension NodeHost {
             }
         let isUnreachable = if case .unreachable = problem { true } else { false }
         return NodeProblem(with: peer, text, isExpectedWhileDown: isUnreachable)
+    }
+
+    /// Returns the remedy for a peer whose `--peers` lacks this node. The option only gives addresses, so a peer that has a
+    /// cluster must also add the node.
+    private func listingAdvice(for peer: NodeID) -> String {
+        let restart = "restart \(peer) with \(NodeSet(addresses.keys).with(id).without(peer)) in --peers"
+        guard replica.bootstrap != nil else { return restart }
+        return restart + ", and then type add \(id.rawValue) in raft-tui watch unless \(id) is a member"
     }
 
     private func voteProblems(_ raft: Raft) -> [NodeProblem] {

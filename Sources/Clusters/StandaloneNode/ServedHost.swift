@@ -1,3 +1,4 @@
+import ClusterTime
 import KeyValue
 import NIOCore
 import NodeForHTTP
@@ -71,10 +72,12 @@ extension NodeHost {
         guard let node = replica.node, let state = replica.state else { return nil }
         let address = node.raft.leader.flatMap { httpAddress(of: $0) }
         var status = ServedStatus(
-            term: replica.term, state: state, leaderAddress: address, isVoter: node.raft.isVoter,
-            founding: replica.founding, counters: counters)
+            term: replica.term, state: state, leaderAddress: address, isVoter: replica.standing == .voter,
+            clusterID: replica.clusterID, counters: counters)
         status.problems = problems
-        if replica.inquiry == nil { status.firstMembers = replica.statedMembers }
+        if replica.bootstrap == nil { status.firstMembers = replica.knownFirstMembers }
+        status.answeringVoters = answeringVoters?.sorted()
+        status.diskHangSeconds = replica.diskHang(at: clock.now).map { Int($0.nanoseconds / 1_000_000_000) }
         return status
     }
 }

@@ -102,7 +102,7 @@ package final class Server: Sendable {
             }
             host.observe(false)
             host.addresses = peers
-            host.replica.drawsFounding = true
+            host.replica.drawsClusterID = true
             host.replica.checksFirstMembers = true
         }
         // Emit events only while there are subscribers.
@@ -197,10 +197,12 @@ extension Server.Options {
     /// The identity of the node's disk. The initial members are the nodes that each node was started with.
     fileprivate var identity: Identity {
         let members = ([id] + peers.keys).sorted().map { Configuration.Member(id: $0) }
-        return Identity(
+        var identity = Identity(
             cluster: Server.number(ofCluster: cluster), node: id,
             incarnation: isReplacement ? .anew : .first,
             configuration: Configuration(members))
+        identity.isReplacement = isReplacement
+        return identity
     }
 }
 

@@ -60,7 +60,7 @@ final class Reporter {
             switch event {
             case .failed(let reason): report(.failed(reason))
             case .hungUp(let reason): report(.hungUp(reason))
-            case .started(let started): report(.started(started, isVoter: host.replica.node?.raft.isVoter ?? true))
+            case .started(let started): report(.started(started, isVoter: host.replica.standing != .nonVoter))
             default:
                 guard event.isForOperator else { continue }
                 report(.noticed(Event(at: host.clock.now, sequence: 0, kind: .node(node, term, event))))

@@ -201,7 +201,7 @@ extension MemoryStorage: ByteCodable {
     }
 }
 
-extension Founding: ByteCodable {
+extension ClusterID: ByteCodable {
     package func write<Output>(to writer: inout ByteWriter<Output>) { writer.write(rawValue) }
 
     package init<Input>(from reader: inout ByteReader<Input>) throws(ByteReadingError) {
@@ -212,10 +212,10 @@ extension Founding: ByteCodable {
 extension RemovalNotice: ByteCodable {
     package func write<Output>(to writer: inout ByteWriter<Output>) {
         writer.write(index)
-        writer.write(founding)
+        writer.write(clusterID)
     }
 
     package init<Input>(from reader: inout ByteReader<Input>) throws(ByteReadingError) {
-        self.init(index: try reader.read(), founding: try reader.read())
+        self.init(index: try reader.read(), clusterID: try reader.read())
     }
 }

@@ -10,8 +10,8 @@ public struct Message: Hashable, Sendable {
     /// that grants it.
     public var term: Term
     public var body: Body
-    /// The founding of the sender's log.
-    package var founding = Founding()
+    /// The cluster ID of the sender's log.
+    package var clusterID = ClusterID()
     package var firstMembers: FirstMembers = FirstMembers()
 
     public init(from: NodeID, incarnation: Incarnation, to: NodeID, term: Term, body: Body) {

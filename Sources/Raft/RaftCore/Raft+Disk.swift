@@ -71,6 +71,9 @@ extension Raft {
         transferLeadership(to: target)
     }
 
+    /// The time since which the disk has been writing without completing a write; `nil` while it is idle.
+    package var diskBusySince: Instant? { timers.disk.busySince }
+
     /// The time for which the disk has hung; `nil` if it doesn't hang. A disk hangs if it has completed no write for
     /// longer than the longest election timeout, and for longer than four times the duration of its last write.
     private var hangTime: Interval? {

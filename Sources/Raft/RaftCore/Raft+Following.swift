@@ -53,6 +53,11 @@ extension Raft {
         return true
     }
 
+    /// Halts a node that has just started, because an earlier run has found that its disk was lost.
+    package mutating func haltAgain(acknowledged: LogIndex, last: LogIndex) {
+        violation = .diskLost(acknowledged: acknowledged, last: last)
+    }
+
     /// Whether only a lost disk can explain missing entries. If one of these rules is off, a node may lose acknowledged
     /// entries with its disk intact.
     private var keepsAcknowledgedEntries: Bool {

@@ -28,16 +28,16 @@ extension Raft {
     /// Transfers leadership to the voter with the longest log, after this leader's own removal is committed (thesis
     /// §4.2.2). If the leader only stepped down, the cluster would be without a leader for an election timeout.
     mutating func transferAfterRemoval() {
-        guard let target = successor(among: configuration.voters) else {
+        guard let target = successor else {
             return becomeFollower(leader: nil, .removed, peer: nil)
         }
         transferLeadership(to: target)
     }
 
-    /// Returns the voter with the longest log among these nodes; `nil` if there is none, or if this node doesn't lead.
-    package func successor(among nodes: NodeSet) -> NodeID? {
+    /// The voter with the longest log; `nil` if there is none, or if this node doesn't lead.
+    private var successor: NodeID? {
         guard case .leader(let leadership) = role else { return nil }
-        let voters = configuration.voters.intersection(nodes)
+        let voters = configuration.voters
         return leadership.peers.filter { voters.contains($0.peer) && isCounted($0) }.max { $0.match < $1.match }?.peer
     }
 

@@ -3,11 +3,11 @@
 package struct RemovalNotice: Hashable, Sendable {
     /// A committed index at which the configuration lacks the receiver.
     package var index: LogIndex
-    /// The sender's founding.
-    package var founding: Founding
+    /// The sender's cluster ID.
+    package var clusterID: ClusterID
 
-    package init(index: LogIndex, founding: Founding) {
+    package init(index: LogIndex, clusterID: ClusterID) {
         self.index = index
-        self.founding = founding
+        self.clusterID = clusterID
     }
 }

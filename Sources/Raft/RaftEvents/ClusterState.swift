@@ -211,3 +211,11 @@ extension NodeEvent {
         }
     }
 }
+
+extension ClusterState {
+    /// The highest number of a node or a member. Node processes may have gaps in their numbers.
+    package var highestNodeNumber: Int {
+        let members = leader?.members?.members.map { $0.id } ?? []
+        return Int((nodes.map { $0.id } + members).max()?.rawValue ?? 0)
+    }
+}

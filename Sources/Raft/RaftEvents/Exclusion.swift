@@ -4,7 +4,7 @@ import RaftCore
 package enum Exclusion: String, Hashable, Sendable, Codable {
     /// A committed configuration has removed it.
     case removed
-    /// Its log has another founding than the leader's.
+    /// Its log has another cluster ID than the leader's.
     case foreign
     /// It founded a cluster of its own, and now the leader of another cluster takes it for a member.
     case alone

@@ -14,7 +14,7 @@ package enum NodeEvent: Hashable, Sendable {
     case salvaged
     /// It found out that it takes no part in the cluster; with `nil`, that it does again.
     case excluded(Exclusion?)
-    /// It ignores the messages of this node, whose log has another founding.
+    /// It ignores the messages of this node, whose log has another cluster ID.
     case ignores(NodeID)
     /// Its process was suspended. Memory and connections stay.
     case paused

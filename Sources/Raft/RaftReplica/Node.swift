@@ -54,7 +54,8 @@ package struct Node: Sendable {
     struct Glance: Hashable, Sendable {
         let term: Term
         let deadline: Instant?
-        let isLeader, hasUnapplied, hasFailed: Bool
+        let commit: LogIndex
+        let isLeader, isVoter, isHalted, hasUnapplied, hasFailed: Bool
         /// The index of the latest configuration if it is committed, and zero otherwise.
         let committedChange: LogIndex
     }
@@ -63,7 +64,8 @@ package struct Node: Sendable {
     mutating func glance() -> Glance {
         let change = raft.configurations.latestIndex
         return Glance(
-            term: raft.currentTerm, deadline: deadline, isLeader: raft.isLeader, hasUnapplied: hasUnapplied,
+            term: raft.currentTerm, deadline: deadline, commit: raft.commitIndex, isLeader: raft.isLeader,
+            isVoter: raft.isVoter, isHalted: raft.violation != nil, hasUnapplied: hasUnapplied,
             hasFailed: diskFailure != nil, committedChange: change <= raft.commitIndex ? change : .zero)
     }
 

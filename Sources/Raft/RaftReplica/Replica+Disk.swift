@@ -5,11 +5,11 @@ import RaftEvents
 // while the disk is busy share a sync. While the disk is stalled by a command, it gets no new work.
 
 extension Replica {
-    private var canWrite: Bool { (!writes.isEmpty || descent.unsaved != nil || isIdentityUnsaved) && writing == nil }
-    private var canDraft: Bool { draft != nil && !isDrafting && isFoundingSaved }
-    private var canDoTask: Bool { !tasks.isEmpty && !isAtTask && isFoundingSaved }
-    /// Snapshots wait for this, because after a crash they would be left with the founding of an earlier log.
-    private var isFoundingSaved: Bool { descent.unsaved == nil && !isIdentityUnsaved && writing?.hasFounding != true }
+    private var canWrite: Bool { (!writes.isEmpty || idCheck.unsaved != nil || isIdentityUnsaved) && writing == nil }
+    private var canDraft: Bool { draft != nil && !isDrafting && isClusterIDSaved }
+    private var canDoTask: Bool { !tasks.isEmpty && !isAtTask && isClusterIDSaved }
+    /// Snapshots wait for this, because after a crash they would be left with the cluster ID of an earlier log.
+    private var isClusterIDSaved: Bool { idCheck.unsaved == nil && !isIdentityUnsaved && writing?.hasClusterID != true }
 
     /// Whether the disk can start some work now.
     var hasWorkForDisk: Bool { disk != .stall && !hasFailed && (canWrite || canDraft || canDoTask) }
@@ -19,10 +19,10 @@ extension Replica {
         guard hasWorkForDisk else { return }
         if canWrite {
             swap(&actions.writes, &writes)
-            swap(&actions.founding, &descent.unsaved)
+            swap(&actions.clusterID, &idCheck.unsaved)
             if isIdentityUnsaved { actions.identity = diskIdentity }
             writing = Writing(
-                last: actions.writes.last?.number, hasFounding: actions.founding != nil || isIdentityUnsaved)
+                last: actions.writes.last?.number, hasClusterID: actions.clusterID != nil || isIdentityUnsaved)
             isIdentityUnsaved = false
         }
         if canDraft {

@@ -13,13 +13,13 @@ extension Replica {
         case message(Message, number: UInt64)
         /// Another node reports that this one was removed.
         case notice(RemovalNotice)
-        /// A peer has rejected a connection, because its list of nodes lacks this one.
-        case unlisted(by: NodeID)
+        /// A peer has rejected a connection, for example because it has a different secret.
+        case rejected(by: NodeID)
         /// Client requests. Those of one turn are handled together. `forwardingUntil` is set if the client knows only
         /// this node: the node then forwards requests that need the leader, until the client's call ends at that time.
         case requests([ClientRequest], from: Requester, forwardingUntil: Instant? = nil)
-        /// A request that another node has forwarded, with the founding of that node's log.
-        case forwarded(ClientRequest, from: Requester, Founding)
+        /// A request that another node has forwarded, with the cluster ID of that node's log.
+        case forwarded(ClientRequest, from: Requester, ClusterID)
         /// The leader's reply to a forwarded request.
         case leaderReply(Reply)
         /// ``Replica/deadline`` has been reached.
@@ -64,8 +64,8 @@ extension Replica {
         package var notices: [(notice: RemovalNotice, to: NodeID)] = []
         /// Writes that share one sync. ``Input/written`` follows.
         package var writes: [Write] = []
-        /// A new founding, to be written in one frame with ``writes``, even if there are none.
-        package var founding: Founding?
+        /// A new cluster ID, to be written in one frame with ``writes``, even if there are none.
+        package var clusterID: ClusterID?
         /// A changed identity, which must be durable before ``writes`` begin.
         @Rare package var identity: Identity?
         /// A snapshot to write in the background. ``Input/snapshotWritten(_:)`` follows.
@@ -84,7 +84,7 @@ extension Replica {
         package init() {}
 
         /// Whether the driver must write to the log.
-        package var hasWrites: Bool { !writes.isEmpty || founding != nil || identity != nil }
+        package var hasWrites: Bool { !writes.isEmpty || clusterID != nil || identity != nil }
 
         /// Whether there is nothing to do yet. Work for the disk is added only when the turn ends.
         var isEmpty: Bool {
@@ -98,7 +98,7 @@ extension Replica {
             messages.removeAll(keepingCapacity: true)
             if !notices.isEmpty { notices = [] }
             writes.removeAll(keepingCapacity: true)
-            (founding, identity) = (nil, nil)
+            (clusterID, identity) = (nil, nil)
             replies.removeAll(keepingCapacity: true)
             forwarded.removeAll(keepingCapacity: true)
             (draft, task, replaced, diskOperation) = (nil, nil, nil, nil)
@@ -109,7 +109,7 @@ extension Replica {
     package struct ForwardedRequest: Sendable {
         package var request: ClientRequest
         package var leader: NodeID
-        package var founding: Founding
+        package var clusterID: ClusterID
         /// The time at which the client's call ends.
         package var end: Instant
     }

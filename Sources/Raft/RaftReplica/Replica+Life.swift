@@ -41,17 +41,18 @@ extension Replica {
 
     /// Starts a new run from the contents of the disk.
     mutating func begin(_ opened: OpenedDisk, port: Int?, at now: Instant) {
-        let (found, recovered) = (prepareBeginning(from: opened, at: now), opened.recovered)
+        let (found, recovered) = (prepareBootstrap(from: opened, at: now), opened.recovered)
         identity.incarnation = max(identity.incarnation, found.incarnation)
-        let raft = Raft(
+        var raft = Raft(
             id: id, incarnation: found.incarnation, configuration: found.configuration, settings: settings,
             hardState: recovered.hardState, log: recovered.log, snapshot: recovered.snapshot?.metadata,
             seed: random.next(), now: now)
+        if let loss = found.loss { raft.haltAgain(acknowledged: loss.acknowledged, last: loss.last) }
         runCount += 1
         var node = Node(raft: raft, machine: opened.machine)
         node.appliesLater = appliesLater
         (glance, self.node) = (node.glance(), node)
-        descent = Descent(recovered.founding, raft)
+        idCheck = ClusterIDCheck(recovered.clusterID, raft)
         let repairs = recovered.repairs.map { $0.sentence }
         var started = NodeStarted(
             incarnation: found.incarnation, vote: recovered.hardState.vote, log: TermRun.runs(of: raft.log),
@@ -59,6 +60,8 @@ extension Replica {
             repairs: repairs, port: port)
         if isObserved { started.entries = raft.log.reportedEntries }
         emit(.started(started))
+        updateStanding(after: raft.violation == nil ? .vote : .halt)
+        if let violation = raft.violation { emit(.raft(.halted(violation))) }
         // The store's contents come from the snapshot, and are in no earlier event of this run.
         if raft.snapshot != nil { emitState() }
         if isObserved, let timer = raft.electionTimer { emit(.raft(.timerSet(timer))) }
@@ -88,11 +91,10 @@ extension Replica {
         (node, glance, isPaused) = (nil, nil, false)
         (deferred, requests, perhapsForLeader, waiting) = ([], [], [], WaitingRequests())
         (writes, writing, draft, isDrafting, tasks, isAtTask) = ([], nil, nil, false, [], false)
-        descent = Descent()
-        (inquiry, isIdentityUnsaved) = (nil, false)
+        idCheck = ClusterIDCheck()
+        (bootstrap, isIdentityUnsaved) = (nil, false)
         (strangers, hasMetStrangers) = (NodeSet(), false)
-        (exclusion, excluder) = (nil, nil)
-        removalIndex = .zero
+        (standing, contacts) = (.nonVoter, FollowerContacts())
         begin(.close(how))
     }
 

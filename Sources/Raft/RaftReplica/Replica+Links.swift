@@ -84,7 +84,7 @@ extension Replica {
     private var ownDeadline: Instant? {
         guard isAwake else { return nil }
         if isTimerHeld, glance?.isLeader != true { return nil }
-        guard let questions = inquiry?.deadline else { return glance?.deadline }
+        guard let questions = bootstrap?.deadline else { return glance?.deadline }
         return min(questions, glance?.deadline ?? questions)
     }
 

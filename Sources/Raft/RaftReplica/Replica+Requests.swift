@@ -30,10 +30,10 @@ extension Replica {
         }
     }
 
-    /// Accepts a forwarded request, unless the sender's log has another founding. The sender may still follow this node
+    /// Accepts a forwarded request, unless the sender's log has another cluster ID. The sender may still follow this node
     /// from before a salvage, and its client would write to one cluster and read from the other.
-    mutating func accept(_ request: ClientRequest, from requester: Requester, of other: Founding) {
-        guard !isRunning || other.id == founding.id || other == Founding() else {
+    mutating func accept(_ request: ClientRequest, from requester: Requester, of other: ClusterID) {
+        guard !isRunning || other.number == clusterID.number || other == ClusterID() else {
             return turn.replies.append((Reply(id: request.id, result: .notLeader(nil)), requester))
         }
         accept([request], from: requester, forwardingUntil: nil)
@@ -46,7 +46,7 @@ extension Replica {
             if let leader = node?.raft.leader, leader != id {
                 if canReach(leader) {
                     turn.forwarded.append(
-                        ForwardedRequest(request: request, leader: leader, founding: founding, end: end))
+                        ForwardedRequest(request: request, leader: leader, clusterID: clusterID, end: end))
                 } else {
                     send(Reply(id: request.id, result: .error(.cutOff(id, from: leader))))
                 }

@@ -42,27 +42,23 @@ package struct Replica: Sendable {
     var diskTerm = Term.zero
     var wipedTerm = Term.zero
 
-    /// Whether the node draws a founding ID if it appends entry 1. Clusters in one process need none, because each has
+    /// Whether the node draws a cluster ID if it appends entry 1. Clusters in one process need none, because each has
     /// a random number of its own.
-    package var drawsFounding = false
-    var descent = Descent()
+    package var drawsClusterID = false
+    var idCheck = ClusterIDCheck()
     /// Whether the node states and checks its cluster's first members. Clusters in one process get them from one list.
     package var checksFirstMembers: Bool = false
     /// The identity of the open disk, and whether it has yet to be written.
     @Rare var diskIdentity: Identity?
     var isIdentityUnsaved = false
     /// `nil` unless the node is empty and checks first members.
-    @Rare package internal(set) var inquiry: Inquiry?
+    @Rare package internal(set) var bootstrap: Bootstrap?
     /// The peers whose last message came from another cluster.
     package internal(set) var strangers: NodeSet = NodeSet()
-    /// Whether the node has ignored a message in this run because of its beginning.
+    /// Whether the node has ignored a message in this run because it came from another cluster.
     package internal(set) var hasMetStrangers: Bool = false
-    /// The other cluster's leader that has caused the exclusion, and whether this node's own leader must yield to it, too.
-    var excluder: (node: NodeID, outranks: Bool)?
-    /// The reason why the node takes no part in the cluster; `nil` if it does, as far as it knows.
-    package internal(set) var exclusion: Exclusion?
-    /// The latest index at which the node is known not to be a member.
-    var removalIndex = LogIndex.zero
+    package internal(set) var standing: NodeStanding = .nonVoter
+    var contacts = FollowerContacts()
 
     var links = Links()
     private var messageCount: UInt64 = 0
@@ -101,9 +97,9 @@ package struct Replica: Sendable {
 
     /// The contents of one sync.
     struct Writing: Sendable {
-        /// The last of Raft's writes; `nil` if only the founding has changed.
+        /// The last of Raft's writes; `nil` if only the cluster ID has changed.
         let last: WriteNumber?
-        let hasFounding: Bool
+        let hasClusterID: Bool
     }
 
     /// Creates a node that has not started yet.
@@ -139,9 +135,9 @@ package struct Replica: Sendable {
             }
             handle(.raft(.message(message)), at: now)
         case .notice(let notice): handle(notice)
-        case .unlisted(let peer): inquiry?.note(.lacksNode, of: peer, at: now)
+        case .rejected(let peer): bootstrap?.note(.rejectsNode, of: peer, at: now)
         case .requests(let requests, let requester, let end): accept(requests, from: requester, forwardingUntil: end)
-        case .forwarded(let request, let requester, let founding): accept(request, from: requester, of: founding)
+        case .forwarded(let request, let requester, let clusterID): accept(request, from: requester, of: clusterID)
         case .leaderReply(let reply): send(reply)
         case .time: act(at: now)
         case .due(let due): act(on: due, at: now)
@@ -185,7 +181,7 @@ package struct Replica: Sendable {
         stampMessages(from: first, after: input)
         takeEffects()
         guard let before, let glance else { return }
-        if glance.isLeader, !before.isLeader { noteElection() }
+        updateStanding(from: before, to: glance)
         if before.isLeader, glance.committedChange > before.committedChange {
             notifyRemoved(by: glance.committedChange)
         }

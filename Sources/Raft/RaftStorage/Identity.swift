@@ -15,6 +15,18 @@ package struct Identity: Hashable, Sendable {
     package var isAdopted: Bool = false
     /// Whether the disk has ever had a log. If so, a missing log is an error.
     var hasLog = false
+    /// Set once a leader has found that this disk lacks acknowledged entries. The node then halts at every start.
+    package var loss: Loss?
+    /// True for `--replaces`: a first disk that is still empty gets this incarnation, too. It isn't stored.
+    package var isReplacement: Bool = false
+
+    /// The proof of a lost disk: the node had acknowledged more entries than its log has.
+    package struct Loss: Hashable, Sendable {
+        package let acknowledged: LogIndex
+        package let last: LogIndex
+
+        package init(acknowledged: LogIndex, last: LogIndex) { (self.acknowledged, self.last) = (acknowledged, last) }
+    }
 
     package init(cluster: UInt64, node: NodeID, incarnation: Incarnation, configuration: Configuration) {
         self.cluster = cluster
@@ -110,10 +122,13 @@ extension Identity {
         try found.checkLogIsThere(on: disk)
         var (log, recovered) = try WriteAheadLog.open(
             on: disk, segmentBytesMax: segmentBytesMax, format: format, loading: &contents)
-        if !found.hasLog {
-            found.hasLog = true
-            try found.write(to: &log.disk)
+        let stored = found
+        found.hasLog = true
+        // A supervisor may have started the node on its new disk before the operator could add the option.
+        if isReplacement, found.incarnation == .first, recovered.hasNoEntries {
+            (found.incarnation, found.loss) = (incarnation, nil)
         }
+        if found != stored { try found.write(to: &log.disk) }
         return (found, log, recovered)
     }
 
@@ -128,24 +143,33 @@ extension Identity: ByteCodable {
     private static let version: UInt8 = 2
     /// The same format for ``isAdopted``.
     private static let adoptedVersion: UInt8 = 3
+    /// The same format, followed by ``isAdopted`` and ``loss``. Earlier programs refuse it, so they can't vote either.
+    private static let lossVersion: UInt8 = 4
 
     package func write<Output>(to writer: inout ByteWriter<Output>) {
-        writer.write(isAdopted ? Identity.adoptedVersion : Identity.version)
+        writer.write(loss != nil ? Identity.lossVersion : isAdopted ? Identity.adoptedVersion : Identity.version)
         writer.write(cluster)
         writer.write(node)
         writer.write(incarnation)
         writer.write(hasLog)
         writer.write(configuration)
+        guard let loss else { return }
+        writer.write(isAdopted)
+        writer.write(loss.acknowledged)
+        writer.write(loss.last)
     }
 
     package init<Input>(from reader: inout ByteReader<Input>) throws(ByteReadingError) {
         let version = try reader.readByte()
         isAdopted = version == Identity.adoptedVersion
-        guard version == Identity.version || isAdopted else { throw .unknownVersion(version) }
+        guard (Identity.version...Identity.lossVersion).contains(version) else { throw .unknownVersion(version) }
         cluster = try reader.read()
         node = try reader.read()
         incarnation = try reader.read()
         hasLog = try reader.read()
         configuration = try reader.read()
+        guard version == Identity.lossVersion else { return }
+        isAdopted = try reader.read()
+        loss = Loss(acknowledged: try reader.read(), last: try reader.read())
     }
 }

@@ -17,8 +17,8 @@ package enum Record: Hashable, Sendable {
     case length(Int)
     /// Another file follows. This is written last, when that file exists. It is missing only after a crash in between.
     case continued
-    /// The founding of the log, as it is after this frame. It follows the start of a file too, unless its ID is zero.
-    case founding(Founding)
+    /// The cluster ID of the log, as it is after this frame. It follows the start of a file too, unless its ID is zero.
+    case clusterID(ClusterID)
 }
 
 /// A summary of the log at the start of a file.
@@ -46,7 +46,7 @@ extension Record: ByteCodable {
         case base
         case length
         case continued
-        case founding
+        case clusterID
     }
 
     package func write<Output>(to writer: inout ByteWriter<Output>) {
@@ -63,7 +63,7 @@ extension Record: ByteCodable {
             writer.write(case: Code.length)
             writer.writeSize(length)
         case .continued: writer.write(case: Code.continued)
-        case .founding(let founding): writer.write(case: Code.founding, founding)
+        case .clusterID(let clusterID): writer.write(case: Code.clusterID, clusterID)
         }
     }
 
@@ -76,7 +76,7 @@ extension Record: ByteCodable {
             case .base: .base(try reader.read(), isReset: try reader.read())
             case .length: .length(try reader.readSize(max: Record.lengthMax))
             case .continued: .continued
-            case .founding: .founding(try reader.read())
+            case .clusterID: .clusterID(try reader.read())
             }
     }
 

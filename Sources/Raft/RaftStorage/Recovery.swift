@@ -11,7 +11,7 @@ package struct Recovered: Sendable {
     package var base = LogPosition.zero
     /// The log's entries after ``base``.
     package var entries: [Entry] = []
-    package var founding = Founding()
+    package var clusterID = ClusterID()
     /// The torn ends that were overwritten with zeros.
     package var repairs: [Repair] = []
 
@@ -223,7 +223,7 @@ struct Recovery {
             recovered.hardState = state
         case .entries(let first, let entries): return add(entries, from: first)
         case .base(let position, let isReset): return rebase(position, isReset: isReset)
-        case .founding(let founding): recovered.founding = founding
+        case .clusterID(let clusterID): recovered.clusterID = clusterID
         case .length, .continued: break
         }
         return nil
@@ -294,4 +294,9 @@ struct Recovery {
     }
 
     private func full(_ name: String, _ disk: some Disk) -> String { disk.path + "/" + name }
+}
+
+extension Recovered {
+    /// True if the disk has neither an entry nor a snapshot. It may have a term and a vote.
+    package var hasNoEntries: Bool { entries.isEmpty && snapshot == nil }
 }

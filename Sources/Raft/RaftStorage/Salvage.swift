@@ -55,9 +55,9 @@ package struct Salvage {
         Configuration([Configuration.Member(id: identity.node, incarnation: identity.incarnation)])
     }
 
-    /// Founds the new cluster. Its new founding keeps the other disks of the old cluster out.
+    /// Founds the new cluster. Its new cluster ID keeps the other disks of the old cluster out.
     ///
-    /// - Parameter random: A random number for the founding's ID.
+    /// - Parameter random: A random number for the cluster ID.
     /// - Returns: The disk, closed.
     @discardableResult
     package func carryOut<D: Disk>(on disk: D, random: UInt64) throws(StorageError) -> D {
@@ -73,17 +73,23 @@ package struct Salvage {
         var (log, recovered) = try WriteAheadLog.open(
             on: disk, segmentBytesMax: WriteAheadLog<D>.segmentBytesMax, format: .marked, loading: &contents,
             isSalvage: true)
-        var founding = Founding(random: random)
-        founding.isBound = true
+        var clusterID = ClusterID(random: random)
+        clusterID.isBound = true
         let term = recovered.hardState.term.next
         let write = Write(
             number: 1, hardState: HardState(term: term, vote: identity.node), first: recovered.log.lastIndex.next,
             entries: [Entry(term: term, payload: .configuration(newMembers))])
-        try log.append([write], founding: founding)
+        try log.append([write], clusterID: clusterID)
         try log.sync()
         if try log.disk.names().contains(Identity.nameDuringSalvage) {
             try log.disk.rename(Identity.nameDuringSalvage, to: Identity.name)
             try log.disk.syncNames()
+        }
+        if identity.loss != nil {
+            // The node has promised nothing to the new cluster.
+            var cleared = identity
+            cleared.loss = nil
+            try cleared.write(to: &log.disk)
         }
         return log.disk
     }

@@ -125,7 +125,7 @@ extension Record {
         switch self {
         case .start(let start): start.length
         case .length(let length): length
-        case .hardState, .entries, .base, .continued, .founding: 0
+        case .hardState, .entries, .base, .continued, .clusterID: 0
         }
     }
 }

@@ -37,7 +37,7 @@ package struct WriteAheadLog<D: Disk> {
     private var zeroedLength: Int
     private var nextFrame: UInt64
     private var hardState: HardState
-    private var founding: Founding
+    private var clusterID: ClusterID
     private var base: LogPosition
     private var last: LogIndex
     /// The last entry that the snapshot on disk includes.
@@ -102,7 +102,7 @@ package struct WriteAheadLog<D: Disk> {
         segment = recovery.lastSegment
         self.format = recovery.lastFormat
         newFormat = format
-        founding = recovery.recovered.founding
+        clusterID = recovery.recovered.clusterID
         length = recovery.end
         syncedLength = recovery.end
         fileLength = recovery.length
@@ -119,14 +119,14 @@ package struct WriteAheadLog<D: Disk> {
 
     /// Writes `writes`, in order, as one frame. They are durable after the next ``sync()``.
     ///
-    /// - Parameter founding: The founding of the log after these writes; `nil` if it hasn't changed.
-    package mutating func append(_ writes: some Sequence<Write>, founding: Founding? = nil) throws(StorageError) {
+    /// - Parameter clusterID: The cluster ID of the log after these writes; `nil` if it hasn't changed.
+    package mutating func append(_ writes: some Sequence<Write>, clusterID: ClusterID? = nil) throws(StorageError) {
         try refuseAfterFailure()
         hasFailed = true
         var writer = beginFrame()
-        if let founding {
-            writer.write(Record.founding(founding))
-            self.founding = founding
+        if let clusterID {
+            writer.write(Record.clusterID(clusterID))
+            self.clusterID = clusterID
         }
         for write in writes {
             if let image = write.snapshot {
@@ -279,7 +279,7 @@ package struct WriteAheadLog<D: Disk> {
             format: format)
         var writer = beginFrame()
         writer.write(Record.start(start))
-        if founding.id != 0 { writer.write(Record.founding(founding)) }
+        if clusterID.number != 0 { writer.write(Record.clusterID(clusterID)) }
         try write(&writer, to: Segment.draft)
         try disk.sync(Segment.draft)
         try disk.rename(Segment.draft, to: Segment.name(segment))

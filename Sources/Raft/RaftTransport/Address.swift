@@ -1,8 +1,9 @@
+import HostLookup
 import NIOCore
 
-/// The address on which a node listens: a numeric IP address and a port. A peer's address may have a host name.
+/// The address on which a node listens: a host and a port.
 package struct Address: Hashable, Sendable {
-    /// The IP address, such as `127.0.0.1` or `::1`.
+    /// An IP address such as `127.0.0.1` or `::1`, or a host name.
     package let host: String
     /// The port, 0…65535; zero for any free one.
     package var port: Int
@@ -33,20 +34,32 @@ package struct Address: Hashable, Sendable {
         self.init(host: host, port: Int(port))
     }
 
-    /// Parses a peer's address, which may also be like `node-2.example:8002`.
-    package init?(ofPeer text: String) {
+    /// Parses an address that may also be like `node-2.example:8002`.
+    package init?(allowingName text: String) {
         if let numeric = Address(text) {
             self = numeric
             return
         }
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)
-        guard parts.count == 2, let port = UInt16(parts[1]), parts[0].contains(where: \.isLetter),
+        guard parts.count == 2, let port = UInt16(parts[1]), parts[0].count <= 253,
+            parts[0].contains(where: \.isLetter),
             parts[0].allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "-._".contains($0)) })
         else { return nil }
         self.init(host: String(parts[0]), port: Int(port))
     }
 
-    package var isLoopback: Bool { host.hasPrefix("127.") || host == "::1" }
+    package var isLoopback: Bool { !isName && host.hasPrefix("127.") || host == "::1" }
+    package var isName: Bool { (try? socketAddress()) == nil }
+
+    /// Returns the IP address on which a node of this name listens; `nil` if the name is unknown. Blocks for the lookup.
+    ///
+    /// It prefers an address that other machines can reach, and then IPv4.
+    package func resolved() -> Address? {
+        guard isName else { return self }
+        let all = HostLookup.addresses(of: host).compactMap(\.ipAddress).map { Address(host: $0, port: port) }
+        let best = all.allSatisfy(\.isLoopback) ? all : all.filter { !$0.isLoopback }
+        return best.first { !$0.host.contains(":") } ?? best.first
+    }
 
     func socketAddress() throws -> SocketAddress { try SocketAddress(ipAddress: host, port: port) }
 }

@@ -14,6 +14,14 @@ package enum ConnectionProblem: Hashable, Sendable {
     /// The peer has rejected the connection for another reason, which includes the remedy.
     case rejected(String)
 
+    /// True if a node runs at the peer's address, and refuses to work with this one.
+    package var isRejection: Bool {
+        switch self {
+        case .unreachable, .unanswered: false
+        case .unlisted, .otherSecret, .rejected: true
+        }
+    }
+
     init(connecting error: any Error) {
         let attempts = (error as? NIOConnectionError)?.connectionErrors
         if attempts?.isEmpty == true {

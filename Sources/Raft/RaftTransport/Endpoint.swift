@@ -99,7 +99,8 @@ package final class Endpoint {
             }
     }
 
-    /// Sets the address of a peer, and connects to it. Completes when that attempt has ended.
+    /// Sets the address of a peer, and connects to it. Completes when that attempt has ended, or at once for a
+    /// host name, whose lookup may take long.
     ///
     /// - Parameter since: When the peer began to listen, if it has just started.
     @discardableResult
@@ -111,7 +112,7 @@ package final class Endpoint {
             outbound[peer] = OutboundConnection(to: peer, at: address, endpoint: self)
         }
         outbound[peer]?.connectSoon()
-        return outbound[peer]?.attempt ?? loop.makeSucceededVoidFuture()
+        return (address.isName ? nil : outbound[peer]?.attempt) ?? loop.makeSucceededVoidFuture()
     }
 
     /// The peers that have accepted this node's present connection.
@@ -227,6 +228,11 @@ package final class Endpoint {
         return listener.close().flatMapError { [loop] _ in loop.makeSucceededVoidFuture() }
     }
 
+    /// Returns the HTTP address for a peer of this version. An older one gets none instead of a name, which it rejects.
+    func httpAddress(forVersion version: UInt8) -> String {
+        version >= Frame.hostNamesVersion || Address(httpAddress) != nil ? httpAddress : ""
+    }
+
     /// Stores the HTTP address that a peer has sent.
     func learn(_ httpAddress: String, of peer: NodeID) { httpAddresses[peer] = httpAddress.isEmpty ? nil : httpAddress }
 
@@ -294,7 +300,7 @@ package final class Endpoint {
     func greeted(by hello: Hello, on connection: InboundConnection) {
         let peer = hello.from
         noteRun(of: hello)
-        learn(hello.httpAddress, of: peer)
+        if !hello.httpAddress.isEmpty { learn(hello.httpAddress, of: peer) }
         unproven.removeAll { $0 === connection }
         inbound.updateValue(connection, forKey: peer)?.close()
         outbound[peer]?.connectSoon()

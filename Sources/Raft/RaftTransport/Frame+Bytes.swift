@@ -7,8 +7,12 @@ import RaftCore
 extension Frame {
     private static let magic: UInt32 = 0x7466_6172  // "raft"
     /// The version in which every connection begins, and the one that both ends may agree on.
-    private static let helloVersion: UInt8 = 7
-    static let latestVersion: UInt8 = 8
+    static let helloVersion: UInt8 = 7
+    static let latestVersion: UInt8 = 9
+    /// The first version in which messages state their first members.
+    static let firstMembersVersion: UInt8 = 8
+    /// The first version in which an HTTP address may have a host name.
+    static let hostNamesVersion: UInt8 = 9
 
     private enum Code: UInt8 {
         case hello = 1
@@ -21,7 +25,7 @@ extension Frame {
         case proof
         case request
         case reply
-        case founding
+        case clusterID
         case notice
         case version
         case firstMembers
@@ -59,7 +63,7 @@ extension Frame {
         switch self {
         case .message(_, _, _, let form): 128 + form.weight
         case .request(_, let bytes), .reply(_, let bytes): 32 + bytes.count
-        case .hello, .challenge, .proof, .welcome, .refusal, .fence, .handled, .founding, .notice, .version,
+        case .hello, .challenge, .proof, .welcome, .refusal, .fence, .handled, .clusterID, .notice, .version,
             .firstMembers:
             128
         }
@@ -84,7 +88,7 @@ extension Frame {
             writer.write(number)
             writer.write(wantsHandled)
             writer.write(form)
-        case .founding(let founding): writer.write(case: Code.founding, founding)
+        case .clusterID(let clusterID): writer.write(case: Code.clusterID, clusterID)
         case .notice(let notice): writer.write(case: Code.notice, notice)
         case .version(let version):
             writer.write(case: Code.version)
@@ -132,7 +136,7 @@ extension Frame {
         case .message:
             self = .message(
                 frame: try reader.read(), number: try reader.read(), wantsHandled: try reader.read(), try reader.read())
-        case .founding: self = .founding(try reader.read())
+        case .clusterID: self = .clusterID(try reader.read())
         case .notice: self = .notice(try reader.read())
         case .version: self = .version(try reader.readByte())
         case .firstMembers: self = .firstMembers(FirstMembers(rawValue: try reader.read()))
@@ -201,7 +205,7 @@ extension ByteReader {
     /// Reads a node's HTTP address. It must be valid, because it may be sent to clients in a response header.
     fileprivate mutating func readHTTPAddress() throws(ByteReadingError) -> String {
         let text: String = try read()
-        guard text.isEmpty || Address(text) != nil else { throw .invalid("invalid address") }
+        guard text.isEmpty || Address(allowingName: text) != nil else { throw .invalid("invalid address") }
         return text
     }
 }

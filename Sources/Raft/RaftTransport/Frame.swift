@@ -22,10 +22,10 @@ enum Frame {
     /// A message. `frame` counts the connection's message frames from 1. `number` identifies the message in events.
     /// `wantsHandled` asks for ``handled(frame:)``.
     case message(frame: UInt64, number: UInt64, wantsHandled: Bool, MessageForm)
-    /// The founding of all following messages on the connection.
-    case founding(Founding)
+    /// The cluster ID of all following messages on the connection.
+    case clusterID(ClusterID)
     case notice(RemovalNotice)
-    /// The called node's version, before its welcome. Only a caller of version 8 or later gets it.
+    /// The highest version that both nodes speak, before the welcome. Only a caller of version 8 or later gets it.
     case version(UInt8)
     /// The first members for all following messages on the connection, from version 8 on.
     case firstMembers(FirstMembers)

@@ -16,7 +16,7 @@ final class InboundConnection: ChannelInboundHandler {
     private var caller: Hello?
     /// A caller that has yet to prove that it knows the secret, and the random number that this node has sent it.
     private var claimant: (hello: Hello, nonce: [UInt8])?
-    private var founding = Founding()
+    private var clusterID = ClusterID()
     private var firstMembers = FirstMembers()
     private var needsFlush = false
     private var handled: UInt64 = 0
@@ -97,11 +97,11 @@ final class InboundConnection: ChannelInboundHandler {
             var message = Message(
                 from: caller.from, incarnation: caller.incarnation, to: endpoint.node, term: form.term,
                 body: form.body)
-            (message.founding, message.firstMembers) = (founding, firstMembers)
+            (message.clusterID, message.firstMembers) = (clusterID, firstMembers)
             endpoint.delegate?.endpoint(endpoint, received: message, number: shown)
             handled = number
             owesHandled = owesHandled || wantsHandled
-        case .founding(let founding): self.founding = founding
+        case .clusterID(let clusterID): self.clusterID = clusterID
         case .firstMembers(let members): firstMembers = members
         case .notice(let notice): endpoint.delegate?.endpoint(endpoint, received: notice)
         case .fence: owesHandled = true
@@ -146,8 +146,10 @@ final class InboundConnection: ChannelInboundHandler {
         caller = hello
         greeting?.cancel()
         decoder.sizeMax = Frame.sizeMax
-        if hello.latestVersion >= Frame.latestVersion { write(.version(Frame.latestVersion)) }
-        write(.welcome(Welcome(cluster: endpoint.cluster, node: endpoint.node, httpAddress: endpoint.httpAddress)))
+        let version = min(hello.latestVersion, Frame.latestVersion)
+        if version >= Frame.firstMembersVersion { write(.version(version)) }
+        let httpAddress = endpoint.httpAddress(forVersion: version)
+        write(.welcome(Welcome(cluster: endpoint.cluster, node: endpoint.node, httpAddress: httpAddress)))
         endpoint.greeted(by: hello, on: self)
         // A paused node completes the handshake, and leaves all later data in the socket.
         if !endpoint.isReading { channel.setOption(.autoRead, value: false).whenComplete { _ in } }

@@ -1,4 +1,5 @@
 import ByteCoding
+import HostLookup
 import NIOCore
 import NIOPosix
 import RaftCore
@@ -34,8 +35,8 @@ final class OutboundConnection {
     /// The oldest request that may still wait for its answer.
     private var firstAsked: UInt64 = 1
     private var calls: UInt64 = 0
-    /// The founding of the last message on this connection.
-    private var founding = Founding()
+    /// The cluster ID of the last message on this connection.
+    private var clusterID = ClusterID()
     /// The first members of the last message; `nil` if the peer's version doesn't know them.
     private var firstMembers: FirstMembers?
     /// The reason why the last attempt has failed; `nil` once the peer has accepted a connection.
@@ -101,7 +102,6 @@ final class OutboundConnection {
     /// Connects, unless there is a connection, an attempt is in progress, or the pause after the last one isn't over.
     func connect() {
         guard case .idle = state, NIODeadline.now() >= notBefore else { return }
-        let numeric = try? address.socketAddress()
         state = .connecting
         hasMoved = false
         triedAt = .now()
@@ -109,7 +109,7 @@ final class OutboundConnection {
         self.attempt = attempt.futureResult
         let box = NIOLoopBound(self, eventLoop: endpoint.loop)
         let bootstrap = ClientBootstrap(group: endpoint.loop)
-            .connectTimeout(.seconds(numeric == nil ? 6 : 1))
+            .connectTimeout(.seconds(address.isName ? 6 : 1))
             .channelOption(.tcpOption(.tcp_nodelay), value: 1)
             .channelOption(.writeBufferWaterMark, value: OutboundConnection.waterMark)
             .channelInitializer { channel in
@@ -120,7 +120,7 @@ final class OutboundConnection {
                 }
             }
         // A name is resolved for each attempt, on another thread, because a container may return with another address.
-        (numeric.map { bootstrap.connect(to: $0) } ?? bootstrap.connect(host: address.host, port: address.port))
+        bootstrap.connect(resolving: address.host, port: address.port, on: endpoint.loop)
             .whenComplete { result in
                 box.value.connected(result)
                 if case .connecting = box.value.state, let next = box.value.attempt {
@@ -139,14 +139,15 @@ final class OutboundConnection {
         case (.success(let channel), .connecting):
             state = .open(channel)
             isHeardUp = false
-            (founding, firstMembers) = (Founding(), nil)
+            (clusterID, firstMembers) = (ClusterID(), nil)
             isRejected = false
             framesSent = 0
             framesHandled = 0
             frameAsked = 0
             var hello = Hello(
                 cluster: endpoint.cluster, from: endpoint.node, incarnation: endpoint.incarnation, to: peer,
-                httpAddress: endpoint.httpAddress, nonce: endpoint.secret == nil ? [] : Secret.nonce())
+                httpAddress: endpoint.httpAddress(forVersion: Frame.helloVersion),
+                nonce: endpoint.secret == nil ? [] : Secret.nonce())
             calls += 1
             (hello.life, hello.call) = (endpoint.number, calls)
             hello.latestVersion = Frame.latestVersion
@@ -211,9 +212,9 @@ final class OutboundConnection {
             firstMembers = message.firstMembers
             write(.firstMembers(message.firstMembers), to: channel)
         }
-        if message.founding != founding {
-            founding = message.founding
-            write(.founding(founding), to: channel)
+        if message.clusterID != clusterID {
+            clusterID = message.clusterID
+            write(.clusterID(clusterID), to: channel)
         }
         framesSent += 1
         if wantsHandled { frameAsked = framesSent }
@@ -303,7 +304,7 @@ final class OutboundConnection {
             framesHandled = max(framesHandled, min(number, framesSent))
             return true
         case .version(let version):
-            if version >= Frame.latestVersion { firstMembers = FirstMembers() }
+            if version >= Frame.firstMembersVersion { firstMembers = FirstMembers() }
             return true
         case .refusal(let reason):
             isRejected = true
@@ -315,7 +316,7 @@ final class OutboundConnection {
         case .reply(let number, let bytes):
             asked.removeValue(forKey: number)?.answer(.success(bytes))
             return true
-        case .hello, .proof, .message, .fence, .request, .founding, .notice, .firstMembers: return false
+        case .hello, .proof, .message, .fence, .request, .clusterID, .notice, .firstMembers: return false
         }
     }
 

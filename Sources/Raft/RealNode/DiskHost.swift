@@ -56,7 +56,7 @@ final class DiskHost {
 
     /// Writes and syncs `writes`, unless `condition` makes that fail.
     func write(
-        _ writes: [Write], founding: Founding? = nil, identity: Identity? = nil, _ condition: DiskCondition = .ok
+        _ writes: [Write], clusterID: ClusterID? = nil, identity: Identity? = nil, _ condition: DiskCondition = .ok
     ) throws(StorageError) {
         for write in writes {
             // If a write were missing, it would count as durable with the next one.
@@ -68,7 +68,7 @@ final class DiskHost {
         }
         if isInMemory { return try installSnapshots(of: writes) }
         if let identity, var disk = log?.disk { try identity.write(to: &disk) }
-        try log?.append(writes, founding: founding)
+        try log?.append(writes, clusterID: clusterID)
         guard power.isOn else { throw .system(operation: "sync", path: directory.path, reason: "the power is cut") }
         try log?.sync()
     }

@@ -6,19 +6,19 @@ import RaftCore
 
 /// A request on its way to the leader.
 struct Forwarding {
-    /// The founding of the sender's log.
-    let founding: Founding
+    /// The cluster ID of the sender's log.
+    let clusterID: ClusterID
     let request: ClientRequest.Kind
 }
 
 extension Forwarding: ByteCodable {
     func write<Output>(to writer: inout ByteWriter<Output>) {
-        writer.write(founding)
+        writer.write(clusterID)
         writer.write(request)
     }
 
     init<Input>(from reader: inout ByteReader<Input>) throws(ByteReadingError) {
-        self.init(founding: try reader.read(), request: try reader.read())
+        self.init(clusterID: try reader.read(), request: try reader.read())
     }
 }
 

@@ -24,10 +24,10 @@ extension NodeHost {
 
     private func writeOnThread() {
         let box = NIOLoopBound(self, eventLoop: loop)
-        let (founding, identity) = (actions.founding, actions.identity)
+        let (clusterID, identity) = (actions.clusterID, actions.identity)
         disk.execute { [loop, run = replica.runCount, writes = actions.writes, condition = replica.disk] disk in
             var failure: String?
-            do { try disk.write(writes, founding: founding, identity: identity, condition) } catch {
+            do { try disk.write(writes, clusterID: clusterID, identity: identity, condition) } catch {
                 failure = "\(error)"
             }
             loop.execute { [failure] in
@@ -42,7 +42,7 @@ extension NodeHost {
     func writeHere() {
         guard let idle = disk.idleDisk else { return writeOnThread() }
         var result = Replica.Input.written
-        do { try idle.write(actions.writes, founding: actions.founding, replica.disk) } catch {
+        do { try idle.write(actions.writes, clusterID: actions.clusterID, replica.disk) } catch {
             result = .diskFailed("\(error)")
         }
         replica.step(result, at: clock.now)

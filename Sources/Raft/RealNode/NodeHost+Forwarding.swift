@@ -15,7 +15,7 @@ extension NodeHost {
     /// Forwards a client's request to the leader.
     func forward(_ forwarded: Replica.ForwardedRequest) {
         let (id, leader) = (forwarded.request.id, forwarded.leader)
-        let bytes = Forwarding(founding: forwarded.founding, request: forwarded.request.kind).encoded()
+        let bytes = Forwarding(clusterID: forwarded.clusterID, request: forwarded.request.kind).encoded()
         guard let endpoint = resources?.endpoint else { return }
         endpoint.ask(bytes, of: leader, at: clock.now, until: forwarded.end) {
             [weak self, run = replica.runCount] result in
@@ -39,7 +39,7 @@ extension NodeHost {
         // The connection is the requester, and its number for the request is the request's number.
         let requester = Requester(origin.connection, peer: origin.peer)
         let request = ClientRequest(id: origin.number, kind: forwarding.request)
-        accept(.forwarded(request, from: requester, forwarding.founding))
+        accept(.forwarded(request, from: requester, forwarding.clusterID))
     }
 
     /// Sends a reply to the node that has forwarded the request.

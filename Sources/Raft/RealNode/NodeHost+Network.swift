@@ -27,8 +27,8 @@ extension NodeHost: EndpointDelegate {
     package func endpoint(_ endpoint: Endpoint, closedConnectionBecause reason: String) {
         guard resources?.endpoint === endpoint else { return }
         replica.emit(.hungUp(reason: reason))
-        for (peer, problem) in endpoint.problems where problem == .unlisted {
-            replica.step(.unlisted(by: peer), at: clock.now)
+        for (peer, problem) in endpoint.problems where problem.isRejection {
+            replica.step(.rejected(by: peer), at: clock.now)
         }
         endTurn()
     }

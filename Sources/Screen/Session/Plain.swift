@@ -105,7 +105,7 @@ package struct Plain: Sendable {
     /// out.
     package mutating func enter(_ text: String) -> (lines: [String], effects: [Effect]) {
         do throws(ScriptError) {
-            guard let line = try PromptLine(parsing: text, nodes: clusterState.nodes.count) else {
+            guard let line = try PromptLine(parsing: text, nodes: clusterState.highestNodeNumber) else {
                 return ([], text.contains("#") ? [] : [.turnPage])
             }
             return carryOut(line)

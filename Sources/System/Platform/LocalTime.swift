@@ -1,10 +1,13 @@
 /// The time on this machine's clock.
 package enum LocalTime {
     /// Returns the present time as `strftime` writes it in this format.
-    package static func now(_ format: String) -> String {
-        var now = time(nil)
+    package static func now(_ format: String) -> String { local(Int(time(nil)), format) }
+
+    /// Returns seconds since 1970 in the local time zone, as `strftime` writes them in this format.
+    package static func local(_ seconds: Int, _ format: String) -> String {
+        var time = time_t(seconds)
         var parts = tm()
-        localtime_r(&now, &parts)
+        localtime_r(&time, &parts)
         return text(of: parts, format)
     }
 

@@ -49,12 +49,16 @@ package enum Console {
     /// Writes text to standard error, at once as a whole.
     package static func writeError(_ text: String) { writeError(raw: cleaned(text)) }
 
+    /// Writes like ``writeError(_:)``, and returns whether all of the text was written.
+    package static func tryToWriteError(_ text: String) -> Bool { writeError(raw: cleaned(text)) }
+
     /// The length of the longest message in bytes. A longer one quotes far too much of the input.
     package static let sentenceMax = 2_000
 
-    fileprivate static func writeError(raw text: String) {
+    @discardableResult
+    fileprivate static func writeError(raw text: String) -> Bool {
         let bytes = Array(text.utf8)
-        _ = write(STDERR_FILENO, bytes, bytes.count)
+        return write(STDERR_FILENO, bytes, bytes.count) == bytes.count
     }
 
     /// Returns `text` with symbols instead of all control characters but line breaks and tabs.

@@ -170,6 +170,14 @@ private let host = "Host: localhost\r\n"
         #expect(await wire.rest() == "")
     }
 
+    @Test(
+        "only HTTP/1.0 may leave out the host, as a load balancer's check does",
+        arguments: [("1.0", 200), ("1.1", 400)])
+    func withoutHost(version: String, code: Int) async throws {
+        let wire = try await site.open("GET /status HTTP/\(version)\r\n\r\n")
+        #expect(try await wire.answer().code == code)
+    }
+
     @Test("an HTTP/1.0 connection ends after the response, unless the client asks to keep it")
     func oldClient() async throws {
         let wire = try await site.open("GET /kv HTTP/1.0\r\n\(host)Connection: keep-alive\r\n\r\n")

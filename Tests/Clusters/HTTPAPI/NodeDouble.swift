@@ -119,7 +119,7 @@ final class NodeDouble: ServedNode {
             keyframe.halted = state.halted
             return ServedStatus(
                 term: Term(3), state: keyframe, leaderAddress: state.leaderAddress,
-                founding: Founding(rawValue: 0x55), counters: counters)
+                clusterID: ClusterID(rawValue: 0x55), counters: counters)
         }
     }
 

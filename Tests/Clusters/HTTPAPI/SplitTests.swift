@@ -4,7 +4,7 @@ import Testing
 
 @testable import HTTPAPI
 
-/// Two clusters in the statuses of nodes that have no founding ID.
+/// Two clusters in the statuses of nodes that have no cluster ID.
 struct SplitTests {
     private func status(
         _ node: Int, leader: Int = 1, of count: Int = 3, term: UInt64 = 2, at index: UInt64 = 5, keys: Int = 1

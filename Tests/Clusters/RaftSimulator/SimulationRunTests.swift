@@ -104,9 +104,13 @@ struct SimulationRunTests {
         #expect(simulationRun.run() == .passed)
     }
 
-    private static let operatorsDefects: [World.Sabotage] = [.noFirstMembers, .keptFounding]
+    private static let operatorsDefects: [World.Sabotage] = [
+        .noFirstMembers, .keptClusterID, .ignoredReplaces, .forgottenHalt,
+    ]
 
-    @Test("the operator makes nodes diverge that don't compare their beginnings", arguments: operatorsDefects)
+    @Test(
+        "the operator loses a committed entry if nodes forget which cluster or disk they have",
+        arguments: operatorsDefects)
     func divergence(kind: World.Sabotage) {
         let isFound = (1...300 as ClosedRange<UInt64>).contains { seed in
             var run = SimulationRun(
@@ -116,12 +120,6 @@ struct SimulationRunTests {
             }
         }
         #expect(isFound)
-    }
-
-    @Test("an empty node that two clusters call follows one of them", arguments: [180, 192, 196, 259, 876] as [UInt64])
-    func twoCallers(seed: UInt64) {
-        var simulationRun = SimulationRun(seed: seed, nodes: 5, duration: .milliseconds(1), withAccident: true)
-        #expect(simulationRun.run() == .passed)
     }
 
     @Test(

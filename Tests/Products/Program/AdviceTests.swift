@@ -5,7 +5,7 @@ import Testing
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct AdviceTests {
     private let nodes: NodeProcesses
-    private static let advice = "move the node's directory away and start it with --replaces, then remove and add it"
+    private static let advice = "add --replaces to the node's command line, move its directory away and restart it"
 
     init() throws { nodes = try NodeProcesses() }
 

@@ -123,4 +123,66 @@ struct OperatorTests {
         try nodes.start(1, isAlone: true)
         #expect(try nodes.get("x", at: 1) == "kept" && founding() != before)
     }
+
+    @Test("--replaces takes the vote away also after a start without it")
+    func lateReplacement() throws {
+        try nodes.start(3)
+        nodes.kill(3)
+        for options in [["--replaces"], []] {
+            try nodes.start(3, options: options)
+            #expect(nodes.ask(3, "GET /metrics").body.contains("\nraft_is_voter 0"))
+            nodes.kill(3)
+        }
+    }
+
+    @Test("empty nodes found no cluster beside a node that rejects them")
+    func rejection() throws {
+        try nodes.start(1, options: ["--cluster", "other"], isAlone: true)
+        try nodes.start(2, 3, options: patient)
+        for node in 2...3 { try awaitDiagnosis("n\(node) founds no cluster, because n1 rejects it") }
+    }
+
+    @Test("a hanging disk shows everywhere, and no other node can be stopped or removed then")
+    func hangingDisk() throws {
+        try nodes.start(1, 2, 3, options: ["--election-timeout", "1s"])
+        try awaitDiagnosis("any 1 of n1,n2,n3 can be stopped")
+        #expect(nodes.ask(3, "POST /fault", "disk 3 stall").status == 200)
+        try nodes.set("x", "1", at: 1)
+        try awaitDiagnosis("the disk of n3 hangs")
+        try awaitDiagnosis("only n3 can be stopped")
+        #expect(nodes.ask(3, "GET /health").body.contains("hangs"))
+        #expect(!nodes.ask(3, "GET /metrics").body.contains("\nraft_disk_hang_seconds 0"))
+        try nodes.wait("the warning") { try nodes.log(of: 3).contains("the disk of n3 hangs") }
+        try nodes.wait("the leader to notice") {
+            (1...2).contains {
+                nodes.ask($0, "GET /status").body.filter { !$0.isWhitespace }.contains("voters\":[1,2]")
+            }
+        }
+        try nodes.wait("the refusal") {
+            (1...2).contains { nodes.ask($0, "POST /fault", "remove 2").body.contains("the cluster would stop") }
+        }
+        try nodes.order("remove 3")
+        try nodes.set("x", "2", at: 2)
+    }
+
+    @Test("a node listens on a host name, and its peers redirect clients to the name that it advertises")
+    func names() throws {
+        for node in 1...2 {
+            let raft = nodes.arguments(of: node)[4].replacing("127.0.0.1", with: "LocalHost")
+            try nodes.start(node, options: ["--raft", raft, "--advertise", "node-\(node).example"])
+        }
+        for node in 1...2 { try nodes.wait(forStatusOf: node, toContain: ".example:") }
+    }
+
+    @Test("watch accepts the number of a member after a gap")
+    func gap() throws {
+        for (node, peer) in [(1, 3), (3, 1)] {
+            try nodes.start(node, options: ["--peers", "\(peer)=\(nodes.arguments(of: peer)[4])"], isAlone: true)
+        }
+        try nodes.set("x", "precious", at: 1)
+        let addresses = [1, 3].map { nodes.arguments(of: $0)[6] }.joined(separator: ",")
+        let watch = "echo 'pause 3' | \(Program.path) watch --plain --secret-file \(nodes.path("secret")) \(addresses)"
+        _ = try Program.command(["sh", "-c", watch])
+        try nodes.wait("the pause") { try nodes.log(of: 3).contains("pause 3") }
+    }
 }

@@ -185,15 +185,15 @@ struct ReplicaTests {
         #expect(refused.flatMap(\.replies).map(\.reply.result.name) == ["error"])
     }
 
-    @Test("a leader rejects a write that a node of another founding has forwarded")
+    @Test("a leader rejects a write that a node of another cluster has forwarded")
     func forwardedByStranger() {
         var driver = Driver(of: 1)
         driver.lead()
         let requester = Requester(1, peer: n2)
-        let foreign = driver.happen(.forwarded(write(1, "a"), from: requester, Founding(random: 42)))
+        let foreign = driver.happen(.forwarded(write(1, "a"), from: requester, ClusterID(random: 42)))
         #expect(foreign.flatMap(\.replies).map(\.reply.result) == [.notLeader(nil)])
         #expect(foreign.allSatisfy { $0.writes.isEmpty })
-        let own = driver.happen(.forwarded(write(2, "a"), from: requester, driver.replica.founding))
+        let own = driver.happen(.forwarded(write(2, "a"), from: requester, driver.replica.clusterID))
         #expect(own.contains { !$0.writes.isEmpty })
     }
 

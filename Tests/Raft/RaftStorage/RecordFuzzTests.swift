@@ -15,7 +15,7 @@ struct RecordFuzzTests {
         let records: [Record] = [
             .start(SegmentStart(segment: 1, frame: 1, hardState: HardState(), base: .zero, last: .zero, length: 0)),
             .hardState(HardState(term: Term(2), vote: NodeID(1))), .entries(first: LogIndex(1), entries),
-            .founding(Founding(random: 9)), .base(.zero, isReset: false), .entries(first: LogIndex(2), entries),
+            .clusterID(ClusterID(random: 9)), .base(.zero, isReset: false), .entries(first: LogIndex(2), entries),
             .length(16),
         ]
         let whole = records.flatMap { $0.encoded() }

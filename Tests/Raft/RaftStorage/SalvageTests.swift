@@ -29,7 +29,7 @@ struct SalvageTests {
             let after = try #require(try Salvage(reading: disk.memory.afterPowerCut()))
             let isNew = after.members == salvage.newMembers
             #expect(isNew || !isDone)
-            #expect(after.recovered.founding.isBound == isNew)
+            #expect(after.recovered.clusterID.isBound == isNew)
             #expect(after.recovered.hardState.term == Term(isNew ? 5 : 4))
             #expect(after.recovered.entries.starts(with: entries))
             outcomes.insert(after.members.members.count)
@@ -66,7 +66,7 @@ struct SalvageTests {
             disk.memory.failsAfter = failsAfter
             _ = try? salvage.carryOut(on: disk, random: 42)
             let after = disk.memory.afterPowerCut()
-            #expect((try? identity.open(after))?.recovered.founding.isBound != false)
+            #expect((try? identity.open(after))?.recovered.clusterID.isBound != false)
             let repeated = try #require(try Salvage(reading: after)).carryOut(on: after, random: 44)
             #expect(try identity.open(repeated).recovered.entries.starts(with: all.prefix(entry - 1)))
         }

@@ -65,12 +65,12 @@ struct SegmentFormatTests {
         }
     }
 
-    @Test("the founding outlives the file in which it was written")
-    func founding() throws {
+    @Test("the cluster ID outlives the file in which it was written")
+    func clusterID() throws {
         var (log, _) = try Log.open(on: MemoryDisk(), segmentBytesMax: 100)
-        try log.append([write(1, zeros: 200)], founding: Founding(random: 42))
+        try log.append([write(1, zeros: 200)], clusterID: ClusterID(random: 42))
         try log.sync()
-        #expect(try Segment.all(on: log.disk).last?.frames.first?.records.last == .founding(Founding(random: 42)))
-        #expect(try Log.open(on: log.disk).recovered.founding == Founding(random: 42))
+        #expect(try Segment.all(on: log.disk).last?.frames.first?.records.last == .clusterID(ClusterID(random: 42)))
+        #expect(try Log.open(on: log.disk).recovered.clusterID == ClusterID(random: 42))
     }
 }

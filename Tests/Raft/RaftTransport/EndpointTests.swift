@@ -62,7 +62,8 @@ struct VersionTests {
         hello.latestVersion = version
         let socket = try TestSocket(to: peer.port)
         try socket.write(Array(Frame.hello(hello).encoded().readableBytesView))
-        let expected = (version == 0 ? Frame.welcome(Welcome(cluster: 7, node: n2)) : .version(8)).encoded()
+        let expected = (version == 0 ? Frame.welcome(Welcome(cluster: 7, node: n2)) : .version(min(version, 9)))
+            .encoded()
         #expect(try socket.read(expected.readableBytes) == Array(expected.readableBytesView))
         withExtendedLifetime(peer) {}
     }

@@ -40,7 +40,7 @@ struct ReleasedFramesTests {
     @Test("a released version's handshake and other frames have the same meaning")
     func connection() {
         guard case .hello(let hello)? = frames["hello"], case .welcome(let welcome)? = frames["welcome"],
-            case .founding(let founding)? = frames["founding"], case .notice(let notice)? = frames["notice"],
+            case .clusterID(let clusterID)? = frames["founding"], case .notice(let notice)? = frames["notice"],
             case .challenge? = frames["challenge"], case .proof? = frames["proof"], case .refusal? = frames["refusal"],
             case .request? = frames["request"], case .reply? = frames["reply"]
         else {
@@ -53,8 +53,8 @@ struct ReleasedFramesTests {
         #expect(hello.httpAddress == "127.0.0.1:45023")
         #expect(hello.call == 45)
         #expect(welcome == Welcome(cluster: hello.cluster, node: NodeID(3), httpAddress: "127.0.0.1:44673"))
-        #expect(founding.id == 0x2e18_4dce_61e8_8f75)
-        #expect(notice == RemovalNotice(index: LogIndex(9), founding: founding))
+        #expect(clusterID.number == 0x2e18_4dce_61e8_8f75)
+        #expect(notice == RemovalNotice(index: LogIndex(9), clusterID: clusterID))
     }
 
     @Test("a released version's messages have the same meaning")

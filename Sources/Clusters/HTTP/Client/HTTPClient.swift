@@ -1,4 +1,5 @@
 import Essentials
+import HostLookup
 import NIOCore
 import NIOHTTP1
 import NIOPosix
@@ -74,14 +75,12 @@ package struct HTTPClient: Sendable {
                     try channel.pipeline.syncOperations.addHandler(handler())
                 }
             }
-            .connect(to: address)
+            .connect(to: address, on: loop)
     }
 }
 
 extension ClientBootstrap {
-    /// Connects to a host. Numeric addresses aren't looked up, because a lookup takes a thread and several steps.
-    package func connect(to address: NodeAddress) -> EventLoopFuture<any Channel> {
-        if let numeric = try? SocketAddress(ipAddress: address.host, port: address.port) { return connect(to: numeric) }
-        return connect(host: address.host, port: address.port)
+    package func connect(to address: NodeAddress, on loop: any EventLoop) -> EventLoopFuture<any Channel> {
+        connect(resolving: address.host, port: address.port, on: loop)
     }
 }

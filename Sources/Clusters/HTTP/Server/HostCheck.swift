@@ -19,6 +19,8 @@ package struct HostCheck: Sendable {
 
     /// Rejects a request for an unknown host.
     package func check(_ request: WebRequest) throws(HTTPError) {
+        // Load balancers check health in this way (RFC 9112, 3.2). A browser always sends the header.
+        if request.head.version == .http1_0, request.host == nil { return }
         guard let authority = request.host, !authority.isEmpty, request.head.headers["Host"].count == 1 else {
             throw HTTPError(.badRequest, "missing or repeated Host header: send one")
         }

@@ -18,6 +18,8 @@ package struct ServiceOptions: Sendable {
     package var limits = ServiceLimits()
     /// Logs a warning: a fixed sentence, and its variable parts by name.
     package var warn: @Sendable (_ message: String, _ details: [String: String]) -> Void = { _, _ in }
+    /// Returns the number of lines that the log has dropped.
+    package var droppedLogLines: @Sendable () -> Int = { 0 }
     /// Runs work that would block an event loop.
     package var workers: any TaskExecutor = globalConcurrentExecutor
 

@@ -3,7 +3,7 @@ import RaftEvents
 
 extension NodeStatus {
     /// Returns a proof that these nodes aren't one cluster; `nil` if their statuses have none. Most proofs need no
-    /// founding ID, which the disks of early versions lack.
+    /// cluster ID, which the disks of early versions lack.
     static func split(among all: [NodeStatus]) -> String? {
         for (index, one) in all.enumerated() {
             for other in all[(index + 1)...] where one.node != other.node {
@@ -15,7 +15,7 @@ extension NodeStatus {
     }
 
     private func contradiction(with other: NodeStatus, among all: [NodeStatus]) -> String? {
-        if founding != other.founding, isFounded, other.isFounded { return "their founding IDs differ" }
+        if clusterID != other.clusterID, isFounded, other.isFounded { return "their cluster IDs differ" }
         if let own = firstMembers, let others = other.firstMembers, own != others {
             return "their first members are \(NodeSet(own)) and \(NodeSet(others))"
         }
@@ -32,7 +32,7 @@ extension NodeStatus {
         return leadsMajority(among: all) && other.leadsMajority(among: all) ? "each leads a majority of its own" : nil
     }
 
-    private var isFounded: Bool { founding != nil || commit > .zero }
+    private var isFounded: Bool { clusterID != nil || commit > .zero }
 
     private func leadsMajority(among all: [NodeStatus]) -> Bool {
         let followers = Set(all.filter { $0.leader == node && $0.term == term }.map(\.node)).intersection(members)

@@ -68,6 +68,23 @@ package struct StatusTable: Hashable, Sendable {
             + (healing ?? (problems.isEmpty ? "retry in a moment" : "solve the problems above"))
     }
 
+    /// A sentence that names the nodes that can be stopped now without losing the majority.
+    package var stoppingAdvice: String {
+        guard let leader = NodeStatus.leader(of: statuses) else {
+            return "to see which nodes can be stopped, add the leader's address"
+        }
+        let working = statuses.filter { $0.isVoter && $0.leader == leader.node && $0.diskHangSeconds == nil }.map(
+            \.node)
+        let failing = Set(rows.compactMap(\.node)).subtracting(working)
+        // A leader before 0.3.0 doesn't say which voters answer. A learner only makes this count more cautious.
+        let voters = members.intersection(leader.answeringVoters ?? working).subtracting(failing)
+        let spare = voters.count - (members.count / 2 + 1)
+        if spare > 0 { return "any \(spare) of \(NodeSet(voters)) can be stopped now without losing the majority" }
+        let others = NodeSet(Set(rows.compactMap(\.finding.status?.node)).subtracting(voters))
+        return (others.isEmpty || spare < 0 ? "no node" : "only \(others)")
+            + " can be stopped now: the majority needs \(NodeSet(voters))"
+    }
+
     /// The problems that nodes have with their peers, each once, without those that the table shows already.
     package var problems: [String] {
         let hasUnnamedRow = rows.contains { $0.node == nil }

@@ -16,12 +16,14 @@ struct HTTPHandler: Responder {
     let metrics = Metrics()
     let readers = EventReaders()
     let workers: any TaskExecutor
+    let droppedLogLines: @Sendable () -> Int
 
     init(node: any ServedNode, options: ServiceOptions) {
         self.node = node
         guards = ServerGuards(options)
         workers = options.workers
         token = options.token
+        droppedLogLines = options.droppedLogLines
     }
 
     /// Returns the response to a request, also to an invalid one.

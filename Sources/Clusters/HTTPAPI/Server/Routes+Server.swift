@@ -39,13 +39,14 @@ extension HTTPHandler {
         let state = status.state
         let body = NodeStatus(
             node: node.id, role: state.standing, isVoter: status.isVoter, halted: state.halted,
-            excluded: state.excluded?.sentence(of: node.id), founding: status.founding.boundID,
+            excluded: state.excluded?.sentence(of: node.id), clusterID: status.clusterID.boundID,
             term: status.term, leader: state.leader,
             leaderAddress: status.leaderAddress, commit: state.commit, applied: state.applied, last: state.last,
             snapshot: state.snapshot?.index, members: state.members?.members.map(\.id) ?? [], keys: state.storeCount,
             faults: commands, undo: undo,
             firstMembers: status.firstMembers.areInForce ? Array(status.firstMembers.nodes) : nil,
-            problems: status.problems.isEmpty ? nil : status.problems)
+            problems: status.problems.isEmpty ? nil : status.problems, answeringVoters: status.answeringVoters,
+            diskHangSeconds: status.diskHangSeconds)
         return Response(json: body, hasLines: true)
     }
 
@@ -55,6 +56,7 @@ extension HTTPHandler {
         if let reason = status.state.halted ?? status.state.excluded?.sentence(of: node.id) {
             throw HTTPError.unavailable(reason)
         }
+        if status.diskHangSeconds != nil { throw HTTPError.unavailable(NodeProblem.hangingDisk(of: node.id).text) }
         guard let leader = status.state.leader else {
             throw HTTPError.unavailable(
                 "\(node.id) knows no leader" + (status.problems.first.map { "; \($0.text)" } ?? ""))
@@ -71,6 +73,7 @@ extension HTTPHandler {
         let status = await node.status()
         text.one("raft_up", .gauge, "1 while the node runs.", status == nil ? 0 : 1)
         if let status { status.write(to: &text, node: node.id) }
+        text.one("log_lines_dropped_total", .counter, "Lines that standard error didn't accept.", droppedLogLines())
         metrics.write(to: &text)
         text.one("http_connections", .gauge, "Open HTTP connections.", guards.connectionCount)
         text.one("http_event_readers", .gauge, "Open event streams.", readers.count)
@@ -145,8 +148,8 @@ extension HTTPHandler {
     }
 }
 
-extension Founding {
-    fileprivate var boundID: String? { isBound && id != 0 ? String(id, radix: 16) : nil }
+extension ClusterID {
+    fileprivate var boundID: String? { isBound && number != 0 ? String(number, radix: 16) : nil }
 }
 
 extension NodeKeyframe {
@@ -164,6 +167,8 @@ extension ServedStatus {
         text.one("raft_term", .gauge, "Current term.", term.rawValue)
         text.one("raft_is_voter", .gauge, "1 if the node is a voter.", isVoter ? 1 : 0)
         text.one("raft_halted", .gauge, "1 if the node has halted for good.", state.halted == nil ? 0 : 1)
+        text.one(
+            "raft_disk_hang_seconds", .gauge, "Time for which the disk has hung, 0 if it works.", diskHangSeconds ?? 0)
         text.one("raft_is_leader", .gauge, "1 if the node is the leader.", state.standing == .leader ? 1 : 0)
         text.one(
             "raft_leader", .gauge, "Number of the leader, 0 if unknown.", state.leader?.rawValue ?? 0)

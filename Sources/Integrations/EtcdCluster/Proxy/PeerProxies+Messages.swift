@@ -87,7 +87,7 @@ extension PeerProxies {
         guard let port = memberPort(of: node) else { return next(false) }
         let attempt = ClientBootstrap(group: loop)
             .connectTimeout(.seconds(2))
-            .connect(to: NodeAddress(host: PeerProxies.host, port: port))
+            .connect(to: NodeAddress(host: PeerProxies.host, port: port), on: loop)
         attempt.assumeIsolated().whenComplete { result in
             let channel = try? result.get()
             channel?.close(promise: nil)

@@ -26,10 +26,10 @@ struct NodeProcess: ParsableCommand {
     @Option(help: "The node's number, 1 to 63.")
     var id: NodeID
 
-    @Option(help: "Where it listens for the other nodes, like 127.0.0.1:8001.")
+    @Option(help: "Where it listens for the other nodes, like 127.0.0.1:8001 or node-1:8001.")
     var raft: Address
 
-    @Option(help: "Where it serves HTTP, like 127.0.0.1:9001.")
+    @Option(help: "Where it serves HTTP, like 127.0.0.1:9001 or node-1:9001.")
     var http: Address
 
     @Option(help: "The other nodes and where they listen, like 2=127.0.0.1:8002,3=node-3:8003.")
@@ -43,7 +43,7 @@ struct NodeProcess: ParsableCommand {
 
     @Option(
         help: """
-            The address at which clients reach this node, like 192.168.1.7. Needed if --http is 0.0.0.0 or [::].
+            The address at which clients reach this node, like 192.168.1.7 or node-1. Needed if --http is 0.0.0.0 or [::].
             """)
     var advertise: AdvertisedAddress?
 
@@ -78,12 +78,24 @@ struct NodeProcess: ParsableCommand {
                 "Clients can't connect to \(http): give the node's own address with --advertise, like 192.168.1.7."
             )
         }
-        if secretFile == nil, !raft.isLoopback || !http.isLoopback {
-            let open = raft.isLoopback ? http : raft
-            throw ValidationError(
-                "\(open) is open to other machines: start all nodes with the same --secret-file, or use 127.0.0.1.")
-        }
+        for address in [raft, http] where !address.isName { try requireSecret(for: address) }
         if snapshotEvery < 0 { throw ValidationError("--snapshot-every is a number of entries, not \(snapshotEvery).") }
+    }
+
+    private func requireSecret(for address: Address) throws {
+        guard secretFile == nil, !address.isLoopback else { return }
+        throw ValidationError(
+            "\(address) is open to other machines: start all nodes with the same --secret-file, or use 127.0.0.1.")
+    }
+
+    /// Returns the IP address on which the node listens for an option.
+    private func resolve(_ address: Address, of option: String, _ journal: Journal) throws -> Address {
+        guard let resolved = address.resolved() else {
+            throw Failure("the host name \(address.host) in \(option) is unknown: correct it, or give an IP address")
+        }
+        try requireSecret(for: resolved)
+        if address.isName { journal.log("host name resolved", ["name": address.host, "address": "\(resolved)"]) }
+        return resolved
     }
 
     func run() throws {
@@ -93,6 +105,8 @@ struct NodeProcess: ParsableCommand {
         try Failure.requireOpenFiles()
         let secret = try secretFile.map { try SecretFile($0, isForNodes: true) }
         let journal = Journal(id: id, hasPeers: !peers.addresses.isEmpty)
+        defer { journal.flush() }
+        let (raft, http) = (try resolve(raft, of: "--raft", journal), try resolve(http, of: "--http", journal))
         if let secretFile, secret?.isOpen == true {
             journal.warn("secret file is open to other users: run chmod 600", ["file": "\(secretFile)"])
         }
@@ -105,7 +119,7 @@ struct NodeProcess: ParsableCommand {
             journal.warn(
                 "HTTP API is open to other machines: any client can read and write", ["address": "\(http)"])
         }
-        let server = try makeServer(secret?.secret, journal)
+        let server = try makeServer(at: raft, secret?.secret, journal)
         defer { server.stop() }
         if try !DirectoryDisk.syncNames(in: dataDir) {
             journal.warn(
@@ -116,6 +130,7 @@ struct NodeProcess: ParsableCommand {
         // node can tell its peers its HTTP address.
         var options = ServiceOptions(host: http.host, port: http.port)
         (options.names, options.token, options.warn) = (names, secret?.token, journal.warnOfClients)
+        options.droppedLogLines = { journal.droppedLineCount }
         let service = try ServiceTask(server.servedNode, options: options)
         server.servedNode.setHTTPAddress(httpAddress(port: service.port))
         guard server.start() else {
@@ -153,9 +168,11 @@ struct NodeProcess: ParsableCommand {
     }
 
     /// The accepted host names, besides the listening address.
-    private var names: [String] { name + [advertise?.address.urlHost].compactMap { $0 } }
+    private var names: [String] {
+        name + [advertise?.address.urlHost, http.isName ? http.host : nil].compactMap { $0 }
+    }
 
-    private func makeServer(_ secret: Secret?, _ journal: Journal) throws -> Server {
+    private func makeServer(at raft: Address, _ secret: Secret?, _ journal: Journal) throws -> Server {
         var options = Server.Options(
             id: id, address: raft, peers: peers.addresses, dataDirectory: dataDir)
         options.cluster = cluster
@@ -177,7 +194,7 @@ struct NodeProcess: ParsableCommand {
 extension NodeID: ExpressibleByArgument {}
 
 extension Address: ExpressibleByArgument {
-    package init?(argument: String) { self.init(argument) }
+    package init?(argument: String) { self.init(allowingName: argument) }
 }
 
 /// The address at which clients reach a node, on the command line. The port is optional.
@@ -186,9 +203,11 @@ struct AdvertisedAddress: ExpressibleByArgument {
     let address: Address
 
     init?(argument: String) {
-        let isBare = Address(argument) == nil
+        let isBare = Address(allowingName: argument) == nil
         let host = argument.contains(":") && !argument.hasPrefix("[") ? "[\(argument)]" : argument
-        guard let address = Address(isBare ? host + ":0" : argument), !address.isUnspecified else { return nil }
+        guard let address = Address(allowingName: isBare ? host + ":0" : argument), !address.isUnspecified else {
+            return nil
+        }
         self.address = address
     }
 }
@@ -214,7 +233,8 @@ struct Peers: ExpressibleByArgument {
     init?(argument: String) {
         for part in argument.split(separator: ",") {
             let sides = part.split(separator: "=", maxSplits: 1).map(String.init)
-            guard sides.count == 2, let node = NodeID(argument: sides[0]), let address = Address(ofPeer: sides[1]),
+            guard sides.count == 2, let node = NodeID(argument: sides[0]),
+                let address = Address(allowingName: sides[1]),
                 addresses[node] == nil
             else { return nil }
             addresses[node] = address

@@ -19,7 +19,7 @@ struct Status: ParsableCommand {
         Console.print(table.lines)
         try Console.flush()
         table.problems.forEach(Console.report)
-        guard let trouble = table.trouble else { return }
+        guard let trouble = table.trouble else { return Console.report(table.stoppingAdvice) }
         Console.report(trouble)
         throw ExitCode(1)
     }

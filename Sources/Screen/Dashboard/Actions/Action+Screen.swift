@@ -107,7 +107,7 @@ extension Action {
 
 extension Moment {
     /// The keys that select a node: `1-5`.
-    var digitRange: String { "1-\(clusterState.nodes.count)" }
+    var digitRange: String { "1-\(min(9, clusterState.highestNodeNumber))" }
 
     fileprivate var isPictureChosen: Bool { run.viewport.lens == nil && !display.showsDetails }
 }

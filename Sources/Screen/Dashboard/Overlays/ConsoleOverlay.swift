@@ -71,7 +71,7 @@ final class ConsoleOverlay: Overlay {
         model.overlays.show(next)
         guard words != ["clear"] else { return model.run.console = ConsoleLog() }
         do {
-            guard let line = try PromptLine(parsing: text, nodes: model.present.nodes.count) else { return }
+            guard let line = try PromptLine(parsing: text, nodes: model.present.highestNodeNumber) else { return }
             guard line != .quit else {
                 model.overlays.pop()
                 return model.say("the console is closed: > opens it again")

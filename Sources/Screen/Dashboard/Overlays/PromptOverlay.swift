@@ -47,7 +47,7 @@ final class PromptOverlay: Overlay {
     private func submit(in model: inout Model) {
         let text = prompt.line.line
         let line: PromptLine?
-        do { line = try PromptLine(parsing: text, nodes: model.present.nodes.count) } catch {
+        do { line = try PromptLine(parsing: text, nodes: model.present.highestNodeNumber) } catch {
             return reject(text, for: error, in: &model)
         }
         var pages = close(in: &model)

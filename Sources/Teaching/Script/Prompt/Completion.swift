@@ -63,7 +63,7 @@ package struct Completion: Hashable, Sendable {
             return isFirst ? clusterState.inFlight.all.map { "#\($0.sent.number)" } + links(nodes) : []
         case .release: return links(in: clusterState, where: { $0.isHeld })
         case .add:
-            let next = clusterState.nodes.count + 1
+            let next = clusterState.highestNodeNumber + 1
             return (next <= CommandPlanner.nodesMax ? ["\(next)"] : [])
                 + clusterState.nodes.filter { $0.isOutside }.map(number)
         case .remove: return others + ["leader"]

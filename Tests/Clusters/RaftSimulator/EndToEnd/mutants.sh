@@ -45,7 +45,8 @@ rules=$("$program" rules | cut -d ' ' -f 1)
 for rule in $rules; do row "$rule" --without "$rule"; done
 for fault in lying-sync forgotten-vote; do row "$fault" --sabotage "$fault"; done
 # These need only the accident at the end of a seed.
-for fault in no-founding unmarked-sectors restored-copy lost-notices no-first-members kept-founding; do
+for fault in no-founding unmarked-sectors restored-copy lost-notices no-first-members kept-founding \
+    ignored-replaces forgotten-halt; do
     row "$fault" --sabotage "$fault" --duration 1s
 done
 cat <&3

@@ -1,31 +1,35 @@
 import RaftCore
 import RaftEvents
 
-// Nodes that take no part in the cluster: those with the disk of another cluster, and those that were removed.
+// The checks of a message before Raft handles it, and the notices to nodes that were removed.
 
 extension Replica {
-    /// The founding of the node's log.
-    package var founding: Founding { descent.founding }
+    /// The cluster ID of the node's log.
+    package var clusterID: ClusterID { idCheck.clusterID }
 
     /// Returns whether Raft may handle `message`.
     mutating func admit(_ message: Message, at now: Instant) -> Bool {
         let isOther = checksFirstMembers && hasOtherFirstMembers(message)
-        if isOther || message.founding.id != descent.founding.id, let raft = node?.raft,
-            isOther || descent.isForeign(message, raft)
+        if isOther || message.clusterID.number != idCheck.clusterID.number, let raft = node?.raft,
+            isOther || idCheck.isForeign(message, raft)
         {
             ignore(message, raft)
             return false
         }
-        if inquiry != nil, !admitWhileEmpty(message, at: now) { return false }
-        if strangers.contains(message.from), !message.hasBeginning || message.founding.id == founding.id {
+        if bootstrap != nil, !admitWhileEmpty(message, at: now) { return false }
+        if strangers.contains(message.from), !message.isBootstrapped || message.clusterID.number == clusterID.number {
             strangers.remove(message.from)
-            if excluder?.node == message.from { exclude(nil) }
+            updateStanding(after: .peerReturned(message.from))
         }
         switch message.body {
         // A candidate with an empty log was a member only if it was one from the start.
-        case .voteRequest(let request) where !message.isInquiry || message.incarnation == .first:
+        case .voteRequest(let request) where !message.isBootstrapProbe || message.incarnation == .first:
             if request.last != .zero || firstMembers.contains(message.from) { notifyIfRemoved(message.from) }
-        case .append(let append): if exclusion != nil { readmit(byLeaderOf: message, commit: append.commit) }
+        case .append(let append) where exclusion != nil && message.term >= term:
+            updateStanding(after: .ownLeader(message.clusterID, commit: append.commit))
+        case .appendResponse(let response) where checksFirstMembers && message.term == term:
+            guard case .accepted(let match) = response.outcome, let commit = glance?.commit else { break }
+            contacts.note(message, match: match, commit: commit, at: now)
         default: break
         }
         return true
@@ -35,62 +39,47 @@ extension Replica {
     /// so too. The node then rejects them, unless it is part of a working cluster.
     private mutating func ignore(_ message: Message, _ raft: Raft) {
         // This may be a late heartbeat of the node's own leader, from before it appended entry 1.
-        guard message.founding != Founding() else { return }
+        guard message.clusterID != ClusterID() else { return }
         if !strangers.contains(message.from) {
             strangers.insert(message.from)
             hasMetStrangers = true
             emit(.ignores(message.from))
         }
-        guard message.founding.isBound, message.body.isFromLeader else { return }
-        // Nodes of 0.1.0 can share a log although their first members differ. Both lists may have a majority, so the
-        // shorter one yields.
+        guard message.clusterID.isBound, message.body.isFromLeader else { return }
         let (own, other) = (statedMembers, message.firstMembers)
         let outranks =
-            message.founding.id == founding.id && (own.nodes.count, own.rawValue) < (other.nodes.count, other.rawValue)
+            message.clusterID.number == clusterID.number
+            && (own.nodes.count, own.rawValue) < (other.nodes.count, other.rawValue)
         let isAlone = firstMembers.count == 1 && raft.configuration.members.count == 1
         guard isAlone || outranks || raft.leader == nil && raft.configuration.members.count > 1 else { return }
-        exclude(isAlone ? .alone : .foreign)
-        excluder = (message.from, outranks)
+        let conflict: NodeStanding.Conflict = isAlone ? .alone : outranks ? .fewerFirstMembers : .leaderless
+        updateStanding(after: .foreignLeader(message.from, conflict))
     }
 
-    private mutating func exclude(_ reason: Exclusion?) {
-        guard reason != exclusion else { return }
-        (exclusion, excluder) = (reason, nil)
-        emit(.excluded(reason))
-    }
-
-    /// Ends the exclusion, unless the leader sent `message` before the node's removal.
-    private mutating func readmit(byLeaderOf message: Message, commit: LogIndex) {
-        if message.term >= term, commit >= removalIndex, excluder?.outranks != true { exclude(nil) }
-    }
-
-    /// Updates the founding after a step, and stamps it on the step's messages, which begin at `first`.
+    /// Updates the cluster ID after a step, and stamps it on the step's messages, which begin at `first`.
     mutating func stampMessages(from first: Int, after input: NodeInput) {
-        if !descent.founding.isBound, let raft = node?.raft {
+        if !idCheck.clusterID.isBound, let raft = node?.raft {
             var message: Message?
             if case .raft(.message(let received)) = input { message = received }
-            var descent = descent
-            descent.update(after: message, raft) { drawsFounding ? Founding(random: random.next()) : Founding() }
-            self.descent = descent
-            if raft.log.last != .zero || descent.founding.isBound { inquiry = nil }
+            var idCheck = idCheck
+            idCheck.update(after: message, raft) { drawsClusterID ? ClusterID(random: random.next()) : ClusterID() }
+            self.idCheck = idCheck
+            if raft.log.last != .zero || idCheck.clusterID.isBound { bootstrap = nil }
         }
         let members = checksFirstMembers ? statedMembers : FirstMembers()
         for index in first..<effects.messages.count {
-            effects.messages[index].founding = descent.founding
+            effects.messages[index].clusterID = idCheck.clusterID
             effects.messages[index].firstMembers = members
         }
     }
-
-    /// Ends the exclusion of a node that has become a leader, because its own cluster has elected it.
-    mutating func noteElection() { if exclusion == .foreign, excluder?.outranks != true { exclude(nil) } }
 
     // MARK: - Removal
 
     /// Notifies the members that the configuration at `index` has removed, after this leader has committed it.
     mutating func notifyRemoved(by index: LogIndex) {
         guard let raft = node?.raft else { return }
-        if exclusion == .alone, raft.configuration.voters.count > 1 { exclude(nil) }
-        let notice = RemovalNotice(index: index, founding: founding)
+        if raft.configuration.voters.count > 1 { updateStanding(after: .clusterGrew) }
+        let notice = RemovalNotice(index: index, clusterID: clusterID)
         for member in raft.configuration(at: index.previous).members where !raft.configuration.contains(member.id) {
             if member.id == id { handle(notice) } else { send(notice, to: member.id) }
         }
@@ -101,7 +90,7 @@ extension Replica {
         guard let raft = node?.raft, raft.commitIndex > .zero, !raft.configuration.contains(candidate),
             !raft.configuration(at: raft.commitIndex).contains(candidate)
         else { return }
-        send(RemovalNotice(index: raft.commitIndex, founding: founding), to: candidate)
+        send(RemovalNotice(index: raft.commitIndex, clusterID: clusterID), to: candidate)
     }
 
     private mutating func send(_ notice: RemovalNotice, to peer: NodeID) {
@@ -111,12 +100,11 @@ extension Replica {
     /// Believes a notice, unless this node knows of later changes, one of which may have added it. Raft goes on as
     /// before, so that a wrong notice can't harm safety.
     mutating func handle(_ notice: RemovalNotice) {
-        guard !isPaused, let raft = node?.raft, notice.founding.id == founding.id || raft.log.last == .zero,
+        guard !isPaused, let raft = node?.raft, notice.clusterID.number == clusterID.number || raft.log.last == .zero,
             notice.index >= raft.configurations.latestIndex,
             notice.index >= raft.commitIndex || !raft.configuration.contains(id)
         else { return }
-        removalIndex = max(removalIndex, notice.index)
-        exclude(.removed)
+        updateStanding(after: .removal(notice))
     }
 }
 

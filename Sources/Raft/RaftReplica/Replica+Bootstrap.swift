@@ -2,16 +2,15 @@ import RaftCore
 import RaftStorage
 
 // The first members of standalone nodes: an empty node proposes them or adopts a leader's, and any other one keeps
-// those on its disk. http-api.md has the whole rule.
+// those on its disk. cluster.md has the whole rule.
 
 extension Replica {
-    /// Returns the identity for a run from this disk, and starts the inquiry of an empty node.
-    mutating func prepareBeginning(from opened: OpenedDisk, at now: Instant) -> Identity {
+    /// Returns the identity for a run from this disk, and starts the bootstrap of an empty node.
+    mutating func prepareBootstrap(from opened: OpenedDisk, at now: Instant) -> Identity {
         var found = opened.identity
-        let isEmpty = opened.recovered.entries.isEmpty && opened.recovered.snapshot == nil
-        if checksFirstMembers, isEmpty, !opened.recovered.founding.isBound {
+        if checksFirstMembers, opened.recovered.hasNoEntries, found.loss == nil, !opened.recovered.clusterID.isBound {
             (found.configuration, found.isAdopted) = (identity.configuration, false)
-            inquiry = Inquiry(of: identity.configuration.voters.without(id), settings, at: now)
+            bootstrap = Bootstrap(of: identity.configuration.voters.without(id), settings, at: now)
         }
         diskIdentity = found
         isIdentityUnsaved = found != opened.identity
@@ -21,8 +20,15 @@ extension Replica {
     /// The initial members, according to the disk.
     var firstMembers: NodeSet { diskIdentity?.configuration.voters ?? NodeSet() }
 
-    /// The first members as this node states them to its peers.
-    package var statedMembers: FirstMembers {
+    /// The first members as this node states them to its peers. A snapshot may hide changes of members, so a node that
+    /// has one can't claim that there were none.
+    var statedMembers: FirstMembers {
+        let known = knownFirstMembers
+        return FirstMembers(known.nodes, areInForce: known.areInForce && node?.raft.snapshot == nil)
+    }
+
+    /// The first members, and whether they are still the members.
+    package var knownFirstMembers: FirstMembers {
         guard checksFirstMembers, let own = diskIdentity, own.incarnation == .first || own.isAdopted else {
             return FirstMembers()
         }
@@ -34,29 +40,29 @@ extension Replica {
     /// Returns true if the first members prove that a message comes from another cluster.
     func hasOtherFirstMembers(_ message: Message) -> Bool {
         let own = statedMembers
-        guard inquiry == nil, own.contradicts(message.firstMembers) else { return false }
+        guard bootstrap == nil, own.contradicts(message.firstMembers) else { return false }
         // A node of 0.1.0 kept its own guess when it was added. That is harmless after the change that added it.
-        if message.founding.id == founding.id {
-            return own.areInForce && message.firstMembers.areInForce && message.hasBeginning
+        if message.clusterID.number == clusterID.number {
+            return own.areInForce && message.firstMembers.areInForce && message.isBootstrapped
         }
-        return message.hasBeginning
+        return message.isBootstrapped
     }
 
     /// Notes a message to an empty node. Returns whether Raft may handle it.
     mutating func admitWhileEmpty(_ message: Message, at now: Instant) -> Bool {
         let isOther = statedMembers.contradicts(message.firstMembers)
-        let objection: Inquiry.Objection? =
-            message.founding.isBound ? .hasCluster : isOther ? .proposes(message.firstMembers.nodes) : nil
-        inquiry?.note(objection, of: message.from, at: now)
+        let objection: Bootstrap.Objection? =
+            message.clusterID.isBound ? .hasCluster : isOther ? .proposes(message.firstMembers.nodes) : nil
+        bootstrap?.note(objection, of: message.from, at: now)
         switch message.body {
         case .append, .snapshot:
             if glance?.isLeader == true { return !isOther }
             if message.term >= term { adopt(message.firstMembers.nodes) }
             return true
         // A cluster that exists may need the vote of a first member that comes late.
-        case .voteRequest(let request) where !message.isInquiry && !message.founding.isBound:
-            return !isOther && (request.last != .zero || inquiry?.allowsFounding(at: now) == true)
-        case .voteResponse(let response): return !response.isGranted || inquiry?.allowsFounding(at: now) == true
+        case .voteRequest(let request) where !message.isBootstrapProbe && !message.clusterID.isBound:
+            return !isOther && (request.last != .zero || bootstrap?.isAllowed(at: now) == true)
+        case .voteResponse(let response): return !response.isGranted || bootstrap?.isAllowed(at: now) == true
         default: return true
         }
     }
@@ -73,19 +79,19 @@ extension Replica {
 
     /// Sends the questions that are due, and then handles Raft's own deadline if that is due.
     mutating func handleDeadline(at now: Instant) {
-        guard var inquiry else { return handle(.raft(.deadline), at: now) }
-        if inquiry.deadline <= now {
+        guard var bootstrap else { return handle(.raft(.deadline), at: now) }
+        if bootstrap.deadline <= now {
             let incarnation = diskIdentity?.incarnation ?? .first
             let question = Message.Body.voteRequest(VoteRequest(poll: .preVote, last: .zero, ignoresLeader: false))
-            for peer in inquiry.peersToAsk(at: now, mayFound: incarnation == .first) {
+            for peer in bootstrap.peersToAsk(at: now, hasVote: incarnation == .first) {
                 var message = Message(from: id, incarnation: incarnation, to: peer, term: .zero, body: question)
                 message.firstMembers = statedMembers
                 effects.messages.append(message)
             }
-            self.inquiry = inquiry
+            self.bootstrap = bootstrap
         }
         guard let deadline = glance?.deadline, deadline <= now else { return }
-        if glance?.isLeader == true || inquiry.allowsFounding(at: now) { return handle(.raft(.deadline), at: now) }
+        if glance?.isLeader == true || bootstrap.isAllowed(at: now) { return handle(.raft(.deadline), at: now) }
         node?.forgetLeader()
         handle(.raft(.timer(now + random.interval(in: settings.timing.electionTimeout))), at: now)
     }
@@ -93,5 +99,5 @@ extension Replica {
 
 extension Message {
     /// False if the sender is empty, so that its first members are only a proposal.
-    var hasBeginning: Bool { founding != Founding() || body.isFromLeader }
+    var isBootstrapped: Bool { clusterID != ClusterID() || body.isFromLeader }
 }

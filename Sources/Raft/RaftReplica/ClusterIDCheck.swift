@@ -1,37 +1,37 @@
 import RaftCore
 
-/// A node's knowledge of the founding from which its log descends (``Founding``), and the check of messages against it.
+/// The ``ClusterID`` of a node's log, and the check of messages against it.
 ///
-/// Until entry 1 is committed, the logs of one cluster can have different foundings, because each of its first leaders
+/// Until entry 1 is committed, the logs of one cluster can have different cluster IDs, because each of its first leaders
 /// may have appended an entry 1. So a message is rejected only if no node of the same cluster could have sent it.
-struct Descent: Sendable {
-    private(set) var founding = Founding()
-    /// The founding that has yet to be written to the log.
-    var unsaved: Founding?
-    /// The term of entry 1, while the founding isn't bound.
+struct ClusterIDCheck: Sendable {
+    private(set) var clusterID = ClusterID()
+    /// The cluster ID that has yet to be written to the log.
+    var unsaved: ClusterID?
+    /// The term of entry 1, while the cluster ID isn't bound.
     private var firstTerm: Term?
 
-    /// The founding of the leader that has called last, while the node's own isn't bound.
-    private var offered = Founding()
+    /// The cluster ID of the leader that has called last, while the node's own isn't bound.
+    private var offered = ClusterID()
 
     init() {}
 
-    /// Starts with the founding on a disk.
-    init(_ stored: Founding, _ raft: Raft) {
-        founding = stored
+    /// Starts with the cluster ID on a disk.
+    init(_ stored: ClusterID, _ raft: Raft) {
+        clusterID = stored
         firstTerm = raft.log.term(at: LogIndex(1))
         // A log without an ID doesn't record whether it is bound. Assuming so can only keep this node out.
-        if stored.id == 0 { founding.isBound = raft.snapshot != nil || raft.log.lastIndex > LogIndex(1) }
+        if stored.number == 0 { clusterID.isBound = raft.snapshot != nil || raft.log.lastIndex > LogIndex(1) }
     }
 
-    /// Whether `message`, which has another founding, provably comes from another cluster.
+    /// Whether `message`, which has another cluster ID, provably comes from another cluster.
     func isForeign(_ message: Message, _ raft: Raft) -> Bool {
-        guard founding.isBound else {
+        guard clusterID.isBound else {
             // Two clusters may call the same empty node, even in the same term.
-            let isRival = offered.isBound && message.founding.isBound && message.founding != offered
+            let isRival = offered.isBound && message.clusterID.isBound && message.clusterID != offered
             return isRival && raft.leader != nil || matchesLog(message, raft.log)
         }
-        if message.founding.isBound { return true }
+        if message.clusterID.isBound { return true }
         switch message.body {
         // Entry 1 is committed. So every leader from this term on has it, and every candidate that can get this node's
         // vote (paper §5.4).
@@ -53,22 +53,22 @@ struct Descent: Sendable {
         }
     }
 
-    /// Updates a founding that isn't bound yet, after a step of `raft`.
+    /// Updates a cluster ID that isn't bound yet, after a step of `raft`.
     ///
     /// - Parameter message: The step's input, if it was a message.
-    /// - Parameter draw: Returns a new founding, if this node has appended entry 1 as the leader.
-    mutating func update(after message: Message?, _ raft: Raft, draw: () -> Founding) {
-        let before = founding
-        if let message, message.body.isFromLeader, message.from == raft.leader { offered = message.founding }
+    /// - Parameter draw: Returns a new cluster ID, if this node has appended entry 1 as the leader.
+    mutating func update(after message: Message?, _ raft: Raft, draw: () -> ClusterID) {
+        let before = clusterID
+        if let message, message.body.isFromLeader, message.from == raft.leader { offered = message.clusterID }
         if let message, case .snapshot = message.body, message.term == raft.currentTerm {
             // The snapshot will replace the log, and has only committed entries.
-            founding = message.founding
+            clusterID = message.clusterID
         } else if raft.log.term(at: LogIndex(1)) != firstTerm {
             firstTerm = raft.log.term(at: LogIndex(1))
-            founding = raft.role.name == .leader ? draw() : message?.founding ?? Founding()
-            founding.isBound = false
+            clusterID = raft.role.name == .leader ? draw() : message?.clusterID ?? ClusterID()
+            clusterID.isBound = false
         }
-        if raft.commitIndex > .zero { founding.isBound = true }
-        if founding != before, founding.id != 0 || before.id != 0 { unsaved = founding }
+        if raft.commitIndex > .zero { clusterID.isBound = true }
+        if clusterID != before, clusterID.number != 0 || before.number != 0 { unsaved = clusterID }
     }
 }

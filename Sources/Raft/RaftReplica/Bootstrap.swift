@@ -1,16 +1,16 @@
 import RaftCore
 
-/// An empty node's question to its peers before it helps to found a cluster, and their answers.
+/// An empty node's question to its peers before it helps to bootstrap a cluster, and their answers.
 ///
 /// The question is a request for a pre-vote in term 0. Nodes of every version reject it without any other effect, and
-/// their response is stamped with their beginning.
-package struct Inquiry: Sendable {
+/// their response is stamped with their cluster ID and first members.
+package struct Bootstrap: Sendable {
     /// A peer's reason against a new cluster.
     package enum Objection: Hashable, Sendable {
         case hasCluster
         case proposes(NodeSet)
-        /// The peer rejects this node's connections, because its own list lacks this node.
-        case lacksNode
+        /// The peer rejects this node's connections, so it may have a cluster.
+        case rejectsNode
     }
 
     private let peers: NodeSet
@@ -35,7 +35,7 @@ package struct Inquiry: Sendable {
         objections.min { $0.key < $1.key }.map { (peer: $0.key, objection: $0.value.objection) }
     }
 
-    func allowsFounding(at now: Instant) -> Bool {
+    func isAllowed(at now: Instant) -> Bool {
         objections.isEmpty && (now >= patienceEnd || peers.subtracting(answered).isEmpty)
     }
 
@@ -47,18 +47,18 @@ package struct Inquiry: Sendable {
     /// Returns the peers to ask now.
     ///
     /// - Parameter mayFound: False for a node without a vote, for which one answer of each peer is enough.
-    mutating func peersToAsk(at now: Instant, mayFound: Bool) -> NodeSet {
+    mutating func peersToAsk(at now: Instant, hasVote: Bool) -> NodeSet {
         // A proposal ends with its process. A cluster is still on its disks, and a peer that rejects this node may have one.
         objections = objections.filter {
             if case .proposes = $0.value.objection { now - $0.value.at < patience * 3 } else { true }
         }
         deadline = now + (now < patienceEnd ? heartbeat : patience)
         let silent = peers.subtracting(answered)
-        return now < patienceEnd || !mayFound ? silent : silent.union(NodeSet(objections.keys))
+        return now < patienceEnd || !hasVote ? silent : silent.union(NodeSet(objections.keys))
     }
 }
 
 extension Message {
-    /// True for the question of an ``Inquiry``.
-    var isInquiry: Bool { if case .voteRequest = body { term == .zero } else { false } }
+    /// True for the question of a ``Bootstrap``.
+    var isBootstrapProbe: Bool { if case .voteRequest = body { term == .zero } else { false } }
 }

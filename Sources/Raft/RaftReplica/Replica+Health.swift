@@ -1,0 +1,27 @@
+import RaftCore
+
+// The facts that an operator needs before a node is stopped or removed.
+
+extension Replica {
+    /// A disk or a follower that takes longer than this counts as stuck.
+    private var stallLimit: Interval { max(.seconds(1), settings.timing.electionTimeout.upperBound) }
+
+    /// Returns the time for which the disk has completed none of the waiting writes; `nil` unless it hangs.
+    package func diskHang(at now: Instant) -> Interval? {
+        guard standing != .halted, !isPaused, let since = node?.raft.diskBusySince else { return nil }
+        return now - since > stallLimit ? now - since : nil
+    }
+
+    /// Returns the voters that can commit an entry now, in the order of their last answers, the latest first. This leader
+    /// is the last. Returns `nil` unless the node is a standalone leader.
+    package func answeringVoters(at now: Instant) -> [NodeID]? {
+        guard checksFirstMembers, glance?.isLeader == true, let configuration = node?.raft.configuration else {
+            return nil
+        }
+        let followers = contacts.followers(within: stallLimit, before: now).filter {
+            configuration.members.contains($0) && canReach($0.id)
+        }
+        return (followers.map { $0.id } + (diskHang(at: now) == nil ? [id] : [])).filter(
+            configuration.electorate.contains)
+    }
+}
