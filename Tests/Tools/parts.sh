@@ -5,7 +5,7 @@
 . assets/scripts/common.sh
 
 # The tests that need no socket, no terminal and no other process.
-quick='BasicsTests|ByteCoding|Canvas|ConductorTests|DashboardTests|KeyValueTests|ClusterControl|Explanations|RaftAudit'
+quick='BasicsTests|ByteCoding|Canvas|EffectRunnerTests|DashboardTests|KeyValueTests|ClusterControl|Explanations|RaftAudit'
 quick+='|RaftCore|RaftReplica|RaftSimulator|RaftStorage|RaftEvents|ScriptTests|ScriptPlayerTests|LessonsTests|HomeworkTests'
 quick+='|FuturesTests|PageLinksTests|EtcdLogsTests|GoLabTests|OutsideViewTests|PhonesTests|PictureTests|ScratchTests'
 # The tests that take minutes, or need more than the program and tmux.

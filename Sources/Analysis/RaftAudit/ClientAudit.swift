@@ -10,7 +10,7 @@ import RaftEvents
 package struct ClientAudit: Sendable {
     /// The violations in the order in which they were found.
     package internal(set) var findings: [Finding] = []
-    /// The number of calls that couldn't be judged, such as reads of several keys.
+    /// The number of calls that couldn't be judged.
     package internal(set) var unchecked = 0
     /// The number of ``unchecked`` calls on which the search has given up.
     package private(set) var undecided = 0
@@ -22,11 +22,13 @@ package struct ClientAudit: Sendable {
 
     private var waiting = Deque<Step>()
     private var calls: [UInt64: Call] = [:]
-    private var keys: [Bytes: KeyAudit] = [:]
-    private var broken: Set<Bytes> = []
+    var keys: [Bytes: KeyAudit] = [:]
+    var broken: Set<Bytes> = []
+    /// The open calls that list keys.
+    var listings: [UInt64: Listing] = [:]
     /// The nodes that have started since the cluster began, and whether all their logs were empty then.
     private var started = NodeSet()
-    private var isStoreKnown = true
+    private(set) var isStoreKnown = true
     private var lastWrites: [String: UInt64] = [:]
     /// The read with the latest result, and the read that was judged last, with its verdict; `nil` if undecided.
     var lastRead: UInt64?
@@ -139,7 +141,11 @@ package struct ClientAudit: Sendable {
 
     private mutating func begin(_ call: Call) {
         let request = call.call.request
-        guard let key = request.singleKey else { return unchecked += 1 }
+        guard let key = request.singleKey else {
+            let busy = calls.values.filter { $0.isOpen && $0.answer != nil }.compactMap { $0.call.request.singleKey }
+            return beginListing(call.call, answer: call.answer, busyKeys: busy)
+        }
+        if !listings.isEmpty { noteOverlap(on: key) }
         let number = call.call.call
         if !request.isRead {
             if call.call.isRetry, let original = lastWrites[call.call.client], let first = calls[original],
@@ -169,6 +175,7 @@ package struct ClientAudit: Sendable {
     private mutating func end(_ call: Call, sequence: UInt64) {
         let number = call.call.call
         guard let key = call.call.request.singleKey, let result = call.result else {
+            endListing(call.call, sequence: sequence)
             calls[number] = nil
             return
         }

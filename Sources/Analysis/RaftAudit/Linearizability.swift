@@ -198,7 +198,8 @@ struct KeyHistory: Sendable {
         switch slot.request {
         case .write(let operation): (value, outcome) = operation.applied(to: value)
         case .get: outcome = value.map { .value($0) } ?? .notFound
-        case .keys: return nil
+        // A list reveals only whether this key exists.
+        case .keys: return (value == nil) == (slot.result == .notFound) ? Configuration(value: value) : nil
         }
         if let result = slot.result, !result.agrees(with: ClientResult(outcome)) { return nil }
         return Configuration(value: value)
@@ -208,6 +209,7 @@ struct KeyHistory: Sendable {
     private func firstEffect(of slot: Slot) -> Configuration? {
         guard case .write(let operation) = slot.request else {
             let isFound = slot.result != .notFound
+            if case .keys = slot.request { return Configuration(isAny: isFound) }
             return Configuration(value: isFound ? slot.result?.detail : nil)
         }
         guard let result = slot.result, result != .mismatch(nil) else {

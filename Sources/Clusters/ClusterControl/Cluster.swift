@@ -39,6 +39,9 @@ package protocol Cluster: AnyObject {
     /// are down stay down.
     var restoringCommands: [Command] { get }
 
+    /// True if `undo` would revert a fault.
+    var canUndo: Bool { get }
+
     // Embedded Swift can call only requirements on `any Cluster`. No cluster replaces the defaults of these two.
     var limits: [Capability: String] { get }
     func restore(given clusterState: ClusterState)
@@ -65,6 +68,7 @@ package protocol Cluster: AnyObject {
 extension Cluster {
     /// By default empty, because the cluster may belong to another process.
     package var restoringCommands: [Command] { [] }
+    package var canUndo: Bool { false }
 
     package func waitForEvents(until moment: Instant?) { waitForEvents(until: moment, orReadable: -1) }
 

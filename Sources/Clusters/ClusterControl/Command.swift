@@ -205,6 +205,8 @@ package struct ClientCommand: Hashable, Sendable {
     package var isBackground: Bool
     /// See ``ClientCall/isPatient``. The command's text doesn't show it.
     package var isPatient: Bool = false
+    /// See ``ClientCall/timeout``. The text doesn't show that either.
+    package var timeout: Interval?
 
     /// The client's name if a command doesn't give one.
     package static let defaultClient = "c1"
@@ -222,10 +224,10 @@ package struct ClientCommand: Hashable, Sendable {
 }
 
 extension Command {
-    /// The command as the dashboard gives it for its user: a write that waits stays one entry.
-    package var withPatientClient: Command {
+    /// Returns the command as a dashboard gives it. With a patient client, a write that waits stays one entry.
+    package func withClient(timeout: Interval?, isPatient: Bool = true) -> Command {
         guard case .client(var client) = self else { return self }
-        client.isPatient = true
+        (client.isPatient, client.timeout) = (isPatient, timeout)
         return .client(client)
     }
 

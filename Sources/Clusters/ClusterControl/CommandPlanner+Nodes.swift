@@ -172,6 +172,9 @@ extension CommandPlanner {
         undoable = undoable.prefix(count) + [Fault(undos: last)]
     }
 
+    /// True if `undo` would revert a fault.
+    package var canUndo: Bool { undoable.contains { $0.undos.contains(where: isStanding) } }
+
     mutating func takeBack() throws(CommandError) -> [Order] {
         // Skip faults that were already repaired by other commands.
         while let last = undoable.last, !last.undos.contains(where: isStanding) { undoable.removeLast() }

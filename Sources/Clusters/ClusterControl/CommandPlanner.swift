@@ -30,7 +30,7 @@ package struct CommandPlanner: Sendable {
     var wiped: Set<NodeID> = []
     var links: [ClusterState.LinkID: LinkState] = [:]
     /// The faults that can be undone, the latest last. Each element has everything that one command did.
-    var undoable: [Fault] = []
+    package var undoable: [Fault] = []
     /// The command that the latest `undo` reverted; `nil` if the latest command wasn't `undo`.
     package internal(set) var takenBack: String?
     private var lastWrites: [String: Request] = [:]
@@ -43,8 +43,8 @@ package struct CommandPlanner: Sendable {
         case paused
     }
 
-    /// A fault that can be undone.
-    struct Fault: Sendable {
+    /// A fault that can be undone. The file of `--resume` stores it.
+    package struct Fault: Codable, Sendable {
         /// The steps that undo it: everything that one command did.
         var undos: [Undo]
         /// The command that caused it.
@@ -52,7 +52,7 @@ package struct CommandPlanner: Sendable {
     }
 
     /// A step that undoes a fault.
-    enum Undo: Sendable {
+    enum Undo: Codable, Sendable {
         case revive(NodeID)
         case unwipe(NodeID, revives: Bool)
         case resume(NodeID)
@@ -61,7 +61,7 @@ package struct CommandPlanner: Sendable {
     }
 
     /// A change of a link, and its inverse. Undoing a cut, for example, leaves the link's latency as it is.
-    struct LinkUndo: Sendable {
+    struct LinkUndo: Codable, Sendable {
         let id: ClusterState.LinkID
         let done: LinkChange
         let inverse: LinkChange

@@ -13,8 +13,8 @@ package struct Faults: Codable, Hashable, Sendable {
     }
 
     /// The nodes whose state is known.
-    private let nodes: [Node]
-    private let links: [LinkState]
+    private var nodes: [Node]
+    private var links: [LinkState]
     private let settings: SettingsChanged?
     package var isFrozen: Bool
 
@@ -32,6 +32,21 @@ package struct Faults: Codable, Hashable, Sendable {
 
     package var wipedNodes: [NodeID] { nodes.filter { $0.isWiped }.map { $0.id } }
     package var downNodes: [NodeID] { nodes.filter { $0.isDown }.map { $0.id } }
+
+    /// The commands that cause these faults in a healthy cluster. Each latency is among them.
+    package var standingFaults: [Command] {
+        var healthy = self
+        healthy.nodes = nodes.map {
+            Node(id: $0.id, isDown: false, isWiped: false, isPaused: false, isTimerHeld: false, disk: .ok)
+        }
+        healthy.links = links.map { LinkState(from: $0.from, to: $0.to) }
+        return commands(from: healthy).map { command in
+            guard case .links(let change, let changed) = command,
+                changed.count(where: { $0.isBothWays }) * 2 == links.count, change != .cut, change != .hold
+            else { return command }
+            return .links(change, [])
+        }
+    }
 
     /// Returns the commands that lead from `present` to these faults.
     ///
@@ -94,5 +109,16 @@ extension LinkState {
             changes.append(.latency(latencyMin...latencyMax))
         }
         return changes
+    }
+}
+
+extension Command {
+    /// True for the commands of ``Faults/commands(from:)`` that make a cluster worse.
+    package var causesFault: Bool {
+        switch self {
+        case .nodes(let action, _): [.kill, .wipe, .pause].contains(action)
+        case .links, .disk: !isDoneByRestoring
+        default: false
+        }
     }
 }

@@ -13,6 +13,13 @@ import RealNode
 extension LiveCluster {
     /// The commands that undo all faults and restore the initial settings.
     package var restoringCommands: [Command] { planner.restoringCommands }
+    package var canUndo: Bool { planner.canUndo }
+
+    /// The faults in the order in which they were caused. A resumed cluster takes over those of the earlier run.
+    package var undoStack: [CommandPlanner.Fault] {
+        get { planner.undoable }
+        set { planner.undoable = newValue }
+    }
 
     /// Starts to carry out `command`. Returns the number of the client's call; `nil` if `command` isn't a client's.
     @discardableResult
@@ -99,7 +106,7 @@ extension LiveCluster {
         var call = ClientCall(
             client: command.client, call: callNumbers.draw(), request: command.request, via: via,
             isRetry: command.isRetry)
-        call.isPatient = command.isPatient
+        (call.isPatient, call.timeout) = (command.isPatient, command.timeout)
         track(clients.eventLoop.submit { [clients, call] in clients.value.call(call) })
         return call.call
     }

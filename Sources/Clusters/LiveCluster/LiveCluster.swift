@@ -49,9 +49,6 @@ package final class LiveCluster: RunningCluster {
         /// The last entry that an earlier run has committed on these disks; `nil` if that is unknown.
         package var committed: LogPosition?
 
-        /// The timeout of client calls. A call that times out has an unknown result.
-        package var callTimeout = Client.callTimeout
-
         package init(
             nodes: Int? = nil, dataDirectory: String? = nil, basePort: Int? = nil, seed: UInt64 = 1, speed: Double = 1,
             latency: ClosedRange<Interval> = .zero ... .zero, settings: Settings = Settings()
@@ -160,7 +157,7 @@ package final class LiveCluster: RunningCluster {
         clients = try clientLoop.submit {
             let host = ClientHost(
                 loop: clientLoop, events: events, clock: clock, callNumbers: callNumbers,
-                sessionSuffix: plan.sessionSuffix, callTimeout: options.callTimeout)
+                sessionSuffix: plan.sessionSuffix, callTimeout: Client.callTimeout)
             return NIOLoopBound(host, eventLoop: clientLoop)
         }.wait()
         shareHosts()

@@ -73,6 +73,7 @@ package final class PacedCluster: BranchingCluster {
 
     /// The commands that undo all present faults and restore the initial settings.
     package var restoringCommands: [Command] { cluster.restoringCommands }
+    package var canUndo: Bool { cluster.canUndo }
 
     /// Starts to carry out `command`.
     package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {

@@ -100,6 +100,7 @@ package final class SimulatedCluster: Cluster {
 
     /// The commands that undo all present faults and restore the initial settings.
     package var restoringCommands: [Command] { planner.restoringCommands }
+    package var canUndo: Bool { planner.canUndo }
 
     @discardableResult
     package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {

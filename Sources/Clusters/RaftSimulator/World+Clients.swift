@@ -86,7 +86,8 @@ extension World {
     /// Starts a call and returns its number.
     @discardableResult
     mutating func call(
-        _ request: Request, by index: Int, via: NodeID? = nil, isRetry: Bool = false, isPatient: Bool = false
+        _ request: Request, by index: Int, via: NodeID? = nil, isRetry: Bool = false, isPatient: Bool = false,
+        timeout: Interval? = nil
     ) -> UInt64 {
         let call = ClientCall(
             client: clients[index].client.name, call: nextCall, request: request, via: via, isRetry: isRetry)
@@ -94,7 +95,7 @@ extension World {
         clients[index].isBusy = true
         emit(.called(call))
         var begun = call
-        begun.isPatient = isPatient
+        (begun.isPatient, begun.timeout) = (isPatient, timeout)
         // The new client doesn't know that the write was sent before.
         if clients[index].named != nil { begun.isRetry = false }
         let actions = clients[index].client.begin(

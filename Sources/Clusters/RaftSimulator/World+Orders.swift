@@ -21,7 +21,7 @@ extension World {
         case .call(let command, let via):
             return call(
                 command.request, by: client(named: command.client), via: via, isRetry: command.isRetry,
-                isPatient: command.isPatient)
+                isPatient: command.isPatient, timeout: command.timeout)
         case .restart: restart()
         }
         return nil

@@ -49,6 +49,7 @@ final class NodeCommands: Sendable {
                 throw CommandError("\(id) has no address for \(stranger): start all nodes with \(stranger) in --peers")
             }
             let removed = NodeSet(removed.compactMap { if case .node(let node) = $0 { node } else { nil } })
+            if !removed.isEmpty { try await probeVoters(adding: NodeSet(added), removing: removed) }
             try await lead { host in
                 let reason = host.replica.node?.raft.rejectionOfChange(adding: NodeSet(added), removing: removed)
                 if reason == nil, let refusal = host.refusalOfChange(adding: NodeSet(added), removing: removed) {
@@ -59,6 +60,22 @@ final class NodeCommands: Sendable {
             }
         default:
             for order in try orders(for: command) { carryOut(order) }
+        }
+    }
+
+    /// Waits until enough of the remaining voters have stored a new entry. It gives up before `watch` does, after 1.5 s.
+    private func probeVoters(adding added: NodeSet, removing removed: NodeSet) async throws(CommandError) {
+        try await lead { host in
+            guard host.replica.node?.raft.rejectionOfChange(adding: added, removing: removed) == nil else { return nil }
+            host.replica.probeVoters(at: host.clock.now)
+            host.endTurn()
+            return nil
+        }
+        let end = ContinuousClock.now + .milliseconds(1_500)
+        while .now < end, !Task.isCancelled,
+            (try? await host.submit { $0.refusalOfChange(adding: added, removing: removed) }.get()) != nil
+        {
+            try? await Task.sleep(for: .milliseconds(5))
         }
     }
 

@@ -12,7 +12,9 @@ extension NodeHost {
     var problems: [NodeProblem] {
         guard replica.checksFirstMembers, let raft = replica.node?.raft else { return [] }
         let objection = raft.leader == nil && raft.isVoter ? replica.bootstrap?.objection : nil
-        let strangers = replica.exclusion == nil ? replica.strangers : NodeSet()
+        // A follower hears only from its leader, so its knowledge of the others may be old.
+        let isInformed = raft.leader == nil || raft.leader == id
+        let strangers = replica.exclusion == nil && isInformed ? replica.strangers : NodeSet()
         let connections = (endpoint?.problems ?? [:]).sorted { $0.key < $1.key }
         let disk = replica.diskHang(at: clock.now) == nil ? [] : [NodeProblem.hangingDisk(of: id)]
         return disk + (objection.map { [problem(with: $0.peer, $0.objection)] } ?? [])
@@ -20,7 +22,9 @@ extension NodeHost {
                 let text = "\($0) has the disk of another cluster: if its keys aren't needed, "
                 return NodeProblem(with: $0, text + Violation.diskAdvice, isExpectedWhileDown: true)
             }
-            + connections.map(problem) + memberProblems(raft) + voteProblems(raft)
+            + connections.filter {
+                raft.commitIndex == .zero || $0.value.isRejection || raft.configuration.contains($0.key)
+            }.map(problem) + memberProblems(raft) + voteProblems(raft)
     }
 
     private func problem(with peer: NodeID, _ objection: Bootstrap.Objection) -> NodeProblem {
@@ -85,7 +89,8 @@ extension NodeHost {
                 "\($0) is in --peers, but isn't a member: type add \($0.rawValue) in raft-tui watch, or leave it out")
         }
             + members.subtracting(peers).without(id).map {
-                NodeProblem(with: $0, "\(id) has no address for the member \($0): restart \(id) with \($0) in --peers")
+                NodeProblem(
+                    with: $0, "\(id) has no address for the member \($0): add \($0) to its --peers, and restart it")
             }
     }
 }

@@ -25,7 +25,9 @@ extension FaultLine {
                 lines.append(
                     FaultLine(node: node, text: try FaultLine.command(for: intervention, on: node).description))
             case .create(let node):
-                throw CommandError("\(node) has no process: start it, and restart watch with its address, too")
+                throw CommandError(
+                    "watch has no address for \(node): start \(node) if it isn't running, and restart watch with its address, too"
+                )
             case .clock, .step, .load, .call, .restart: throw impossible
             }
         }

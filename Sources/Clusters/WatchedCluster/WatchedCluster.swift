@@ -21,7 +21,7 @@ package final class WatchedCluster: RunningCluster {
     let token: String?
     private var readers: [NIOLoopBound<NodeReader>] = []
     var sources: [Source]
-    var row = EventRow()
+    var row = EventMerger()
     var converter: EventConverter
     /// The number of the last call that this program has made. No process of a node uses such numbers.
     var lastCall = UInt64(NodeID.range.upperBound + 1) << 48
@@ -126,9 +126,9 @@ package final class WatchedCluster: RunningCluster {
 
     // MARK: - The cluster
 
-    /// The clock on the screen, which is behind that of the nodes by `EventRow.holdBack`.
+    /// The clock on the screen, which is behind that of the nodes by `EventMerger.holdBack`.
     package var clock: ClusterClock {
-        ClusterClock(rate: 1, from: converter.screenTime(timeOfDay - EventRow.holdBack))
+        ClusterClock(rate: 1, from: converter.screenTime(timeOfDay - EventMerger.holdBack))
     }
 
     /// Always true: the nodes run in other processes.

@@ -156,6 +156,7 @@ package final class EtcdCluster: ObservedEtcd {
     package var isSettled: Bool { openOrders == 0 && killed.isEmpty && waitingOrders.isEmpty }
 
     package var restoringCommands: [Command] { planner.restoringCommands }
+    package var canUndo: Bool { planner.canUndo }
 
     func handle(_ sighting: Sighting) {
         switch sighting {

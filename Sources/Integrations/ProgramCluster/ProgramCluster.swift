@@ -133,6 +133,7 @@ package final class ProgramCluster: RunningCluster {
     package var delay: Int64? { nil }
 
     package var restoringCommands: [Command] { planner.restoringCommands }
+    package var canUndo: Bool { planner.canUndo }
 
     package func refusal(of capability: Capability) -> CommandError? {
         switch capability {

@@ -79,7 +79,7 @@ struct Frames {
         announced = events.last?.index ?? announced
         return JSON(fields: [
             "isOpen": JSON(screen.isAnythingOpen), "wantsLink": JSON(wantsLink),
-            "isLesson": JSON(screen.lecture != nil), "link": link.map { JSON($0.description) },
+            "isLesson": JSON(screen.presentation != nil), "link": link.map { JSON($0.description) },
             "typed": screen.typedLine.map { JSON(fields: ["purpose": JSON($0.purpose), "text": JSON($0.text)]) },
             "events": JSON(strings: events.map { $0.text }), "notice": JSON(screen.moment.run.notice.text),
             "lesson": screen.spokenLesson.map { JSON($0) }, "chosen": screen.chosenLine.map { JSON($0) },

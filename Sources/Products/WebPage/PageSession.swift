@@ -1,6 +1,6 @@
 import Canvas
 import ClusterControl
-import Conductor
+import EffectRunner
 import Dashboard
 import Homework
 import Lessons
@@ -15,7 +15,7 @@ import Script
 import ScriptPlayer
 
 /// Simulated nodes with their user in a browser. The browser calls it; it never waits, and has no files or sockets.
-final class PageSession: Conductor {
+final class PageSession: EffectRunner {
     var model: Model
     var frames = Frames()
     /// The time of day, for the first line of saved scripts.
@@ -27,16 +27,21 @@ final class PageSession: Conductor {
     private let origin: (link: PageLink, script: Script?)
 
     /// The user's own play before the page was reloaded.
-    private var resumed: Script?
+    private let resumed: String?
 
     /// The name of a script from a link, among the lessons.
     private static let linkedName = "Script"
 
     /// - Parameter finished: The names of the lessons that the student has played to their end.
-    init(_ link: PageLink, size: Size, finished: Set<String>) throws(CommandError) {
+    /// - Parameter play: The ``ownPlay`` from before a reload.
+    init(_ link: PageLink, size: Size, finished: Set<String>, play: String?) throws(CommandError) {
         let script = try link.script()
         origin = (link, script)
-        let cluster = PageSession.cluster(nodes: script?.nodes, seed: link.seed, isLesson: false)
+        resumed = play
+        // A link to the user's own play is about its last moment. The timeline has the way there.
+        let linked = script.flatMap { $0.isSavedSession && $0.slideCount == 0 && !$0.isOnlyTask ? $0 : nil }
+        let saved = play.flatMap { try? Script(parsing: $0, nodes: Script.defaultNodes) } ?? linked
+        let cluster = PageSession.cluster(nodes: (saved ?? script)?.nodes, seed: link.seed, isLesson: saved != nil)
         stage = Stage(cluster)
         model = Model(Setup(size: size, speed: 1))
         model.setup.limits = cluster.limits
@@ -45,12 +50,17 @@ final class PageSession: Conductor {
         model.setup.display.mouse = .on
         model.setup.display.hasButtons = true
         update(.planned(LecturePlan(among: Lesson.forStudents, finished: finished)))
+        if let saved {
+            var step: Bookmark?
+            if case .lesson(let name) = link.content { step = Bookmark(lesson: name, number: link.step) }
+            // Given logs that the user has worked with are the saved cluster itself.
+            if saved.boots == script?.boots, script?.slideCount == 0 { step = nil }
+            restore(saved, then: step)
+            return
+        }
         switch link.content {
-        case .lesson(let name): try begin(name, from: link.step)
-        case .script(let text) where script?.isOnlyTask == false:
-            try begin(PageSession.linkedName, from: link.step)
-            // A link to the user's own play is about its last moment. The timeline has the way there.
-            if text.hasPrefix(Script.savedMark) { conduct(.hurry) }
+        case .lesson(let name): try begin(Activity(named: name), from: link.step)
+        case .script where script?.isOnlyTask == false: try begin(.lesson(PageSession.linkedName), from: link.step)
         case .cluster: cluster.start()
         case .task, .script:
             workbench = script.map { Workbench($0) }
@@ -59,23 +69,14 @@ final class PageSession: Conductor {
         }
     }
 
-    /// The run on the screen, or the one to which a demonstration returns.
-    private var mainRun: Run { model.moment.classroom.shelves[.questioned]?.run ?? model.run }
-
-    /// The commands of free play as a script; `nil` if there are none, or if a script can't repeat them.
+    /// The user's own cluster as a script; `nil` if there is none.
     var ownPlay: String? {
-        let run = mainRun
-        guard workbench == nil, run.lecture == nil, run.isUsed, !run.chronicle.transcript.hadDisks else { return nil }
-        return run.chronicle.transcript.text(for: Lecture.resumedName, savedAt: date, after: run.audit)
-    }
-
-    func resume(_ text: String) {
-        resumed = try? Script(parsing: text, nodes: Script.defaultNodes)
-        if resumed != nil { conduct(.lesson(Lecture.resumedName, step: 1)) }
+        guard model.run.activity.acceptsInput else { return resumed }
+        return workbench == nil ? ownCluster?.view.run.savedScript(savedAt: date) : nil
     }
 
     /// True while the user waits for a moment, so that time should pass as fast as the device allows.
-    var isRushing: Bool { model.run.lecture?.isRestoring == true || stage.presenter?.isSkipping == true }
+    var isRushing: Bool { model.run.presentation?.isRestoring == true || stage.presenter?.isSkipping == true }
 
     func replaceWork(by text: String) {
         update(.done(""))
@@ -95,7 +96,7 @@ final class PageSession: Conductor {
         var options = SimulatedCluster.Options(seed: seed ?? timing.seed, latency: timing.latency)
         options.nodes = nodes ?? options.nodes
         // Free play always has the Raft that the lessons teach. A script begins with the defaults, as it does everywhere.
-        if isLesson { options.callTimeout = Stage.callTimeout } else { options.settings = timing.applied(to: .paper) }
+        if !isLesson { options.settings = timing.applied(to: .paper) }
         options.restoredSettings = freeTiming.applied(to: .paper)
         options.restoredLatency = freeTiming.latency
         return PacedCluster(options)
@@ -106,16 +107,15 @@ final class PageSession: Conductor {
         var content = origin.link.content
         if workbench != nil { return try? PageLink(content, origin.link.variant) }
         if case .script = content, origin.script?.isOnlyTask == false {} else { content = .cluster }
-        let lecture = mainRun.lecture
-        if let name = lecture?.name, name != PageSession.linkedName, name != Lecture.resumedName {
-            content = .lesson(name)
-        }
-        return try? PageLink(content, step: lecture?.namedStep ?? 1, seed: origin.link.seed)
+        guard model.run.activity.acceptsInput else { return origin.link }
+        let presentation = (stage.suspended[.questioned]?.view.run ?? model.run).presentation
+        if let name = presentation?.activity.name, name != PageSession.linkedName { content = .lesson(name) }
+        return try? PageLink(content, step: presentation?.namedStep ?? 1, seed: origin.link.seed)
     }
 
     /// Returns the commands so far as a script.
     func script(named name: String) -> String {
-        workbench?.draft.text ?? model.moment.script(for: name, savedAt: date)
+        workbench?.draft.text ?? model.run.savedScript(for: name, savedAt: date)
     }
 
     /// Carries out what is due. Returns the nanoseconds until more is due; `nil` if only the user can change anything.
@@ -140,7 +140,7 @@ final class PageSession: Conductor {
         if wasMoving, !model.moment.isMoving { frames.noteChange() }
     }
 
-    // MARK: - Conductor
+    // MARK: - EffectRunner
 
     var auditedState: AuditedState { model.auditedState }
     var pace: Double? { model.setup.speed }
@@ -157,7 +157,6 @@ final class PageSession: Conductor {
     }
 
     func script(ofLesson name: String) throws(CommandError) -> Script {
-        if name == Lecture.resumedName, let resumed { return resumed }
         guard let script = name == PageSession.linkedName ? origin.script : try PageLink(.lesson(name)).script() else {
             throw CommandError(Lesson.unknown(name))
         }
@@ -165,7 +164,7 @@ final class PageSession: Conductor {
     }
 
     func openCluster(nodes: Int?, for purpose: ClusterPurpose) -> any RunningCluster {
-        let isLesson = if case .lesson = purpose { true } else { false }
+        let isLesson = if case .script = purpose { true } else { false }
         return PageSession.cluster(nodes: nodes, seed: origin.link.seed, isLesson: isLesson)
     }
 

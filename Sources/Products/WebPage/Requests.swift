@@ -1,6 +1,6 @@
 import Canvas
 import ClusterControl
-import Conductor
+import EffectRunner
 import Dashboard
 import Homework
 import Moment
@@ -16,6 +16,9 @@ import WebPicture
 /// Answers the browser's requests. A request is a line with a name and numbers, and then any text.
 struct Requests {
     private(set) var session: PageSession?
+
+    /// The user's own play for the session that is opened next.
+    private var play: String?
 
     private enum Name: String {
         /// Requests that need no session: check a link, open it, and play a script without a screen.
@@ -53,7 +56,9 @@ struct Requests {
         case .open:
             // The link, and then a line for each finished lesson.
             let lines = text.split(omittingEmptySubsequences: false) { $0 == "\n" }.map { String($0) }
-            session = try PageSession(PageLink(parsing: lines[0]), size: size, finished: Set(lines.dropFirst()))
+            session = try PageSession(
+                PageLink(parsing: lines[0]), size: size, finished: Set(lines.dropFirst()), play: play)
+            play = nil
         case .run: return JSON(strings: try Requests.run(text, seed: UInt64(numbers[0])))
         case .size:
             session?.update(.resized(size))
@@ -64,7 +69,7 @@ struct Requests {
         case .date: session?.date = text
         case .key where isLinkKey(text), .typed where isLinkKey(text): session?.frames.requestLink()
         case .ownPlay: return session?.ownPlay.map { JSON($0) }
-        case .resume: session?.resume(text)
+        case .resume: play = text
         case .close: for _ in 0..<(session?.model.screen.openCount ?? 0) { session?.update(.action("close")) }
         case .message:
             guard let moment = session?.model.moment, let number = UInt64(text),

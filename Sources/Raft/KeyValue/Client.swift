@@ -100,7 +100,7 @@ package struct Client: Sendable {
     package mutating func begin(
         _ call: ClientCall, at now: Instant, nodes: [NodeID], nextID: () -> RequestID
     ) -> [Action] {
-        var open = Call(call: call, session: session, expires: now + callTimeout, next: now)
+        var open = Call(call: call, session: session, expires: now + (call.timeout ?? callTimeout), next: now)
         if case .write(let operation) = call.request {
             if isForOneWrite {
                 // The number is a hash of the write. So a repetition has the same number at every node, and a different

@@ -13,6 +13,8 @@ package struct ClientCall: Hashable, Sendable {
     /// True if the client never repeats a write at a node that hasn't replied to it. That suits only a client whose
     /// requests can't get lost. Traces don't record it.
     package var isPatient: Bool = false
+    /// The time after which the client gives up; `nil` for its usual timeout. Traces don't record it.
+    package var timeout: Interval?
 
     package init(client: String, call: UInt64, request: Request, via: NodeID? = nil, isRetry: Bool = false) {
         self.client = client

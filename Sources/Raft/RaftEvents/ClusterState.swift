@@ -36,7 +36,7 @@ package struct ClusterState: Sendable {
     package private(set) var foreignKeys: Set<Bytes> = []
 
     /// One direction of a link.
-    package struct LinkID: Hashable, Sendable {
+    package struct LinkID: Codable, Hashable, Sendable {
         package var from: NodeID
         package var to: NodeID
 

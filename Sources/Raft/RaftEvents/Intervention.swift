@@ -33,7 +33,7 @@ package enum Intervention: Hashable, Sendable {
 }
 
 /// A change of one direction of a link.
-package enum LinkChange: Hashable, Sendable {
+package enum LinkChange: Codable, Hashable, Sendable {
     /// Cuts the link, and loses the messages that wait on it.
     case cut
     /// Restores the link.

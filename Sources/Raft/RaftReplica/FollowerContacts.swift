@@ -12,13 +12,17 @@ struct FollowerContacts: Sendable {
     }
 
     private var contacts: [Contact] = []
+    /// The index that a node must have stored before it counts.
+    let leastIndex: LogIndex
+
+    init(from leastIndex: LogIndex = LogIndex(1)) { self.leastIndex = leastIndex }
 
     mutating func note(_ message: Message, match: LogIndex, commit: LogIndex, at now: Instant) {
         let follower = Configuration.Member(id: message.from, incarnation: message.incarnation)
         let contact = Contact(follower: follower, time: now, commit: commit)
         if let index = contacts.firstIndex(where: { $0.follower.id == message.from }) {
             if match >= contacts[index].commit { contacts[index] = contact }
-        } else if match > .zero {
+        } else if match >= leastIndex {
             contacts.append(contact)
         }
     }

@@ -88,7 +88,10 @@ extension Replica {
     /// Updates the standing after a step of Raft.
     mutating func updateStanding(from before: Node.Glance, to after: Node.Glance) {
         if after.isVoter != before.isVoter { updateStanding(after: .vote) }
-        if after.isLeader, !before.isLeader { updateStanding(after: .electionWon(clusterID)) }
+        if after.isLeader, !before.isLeader {
+            contacts = FollowerContacts()
+            updateStanding(after: .electionWon(clusterID))
+        }
         guard after.isHalted, !before.isHalted else { return }
         updateStanding(after: .halt)
         bootstrap = nil

@@ -21,7 +21,15 @@ extension Replica {
         let followers = contacts.followers(within: stallLimit, before: now).filter {
             configuration.members.contains($0) && canReach($0.id)
         }
-        return (followers.map { $0.id } + (diskHang(at: now) == nil ? [id] : [])).filter(
+        let isWorking = diskHang(at: now) == nil && node?.raft.durableIndex ?? .zero >= contacts.leastIndex
+        return (followers.map { $0.id } + (isWorking ? [id] : [])).filter(
             configuration.electorate.contains)
+    }
+
+    /// Appends an empty entry, which a voter must store before it counts as answering again. In an idle cluster, nothing
+    /// else reveals a disk that hangs.
+    package mutating func probeVoters(at now: Instant) {
+        handle(.raft(.propose([.noop])), at: now)
+        contacts = FollowerContacts(from: node?.raft.log.lastIndex ?? .zero)
     }
 }

@@ -41,7 +41,7 @@ package struct Address: Hashable, Sendable {
             return
         }
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)
-        guard parts.count == 2, let port = UInt16(parts[1]), parts[0].count <= 253,
+        guard parts.count == 2, let port = UInt16(parts[1]), parts[0].count <= 253, !parts[0].contains(".."),
             parts[0].contains(where: \.isLetter),
             parts[0].allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "-._".contains($0)) })
         else { return nil }

@@ -260,7 +260,8 @@ package final class Endpoint {
     /// Returns the reason to reject a hello; `nil` if it is accepted.
     func refusal(of hello: Hello) -> String? {
         if hello.cluster != cluster {
-            return "\(node) belongs to another cluster: start all nodes with the same --cluster"
+            return
+                "\(node) belongs to another cluster: start all nodes with the same --cluster, and move away the directory of each node whose --cluster you change"
         }
         if hello.to != node { return "this is \(node), not \(hello.to): check the addresses in --peers" }
         if hello.from == node { return "this is \(node), too: give each node its own --id" }

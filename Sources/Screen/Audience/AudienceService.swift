@@ -98,7 +98,7 @@ private struct PageResponder: Responder {
         body: ByteBuffer(
             string: """
                 <!doctype html><meta name="viewport" content="width=device-width"><title>raft-tui</title>
-                <p>The lecture's page doesn't open by this name. Use the address in digits on the lecturer's screen.
+                <p>The presentation's page doesn't open by this name. Use the address in digits on the lecturer's screen.
                 <p>For the lecturer: the key A shows that address. A tunnel works if it is opened by its own address in \
                 digits, or as localhost. Other names are refused, so that no foreign web page can read your screen.
                 """))

@@ -1,5 +1,6 @@
 import Futures
 import RaftAudit
+import RaftCore
 import ScriptPlayer
 
 // The futures of the moment on the screen. Nothing is kept for them, so they cost nothing while their view is closed.
@@ -13,18 +14,10 @@ extension Moment {
     }
 
     /// The number by which the indices on the user's board exceed those on the nodes.
-    package var omittedEntries: UInt64 { lecture?.typed?.board.omitted ?? 0 }
+    package var omittedEntries: UInt64 { presentation?.typed?.board.omitted ?? 0 }
 
     /// The chosen entry; `nil` if a node is chosen, or the entry is gone.
     package var chosenEntry: LogPosition? {
         run.viewport.entry.flatMap { (try? outlook())?.board.entries.contains($0) == true ? $0 : nil }
-    }
-
-    /// Returns the script for `save`: that of a demonstration, or else the commands so far.
-    package func script(for path: String, savedAt time: String) -> String {
-        if lecture?.isDemonstration == true, let text = classroom.demonstration {
-            return "\(Script.savedMark), \(time).\n" + text
-        }
-        return run.chronicle.transcript.text(for: path, savedAt: time, after: run.audit, boots: run.boots)
     }
 }

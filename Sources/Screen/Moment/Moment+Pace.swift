@@ -1,21 +1,24 @@
+import ClusterControl
 import Picture
+import RaftCore
+import RaftEvents
 import ScriptPlayer
 
 // The automatic pace on this screen: when it applies, and how it is shown.
 
 extension Moment {
     /// True until a lesson's last step. A lesson has slow motion at any speed.
-    package var isInLesson: Bool { lecture.map { !$0.isSilent && $0.ending == nil } ?? false }
+    package var isInLesson: Bool { presentation.map { !$0.isSilent && $0.ending == nil } ?? false }
 
     /// True while a lesson gives the commands, and has its own words for them.
-    package var isStaged: Bool { lecture.map { !$0.isSilent && !$0.isDisturbed } ?? false }
+    package var isStaged: Bool { presentation.map { !$0.isSilent && !$0.isDisturbed } ?? false }
 
     package var paceControl: Pace.Control {
         guard paceRefusal == nil, setup.slowsTo == nil else { return .none }
-        if let lecture, lecture.ending == nil, !lecture.allowsSlowMotion { return .none }
+        if let presentation, presentation.ending == nil, !presentation.allowsSlowMotion { return .none }
         guard isInLesson || setup.hasAutomaticPace && setup.speed < 1 else { return .none }
         let isSentenceShown =
-            display.hasSentence && lecture?.isSilent != false && run.past == nil && lens == nil && !needsCells
+            display.hasSentence && presentation?.isSilent != false && run.past == nil && lens == nil && !needsCells
         return isSentenceShown && setup.speed <= Performance.defaultPace ? .waits : .slows
     }
 
@@ -27,7 +30,7 @@ extension Moment {
 
     /// The sentence of the moving picture; `nil` while the screen shows the past, or a step of a lesson.
     var subtitle: Picture.Claim? {
-        run.past == nil && (!isStaged || lecture?.isWorking == true) ? run.pace.subtitle : nil
+        run.past == nil && (!isStaged || presentation?.isWorking == true) ? run.pace.subtitle : nil
     }
 
     /// Chooses the picture's sentence, and the messages that have words.
@@ -35,7 +38,7 @@ extension Moment {
         if let subtitle {
             context.sentence = .subtitle(subtitle)
             context.heldLogs = run.pace.heldLogs
-        } else if isPast, lecture?.isAtLatest != false {
+        } else if isPast, presentation?.isAtLatest != false {
             context.sentence = .recalled
         } else {
             return

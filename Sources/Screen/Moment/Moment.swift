@@ -1,5 +1,10 @@
+import Canvas
+import ClusterControl
 import Picture
 import RaftAudit
+import RaftCore
+import RaftEvents
+import Script
 
 /// The dashboard's state at the moment on the screen, which is the present or an earlier one. Views read nothing else.
 ///
@@ -36,7 +41,7 @@ package final class Moment: Sendable {
     package var size: Size { setup.size }
     package var display: DisplaySettings { setup.display }
     package var isReplay: Bool { setup.isReplay }
-    package var lecture: Lecture? { run.lecture }
+    package var presentation: Presentation? { run.presentation }
     package var plan: LecturePlan { classroom.plan }
     package var audience: AudienceStatus? { classroom.audience }
     package var isPast: Bool { run.past != nil }
@@ -46,7 +51,7 @@ package final class Moment: Sendable {
     // MARK: - The cluster
 
     /// True if the screen shows the present of a cluster that can be changed, without a lesson.
-    package var isLive: Bool { !isPast && !isReplay && run.lecture == nil }
+    package var isLive: Bool { !isPast && !isReplay && run.presentation == nil }
 
     /// True if the clock stands still in the present.
     package var isFrozen: Bool { run.present.rate == 0 }
@@ -55,7 +60,8 @@ package final class Moment: Sendable {
 
     /// Whether a leader without a majority steps down, and `M` can change that.
     package var canKeepTwoLeaders: Bool {
-        lecture == nil && setup.limits[.options] == nil && run.present.settings?.options.contains("checkquorum") == true
+        presentation == nil && setup.limits[.options] == nil
+            && run.present.settings?.options.contains("checkquorum") == true
     }
 
     /// Whether a finding existed at the moment on the screen.
@@ -74,8 +80,8 @@ package final class Moment: Sendable {
         context.keepsSecrets = isAsking
         context.findings = run.audit.findings.filter(isShown)
         context.staleReads = run.staleReads.map { $0.call }
-        context.removalsSince = lecture.flatMap { $0.isSilent || $0.isDisturbed ? nil : $0.indexOfChanges }
-        context.storyEnd = lecture?.indexBeforeQuestion ?? .max
+        context.removalsSince = presentation.flatMap { $0.isSilent || $0.isDisturbed ? nil : $0.indexOfChanges }
+        context.storyEnd = presentation?.indexBeforeQuestion ?? .max
         context.plannedSide = plannedSide
         addStory(to: &context)
         return Picture(clusterState, run.shownRecent, context)

@@ -111,7 +111,8 @@ final class AudienceHost {
     func follow(_ moment: Moment) {
         audience.followSeats()
         let poll = moment.latestPoll
-        let nodes = moment.lecture == nil && status.canPlay ? moment.run.present.nodes.map { Int($0.id.rawValue) } : []
+        let nodes =
+            moment.presentation == nil && status.canPlay ? moment.run.present.nodes.map { Int($0.id.rawValue) } : []
         let now = "\(poll?.question.sentence ?? "") \(poll?.isAnswered ?? false) \(nodes) \(moment.isOwnClusterOffered)"
         guard now != question else { return }
         question = now
@@ -131,7 +132,7 @@ final class AudienceHost {
         let scene = screen.audienceScene
         audience.show(
             screen: canvas, stage: { Dictionary(uniqueKeysWithValues: scene.parts.map { ($0.name, $0.json.text) }) },
-            caption: screen.lecture?.slide?.text ?? "")
+            caption: screen.presentation?.slide?.text ?? "")
         let own = PresenterView(screen.moment)
         var view = LecternView()
         (view.heading, view.sentence, view.next) = (own.heading, own.sentence, own.next)

@@ -20,6 +20,11 @@ package struct LastRun: Codable {
         var ended: EndedLesson?
         /// The last committed entry. No disk has it, because nodes keep their commit index only in memory.
         var committed: LogPosition?
+        /// The faults of real nodes in their order. This field and the next are `nil` in a file of version 0.2.0.
+        var undoStack: [CommandPlanner.Fault]?
+        var hasOwnWrite: Bool?
+        /// The arguments of the run that this cluster is from, if a later run has added its lesson.
+        var arguments: [String]?
     }
 
     package enum Contents: Codable {
@@ -30,22 +35,17 @@ package struct LastRun: Codable {
         case script(String)
     }
 
-    struct Step: Codable {
-        let lesson: String
-        let number: Int
-    }
-
     var format: Int = LastRun.currentFormat
     /// The program's arguments, and the directory to which their paths are relative.
-    package let arguments: [String]
+    package internal(set) var arguments: [String]
     package let workingDirectory: String
     var cluster: Cluster?
-    var step: Step?
+    var step: Bookmark?
     let speed: Double
     let hasAutomaticPace: Bool
     let theme: String?
     /// `nil` in a run that began with version 0.2.0. It keeps the timing of that version.
-    let allowsTextbookTiming: Bool?
+    var allowsTextbookTiming: Bool?
 
     /// The largest size of all disks together.
     static let bytesMax: Int = 64 << 20
@@ -73,6 +73,27 @@ package struct LastRun: Codable {
             throw Failure("the last run's disks were in \(directory), which is gone: start without --resume")
         }
         return run
+    }
+
+    package func needs(script name: String) -> Bool { cluster == nil && step?.lesson == name }
+
+    /// Keeps the cluster of an earlier run if that has data, and this run has written none.
+    ///
+    /// - Returns: Whether the earlier cluster was kept.
+    mutating func keepData(of earlier: LastRun) -> Bool {
+        guard cluster?.hasOwnWrite != true, var kept = earlier.cluster, kept.hasOwnWrite != false else { return false }
+        // This run has changed the same disks, so the earlier faults no longer describe them.
+        if case .directory(let path) = kept.contents, case .directory(path)? = cluster?.contents {
+            cluster?.hasOwnWrite = true
+            return false
+        }
+        kept.arguments = kept.arguments ?? earlier.arguments
+        if step == nil {
+            self = earlier
+            (arguments, step) = (kept.arguments ?? arguments, nil)
+        }
+        cluster = kept
+        return true
     }
 
     func write() throws {

@@ -76,7 +76,7 @@ package struct Plain: Sendable {
     package mutating func restart() { self = Plain(lessons: lessons) }
 
     /// Updates the progress of the script. Returns the lines to print.
-    package mutating func apply(_ progress: LectureProgress) -> [String] {
+    package mutating func apply(_ progress: PresentationProgress) -> [String] {
         var lines: [String] = []
         if progress.slides.last != slide {
             slide = progress.slides.last
@@ -157,7 +157,7 @@ package struct Plain: Sendable {
         guard isLessonOver, !command.isOfClock else { return ([], [.perform(command)]) }
         isLessonOver = false
         return (
-            [Lecture.farewell(clusterState)],
+            [Presentation.farewell(clusterState)],
             [.endLesson, .restore] + (command.isDoneByRestoring ? [] : [.perform(command)])
         )
     }

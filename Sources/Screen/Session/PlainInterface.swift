@@ -1,7 +1,8 @@
 import ClusterControl
-import Conductor
 import Dashboard
+import EffectRunner
 import KeyValue
+import Moment
 import Platform
 import RaftAudit
 import RaftCore
@@ -68,13 +69,13 @@ final class PlainInterface: UserInterface {
             openChange = nil
         case .done(let sentence): Console.print(sentence)
         case .called(let call, _): openCall = awaitsCall ? call : nil
-        case .presenting(let script, let name, _):
+        case .presenting(let script, let activity, _):
             requestedSteps = 0
-            Console.print(plain.begin(script, named: name))
+            Console.print(plain.begin(script, named: activity.name ?? ""))
         case .progress(let progress): Console.print(plain.apply(progress))
         case .newCluster: plain.restart()
         case .key, .action, .pointed, .typed, .silence, .resized, .branched, .restarted, .phones, .audience, .planned,
-            .setAside, .broughtBack, .resumed:
+            .replacing, .stage, .continuing, .broughtBack, .resumed:
             break
         }
         return []
@@ -155,7 +156,9 @@ final class PlainInterface: UserInterface {
     /// Whether the input has ended, and nothing more can come of it: all client calls have their responses, and the
     /// lesson has ended or waits for a line. While the clock is frozen, neither can change.
     private func isDone(_ situation: InputContext) -> Bool {
-        guard input.isAtEnd, lines.isEmpty, !situation.isStarting, situation.cluster.isSettled else { return false }
+        guard input.isAtEnd, lines.isEmpty, openChange == nil, !situation.isStarting, situation.cluster.isSettled else {
+            return false
+        }
         let isPlaying = situation.presenter.map { !$0.isOver && !$0.isWaiting } ?? false
         // The calls of a `load` don't count, because it never ends by itself.
         let isAnswered = clusterState.openCalls.allSatisfy { Load.number(of: $0.client) != nil }

@@ -1,3 +1,4 @@
+import ClusterControl
 import Moment
 import Platform
 import ProgramCluster
@@ -12,13 +13,17 @@ enum Saving {
     ///
     /// - Throws: ``Failure`` if the file can't be written, or exists and isn't a saved script.
     static func save(
-        _ transcript: Transcript, of engine: Engine, breaking audit: Audit, at moment: Moment?, to path: String
+        _ transcript: Transcript, of engine: Engine, in state: AuditedState, at moment: Moment?, to path: String
     ) throws -> String {
         try Files.requireReplaceable(path, beginningWith: Script.savedMark, "a script that save wrote")
         let time = LocalTime.now("%Y-%m-%d %H:%M:%S %z")
         try Files.write(
-            moment?.script(for: path, savedAt: time) ?? transcript.text(for: path, savedAt: time, after: audit),
+            moment?.run.savedScript(for: path, savedAt: time)
+                ?? transcript.text(for: path, savedAt: time, endingIn: state),
             to: path)
+        if transcript.hadDisks, moment?.run.boots.isEmpty == true {
+            return "saved to \(path), without the entries that were on the disks at the start"
+        }
         let option = if case .program(let command) = engine { command.quoted } else { "\(engine)" }
         return "saved to \(path). Replay it with raft-tui run \(path)\(engine == .raft ? "" : " --on \(option)")"
     }

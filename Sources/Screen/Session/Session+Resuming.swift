@@ -1,8 +1,9 @@
 import Canvas
 import ClusterControl
-import Conductor
 import Dashboard
+import EffectRunner
 import Essentials
+import Futures
 import Lessons
 import LiveCluster
 import Moment
@@ -21,6 +22,8 @@ package struct Launch: Decodable {
     let arguments: [String]
     let command: String
     package let resumed: LastRun?
+    /// A lesson on the command line that the resumed run doesn't have.
+    package var ignoredLesson: String?
 
     package var allowsTextbookTiming: Bool { resumed.map { $0.allowsTextbookTiming == true } ?? true }
 
@@ -57,26 +60,34 @@ extension Session.Options {
 extension Session {
     /// Starts the nodes with their faults, and then the lesson at its step.
     func resume(_ run: LastRun) throws {
-        if let saved = run.cluster {
-            if case .script(let text) = saved.contents {
-                present(try Script(parsing: text, nodes: saved.nodes), named: Lecture.resumedName, from: 1)
-            } else {
-                // No timer may expire before the faults are in place.
-                conduct(.perform(.freeze))
-                stage.cluster.start()
-                revert(to: saved.faults)
-                settle()
-                if let failure = present.nodes.compactMap(\.failure).first { throw Failure(failure) }
-            }
-            update(.resumed(ConsoleLog(saved.console), ended: saved.ended))
+        guard let saved = run.cluster, engine == .raft else {
+            if let step = run.step { try begin(Activity(named: step.lesson), from: step.number) }
+            return
         }
-        if let step = run.step { try begin(step.lesson, from: step.number) }
+        let message = DashboardMessage.resumed(
+            ConsoleLog(saved.console), ended: saved.ended, hasOwnWrite: saved.hasOwnWrite != false)
+        if case .script(let text) = saved.contents {
+            restore(try Script(parsing: text, nodes: saved.nodes), then: run.step)
+            return update(message)
+        }
+        // No timer may expire before the faults are in place.
+        execute(.perform(.freeze))
+        stage.cluster.start()
+        revert(to: saved.faults)
+        settle()
+        if let failure = present.nodes.compactMap(\.failure).first { throw Failure(failure) }
+        if let undoStack = saved.undoStack { (stage.cluster as? LiveCluster)?.undoStack = undoStack }
+        update(message)
+        if let step = run.step { execute(.lesson(step.lesson, step: step.number)) }
     }
 
     /// Saves the run if it has done something, and prints how to resume it. The nodes can't be used afterwards.
     func keepRun(_ launch: Launch) {
         endDemonstration()
         guard let model = dashboard else { return }
+        let advice = "To continue where you were:\n\(launch.command)\n"
+        // The file still has the whole session that was being restored.
+        guard model.run.activity.acceptsInput else { return Console.writeError(advice) }
         let setup = model.setup
         var run = LastRun(
             arguments: launch.arguments, workingDirectory: FileManager.default.currentDirectoryPath,
@@ -84,70 +95,53 @@ extension Session {
             hasAutomaticPace: setup.hasAutomaticPace, theme: setup.display.chosenTheme?.rawValue,
             allowsTextbookTiming: launch.allowsTextbookTiming ? true : nil)
         do {
-            run.cluster = try ownCluster(at: model.moment)
-            if run.cluster != nil, model.run.lecture == nil { run.step = nil }
-            if case .script? = run.cluster?.contents, run.step != nil {
-                run.cluster?.ended = model.run.lecture.map(EndedLesson.init)
+            run.cluster = try savedCluster()
+            // A run that is resumed on other programs has carried the cluster along without opening it.
+            guard run.cluster != nil || run.step != nil || launch.resumed?.cluster?.arguments != nil else { return }
+            let isEarlierKept = (try? LastRun.read()).map { run.keepData(of: $0) } ?? false
+            if !isEarlierKept, run.cluster != nil, model.run.activity.savesCluster, !model.moment.hasOwnCluster {
                 run.step = nil
             }
-            guard run.cluster != nil || run.step != nil else { return }
             try run.write()
-            Console.writeError("To continue where you were:\n\(launch.command)\n")
+            if isEarlierKept { Console.report("this run wrote nothing, so the earlier run's cluster is kept") }
+            Console.writeError(advice)
         } catch {
             Console.report("this run can't be resumed: \(error)")
         }
     }
 
     /// Returns the step to continue at; `nil` if the class hasn't got beyond the first one.
-    private func step(at moment: Moment) -> LastRun.Step? {
-        if let lecture = moment.lecture, lecture.typed != nil, moment.plan.origin == nil {
-            return moment.run.isUsed || moment.hasOwnCluster ? LastRun.Step(lesson: lecture.name, number: 1) : nil
+    private func step(at moment: Moment) -> Bookmark? {
+        if case .givenLogs(let board) = moment.run.activity, moment.plan.origin == nil {
+            return moment.run.isUsed || moment.hasOwnCluster ? Bookmark(lesson: board.line, number: 1) : nil
         }
-        let shown = moment.lecture.flatMap { $0.isSilent ? nil : ($0.name, $0.namedStep) }
+        let shown = moment.presentation.flatMap { $0.isSilent ? nil : ($0.name, $0.namedStep) }
         guard let (name, number) = moment.plan.origin ?? shown ?? moment.wayBack.map({ ($0.name, $0.step) }),
-            !FrequentQuestion.isAnswer(name), number > 1 || moment.plan.part(before: name) != nil
+            !Activity(named: name).isAnswer, number > 1 || moment.plan.part(before: name) != nil
         else { return nil }
-        return LastRun.Step(lesson: name, number: number)
+        return Bookmark(lesson: name, number: number)
     }
 
-    /// Returns the cluster that the user has worked with; `nil` if there is none, or if its nodes are other programs.
-    private func ownCluster(at moment: Moment) throws -> LastRun.Cluster? {
-        func shelved(_ shelf: Shelf) -> (run: Run, cluster: any RunningCluster, faults: Faults)? {
-            stage.shelves[shelf].flatMap { kept in
-                moment.classroom.shelves[shelf].map { ($0.run, kept.cluster, kept.faults) }
-            }
+    private func savedCluster() throws -> LastRun.Cluster? {
+        var own = ownCluster
+        // After a reset, a data directory has the disks of the new cluster.
+        if let first = stage.replaced.first,
+            let directory = (stage.suspended[first]?.cluster as? LiveCluster)?.directory, !directory.isTemporary
+        {
+            Console.report("the disks from before the reset are in \(directory.path), as n1.wiped-N and so on")
+            own = stage.suspended[.own] ?? mainCluster
+            own?.view.run.console = ConsoleLog()
         }
-        var own = shelved(.own) ?? (moment.run, stage.cluster, Faults(present))
-        // No write has followed the reset, so it may have been a slip, too.
-        if let replaced = shelved(.replaced), replaced.run.hasData || !own.run.isUsed && replaced.run.isUsed {
-            if let directory = (replaced.cluster as? LiveCluster)?.directory, !directory.isTemporary {
-                Console.report("the disks from before the reset are in \(directory.path), as n1.wiped-N and so on")
-                (own.run.isUsed, own.run.console) = (true, ConsoleLog())
-            } else {
-                own = replaced
-            }
-        }
-        let (run, state) = (own.run, own.run.present)
-        guard run.isUsed, run.lecture?.typed == nil, !state.isForeign else { return nil }
+        guard var own else { return nil }
+        let (run, live) = (own.view.run, own.cluster as? LiveCluster)
         own.faults.isFrozen = false
         let contents =
-            try (own.cluster as? LiveCluster).map { try Session.contents(of: $0, wiped: own.faults.wipedNodes) }
-            ?? .script(Session.script(of: run))
+            try live.map { try Session.contents(of: $0, wiped: own.faults.wipedNodes) }
+            ?? .script(run.savedScript(savedAt: "at its end"))
         return LastRun.Cluster(
-            nodes: state.began?.nodes ?? state.nodes.count, contents: contents, faults: own.faults,
-            console: run.console.entries, ended: run.ended, committed: run.lastCommitted)
-    }
-
-    /// Returns the run's commands. A long pause is shortened to what an election needs, because the user waits for it.
-    private static func script(of run: Run) -> String {
-        let pauseMax = (run.present.settings?.electionTimeout.last ?? .seconds(1)) * 5
-        let text = run.chronicle.transcript.text(for: Lecture.resumedName, savedAt: "at its end", after: run.audit)
-        return text.split(separator: "\n").map { line in
-            guard case .sleep(let pause)? = try? Statement.Kind(parsing: String(line), nodes: nil) else {
-                return "\(line)\n"
-            }
-            return "\(Statement.Kind.sleep(min(pause, pauseMax)))\n"
-        }.joined()
+            nodes: run.present.began?.nodes ?? run.present.nodes.count, contents: contents, faults: own.faults,
+            console: run.console.entries, ended: run.ended, committed: run.lastCommitted, undoStack: live?.undoStack,
+            hasOwnWrite: run.hasOwnWrite)
     }
 
     private static func contents(of cluster: LiveCluster, wiped: [NodeID]) throws -> LastRun.Contents {

@@ -1,5 +1,5 @@
 import ClusterControl
-import Conductor
+import EffectRunner
 import Dashboard
 import Lessons
 import LiveCluster
@@ -21,7 +21,7 @@ import TraceFiles
 /// All subcommands that open a cluster for a user run this event loop, with a screen (``ScreenInterface``) or without
 /// one (``PlainInterface``). It sleeps until there is something to do.
 @MainActor
-package final class Session: @MainActor Conductor {
+package final class Session: @MainActor EffectRunner {
     package var stage: Stage
     private var cluster: any RunningCluster { stage.cluster }
     private let interface: any UserInterface
@@ -29,7 +29,7 @@ package final class Session: @MainActor Conductor {
     /// The scripts of the lecture that the program was started with, by name: lessons, and the user's own scripts.
     private let scripts: [String: Script]
     /// The implementation of the nodes, apart from phones.
-    private let engine: Engine
+    let engine: Engine
     private let seats: PhoneSeats
     private let wantsPhones: Bool
     /// The number of devices that show the audience's page.
@@ -123,18 +123,21 @@ package final class Session: @MainActor Conductor {
         if let http = options.http { update(.done(http.sentence(nodes: cluster.members.count))) }
         if let run = options.launch?.resumed {
             try resume(run)
+            if let name = options.launch?.ignoredLesson {
+                update(.done("--resume continues the last run: leave it out to start \(name)"))
+            }
         } else if let first = options.lecture.first {
             present(first.script, named: first.name, from: options.firstStep)
         } else {
             cluster.start()
         }
-        if let file = options.recordingPath { conduct(.screen(.record(file))) }
+        if let file = options.recordingPath { execute(.screen(.record(file))) }
         if options.opensAudience { update(.action("audience")) }
-        if wantsPhones, stage.presenter == nil || isAboutPhones { conduct(.session(.openSeats)) }
+        if wantsPhones, stage.presenter == nil || isAboutPhones { execute(.session(.openSeats)) }
     }
 
     private var hasPhones: Bool { (cluster as? ProgramCluster)?.hasPhones == true }
-    private var isAboutPhones: Bool { stage.presenter?.name == Lesson.onPhones.name }
+    private var isAboutPhones: Bool { stage.presenter?.activity == .lesson(Lesson.onPhones.name) }
 
     // MARK: - Events
 
@@ -187,15 +190,15 @@ package final class Session: @MainActor Conductor {
     private func handle(_ input: UserInput) {
         switch input {
         case .message(let message): update(message)
-        case .effect(let effect): conduct(effect)
+        case .effect(let effect): execute(effect)
         case .suspension(let suspend): update(withClockStopped(suspend))
         }
     }
 
     private func save(to path: String) throws {
-        let (transcript, audit) = (interface.transcript, interface.auditedState.audit)
+        let (transcript, state) = (interface.transcript, interface.auditedState)
         do {
-            update(.done(try Saving.save(transcript, of: engine, breaking: audit, at: dashboard?.moment, to: path)))
+            update(.done(try Saving.save(transcript, of: engine, in: state, at: dashboard?.moment, to: path)))
             saveError = nil
         } catch let error as WriteError {
             saveError = error
@@ -217,7 +220,7 @@ package final class Session: @MainActor Conductor {
         return true
     }
 
-    // MARK: - Conductor
+    // MARK: - EffectRunner
 
     package var auditedState: AuditedState { interface.auditedState }
     package var pace: Double? { interface.pace }
@@ -253,8 +256,8 @@ package final class Session: @MainActor Conductor {
     package func openCluster(nodes: Int?, for purpose: ClusterPurpose) throws(CommandError) -> any RunningCluster {
         var request = ClusterRequest(nodes: nodes, isForScript: false, beginning: (present.sequence + 1, cluster.now))
         switch purpose {
-        case .lesson(let name, let isBesideOwn):
-            if isOnPhones(name) { return try refusing(openPhones) }
+        case .script(let activity, let isBesideOwn):
+            if case .lesson(let name) = activity, isOnPhones(name) { return try refusing(openPhones) }
             (request.isForScript, request.needsOtherPorts) = (true, isBesideOwn)
         case .resize: if !hasPhones, let reason = cluster.limits[.reset] { throw CommandError(reason) }
         case .reset: request.inheritsDirectory = (cluster as? LiveCluster)?.directory.isTemporary == false

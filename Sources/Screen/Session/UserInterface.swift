@@ -1,5 +1,5 @@
 import ClusterControl
-import Conductor
+import EffectRunner
 import Dashboard
 import RaftAudit
 import RaftEvents

@@ -1,5 +1,10 @@
+import Canvas
 import Futures
+import Moment
 import Painter
+import RaftCore
+import RaftEvents
+import Script
 
 /// The item under the mouse pointer.
 package enum MouseTarget: Hashable, Sendable {

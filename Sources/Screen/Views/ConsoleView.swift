@@ -1,3 +1,7 @@
+import Canvas
+import ClusterControl
+import Moment
+
 /// The console's commands and answers, between the picture and the prompt.
 package struct ConsoleView: View {
     package let moment: Moment

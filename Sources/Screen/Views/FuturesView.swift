@@ -1,5 +1,9 @@
+import Canvas
 import Futures
+import Moment
 import Painter
+import RaftCore
+import RaftEvents
 
 /// The logs with the fate of each entry, each node's chance, and the reasons for the chosen one.
 struct FuturesView: View {

@@ -1,4 +1,8 @@
+import Canvas
+import KeyValue
+import Moment
 import Painter
+import RaftEvents
 
 /// The picture, with a lesson's counter of promised writes below it.
 package struct PictureView: View {
@@ -35,20 +39,21 @@ package struct PictureView: View {
         options.isASCII = symbols.isASCII
         options.selected = viewport.selected
         // A lesson's own sentence comes first where there is room for only one.
-        options.hasSentence = moment.display.hasSentence && (lecture?.isSilent != false || size.rows >= 26)
-        options.isSentenceBlank = lecture?.isBeforeQuestion == true
+        options.hasSentence = moment.display.hasSentence && (presentation?.isSilent != false || size.rows >= 26)
+        options.isSentenceBlank = presentation?.isBeforeQuestion == true
         let hasCounter = moment.counterRows > 0
-        options.hasCalls = lecture.map { $0.isSilent || !hasCounter && ($0.hasCalls || $0.promises != nil) } ?? true
+        options.hasCalls =
+            presentation.map { $0.isSilent || !hasCounter && ($0.hasCalls || $0.promises != nil) } ?? true
         options.callsNote = hasCounter ? "" : moment.promiseLine ?? moment.loadNote
         if moment.consoleRows > 0, moment.promiseLine == nil || hasCounter { options.hasCalls = false }
-        options.expectsEntries = !moment.isStaged && lecture?.typed == nil
+        options.expectsEntries = !moment.isStaged && presentation?.typed == nil
         options.glide = moment.run.glide.way.map { ($0.from, $0.share * $0.share * (3 - 2 * $0.share)) }
         return Painter(moment.picture, size: size, options: options)
     }
 
     /// Draws the counter, readable from the last row.
     private func drawPromises(row: Int, on canvas: inout Canvas) {
-        guard let count = lecture?.promises?.count(at: moment.run.past?.index ?? .max) else { return }
+        guard let count = presentation?.promises?.count(at: moment.run.past?.index ?? .max) else { return }
         var column = 1
         let parts = [
             ("promised", count.promised, Style.plain.bold),
@@ -66,12 +71,12 @@ package struct PictureView: View {
 extension Moment {
     /// The height of the counter in large digits; 0 if the lesson has none, or if there is no room for them.
     var counterRows: Int {
-        lecture?.promises != nil && size.rows >= Moment.fullSize.rows && !display.showsDetails ? 3 : 0
+        presentation?.promises != nil && size.rows >= Moment.fullSize.rows && !display.showsDetails ? 3 : 0
     }
 
     /// The counter as words, for screens without room for large digits; `nil` if the lesson has none.
     package var promiseLine: String? {
-        lecture?.promises.map { $0.count(at: run.past?.index ?? .max) }.map {
+        presentation?.promises.map { $0.count(at: run.past?.index ?? .max) }.map {
             "promised \($0.promised), lost \($0.lost)"
         }
     }

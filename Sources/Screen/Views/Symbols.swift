@@ -1,5 +1,8 @@
+import Canvas
 import Explanations
+import Moment
 import Painter
+import RaftEvents
 
 /// The signs that the panes draw with. No meaning depends on colour alone. Signs that some terminals draw as emoji are
 /// avoided.

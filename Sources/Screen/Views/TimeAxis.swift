@@ -1,3 +1,5 @@
+import RaftCore
+
 /// Maps cluster time to columns of the screen.
 package struct TimeAxis {
     private let first: Instant

@@ -71,6 +71,10 @@ package struct Script: Hashable, Sendable {
     /// The beginning of the first line that `save` writes. A file that begins so may be overwritten.
     package static let savedMark: String = "# Saved by raft-tui"
 
+    /// The comments in which `save` has recorded the final state, without their ``outcomeMark``.
+    package private(set) var savedOutcome: [String] = []
+    package static let outcomeMark: String = "# At the end, "
+
     package struct Note: Hashable, Sendable {
         package let step: Int
         package let text: String
@@ -104,6 +108,9 @@ package struct Script: Hashable, Sendable {
             let number = index + 1
             if line.starts(with: "#:".unicodeScalars) {
                 notes.append(Note(step: slideCount + 1, text: Script.trimmed(line.dropFirst(2))))
+            }
+            if isSavedSession, line.starts(with: Script.outcomeMark.unicodeScalars) {
+                savedOutcome.append(Script.trimmed(line.dropFirst(Script.outcomeMark.count)))
             }
             do throws(ScriptError) {
                 if let board = try Board(command: String(line)) {

@@ -1,4 +1,5 @@
 import ClusterControl
+import KeyValue
 import RaftCore
 import RaftEvents
 import Script
@@ -26,6 +27,8 @@ package struct Performance: Sendable {
     var wantedSpeed: Double?
     /// Whether the presenter wants to see the end of this step at once.
     package var isHurried = false
+    /// The time after which the script's clients give up.
+    package var callTimeout: Interval = Client.callTimeout
     /// Whether a leader was elected since the script began.
     private var hasLeader = false
     /// The rate that the presentation has set last; `nil` if it must set the rate again.

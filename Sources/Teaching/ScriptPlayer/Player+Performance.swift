@@ -42,6 +42,14 @@ extension Player {
 
     // MARK: - The clock
 
+    /// Returns the length of a `sleep`. If the user waits for a replay, a long pause is cut to the time in which open calls
+    /// and an election end.
+    func shortened(_ pause: Interval) -> Interval {
+        guard repeatsUser, let performance, performance.isHurried else { return pause }
+        let election = (clusterState.settings?.electionTimeout.last ?? .seconds(1)) * 5
+        return min(pause, election + (clusterState.openCalls.isEmpty ? .zero : performance.callTimeout))
+    }
+
     /// Sets the clock's rate for this moment, unless the script has frozen the clock.
     mutating func direct(_ cluster: any Cluster) {
         guard let performance, !hasFrozenClock, cluster.hasStarted, cluster.isSettled,

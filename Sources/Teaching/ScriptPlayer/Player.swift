@@ -99,6 +99,8 @@ package struct Player {
     }
 
     private var isPresented: Bool { performance != nil }
+    /// True if a dashboard plays the commands that its user has saved.
+    var repeatsUser: Bool { isPresented && script.isSavedSession && script.slideCount == 0 }
 
     /// The condition or client's response that the script waits for, in words; empty if it waits for neither. `nil`
     /// before the first line, and while the script waits for the presenter.
@@ -217,6 +219,9 @@ package struct Player {
                 lines.append("wait \(condition) → after \(DurationText.text(of: length))")
                 endElection(on: cluster)
                 state = .ready
+            } else if cluster.now >= deadline, repeatsUser, condition == .leader {
+                // The later commands matter more. The comparison at the end reports any difference.
+                state = .ready
             } else if cluster.now >= deadline {
                 return .finished(
                     .failed(line: line, "waited for \(condition), but \(condition.actual(for: auditedState))"))
@@ -307,7 +312,7 @@ package struct Player {
             return .failed(line: line, Player.frozen)
         case .sleep(let length):
             lines.append("\(statement.kind)")
-            state = .sleeping(until: cluster.now + length)
+            state = .sleeping(until: cluster.now + shortened(length))
         case .wait(let condition, let timeout):
             let now = cluster.now
             state = .waiting(condition, since: now, until: now + timeout)
@@ -373,8 +378,11 @@ package struct Player {
     private mutating func order(_ command: Command, on cluster: any Cluster) throws(CommandError) -> UInt64? {
         // Before `perform`, which throws if the presenter has thawed the clock already.
         if command == .thaw { hasFrozenClock = false }
-        let repeatsUser = performance != nil && script.isSavedSession
-        let call = try cluster.perform(repeatsUser ? command.withPatientClient : command, given: clusterState)
+        let given =
+            repeatsUser
+            ? command.withClient(timeout: Client.callTimeout)
+            : command.withClient(timeout: performance?.callTimeout, isPatient: false)
+        let call = try cluster.perform(given, given: clusterState)
         if case .speed(let rate) = command { speed = rate }
         if command == .freeze {
             hasFrozenClock = true

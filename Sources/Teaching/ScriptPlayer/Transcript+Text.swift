@@ -10,6 +10,7 @@ import Script
 //   when the script is played: a demo shown at 1/1000 would take a headless run a thousand times as long. `freeze` and
 //   `thaw` stand only around the commands that were given while the clock was frozen, and nothing between them waits.
 // - Clients: a line waits for its response if that came before the next command. Otherwise it ends in `&`.
+//   A timeout is no response. The pause that follows is long enough for the call to time out again.
 // - Leaders: `leader` stays `leader`, because that is what was meant, and `wait leader` precedes it. But other lines
 //   name nodes by number (`kill leader`, then `revive 3`, then `partition 1,2 | 3,4,5`). They fit only if the same
 //   nodes win the elections, so the other nodes' timers are held meanwhile. This fails if the winner's log has fallen
@@ -19,12 +20,14 @@ import Script
 
 extension Transcript {
     /// Returns the script for a file. It has the file's name as its title, and tolerates the audit's findings.
-    package func text(for path: String, savedAt time: String, after audit: Audit, boots: [Boot] = []) -> String {
+    package func text(for path: String, savedAt time: String, endingIn state: AuditedState, boots: [Boot] = [])
+        -> String
+    {
         let name = path.split { $0 == "/" }.last.map { String($0) } ?? path
-        let broken = Set(audit.findings.map { $0.property }).sorted { $0.rawValue < $1.rawValue }
+        let broken = Set(state.audit.findings.map { $0.property }).sorted { $0.rawValue < $1.rawValue }
         return text(
             titled: name.hasSuffix(".raft") ? String(name.dropLast(5)) : name, savedAt: time, breaking: broken,
-            boots: boots)
+            boots: boots) + outcome(in: state.clusterState).map { Script.outcomeMark + $0 + "\n" }.joined()
     }
 
     /// Returns the script.
@@ -136,6 +139,13 @@ private struct TranscriptWriter {
         if let election = elections[index], !election.held.isEmpty {
             write(.nodes(.holdTimer, election.held.references))
         }
+        // The end of a lesson releases all timers at once. The winner of the next election gets a head start.
+        if step.command == .nodes(.freeTimer, []), step.freeze == nil, step.leader == nil, step.areAllTimersHeld,
+            let winner = elections.values.first(where: { $0.end == index + 1 })?.winner
+        {
+            write(.nodes(.freeTimer, [.node(winner)]))
+            sleep(.zero, atLeast: step.timeout + step.timeout)
+        }
         if step.freeze != freeze, step.freeze != nil {
             write(.freeze)
             freeze = step.freeze
@@ -143,7 +153,7 @@ private struct TranscriptWriter {
         if step.index > 1 { lines.append("# This message was number \(step.index) on its link.") }
         guard case .client(var client) = step.command else { return write(step.command) }
         // No line may wait for a response while the clock is frozen.
-        if step.answered == nil || step.freeze != nil { client.isBackground = true }
+        client.isBackground = !isWaitedFor(step)
         write(.client(client))
     }
 
@@ -182,6 +192,8 @@ private struct TranscriptWriter {
         } else {
             sleep(until - since)
         }
+        // A new leader refuses a change of members until it has committed an entry.
+        if election != nil, case .members = next?.command { sleep(.zero, atLeast: .milliseconds(200)) }
         if next?.command.namesLeader == true { waitForLeader() }
     }
 
@@ -191,8 +203,7 @@ private struct TranscriptWriter {
     }
 
     private func isWaitedFor(_ step: Transcript.Step) -> Bool {
-        guard case .client(let client) = step.command else { return false }
-        return !client.isBackground && step.freeze == nil
+        step.answered != nil && step.freeze == nil
     }
 
     private mutating func release(_ election: Election) {

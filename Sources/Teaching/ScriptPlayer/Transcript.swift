@@ -25,6 +25,7 @@ package struct Transcript: Sendable {
         var running: [NodeID]
         /// Whether election timers were held when the command was given.
         var hasHeldTimers: Bool
+        var areAllTimersHeld: Bool
         /// The longest election timeout when the command was given.
         var timeout: Interval
         /// For a command with a message's number: the message's position on its link, the oldest being 1.
@@ -76,7 +77,9 @@ package struct Transcript: Sendable {
         case .link(let state) where steps.isEmpty: latency = state.latencyMin...state.latencyMax
         case .called(let call): note(call)
         case .returned(let answer):
-            guard let last = steps.indices.last, steps[last].call == answer.call, omitted == 0 else { return }
+            guard let last = steps.indices.last, steps[last].call == answer.call, answer.result != .unknown,
+                omitted == 0
+            else { return }
             steps[last].answered = event.at
         case .node(_, _, let change): apply(change, given: clusterState)
         default: break
@@ -105,7 +108,8 @@ package struct Transcript: Sendable {
             start == nil ? clusterState.nodes.map { $0.id } : clusterState.nodes.filter { $0.isRunning }.map { $0.id }
         var step = Step(
             command: command, at: now, freeze: frozen, leader: leader, running: running,
-            hasHeldTimers: hasHeldTimers, timeout: clusterState.settings?.electionTimeout.last ?? .zero)
+            hasHeldTimers: hasHeldTimers, areAllTimersHeld: clusterState.nodes.allSatisfy { $0.isTimerHeld },
+            timeout: clusterState.settings?.electionTimeout.last ?? .zero)
         // Messages have other numbers when the script is played, so the link's oldest message is named instead.
         if case .messages(let action, .numbered(let number)) = command {
             guard let message = clusterState.inFlight[number]?.sent.message else { return }
@@ -120,6 +124,7 @@ package struct Transcript: Sendable {
 
     /// Adds a call's number to the command that made the call. Clients call in the order of their commands.
     private mutating func note(_ call: ClientCall) {
+        guard Load.number(of: call.client) == nil else { return }
         let step = steps.firstIndex { step in
             guard case .client(let command) = step.command, step.call == nil else { return false }
             return command.client == call.client && command.request == call.request && command.isRetry == call.isRetry
@@ -132,7 +137,7 @@ package struct Transcript: Sendable {
         case .started(let started):
             starts += 1
             let isFirst = starts <= began?.nodes ?? 0
-            if isFirst, !started.log.isEmpty || started.snapshot != nil { hadDisks = true }
+            if isFirst, !started.log.isEmpty || started.snapshot != nil || started.vote != nil { hadDisks = true }
             start = start ?? now
         case .timerHeld, .timerFreed: hasHeldTimers = clusterState.nodes.contains { $0.isTimerHeld }
         case .raft(.roleChanged), .raft(.termChanged), .stopped, .failed, .state: break

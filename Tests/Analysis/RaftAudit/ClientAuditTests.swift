@@ -163,15 +163,13 @@ struct ClientAuditTests {
         #expect(!history(.mismatch(nil), .mismatch(nil), value: "1"), "the swap had to succeed")
     }
 
-    @Test("each key is checked separately, and reads of several keys are only counted")
-    func keys() {
+    @Test("a list must have exactly the keys that exist", arguments: [["x"], [], ["x", "y"]])
+    func keys(listed: [String]) {
         var history = History()
         history.perform(1, set("1", "x"), .ok)
         history.perform(2, get("y"), .notFound)
-        history.perform(3, .keys(prefix: [], .readindex), .keys([]))
-        #expect(history.isLinearizable)
-        #expect(history.audit.unchecked == 1)
-        #expect(history.audit.checked == 2)
+        history.perform(3, .keys(prefix: [], .readindex), .keys(listed.map { Array($0.utf8) }))
+        #expect(history.isLinearizable == (listed == ["x"]) && history.audit.unchecked == 0)
     }
 
     @Test("the value that a key had on older disks may be any, but only one")

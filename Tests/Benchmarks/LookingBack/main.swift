@@ -2,6 +2,7 @@ import Canvas
 import ClusterControl
 import Dashboard
 import KeyValue
+import Moment
 import RaftCore
 import RaftEvents
 import RaftSimulator

@@ -18,7 +18,7 @@ struct RowTests {
 
     @Test("events are ordered by time, and held back for a while because earlier ones may arrive")
     func order() {
-        var row = EventRow()
+        var row = EventMerger()
         row.add(delivered(2), at: moment(20), from: 0, arrival: moment(21))
         row.add(delivered(3), at: moment(30), from: 0, arrival: moment(31))
         #expect(row.release(at: moment(110)).isEmpty)
@@ -31,7 +31,7 @@ struct RowTests {
 
     @Test("a clock that is ahead delays events only briefly, and each node's own order is kept")
     func clocks() {
-        var row = EventRow()
+        var row = EventMerger()
         row.add(delivered(1), at: moment(60_000), from: 0, arrival: moment(10))
         row.add(delivered(2), at: moment(50_000), from: 0, arrival: moment(10))
         #expect(row.release(at: moment(110)).map(\.kind) == [delivered(1), delivered(2)])
@@ -40,7 +40,7 @@ struct RowTests {
     @Test(
         "events of nodes whose clocks differ have the same time on the screen", arguments: [-3_600_000, -5_000, 7_000])
     func differentClocks(lead: Int64) {
-        var row = EventRow()
+        var row = EventMerger()
         var converter = EventConverter(start: moment(10_000_000))
         for number in 1...5 as ClosedRange<Int64> {
             let now = 10_000_000 + 100 * number
@@ -54,7 +54,7 @@ struct RowTests {
 
     @Test("a delivery comes after the sending, even if the clocks disagree, and later events follow it")
     func delivery() {
-        var row = EventRow()
+        var row = EventMerger()
         let message = Message(
             from: Self.n1, incarnation: .first, to: Self.n2, term: Term(1), body: .timeoutNow)
         let sent = Event.Kind.sent(MessageSent(number: 9, message: message, due: nil))

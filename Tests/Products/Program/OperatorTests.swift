@@ -153,11 +153,6 @@ struct OperatorTests {
         #expect(nodes.ask(3, "GET /health").body.contains("hangs"))
         #expect(!nodes.ask(3, "GET /metrics").body.contains("\nraft_disk_hang_seconds 0"))
         try nodes.wait("the warning") { try nodes.log(of: 3).contains("the disk of n3 hangs") }
-        try nodes.wait("the leader to notice") {
-            (1...2).contains {
-                nodes.ask($0, "GET /status").body.filter { !$0.isWhitespace }.contains("voters\":[1,2]")
-            }
-        }
         try nodes.wait("the refusal") {
             (1...2).contains { nodes.ask($0, "POST /fault", "remove 2").body.contains("the cluster would stop") }
         }

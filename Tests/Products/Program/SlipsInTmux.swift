@@ -119,4 +119,18 @@ struct SlipsInTmux {
         try tmux.shell("\(Program.path) \(arguments)", until: "? help")
         try tmux.type("o", until: arguments.isEmpty ? "150ms..900ms" : "150ms..300ms")
     }
+
+    @Test(
+        "a run without a write keeps the saved data, and after --resume undo reverts the newest fault",
+        arguments: ["", "--simulated"])
+    func emptyRun(arguments: String) throws {
+        try startAndWrite(arguments)
+        try tmux.type(":kill 5\n:cut 1>2\n", until: "can't hear")
+        try tmux.type("q", until: "To continue where you were")
+        try tmux.shell("clear; \(Program.path) lesson election --step 2", until: "│ 2 of")
+        try tmux.press("C-c", until: "this run wrote nothing")
+        try tmux.shell("\(Program.path) --resume", until: "│ 2 of")
+        try tmux.type("qq", until: "mine=7")
+        try tmux.type(":undo\n", until: "reverts cut 1>2")
+    }
 }

@@ -1,6 +1,6 @@
 import Canvas
 import ClusterControl
-import Conductor
+import EffectRunner
 import Picture
 import Platform
 import RaftCore

@@ -132,7 +132,8 @@ struct FirstMinuteTests {
     func sizeLimitAfterLesson() {
         var model = Stage(3).model
         model.setup.sizeLimit = "the nodes belong to disks"
-        _ = model.update(.presenting(Script([Statement(line: 1, kind: .say("Hello."))]), name: "hello", step: 1))
+        _ = model.update(
+            .presenting(Script([Statement(line: 1, kind: .say("Hello."))]), as: Activity(named: "hello"), step: 1))
         for letter in "qq#" { _ = model.update(.key(.character(letter))) }
         #expect(model.run.notice == Notice("the nodes belong to disks", isTrouble: true))
     }
@@ -162,12 +163,12 @@ struct FirstMinuteTests {
     func next() throws {
         var stage = stage()
         let script = try Script(parsing: "say \"one\"\nwait leader\nsay \"two\"", nodes: 5)
-        stage.update(.presenting(script, name: "mine", step: 1))
+        stage.update(.presenting(script, as: Activity(named: "mine"), step: 1))
         stage.emit(.clock(rate: 0))
-        stage.update(.progress(LectureProgress(slides: [.sentence("one")], work: nil, ending: nil)))
+        stage.update(.progress(PresentationProgress(slides: [.sentence("one")], work: nil, ending: nil)))
         #expect(try click(on: "n next", &stage) == [.turnPage])
         stage.emit(.clock(rate: 0.1))
-        stage.update(.progress(LectureProgress(slides: [.sentence("one")], work: "until", ending: nil)))
+        stage.update(.progress(PresentationProgress(slides: [.sentence("one")], work: "until", ending: nil)))
         #expect(try click(on: "n hurry", &stage).contains(.hurry))
     }
 }

@@ -59,7 +59,7 @@ struct KeyboardTests {
         typist.wait()
         #expect(typist.commands == [command])
         #expect(!typist.stage.model.screen.isAnythingOpen && typist.stage.model.setup.display == display)
-        #expect(!typist.effects.contains { if case .lesson = $0 { true } else { false } })
+        #expect(!typist.effects.contains { if case .start = $0 { true } else { false } })
     }
 
     @Test("no name of a command acts as keys, apart from quit")

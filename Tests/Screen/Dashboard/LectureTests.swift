@@ -25,7 +25,7 @@ struct LectureTests {
 
     func stage(canBranch: Bool = false) -> Stage {
         var stage = Stage(3, canBranch: canBranch)
-        stage.update(.presenting(Self.script, name: "test", step: 1))
+        stage.update(.presenting(Self.script, as: Activity(named: "test"), step: 1))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         stage.act { $0.elect(NodeID(1)) }
         emit(.sentence("One."), &stage)
@@ -34,14 +34,14 @@ struct LectureTests {
 
     /// Shows `slide` unless it is shown already. The answer to a question replaces the question.
     func emit(_ slide: Slide?, work: String? = nil, ending: Notice? = nil, _ stage: inout Stage) {
-        var slides = stage.model.run.lecture?.slides.map(\.slide) ?? []
+        var slides = stage.model.run.presentation?.slides.map(\.slide) ?? []
         if let slide, slides.last != slide {
             if case (.question(let one, _), .question(let other, _)?) = (slide, slides.last), one == other {
                 slides.removeLast()
             }
             slides.append(slide)
         }
-        stage.update(.progress(LectureProgress(slides: slides, work: work, ending: ending)))
+        stage.update(.progress(PresentationProgress(slides: slides, work: work, ending: ending)))
     }
 
     @Test("a lesson shows its current step, and Page Down continues it")
@@ -52,16 +52,16 @@ struct LectureTests {
         #expect(stage.press(.pageDown) == [.turnPage])
         emit(.sentence("One."), work: "wait leader", &stage)
         #expect(stage.screen.contains("… wait leader"))
-        #expect(stage.model.run.lecture?.step == 1)
+        #expect(stage.model.run.presentation?.step == 1)
         emit(.question(Self.question, isAnswered: false), &stage)
-        #expect(stage.model.run.lecture?.step == 2)
+        #expect(stage.model.run.presentation?.step == 2)
     }
 
     @Test("a script without sentences plays by itself, and shows no step numbers")
     func silent() {
         let script = Script([Statement(line: 1, kind: .title("Saved")), Statement(line: 2, kind: .command(.freeze))])
         var stage = Stage(3, rows: 24, columns: 80)
-        stage.update(.presenting(script, name: "saved", step: 1))
+        stage.update(.presenting(script, as: Activity(named: "saved"), step: 1))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         #expect(stage.screen.contains(" Saved ─") && !stage.screen.contains("of 0"))
         #expect(stage.screen.contains("plays by itself"))
@@ -77,7 +77,7 @@ struct LectureTests {
             let script = try lesson.script()
             for case .ask(let question) in script.statements.map(\.kind) {
                 var stage = Stage(script.nodes ?? 5)
-                stage.update(.presenting(script, name: lesson.name, step: 1))
+                stage.update(.presenting(script, as: Activity(named: lesson.name), step: 1))
                 stage.update(.events(stage.bench.events, now: stage.bench.now))
                 emit(.question(question, isAnswered: true), &stage)
                 for number in 1...question.choices.count {
@@ -114,7 +114,7 @@ struct LectureTests {
         emit(.question(Self.question, isAnswered: true), &stage)
         #expect(stage.screen.contains("2 n2 ✓"))
         #expect(stage.screen.contains("▌1 n1"), "the guess stays")
-        #expect(stage.model.run.lecture?.step == 2)
+        #expect(stage.model.run.presentation?.step == 2)
         stage.type("3")
         #expect(stage.model.run.viewport.selected == NodeID(3), "digits select nodes again")
     }
@@ -185,14 +185,14 @@ struct LectureTests {
     @Test("a step that is being repeated is shown as in preparation, and the earlier steps stay available")
     func retakes() {
         var stage = stage()
-        stage.update(.presenting(Self.script, name: "test", step: 3))
+        stage.update(.presenting(Self.script, as: Activity(named: "test"), step: 3))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         #expect(stage.screen.contains("3 of 3") && stage.screen.contains("preparing step 3"))
         let slides = [Slide.sentence("One."), .question(Self.question, isAnswered: true)]
-        stage.update(.progress(LectureProgress(slides: slides, work: "wait leader", ending: nil)))
+        stage.update(.progress(PresentationProgress(slides: slides, work: "wait leader", ending: nil)))
         #expect(stage.screen.contains("preparing step 3") && !stage.screen.contains("Who leads?"))
         #expect(stage.type("X") == [], "nothing disturbs it")
-        stage.update(.progress(LectureProgress(slides: slides + [.sentence("Three.")], work: nil, ending: nil)))
+        stage.update(.progress(PresentationProgress(slides: slides + [.sentence("Three.")], work: nil, ending: nil)))
         #expect(stage.slide == .sentence("Three.") && !stage.screen.contains("preparing"))
         stage.press(.pageUp)
         #expect(stage.slide == .question(Self.question, isAnswered: true))
@@ -223,7 +223,7 @@ struct LectureTests {
         #expect(stage.screen.contains("press q again"))
         #expect(stage.type("4q") == [], "another key came between")
         #expect(stage.type("q").prefix(2) == [.endLesson, .restore])
-        #expect(stage.model.run.lecture == nil)
+        #expect(stage.model.run.presentation == nil)
         #expect(stage.press(.pageDown) == [.lesson("test", step: 2)])
         #expect(stage.type("q") == [.quit], "no lesson is on the screen")
     }
@@ -233,10 +233,10 @@ struct LectureTests {
         var plain = Plain()
         _ = plain.begin(Self.script, named: "test")
         let kill = Command.nodes(.kill, [.leader])
-        _ = plain.apply(LectureProgress(slides: [.sentence("One.")], work: nil, ending: nil))
+        _ = plain.apply(PresentationProgress(slides: [.sentence("One.")], work: nil, ending: nil))
         #expect(plain.enter("kill leader").effects == [.perform(kill)])
         let ending = Notice("The end.")
-        _ = plain.apply(LectureProgress(slides: [.sentence("One.")], work: nil, ending: ending))
+        _ = plain.apply(PresentationProgress(slides: [.sentence("One.")], work: nil, ending: ending))
         #expect(plain.enter("freeze").effects == [.perform(.freeze)])
         #expect(plain.enter("kill leader").effects == [.endLesson, .restore, .perform(kill)])
         #expect(plain.enter("kill leader").effects == [.perform(kill)])
@@ -248,7 +248,7 @@ struct LectureTests {
         let lessons = Lesson.all.map(\.name)
         stage.type("s")
         #expect(stage.press(.down, .enter) == [.lesson(lessons[1], step: 1)])
-        stage.update(.presenting(Self.script, name: lessons[1], step: 1))
+        stage.update(.presenting(Self.script, as: Activity(named: lessons[1]), step: 1))
         emit(.sentence("One."), ending: .init("The end.", isTrouble: false), &stage)
         stage.type("s")
         #expect(stage.screen.contains("✓ \(lessons[1])") && !stage.screen.contains("✓ \(lessons[0])"))
@@ -267,7 +267,7 @@ struct LectureTests {
             #expect(stage.screen.contains(lesson.name) == Lesson.onEtcd.contains { $0.name == lesson.name })
         }
         stage.press(.escape)
-        stage.update(.presenting(Self.script, name: Lesson.onEtcd[0].name, step: 1))
+        stage.update(.presenting(Self.script, as: Activity(named: Lesson.onEtcd[0].name), step: 1))
         emit(.sentence("One."), ending: .init("The end.", isTrouble: false), &stage)
         #expect(stage.press(.pageDown) == [.lesson(Lesson.onEtcd[1].name, step: 1)])
     }
@@ -284,8 +284,8 @@ struct LectureTests {
         #expect(stage.press(.pageDown) == [] && stage.screen.contains("lesson second"))
         #expect(stage.press(.pageDown) == [.lesson("second", step: 1)])
         // A lesson outside the plan, after the second one, leads on to the third.
-        stage.update(.presenting(Self.script, name: "second", step: 1))
-        stage.update(.presenting(Self.script, name: "another", step: 1))
+        stage.update(.presenting(Self.script, as: Activity(named: "second"), step: 1))
+        stage.update(.presenting(Self.script, as: Activity(named: "another"), step: 1))
         emit(.sentence("One."), ending: Notice("The end."), &stage)
         #expect(stage.press(.pageDown) == [.lesson("third", step: 1)])
     }
@@ -302,8 +302,9 @@ struct LectureTests {
         #expect(other.effects == [])
     }
 
-    private var failed: LectureProgress {
-        LectureProgress(slides: [.sentence("One.")], work: nil, ending: Notice("The lesson stopped.", isTrouble: true))
+    private var failed: PresentationProgress {
+        PresentationProgress(
+            slides: [.sentence("One.")], work: nil, ending: Notice("The lesson stopped.", isTrouble: true))
     }
 
     @Test("after a lesson's end, the audience can use the cluster as soon as the lecturer allows it")
@@ -311,9 +312,9 @@ struct LectureTests {
         var stage = stage()
         emit(.sentence("Three."), ending: Notice("The end."), &stage)
         stage.type("A")
-        #expect(stage.model.run.lecture != nil)
+        #expect(stage.model.run.presentation != nil)
         #expect(stage.type("u").contains(.screen(.audience(.play(true)))))
-        #expect(stage.model.run.lecture == nil)
+        #expect(stage.model.run.presentation == nil)
     }
 
     @Test("a digit during a question selects the node, too, so that x kills the node that was meant")
@@ -321,7 +322,7 @@ struct LectureTests {
         var stage = stage()
         emit(.question(Self.question, isAnswered: false), &stage)
         #expect(stage.type("3x").contains(.perform(.nodes(.kill, [.node(NodeID(3))]))))
-        #expect(stage.model.run.lecture?.guess == 3)
+        #expect(stage.model.run.presentation?.guess == 3)
     }
 
     @Test("killing the leader during a lesson frees the held timers, so that the others can elect a new one")

@@ -83,7 +83,7 @@ struct LessonScreenTests {
             needed.append(["\(key)←\(value)", "\(key)=\(value)"])
         }
         if !Set(words).isDisjoint(with: ["client", "clients", "ok"]), let call = picture.calls.last {
-            needed.append([model.run.lecture?.promises == nil ? String(call.request.prefix(5)) : "promised"])
+            needed.append([model.run.presentation?.promises == nil ? String(call.request.prefix(5)) : "promised"])
         }
         // A sentence names only nodes that exist, unless it announces them.
         if !slide.text.contains("Next") {

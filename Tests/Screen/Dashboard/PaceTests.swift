@@ -1,4 +1,4 @@
-import Conductor
+import EffectRunner
 import KeyValue
 import Picture
 import RaftCore

@@ -111,6 +111,6 @@ struct PictureViewTests {
 
     @Test("the end of a lesson names the nodes that stay down")
     func farewell() {
-        #expect(Lecture.farewell(stage.model.present) == "the lesson ended, and n5 stays down")
+        #expect(Presentation.farewell(stage.model.present) == "the lesson ended, and n5 stays down")
     }
 }

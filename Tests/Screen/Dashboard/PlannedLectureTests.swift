@@ -43,7 +43,7 @@ struct PlannedLectureTests {
             }
             guard lines.contains(where: { !$0.hasPrefix("raft-tui ") }) else { continue }
             var played = try PlayedLesson(lesson, rows: 24, columns: 80)
-            while played.model.run.lecture?.slides.count ?? 0 < note.step {
+            while played.model.run.presentation?.slides.count ?? 0 < note.step {
                 guard played.next() != nil else { throw CommandError("no step \(note.step)") }
             }
             for line in lines where !line.hasPrefix("raft-tui ") {
@@ -65,7 +65,7 @@ struct PlannedLectureTests {
         var played = try PlayedLesson(lesson, rows: 24, columns: 80, seed: UInt64(number), choices: choices)
         var counts: [Promises.Count] = []
         while let slide = played.next() {
-            guard case .sentence = slide, let count = played.model.run.lecture?.promises?.count(at: .max) else {
+            guard case .sentence = slide, let count = played.model.run.presentation?.promises?.count(at: .max) else {
                 continue
             }
             #expect(count.promised == played.model.present.acknowledgedWrites)

@@ -25,7 +25,7 @@ struct PlayedLesson {
         player = Player(script, performance: Performance(pace: Performance.defaultPace))
         player.performance?.choices = choices
         model = Model(Setup(size: Size(rows: rows, columns: columns), speed: Performance.defaultPace))
-        _ = model.update(.presenting(script, name: lesson.name, step: 1))
+        _ = model.update(.presenting(script, as: Activity(named: lesson.name), step: 1))
     }
 
     /// The lines that the cluster has refused.
@@ -51,7 +51,8 @@ struct PlayedLesson {
             _ = model.update(.events(events, now: cluster.now))
             let step = player.advance(on: cluster)
             _ = model.update(
-                .progress(LectureProgress(slides: player.performance?.slides ?? [], work: player.work, ending: nil)))
+                .progress(
+                    PresentationProgress(slides: player.performance?.slides ?? [], work: player.work, ending: nil)))
             switch step {
             case .finished: return nil
             case .waiting(let moment):

@@ -58,10 +58,10 @@ struct SceneTests {
     func choice(number: Int) throws {
         var model = try question().model
         #expect(model.update(.pointed(.choice(number))) == [.turnPage])
-        var slides = try #require(model.run.lecture).slides.map(\.slide)
+        var slides = try #require(model.run.presentation).slides.map(\.slide)
         guard case .question(let question, _) = slides.removeLast() else { return #expect(Bool(false)) }
         slides.append(.question(question, isAnswered: true))
-        _ = model.update(.progress(LectureProgress(slides: slides, work: nil, ending: nil)))
+        _ = model.update(.progress(PresentationProgress(slides: slides, work: nil, ending: nil)))
         #expect(model.screen.scene.step?.remark.hasPrefix(number == 4 ? "That is right" : "Not quite") == true)
         #expect(model.update(.pointed(.choice(2))).isEmpty)
     }
@@ -83,9 +83,9 @@ struct SceneTests {
         #expect(model.update(.key(.enter)) == [.lesson("faq-14", step: 4)])
         #expect(model.classroom.plan.origin?.name == "split-brain" && model.classroom.plan.origin?.step == 3)
         let answer = try #require(Lesson(named: "faq-14")).script()
-        _ = model.update(.presenting(answer, name: "faq-14", step: 4))
+        _ = model.update(.presenting(answer, as: Activity(named: "faq-14"), step: 4))
         #expect(LessonStep(model.moment)?.number == 1 && LessonStep(model.moment)?.count == 4)
-        model.endLecture()
+        model.leaveActivity()
         #expect(model.view().text.contains("n goes back to step 3 of split-brain"))
     }
 

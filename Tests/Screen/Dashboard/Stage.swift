@@ -89,7 +89,7 @@ struct Stage {
     var page: Page? { model.overlays.top?.traits.page }
 
     /// The lesson's sentence or question on the screen.
-    var slide: Slide? { model.run.lecture?.slide }
+    var slide: Slide? { model.run.presentation?.slide }
 
     /// Passes the nodes' new events to the dashboard.
     private mutating func emitNewEvents() {

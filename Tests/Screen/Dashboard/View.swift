@@ -161,15 +161,15 @@ enum View: String, CaseIterable {
             Statement(line: 3, kind: .ask(question)),
         ])
         var stage = Stage(5, rows: rows, columns: columns, isASCII: isASCII)
-        stage.update(.presenting(script, name: "elections", step: 1))
+        stage.update(.presenting(script, as: Activity(named: "elections"), step: 1))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         if self == .pictureSentence || self == .pictureQuestion { stage.type("b") }
-        stage.update(.progress(LectureProgress(slides: [.sentence(sentence)], work: nil, ending: nil)))
+        stage.update(.progress(PresentationProgress(slides: [.sentence(sentence)], work: nil, ending: nil)))
         guard self == .question || self == .pictureQuestion else { return stage }
         stage.act { $0.elect(NodeID(2)) }
         func ask(isAnswered: Bool) {
             let slides = [Slide.sentence(sentence), .question(question, isAnswered: isAnswered)]
-            stage.update(.progress(LectureProgress(slides: slides, work: nil, ending: nil)))
+            stage.update(.progress(PresentationProgress(slides: slides, work: nil, ending: nil)))
         }
         ask(isAnswered: false)
         stage.type("2")

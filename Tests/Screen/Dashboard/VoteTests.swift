@@ -9,12 +9,12 @@ import Testing
 
 /// Votes on a lesson's questions, and the summary at the end of a lecture.
 struct VoteTests {
-    private let lecture = LectureTests()
+    private let presentation = LectureTests()
 
     @Test("while a question is open, the number of votes and the countdown are three rows high in every view")
     func largeVotes() {
-        var stage = lecture.stage()
-        lecture.emit(.question(LectureTests.question, isAnswered: false), &stage)
+        var stage = presentation.stage()
+        presentation.emit(.question(LectureTests.question, isAnswered: false), &stage)
         var status = AudienceStatus()
         (status.present, status.votes, status.isVoting, status.endsIn) = (17, [1, 2, 4], true, 17)
         stage.update(.audience(status))
@@ -24,24 +24,24 @@ struct VoteTests {
             let rows = stage.screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst(19).prefix(3)
             for (row, part) in zip(rows, seven) { #expect(row.split(separator: part).count >= 3, "\(keys): \(row)") }
         }
-        lecture.emit(.question(LectureTests.question, isAnswered: true), &stage)
+        presentation.emit(.question(LectureTests.question, isAnswered: true), &stage)
         #expect(!stage.screen.contains(seven[0]))
     }
 
     @Test("the lecturer counts a show of hands where phones can't come in")
     func hands() throws {
-        var stage = lecture.stage()
+        var stage = presentation.stage()
         #expect(stage.type(":hands 3 9 1\n") == [.screen(.remember("hands 3 9 1"))])
         #expect(stage.screen.contains("works while a lesson shows a question"))
-        lecture.emit(.question(LectureTests.question, isAnswered: false), &stage)
+        presentation.emit(.question(LectureTests.question, isAnswered: false), &stage)
         stage.type(":hands 3 9\n")
         #expect(stage.screen.contains("3 choices"))
         stage.type(":hands 3 9 1\n")
         #expect(!stage.screen.contains("█ 9"), "the answer isn't shown yet")
-        lecture.emit(.question(LectureTests.question, isAnswered: true), &stage)
+        presentation.emit(.question(LectureTests.question, isAnswered: true), &stage)
         #expect(stage.screen.contains("████ 3") && stage.screen.contains("████████████ 9"))
         // A remote leaves a prompt, and what was counted stays with its question.
-        lecture.emit(.sentence("Three."), &stage)
+        presentation.emit(.sentence("Three."), &stage)
         stage.type(":hands")
         stage.press(.pageUp)
         #expect(stage.screen.contains("████████████ 9"))
@@ -52,11 +52,11 @@ struct VoteTests {
 
     @Test("the summary tells what has happened in the lessons, and what the audience voted")
     func summary() throws {
-        var stage = lecture.stage()
+        var stage = presentation.stage()
         stage.act { _ = $0.perform(.set(key: "x".bytes, value: "<b>".bytes), sequence: 1) }
-        lecture.emit(.question(LectureTests.question, isAnswered: false), &stage)
+        presentation.emit(.question(LectureTests.question, isAnswered: false), &stage)
         stage.type(":hands 3 9 0\n")
-        lecture.emit(.question(LectureTests.question, isAnswered: true), &stage)
+        presentation.emit(.question(LectureTests.question, isAnswered: true), &stage)
         stage.type(":summary\n")
         for text in ["1 election, up to term 1: never two in one term", "75 % of 12 were right", "To remember"] {
             #expect(stage.screen.contains(text), "\(text)")

@@ -54,6 +54,10 @@ package struct StatusTable: Hashable, Sendable {
                 ?? "start the others, or add their addresses; if their disks are lost, see raft-tui salvage --help"
             return "\(count) of \(members.count) members answer: \(advice)"
         }
+        let hanging = members.intersection(statuses.filter { $0.diskHangSeconds != nil }.map(\.node))
+        if 2 * (count - hanging.count) <= members.count {
+            return "no majority can store a write: repair the disk of \(NodeSet(hanging))"
+        }
         if NodeStatus.leader(of: statuses) != nil || hasUnlistedLeader { return nil }
         if 2 * statuses.count(where: \.isVoter) <= members.count {
             if statuses.count < members.count {
@@ -79,9 +83,16 @@ package struct StatusTable: Hashable, Sendable {
         // A leader before 0.3.0 doesn't say which voters answer. A learner only makes this count more cautious.
         let voters = members.intersection(leader.answeringVoters ?? working).subtracting(failing)
         let spare = voters.count - (members.count / 2 + 1)
+        // The leader can't see whether its followers would reach each other.
+        let isInDoubt = statuses.contains { status in
+            voters.contains(status.node)
+                && (!status.faults.isEmpty || status.problems?.contains { voters.contains($0.peer) } == true)
+        }
+        if spare < 0 { return "stop no node now: no majority is known to keep up with the leader" }
+        if spare > 0, isInDoubt { return "stop no node until the faults and problems above are solved" }
         if spare > 0 { return "any \(spare) of \(NodeSet(voters)) can be stopped now without losing the majority" }
         let others = NodeSet(Set(rows.compactMap(\.finding.status?.node)).subtracting(voters))
-        return (others.isEmpty || spare < 0 ? "no node" : "only \(others)")
+        return (others.isEmpty ? "no node" : "only \(others)")
             + " can be stopped now: the majority needs \(NodeSet(voters))"
     }
 

@@ -1,5 +1,5 @@
 import ArgumentParser
-import Conductor
+import EffectRunner
 import EtcdCluster
 import LiveCluster
 import OutsideView

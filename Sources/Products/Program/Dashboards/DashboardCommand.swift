@@ -5,9 +5,13 @@ import Session
 /// A subcommand that opens the dashboard on new nodes, and that `--resume` can repeat.
 protocol DashboardCommand: ParsableCommand {
     var dashboard: DashboardOptions { get set }
+    /// The lessons or scripts on the command line.
+    var lessonNames: [String] { get }
 }
 
 extension DashboardCommand {
+    var lessonNames: [String] { [] }
+
     /// Returns the command to run. With `--resume` it is that of the last run, followed by the present options.
     func launched(with arguments: [String]) throws -> any DashboardCommand {
         let line = LastRun.command
@@ -16,12 +20,13 @@ extension DashboardCommand {
         if dashboard.resume { try checkResuming() }
         let run = dashboard.resume ? try LastRun.read() : nil
         if let run {
-            arguments = run.arguments + arguments.drop { !$0.hasPrefix("-") }
+            arguments = run.arguments + arguments.drop { !$0.hasPrefix("-") }.filter { !lessonNames.contains($0) }
             // If the directory is gone, only relative paths fail, and their errors name them.
             _ = chdir(run.workingDirectory)
             command = try RaftTUI.parseAsRoot(arguments) as? any DashboardCommand ?? self
         }
         command.dashboard.launch = Launch(arguments: Self.repeatable(arguments), command: line, resumed: run)
+        command.dashboard.launch?.ignoredLesson = lessonNames.first { run?.arguments.contains($0) == false }
         return command
     }
 

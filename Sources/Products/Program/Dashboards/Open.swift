@@ -1,7 +1,7 @@
 import ArgumentParser
 import CSupport
 import ClusterControl
-import Conductor
+import EffectRunner
 import EtcdCluster
 import LiveCluster
 import ProgramCluster
@@ -104,19 +104,17 @@ struct DashboardOptions: ParsableArguments {
         try request.check(dataDirectory: clusterOptions.dataDir)
         let nodes = request.nodes ?? (request.beginning == nil ? clusterOptions.nodes : LiveCluster.defaultSize)
         let timing: ClusterTiming = request.isForScript ? .standard : freeTiming
-        if simulated {
+        // A resumed cluster may be from a run with other arguments.
+        let isSimulated = request.contents.map { if case .script = $0 { true } else { false } } ?? simulated
+        if isSimulated {
             var options = clusterOptions.simulated(nodes: nodes, timing: timing)
-            if request.isForScript {
-                options.callTimeout = Stage.callTimeout
-            } else {
-                options.settings = freeSettings
-            }
+            if !request.isForScript { options.settings = freeSettings }
             options.restoredSettings = freeSettings
             options.restoredLatency = clusterOptions.latency(in: freeTiming)
             return PacedCluster(options)
         }
         var options = clusterOptions.live(nodes: nodes, timing: timing)
-        if request.isForScript { options.callTimeout = Stage.callTimeout } else { options.settings = freeSettings }
+        if !request.isForScript { options.settings = freeSettings }
         options.restoredSettings = freeSettings
         options.restoredLatency = clusterOptions.latency(in: freeTiming)
         if let beginning = request.beginning {

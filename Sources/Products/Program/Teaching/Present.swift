@@ -24,9 +24,11 @@ struct PresentLecture: DashboardCommand {
 
     @OptionGroup var dashboard: DashboardOptions
 
+    var lessonNames: [String] { parts }
+
     func run() throws {
         let defaultParts = dashboard.on == .raft ? Lesson.plan : dashboard.on.lessons.map(\.name)
-        let chosen = try (parts.isEmpty ? defaultParts : parts).map(part)
+        let chosen = try dashboard.read(parts.isEmpty ? defaultParts : parts, with: part)
         let encores = parts.isEmpty && dashboard.on == .raft ? Lesson.encores : []
         if notes { return try Console.print(page: Script.lectureNotes(on: chosen + encores.map(part))) }
         try dashboard.open(chosen, isPlan: true, encores: encores)
@@ -66,6 +68,8 @@ struct PresentLesson: DashboardCommand {
 
     @OptionGroup var dashboard: DashboardOptions
 
+    var lessonNames: [String] { [name] }
+
     func run() throws {
         if printsScript, paper.worksheet || paper.answers {
             throw ValidationError("Use only one of --script, --worksheet and --answers.")
@@ -95,10 +99,20 @@ struct PresentScript: DashboardCommand {
 
     @OptionGroup var dashboard: DashboardOptions
 
+    var lessonNames: [String] { [file] }
+
     func run() throws {
-        let script = try Script.read(Files.expanded(file), nodes: LiveCluster.defaultSize)
+        let parts = try dashboard.read([file]) { ($0, try .read(Files.expanded($0), nodes: LiveCluster.defaultSize)) }
+        guard let script = parts.first?.script else { return try dashboard.open([]) }
         if try paper.print(script) { return }
         try dashboard.open([(file, script)], from: start.checked(for: script))
+    }
+}
+
+extension DashboardOptions {
+    /// Reads lessons or scripts. A resumed run does without the files that are gone, unless it has nothing else.
+    fileprivate func read(_ names: [String], with part: (String) throws -> Session.Part) throws -> [Session.Part] {
+        try names.compactMap { launch?.resumed?.needs(script: $0) == false ? try? part($0) : try part($0) }
     }
 }
 

@@ -22,19 +22,22 @@ const ownPlay = {
   /** The milliseconds between two saves. A page that is closing can't wait for the program's answer. */
   pause: 500,
   timer: null,
+  /** The link before the present lesson. The Back button leads there. */
+  freeLink: undefined,
   saveSoon() {
     this.timer ??= setTimeout(async () => {
       this.timer = null
-      if (state.isLesson) return
       const { link } = state, script = await engine.ask('ownPlay')
-      try { sessionStorage.setItem(this.key, JSON.stringify({ link, script })) } catch {}
+      if (!script && state.isLesson) return
+      if (!state.isLesson) this.freeLink = link
+      try { sessionStorage.setItem(this.key, JSON.stringify({ link, script, freeLink: this.freeLink })) } catch {}
     }, this.pause)
   },
   /** Returns the script that was saved at this link. */
   read(link) {
     try {
       const saved = JSON.parse(sessionStorage.getItem(this.key))
-      return saved.link === link && saved.script
+      return [saved.link, saved.freeLink].some(known => known && withoutStep(known) === withoutStep(link)) && saved.script
     } catch {}
   },
 }

@@ -25,8 +25,8 @@ async function openLink(link, { isOwn = false, play } = {}) {
   }
   opened = { ...contents, isOwn }
   showBanner(link)
-  engine.send(`open ${measure()}`, [link, ...finishedLessons.read()].join('\n'))
   if (play) engine.send('resume', play)
+  engine.send(`open ${measure()}`, [link, ...finishedLessons.read()].join('\n'))
   followSystem()
   engine.send('hidden', document.hidden)
   // In a frame, the page around it keeps the focus.

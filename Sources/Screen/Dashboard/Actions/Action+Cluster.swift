@@ -1,4 +1,9 @@
+import ClusterControl
+import KeyValue
+import Moment
 import Picture
+import RaftCore
+import RaftEvents
 
 // The actions on nodes, links and the store.
 
@@ -94,7 +99,7 @@ extension Action {
         (1...9).map { number in
             Action("\(id) \(number)", keys: "\(number)", shownAs: "1-9", does: sentence, while: exists) {
                 $0.select(NodeID(number))
-                $0.run.lecture?.guess(number)
+                $0.run.presentation?.guess(number)
             }
         }
     }
@@ -151,7 +156,7 @@ extension Moment {
             Button("\($0.effect) its link", line: $0.line)
         }
         // A lesson repeats an earlier step with other numbers.
-        guard clusterState.inFlight[number] != nil, lecture == nil || !isPast else { return link }
+        guard clusterState.inFlight[number] != nil, presentation == nil || !isPast else { return link }
         return ["drop", "deliver", "duplicate"].map { Button("\($0) it", line: "\($0) #\(number)") } + link
     }
 

@@ -1,4 +1,6 @@
 import Futures
+import Moment
+import Script
 
 // The view of the futures, and its keys.
 
@@ -10,7 +12,7 @@ extension Action {
         ) {
             $0.run.toggle(.futures)
         }
-        .label(.bar) { $0.lecture?.typed == nil ? nil : "futures" }
+        .label(.bar) { $0.presentation?.typed == nil ? nil : "futures" }
         .label(.help, text: "Show who can win, and what is safe")
         .button(.views) { Button("futures", isPrimary: $0.run.viewport.lens == .futures) },
         inFutures("next-entry", key: "Tab", does: "There: choose the next entry.", label: { _ in "next entry" }) {
@@ -54,7 +56,7 @@ extension Action {
 }
 
 extension Moment {
-    fileprivate var historyLabel: String? { lecture?.typed?.verdict == .yes ? "how they arose" : nil }
+    fileprivate var historyLabel: String? { presentation?.typed?.verdict == .yes ? "how they arose" : nil }
 
     fileprivate var chosenFate: Outlook.Fate? { chosenEntry.flatMap { try? outlook().fate(of: $0) } }
 }

@@ -1,3 +1,6 @@
+import ClusterControl
+import Moment
+
 // The actions of a lesson, and of its audience.
 
 extension Action {
@@ -8,7 +11,7 @@ extension Action {
             $0.moment.hasLessons ? $0.overlays.show(LessonList(at: $0.moment)) : $0.reject("there are no lessons here")
         }
         .label(.bar) { $0.isLive && $0.hasLessons ? "lessons" : nil }
-        .label(.help) { $0.lecture == nil && $0.hasLessons ? "Take a lesson" : nil }
+        .label(.help) { $0.presentation == nil && $0.hasLessons ? "Take a lesson" : nil }
         .button(.lesson) { $0.wayOn == .lessons ? Button("all lessons", isPrimary: true) : nil },
         opening(
             "questions", key: "F",
@@ -28,24 +31,25 @@ extension Action {
             isAtEndOfReplay ? $0.perform(.step(1_000)) : $0.turnForward()
         }
         .label(.bar) {
-            guard let lecture = $0.lecture else { return $0.isReplay && !$0.isPast ? "1,000 events on" : nil }
-            return lecture.typed != nil ? nil : lecture.isWorking ? "hurry" : "next"
+            guard let presentation = $0.presentation else { return $0.isReplay && !$0.isPast ? "1,000 events on" : nil }
+            return presentation.typed != nil ? nil : presentation.isWorking ? "hurry" : "next"
         }
-        .label(.statusLine) { $0.isFrozen && $0.lecture?.isPresenting == true ? "next" : nil }
-        .label(.help) { $0.lecture?.isWorking == true ? "Hurry to the end of this step" : "Go to the next step" }
+        .label(.statusLine) { $0.isFrozen && $0.presentation?.isPresenting == true ? "next" : nil }
+        .label(.help) { $0.presentation?.isWorking == true ? "Hurry to the end of this step" : "Go to the next step" }
         .button(.lesson) { $0.wayOn == .step ? Button($0.effectOfNext, name: "Page Down", isPrimary: true) : nil },
         Action("continue-lesson", shownAs: "n") {
             if let way = $0.moment.wayBack { $0.effects.append(.lesson(way.name, step: way.step)) }
         }
         .label(.browser) { $0.wayBack.map { $0.step > 1 ? "back to step \($0.step)" : "continue learning" } },
         Action("back", keys: "Page Up", "p", does: "Go back one step, and restore the cluster as it was then.") {
-            $0.run.lecture == nil && $0.classroom.plan.origin == nil ? $0.scrollEvents(by: 10) : $0.turnBack()
+            $0.run.presentation == nil && $0.classroom.plan.origin == nil ? $0.scrollEvents(by: 10) : $0.turnBack()
         }
-        .label(.bar) { $0.lecture == nil || $0.lecture?.typed != nil ? nil : "back" }
+        .label(.bar) { $0.presentation == nil || $0.presentation?.typed != nil ? nil : "back" }
         .label(.help, text: "Go back by a step")
         .button(.lesson) {
-            guard let lecture = $0.lecture, !lecture.isSilent else { return nil }
-            return Button("back", name: "Page Up", isEnabled: lecture.place.number > 1 && !lecture.isRestoring)
+            guard let presentation = $0.presentation, !presentation.isSilent else { return nil }
+            return Button(
+                "back", name: "Page Up", isEnabled: presentation.place.number > 1 && !presentation.isRestoring)
         },
     ]
 
@@ -77,52 +81,60 @@ extension Action {
             does: "End the vote in 20 seconds, or start a second vote. At a spoken question, open a vote."
         ) { $0.advanceVote() },
         Action(
-            "repeat", keys: "r r", does: "Replay the current step on a fresh cluster.", while: { $0.lecture != nil },
+            "repeat", keys: "r r", does: "Replay the current step on a fresh cluster.",
+            while: { $0.presentation != nil },
             warning: { _ in "press r again to take this step again, on a fresh cluster" }
         ) { $0.repeatStep() }
         .label(.help, text: "Take this step again"),
         Action(
             "end-lesson", keys: "q q",
             does: "End the lesson, and use your cluster again, or else the lesson's. n returns to the lesson.",
-            while: { $0.lecture != nil },
+            while: { $0.exit != .quit },
             warning: {
-                if $0.lecture?.isDemonstration == true { return "press q again to return to the futures" }
-                if $0.lecture?.typed != nil, $0.plan.origin != nil { return "press q again to return to the lesson" }
-                if $0.lecture?.typed != nil, !$0.hasOwnCluster { return "press q again to use these nodes freely" }
-                if $0.hasOwnCluster { return "press q again to return to your cluster" }
+                if $0.exit != .freeUse { return "press q again to return to \($0.destination)" }
+                if $0.presentation?.typed != nil { return "press q again to use these nodes freely" }
                 return $0.plan.origin == nil
                     ? "press q again to end the lesson; the cluster keeps running"
                     : "press q again to leave this detour; n then returns to the lecture"
             }
-        ) { $0.endLecture() }
-        .label(.barEnd) { $0.wayOut ?? ($0.lecture?.typed == nil ? "end the lesson" : "leave") }
-        .label(.help) { $0.hasOwnCluster ? "Return to your cluster" : "End the lesson" }
-        .label(.lesson) { $0.wayOut ?? "play freely" },
+        ) { $0.leaveActivity() }
+        .label(.barEnd) { $0.wayOut }
+        .label(.help) { $0.exit == .freeUse ? "End the lesson" : "Return to \($0.destination)" }
+        .label(.lesson) { $0.wayOut },
     ]
 }
 
 extension Moment {
     fileprivate enum WayOn { case step, questions, lessons }
 
-    /// The label of the way to a cluster that is set aside.
-    fileprivate var wayOut: String? {
-        lecture?.isDemonstration == true ? "return" : hasOwnCluster ? "your cluster" : nil
+    /// The place to which `q` returns, in words.
+    fileprivate var destination: String {
+        switch exit {
+        case .lesson: "the lesson"
+        case .suspended(.questioned): "the futures"
+        default: "your cluster"
+        }
+    }
+
+    fileprivate var wayOut: String {
+        exit == .freeUse ? "play freely" : exit == .suspended(.own) ? destination : "to \(destination)"
     }
 
     fileprivate var hasLessons: Bool { !isReplay && setup.limits[.clock] == nil }
 
     /// The destination of a lesson's primary button; `nil` after a script that plays by itself.
     fileprivate var wayOn: WayOn? {
-        guard let lecture, !lecture.isSilent || lecture.ending == nil else { return nil }
-        guard lecture.isAtLatest, lecture.ending?.isTrouble == false else { return .step }
-        return lecture.isAnswer ? .questions : plan.part(after: lecture.name) == nil ? .lessons : .step
+        guard let presentation, !presentation.isSilent || presentation.ending == nil else { return nil }
+        guard presentation.isAtLatest, presentation.ending?.isTrouble == false else { return .step }
+        return presentation.activity.isAnswer
+            ? .questions : plan.part(after: presentation.name) == nil ? .lessons : .step
     }
 
     fileprivate var effectOfNext: String {
-        guard let lecture, lecture.isAtLatest, !isPast else { return "next" }
-        if lecture.ending?.isTrouble == true { return "repeat the step" }
-        if lecture.ending != nil { return "next lesson" }
-        if lecture.isWorking { return isFrozen ? "continue" : "skip ahead" }
+        guard let presentation, presentation.isAtLatest, !isPast else { return "next" }
+        if presentation.ending?.isTrouble == true { return "repeat the step" }
+        if presentation.ending != nil { return "next lesson" }
+        if presentation.isWorking { return isFrozen ? "continue" : "skip ahead" }
         return isAsking && chosenCommand == nil ? "show the answer" : "next"
     }
 }

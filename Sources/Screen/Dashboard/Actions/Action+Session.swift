@@ -1,4 +1,7 @@
+import ClusterControl
+import Moment
 import RaftAudit
+import RaftEvents
 
 // The prompt, undo, reset, the help, and quitting.
 
@@ -32,7 +35,7 @@ extension Action {
         },
         Action(
             "reset", keys: "r r", needs: .reset, does: "Reset: start the same cluster again, with empty disks.",
-            while: { $0.lecture == nil },
+            while: { $0.presentation == nil },
             warning: {
                 if $0.isPast { return nil }
                 if $0.isReplay { return "press r again to return to the start of the trace" }
@@ -47,7 +50,7 @@ extension Action {
         }
         .label(.barEnd, text: "help"),
         Action(
-            "quit", keys: "q", does: "Quit. raft-tui --resume continues where you were.", while: { $0.lecture == nil },
+            "quit", keys: "q", does: "Quit. raft-tui --resume continues where you were.", while: { $0.exit == .quit },
             warning: {
                 // Nodes in separate processes keep running after this program ends.
                 guard $0.run.audit.isMidway, !$0.isReplay, $0.run.present.hasFaults else { return nil }
@@ -55,6 +58,7 @@ extension Action {
             }
         ) { $0.effects.append(.quit) }
         .label(.barEnd, text: "quit")
+        .label(.lesson) { $0.presentation == nil ? nil : "stop the replay" }
         .label(.help, text: "Quit"),
     ]
 }

@@ -1,3 +1,7 @@
+import ClusterControl
+import Moment
+import Script
+
 // The actions on the clock, and the way through the past.
 
 extension Action {
@@ -22,9 +26,9 @@ extension Action {
         speed("faster", key: "]", does: "Speed the clock up.", .faster),
         Action("earlier", keys: "Left", does: "Go back in time by one event. The cluster itself continues.") {
             if $0.moment.lens?.isChecks == true { return $0.run.goToEarlierDecision() }
-            $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: 1) : $0.run.goBack(by: 1)
+            $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: 1) : $0.goBack(by: 1)
         }
-        .label(.bar) { $0.isPast || $0.lens != nil ? "back" : $0.lecture == nil ? "back in time" : nil }
+        .label(.bar) { $0.isPast || $0.lens != nil ? "back" : $0.presentation == nil ? "back in time" : nil }
         .label(.help) { $0.isPast || $0.isReplay ? "Go back by one event" : "Go back in time" }
         .label(.clock, text: "earlier"),
         Action(

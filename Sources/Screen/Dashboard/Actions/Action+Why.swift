@@ -1,5 +1,10 @@
+import ClusterControl
+import Moment
 import Picture
 import RaftAudit
+import RaftEvents
+import Script
+import Views
 
 // The actions that open a lens or a page.
 

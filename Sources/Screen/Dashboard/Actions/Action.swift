@@ -1,3 +1,8 @@
+import Canvas
+import ClusterControl
+import Moment
+import Script
+
 /// Something that the user can do, with its keys, its condition, its effect, and its label on each ``Surface``.
 struct Action: Sendable {
     typealias Body = @Sendable (inout Model) -> Void

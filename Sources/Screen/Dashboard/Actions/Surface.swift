@@ -1,3 +1,7 @@
+import Canvas
+import Moment
+import Script
+
 /// A place that offers actions. Each action has its own labels, and this file has their order.
 package enum Surface: Hashable, Sendable, CaseIterable {
     /// The last row of the terminal, which shows as many as fit; and its right end, which is always shown.
@@ -23,7 +27,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
 
     /// Returns the IDs of the actions in their order.
     func ids(at moment: Moment) -> [String] {
-        switch self {
+        guard moment.run.activity.acceptsInput else { return self == .barEnd || self == .lesson ? ["quit"] : [] }
+        return switch self {
         case .bar where moment.lens == .futures:
             ["next"] + Surface.futuresBar + ["picture"]
         case .bar: moment.lens == nil ? Surface.usualBar : Surface.lensBar
@@ -39,7 +44,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             ]
         case .futures: Surface.futuresBar
         case .task: ["kill", "elect", "freeze", "undo"]
-        case .lesson: ["end-lesson", "back", "questions", "lessons", "next"]
+        case .lesson: ["quit", "end-lesson", "back", "questions", "lessons", "next"]
         case .clock: ["freeze", "slower", "faster", "earlier", "later", "now"]
         case .views: ["picture", "diagram", "node-view", "checks", "futures", "details"]
         case .nodeMenu: ["kill", "pause", "isolate", "elect", "write-here", "node-view", "inspect"]
@@ -64,14 +69,14 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     ]
 
     private static func help(at moment: Moment) -> [String] {
-        var ids = moment.lecture == nil ? [] : ["next", "back", "repeat"]
+        var ids = moment.presentation == nil ? [] : ["next", "back", "repeat"]
         if moment.isPast {
             ids += ["now", "earlier", "later", "earlier-sentence", "first"]
         } else if moment.isReplay {
             ids += ["freeze", "later", "earlier", "now", "reset"]
         } else {
             ids += ["write", "write-here", "console", "next-node", "kill", "partition", "heal"]
-            if moment.lecture == nil { ids += ["mode", "resize", "freeze", "slower", "earlier"] }
+            if moment.presentation == nil { ids += ["mode", "resize", "freeze", "slower", "earlier"] }
         }
         return ids + [
             "lessons", "questions", "diagram", "node-view", "checks", "futures", "explain", "picture", "end-lesson",

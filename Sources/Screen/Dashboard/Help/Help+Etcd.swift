@@ -1,3 +1,5 @@
+import Script
+
 extension Help {
     /// What etcd does differently from the paper and from this program's own nodes. Each entry fits into a line of 80
     /// columns.

@@ -1,3 +1,6 @@
+import Script
+import Views
+
 extension Help {
     /// Returns the signs of the picture and of the panes, with their meanings.
     static func signs(_ symbols: Symbols) -> [HelpGroup] {

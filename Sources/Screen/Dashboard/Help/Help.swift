@@ -1,3 +1,7 @@
+import ClusterControl
+import Script
+import Views
+
 extension HelpGroup {
     init(_ title: String, _ entries: HelpEntry...) { self.init(title, entries) }
 }

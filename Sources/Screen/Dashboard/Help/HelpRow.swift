@@ -1,3 +1,7 @@
+import Canvas
+import ClusterControl
+import Script
+
 /// A line of the help in two columns.
 package struct HelpRow {
     package var left: String

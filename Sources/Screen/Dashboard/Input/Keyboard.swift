@@ -1,4 +1,7 @@
+import Canvas
+import Moment
 import Picture
+import Script
 
 /// Tracks the timing of key presses, to detect held keys and commands that are typed without the colon. Terminals send no
 /// key-up event, so a silence counts as the release.
@@ -13,7 +16,7 @@ struct Keyboard: Sendable {
     fileprivate var word = ""
     /// The end of ``word`` that has not acted yet.
     fileprivate var waiting: [Key] = []
-    var trail: LetterTrail = LetterTrail()
+    var letters: RecentLetters = RecentLetters()
     /// How long ``waiting`` waits.
     fileprivate var delay = Keyboard.pause
     fileprivate var repeated: Repetition?
@@ -49,25 +52,28 @@ extension Model {
     /// The real time at which the model needs ``DashboardMessage/silence``; `nil` if no key waits.
     package var keyDeadline: Int64? {
         if keyboard.hasWaitingKeys { return keyboard.lastPress + keyboard.delay }
-        return classroom.shelves[.typing] == nil ? nil : keyboard.lastPress + Keyboard.longPause + 1
+        return classroom.stage.suspended[.typing] == nil ? nil : keyboard.lastPress + Keyboard.longPause + 1
     }
 
     /// Carries out the keys that wait. After a longer silence, the last letters can no longer become a command.
-    mutating func handleSilence() { keyboard.hasWaitingKeys ? endKeys() : discard(.typing) }
+    mutating func handleSilence() {
+        if keyboard.hasWaitingKeys { return endKeys() }
+        if classroom.stage.suspended[.typing] != nil { effects.append(.discard(.typing)) }
+    }
 
     /// Handles a key from a keyboard, pressed at this real time.
     mutating func receive(_ key: Key, at time: Int64) {
         let gap = time - keyboard.lastPress
         keyboard.lastPress = time
-        if gap > Keyboard.longPause { keyboard.trail = LetterTrail() }
+        if gap > Keyboard.longPause { keyboard.letters = RecentLetters() }
         if takesRepeat(key, after: gap) { return }
-        if case .character(let letter) = key, let word = keyboard.trail.command(endingWith: letter) {
+        if case .character(let letter) = key, let word = keyboard.letters.command(endingWith: letter) {
             return openPrompt(withWord: word)
         }
         if continuesWord(with: key, after: gap) { return }
         let isAfterWaiting = !keyboard.waiting.isEmpty
         endKeys()
-        if case .character(let letter) = key, letter.isLetter { addToTrail(letter) } else { keyboard.trail = .init() }
+        if case .character(let letter) = key, letter.isLetter { addToTrail(letter) } else { keyboard.letters = .init() }
         if isAfterWaiting, Keyboard.toggles.contains(key) {
             keyboard.waiting = [key]
             keyboard.delay = Keyboard.reportDelay
@@ -88,7 +94,7 @@ extension Model {
     private mutating func endKeys() {
         let ended = keyboard
         keyboard = Keyboard(unconfirmed: ended.unconfirmed, lastClick: ended.lastClick, lastPress: ended.lastPress)
-        keyboard.trail = ended.trail
+        keyboard.letters = ended.letters
         if case .confirming(let key)? = ended.repeated { act(key) }
         for key in ended.waiting { act(key) }
     }
@@ -96,27 +102,22 @@ extension Model {
     /// Carries out the keys that wait, and then other input.
     mutating func actAfterWaitingKeys(_ input: (inout Model) -> Void) {
         endKeys()
-        keyboard.trail = LetterTrail()
+        keyboard.letters = RecentLetters()
         act(input)
     }
 
     /// Carries out a key now.
     private mutating func act(_ key: Key) { act { $0.handle(key) } }
 
-    /// Carries out the user's input, and adapts its effects to the lesson.
+    /// Carries out the user's input.
     private mutating func act(_ input: (inout Model) -> Void) {
-        if run.lecture?.name == Lecture.resumedName, run.lecture?.ending == nil {
-            return say("wait a moment: your commands are being repeated")
-        }
-        let earlier = effects
-        effects = []
+        let count = effects.count
         input(&self)
         run.updateLens()
-        adaptEffectsToLesson()
+        let own = Array(effects.dropFirst(count))
         // The effect of a command replaces the subtitle.
-        if effects.contains(where: { $0.command?.isOfClock == false }) { run.pace.noteCommand() }
-        keyboard.trail.note(effects)
-        effects = earlier + effects
+        if own.contains(where: { $0.command?.isOfClock == false }) { run.pace.noteCommand() }
+        keyboard.letters.note(own)
     }
 
     // MARK: - Held keys and double clicks
@@ -177,7 +178,7 @@ extension Model {
 
     private mutating func addToTrail(_ letter: Character) {
         let model = self
-        keyboard.trail.add(letter, in: model)
+        keyboard.letters.add(letter, in: model)
     }
 
     private mutating func add(_ letter: Character) {
@@ -190,11 +191,11 @@ extension Model {
 
     /// Reverts what the word's first letters have done, and opens the prompt with the word.
     private mutating func openPrompt(withWord word: String) {
-        let trail = keyboard.trail
+        let letters = keyboard.letters
         keyboard = Keyboard(lastPress: keyboard.lastPress)
         say("")
-        trail.revert(last: word.count - 1, in: &self)
-        openPrompt(word)
+        let faults = letters.revert(last: word.count - 1, in: &self)
+        openPrompt(word, faultsToRestore: faults)
     }
 
     /// Whether a letter has no meaning as a key now.

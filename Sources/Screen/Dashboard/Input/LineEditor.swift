@@ -1,3 +1,5 @@
+import Canvas
+
 /// A line editor with the usual Emacs keys, such as Ctrl-A and Ctrl-E.
 package struct LineEditor: Hashable, Sendable {
     package private(set) var text: [Character] = []

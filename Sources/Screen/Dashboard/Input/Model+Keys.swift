@@ -1,4 +1,7 @@
+import Canvas
 import Futures
+import Moment
+import Script
 
 // The way from a key or a button to its action: to the top overlay first, and then to the table of actions.
 
@@ -77,7 +80,11 @@ extension Model {
         }
         let lines = pasted.map { line in
             var editor = LineEditor()
-            editor.insert(line)
+            // A line from the manual or from another console begins with the prompt's sign.
+            let start = line.drop { $0.isWhitespace }
+            editor.insert(
+                start.first == ">" && overlays.top?.traits.prompt?.line.text.isEmpty != false ? start.dropFirst() : line
+            )
             return editor.line
         }.filter { !$0.isEmpty && !$0.hasPrefix("#") }
         // The rows of a board make one command.

@@ -1,3 +1,10 @@
+import Canvas
+import ClusterControl
+import Moment
+import RaftCore
+import RaftEvents
+import Views
+
 // The mouse: a click triggers a button's action, cuts or heals a link, or selects an item. A click on a selected item
 // opens it.
 
@@ -13,7 +20,7 @@ extension Model {
             return turnWheel(by: mouse.action == .wheelUp ? -1 : 1, over: target)
         }
         if overlays.top == nil, let choice = LessonText(moment).choice(row: mouse.row, column: mouse.column) {
-            run.lecture?.guess(choice)
+            run.presentation?.guess(choice)
         } else if let button = screen.button(row: mouse.row, column: mouse.column) {
             if let action = button.action { trigger(action) }
         } else {
@@ -31,7 +38,7 @@ extension Model {
         case .command(let command): order(command)
         case .choice(let number):
             guard LessonStep(moment)?.takesGuess == true else { return }
-            if run.lecture?.guess != number { run.lecture?.guess(number) }
+            if run.presentation?.guess != number { run.presentation?.guess(number) }
             turnForward()
         case .lesson(let name):
             // An answer is a detour, which returns to the lesson on the screen.
@@ -73,7 +80,7 @@ extension Model {
         switch target {
         case .event, .pane(.events): if setup.display.showsDetails { scrollEvents(by: -step * Mouse.wheelLines) }
         case .pane(.logs): run.scrollLogs(by: -step * Mouse.wheelLines)
-        case .moment: step < 0 ? run.goBack(by: 1) : run.goForward(by: 1)
+        case .moment: step < 0 ? goBack(by: 1) : run.goForward(by: 1)
         case .line: overlays.top?.scroll(by: step, in: &self)
         case .node, .future, .pane, .link, .wall, nil: break
         }

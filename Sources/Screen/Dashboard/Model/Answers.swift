@@ -1,4 +1,8 @@
+import ClusterControl
 import Picture
+import RaftCore
+import RaftEvents
+import Script
 
 extension Command {
     /// Returns the command's effect on this cluster, such as `n2 is down`; `nil` if it needs no words.
@@ -37,7 +41,11 @@ extension NodeAction {
             switch self {
             case .kill: ("is down, and keeps its disk", "are down, and keep their disks")
             case .power: ("is down, without what it had not synced", "are down, without what they had not synced")
-            case .wipe: ("is down, without its disk (u: undo)", "are down, without their disks (u: undo)")
+            case .wipe:
+                (
+                    "is down, without its disk (undo brings it back)",
+                    "are down, without their disks (undo brings them back)"
+                )
             case .revive: ("starts from its disk", "start from their disks")
             case .salvage: ("starts as the only member of a new cluster", "start new clusters")
             case .pause: ("is paused", "are paused")

@@ -1,3 +1,10 @@
+import Canvas
+import ClusterControl
+import Moment
+import RaftCore
+import RaftEvents
+import Script
+
 /// The input of ``Model/update(_:)``.
 package enum DashboardMessage: Sendable {
     /// A key that acts at once, whatever its timing.
@@ -24,12 +31,15 @@ package enum DashboardMessage: Sendable {
     case phones(Bool, limits: [Capability: String])
     /// A cluster of another size has replaced the nodes. It lacks these capabilities.
     case newCluster(limits: [Capability: String])
-    /// Another cluster is about to replace this one, which is kept if there is a shelf.
-    case setAside(Shelf?)
-    /// The cluster from this shelf has replaced the one on the screen.
-    case broughtBack(Shelf)
+    /// Another cluster is about to replace this one.
+    case replacing
+    case stage(StageSummary)
+    /// The replay that has just started is followed by this step.
+    case continuing(at: Bookmark?)
+    /// The cluster from this slot has replaced the one on the screen.
+    case broughtBack(SuspendedRun, from: SuspensionSlot)
     /// The cluster continues an earlier run, which had this console, and had left this lesson.
-    case resumed(ConsoleLog, ended: EndedLesson?)
+    case resumed(ConsoleLog, ended: EndedLesson?, hasOwnWrite: Bool)
     /// The cluster begins again. Its events replace all earlier ones.
     case restarted
     /// The state of the audience's web page; `nil` if it is closed.
@@ -37,15 +47,15 @@ package enum DashboardMessage: Sendable {
     /// The lessons to present, in their order.
     case planned(LecturePlan)
     /// A script starts on a fresh cluster. Its steps before this one run first, without waiting for the presenter.
-    case presenting(Script, name: String, step: Int)
-    case progress(LectureProgress)
+    case presenting(Script, as: Activity, step: Int)
+    case progress(PresentationProgress)
 }
 
 /// A request for the program to carry out, returned by ``Model/update(_:)``.
 package enum Effect: Hashable, Sendable {
     case perform(Command)
-    /// Start the lesson with this name on a fresh cluster, at this step. A step beyond the last means the last.
-    case lesson(String, step: Int)
+    /// Start an activity on a fresh cluster, at this step. A step beyond the last means the last.
+    case start(Activity, step: Int)
     /// Continue the lesson that waits for the presenter.
     case turnPage
     /// Play the rest of the lesson's step at full speed.
@@ -60,15 +70,17 @@ package enum Effect: Hashable, Sendable {
     /// Return to the moment after the event with this sequence number, undo the lesson's faults if `restoring`, and
     /// carry out a command there.
     case branch(after: UInt64, restoring: Bool, then: Command)
-    /// Return nodes, disks, links and options to this state.
-    case revert(Faults)
-    /// Replace the cluster by the one from this shelf.
-    case bringBack(Shelf)
-    /// Close the cluster on this shelf.
-    case discard(Shelf)
+    /// Return nodes, disks, links and options to this state. With `onlyRepairs`, no fault returns.
+    case revert(Faults, onlyRepairs: Bool)
+    /// Replace the cluster by the one from this slot.
+    case bringBack(SuspensionSlot)
+    /// Close the cluster in this slot.
+    case discard(SuspensionSlot)
     case session(SessionEffect)
 
     package static let quit: Effect = .session(.quit)
+
+    package static func lesson(_ name: String, step: Int) -> Effect { .start(Activity(named: name), step: step) }
 
     package static func screen(_ effect: ScreenEffect) -> Effect { .session(.screen(effect)) }
 

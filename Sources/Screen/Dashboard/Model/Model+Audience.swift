@@ -1,3 +1,8 @@
+import Moment
+import RaftEvents
+import Script
+import Views
+
 // The audience's web page, and the votes on a lesson's question.
 
 extension Model {
@@ -10,21 +15,21 @@ extension Model {
     /// Passes an order to the web page. Before the audience may use the cluster, a finished lesson's faults are undone.
     mutating func order(_ order: AudienceOrder) {
         if order == .close { overlays.closeAll() }
-        if order == .play(true), run.lecture?.ending?.isTrouble == false { endLecture() }
+        if order == .play(true), run.presentation?.ending?.isTrouble == false { leaveActivity() }
         effects.append(.screen(.audience(order)))
     }
 
     /// Lets the audience vote on a question that is asked aloud, or ends or repeats the vote.
     mutating func advanceVote() {
-        guard classroom.audience != nil, moment.isAsking, run.lecture?.isAtLatest == true else {
+        guard classroom.audience != nil, moment.isAsking, run.presentation?.isAtLatest == true else {
             return say("no question is open: the audience votes when a lesson asks")
         }
-        if moment.poll == nil { run.lecture?.isVoteWanted = true } else { order(.vote) }
+        if moment.poll == nil { run.presentation?.isVoteWanted = true } else { order(.vote) }
     }
 
     /// Records a show of hands on the question on the screen.
     mutating func count(hands: [Int]) {
-        guard case .question(let question, _)? = run.lecture?.slide else {
+        guard case .question(let question, _)? = run.presentation?.slide else {
             return reject("hands works while a lesson shows a question")
         }
         if moment.poll?.question == question, let audience = classroom.audience,

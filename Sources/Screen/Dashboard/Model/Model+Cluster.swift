@@ -1,4 +1,10 @@
+import ClusterControl
+import KeyValue
+import Moment
+import RaftEvents
+import Script
 import ScriptPlayer
+import Views
 
 // The user's commands.
 
@@ -13,7 +19,6 @@ extension Model {
 
     /// Shows a command with its effect, and carries it out.
     mutating func order(_ command: Command) {
-        if command == .undo, moment.canUndoReplacement { return effects.append(.bringBack(.replaced)) }
         if case .speed(let rate) = command {
             setup.speed = rate
             setup.slowsTo = nil
@@ -28,8 +33,11 @@ extension Model {
     /// and its later events are discarded. Other clusters reject the command then. A lesson repeats its step. Commands for
     /// the clock's rate act on the present.
     mutating func perform(_ command: Command) {
-        guard let past = run.past, !command.isOfClock else { return effects.append(.perform(command)) }
-        guard run.lecture == nil else { return tryAtShownStep(command) }
+        guard let past = run.past, !command.isOfClock else {
+            if admit(command) { effects.append(.perform(command)) }
+            return
+        }
+        guard run.presentation == nil else { return tryAtShownStep(command) }
         guard setup.canBranch else {
             return reject(Run.pastNotice)
         }
@@ -37,7 +45,48 @@ extension Model {
             return reject("can't branch here: the first events are no longer kept")
         }
         effects.append(
-            .branch(after: past.clusterState.sequence, restoring: past.index < run.lectureEnd, then: command))
+            .branch(after: past.clusterState.sequence, restoring: past.index < run.presentationEnd, then: command))
+    }
+
+    /// Prepares the activity for a command of the user. Returns false if the command must not be carried out.
+    private mutating func admit(_ command: Command) -> Bool {
+        run.presentation?.isTouched = true
+        // Other programs take long to start, so their lesson continues until a line fails.
+        let passesTime = command == .thaw || command.capability == .steps
+        if passesTime, !present.isForeign, run.presentation?.isPresenting == true { run.presentation?.wasThawed = true }
+        let changesCluster =
+            ![.clock, .steps].contains(command.capability) && (present.leader != nil || !command.needsLeader)
+        guard changesCluster else { return true }
+        guard let presentation = run.presentation, !presentation.activity.savesCluster else {
+            // A mere look at a new cluster must not replace the last run.
+            run.isUsed = run.isUsed || command.leavesMark
+            return true
+        }
+        guard presentation.ending?.isTrouble == false else {
+            return presentation.isSilent || disturb(presentation, by: command)
+        }
+        guard !run.isUsed else { return true }
+        // The cluster may not work with the finished lesson's faults. While the user's own cluster waits, the lesson's last
+        // words stay and name the way back.
+        if moment.hasOwnCluster { undoLessonFaults() } else { leaveActivity() }
+        run.isUsed = true
+        return presentation.isSilent || !command.isDoneByRestoring
+    }
+
+    /// Lets the clock run for a command during a lesson. The next step then needs a fresh cluster.
+    private mutating func disturb(_ presentation: Presentation, by command: Command) -> Bool {
+        guard !presentation.isRestoring else {
+            reject("wait a moment: the lesson prepares step \(presentation.firstStep)")
+            return false
+        }
+        run.presentation?.isDisturbed = true
+        var needed: [Effect] = present.rate == 0 ? [.perform(.thaw)] : []
+        // After a fault, the audience wants to see an election. Timers that the lesson holds would prevent it.
+        if CommandDone(text: command.description).isFault, present.nodes.contains(where: { $0.isTimerHeld }) {
+            needed.append(.perform(.nodes(.freeTimer, [])))
+        }
+        effects += needed.filter { !effects.contains($0) }
+        return true
     }
 
     /// Carries out `speed auto`.
@@ -57,6 +106,6 @@ extension Command {
     /// False for commands after which a new cluster is still as good as new.
     var leavesMark: Bool {
         if case .client(let client) = self { return !client.request.isRead }
-        return !isOfClock && !isDoneByRestoring && self != .undo
+        return !isOfClock && !isDoneByRestoring && self != .undo && self != .reset
     }
 }

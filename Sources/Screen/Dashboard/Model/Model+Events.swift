@@ -1,6 +1,13 @@
+import Canvas
+import ClusterControl
 import Explanations
+import KeyValue
+import Moment
 import Picture
 import RaftAudit
+import RaftCore
+import RaftEvents
+import Views
 
 // The cluster's events, and the notices that they cause.
 
@@ -13,13 +20,13 @@ extension Model {
             if setup.isReplay, case .began = event.kind { (run.chronicle, run.past) = (run.chronicle.restarted, nil) }
             run.fold(event)
             note(event)
-            if run.lecture?.isRestoring == false { classroom.plan.story.apply(event) }
+            if run.presentation?.isRestoring == false { classroom.plan.story.apply(event) }
         }
         run.noteStaleRead(among: events)
         if run.audit.findings.count > run.reportedFindings { return reportFindings() }
         run.reportedFindings = run.audit.findings.count
         run.viewport.selectExisting(among: run.clusterState.nodes)
-        guard let slower = setup.slowsTo, run.lecture == nil, present.leader != nil else { return }
+        guard let slower = setup.slowsTo, run.presentation == nil, present.leader != nil else { return }
         // The first leader is elected. Slow down, so that events can be followed by eye.
         (setup.slowsTo, setup.speed) = (nil, slower)
         // The first election is over, so slow motion would only delay the start.
@@ -34,7 +41,7 @@ extension Model {
             let index = run.chronicle.timeline.lastIndex { $0.sequence == finding.sequence && !$0.isAboutClock }
             run.chronicle.log.add("\(finding)", at: run.presentNow, weight: .alarming, index: index)
             run.chronicle.bar.addViolation(at: run.presentNow)
-            if run.lecture != nil {
+            if run.presentation != nil {
                 classroom.plan.story.apply(finding, isRuleOff: present.settings?.rulesOff.isEmpty == false)
             }
         }
@@ -48,7 +55,7 @@ extension Model {
         }
         run.reportedFindings = run.audit.findings.count
         // A cluster that is only watched can't be frozen, and a lesson stops at its next sentence.
-        if present.rate > 0, !run.audit.isMidway, run.lecture == nil { effects.append(.perform(.freeze)) }
+        if present.rate > 0, !run.audit.isMidway, run.presentation == nil { effects.append(.perform(.freeze)) }
     }
 
     /// Updates the notice with the result of the last typed command or the failure of a node, and updates the speed.
@@ -65,9 +72,9 @@ extension Model {
                 "\(call.line) \(moment.symbols.arrow) \(words)\(overlap)\(hint)",
                 isTrouble: !answer.result.isOK && !answer.result.isRedirect)
             showKeys(answer.result)
-        case .called(let call) where !call.request.isRead && run.lecture == nil:
-            run.isUsed = true
-            discard(.replaced)
+        case .called(let call) where !call.request.isRead && run.activity.savesCluster:
+            (run.isUsed, run.hasOwnWrite) = (true, true)
+            if run.activity == .freeUse { discardReplaced() }
         case .node(let node, _, .raft(.skipped(let skipped))): noteSkip(skipped, of: node)
         case .node(let node, _, .failed(let reason)):
             reject("\(node): \(reason)")
@@ -92,13 +99,14 @@ extension Model {
             run.unseenSkip = nil
             run.lastWritten = 0
             // After a reset, slow motion begins with the first leader, as at the start.
-            if setup.hasAutomaticPace, run.lecture == nil, !setup.isReplay, !present.isForeign, !setup.display.isWriting
+            if setup.hasAutomaticPace, run.presentation == nil, !setup.isReplay, !present.isForeign,
+                !setup.display.isWriting
             {
                 setup.slowsTo = setup.slowsTo ?? setup.speed
             }
         // In a replay, this is the replay's rate, not the recorded one. A lesson changes the rate by itself, so keep
         // the user's choice.
-        case .clock(let rate) where rate > 0 && run.lecture == nil: setup.speed = rate
+        case .clock(let rate) where rate > 0 && run.presentation == nil: setup.speed = rate
         default: break
         }
     }
@@ -106,12 +114,14 @@ extension Model {
     /// Points to the first step in which a rule that is off has made a difference.
     private mutating func noteSkip(_ skipped: Skipped, of node: NodeID) {
         let index = run.chronicle.timeline.endIndex - 1
-        guard run.chronicle.recent.rules.firstSkips[skipped.rule]?.index == index, run.lecture == nil else { return }
+        guard run.chronicle.recent.rules.firstSkips[skipped.rule]?.index == index, run.presentation == nil else {
+            return
+        }
         run.unseenSkip = index
         guard moment.lens?.hidesCluster != true else { return }
         // The answer to the command that has led here would replace the notice at once.
         run.openCall = nil
-        reject("\(node) skips the rule \(skipped.rule) for the first time: C shows it")
+        reject("\(node) skips the rule \(skipped.rule) for the first time: \(moment.hint(forKey: "C")) shows it")
     }
 
     /// Opens the page of keys if the notice is too short for them.

@@ -1,4 +1,6 @@
 import Futures
+import Moment
+import RaftCore
 
 // Typed logs, and demonstrations of their futures.
 
@@ -6,7 +8,7 @@ extension Model {
     /// Starts nodes with these logs. The cluster or the lesson on the screen returns afterwards.
     mutating func open(_ board: Board) {
         guard classroom.plan.hasAnswers, !setup.isReplay else { return reject(Model.needsOwnNodes) }
-        guard setup.canSetAside || !run.isUsed || run.lecture != nil else { return reject(Model.needsShelf) }
+        guard setup.canSetAside || !run.isUsed || run.presentation != nil else { return reject(Model.needsShelf) }
         visit(board.line)
     }
 
@@ -17,7 +19,9 @@ extension Model {
         var board = try? moment.outlook().board
         for node in 0..<(board?.rows.count ?? 0) { board?.rows[node].term = nil }
         if board?.logs.contains([]) == true { board?.omitted = 0 }
-        if let typed = run.lecture?.typed?.given, typed.logs == board?.logs ?? typed.logs, !run.isUsed { board = typed }
+        if let typed = run.presentation?.typed?.given, typed.logs == board?.logs ?? typed.logs, !run.isUsed {
+            board = typed
+        }
         openPrompt(board?.line ?? "futures ")
     }
 
@@ -52,7 +56,7 @@ extension Model {
     }
 
     mutating func demonstrateHistory() {
-        guard let origin = run.lecture?.typed else {
+        guard let origin = run.presentation?.typed else {
             return say("B is for typed logs, and Left goes back in time; is Caps Lock on?")
         }
         do { demonstrate(try origin.script()) } catch { reject(error.description) }
@@ -61,7 +65,6 @@ extension Model {
     private mutating func demonstrate(_ script: String) {
         guard classroom.plan.hasAnswers, !setup.isReplay else { return reject(Model.needsOwnNodes) }
         guard setup.canSetAside, !setup.display.isWriting else { return reject(Model.needsShelf) }
-        classroom.demonstration = script
-        effects.append(.lesson(Lecture.demonstrationName, step: 1))
+        effects.append(.start(.demonstration(script: script), step: 1))
     }
 }

@@ -1,12 +1,18 @@
+import ClusterControl
 import Explanations
+import Moment
+import Script
+import Views
 
 // The lines that are entered at the prompt.
 
 extension Model {
     /// Opens the prompt. A page stays open below it.
-    mutating func openPrompt(_ text: String = "") {
+    mutating func openPrompt(_ text: String = "", faultsToRestore: Faults? = nil) {
         if overlays.top?.traits.page == nil { overlays.closeAll() }
-        overlays.push(PromptOverlay(Prompt(text, after: setup.history)))
+        var prompt = Prompt(text, after: setup.history)
+        prompt.faultsToRestore = faultsToRestore
+        overlays.push(PromptOverlay(prompt))
     }
 
     /// Adds a line to the history.
@@ -24,7 +30,8 @@ extension Model {
         if !overlays.hasConsole { say("\(line) …") }
     }
 
-    mutating func carryOut(_ line: PromptLine) {
+    /// Carries out a line. Returns the page that answers it, if there is one.
+    mutating func carryOut(_ line: PromptLine) -> Page? {
         say("")
         switch line {
         case .command(let command):
@@ -34,12 +41,12 @@ extension Model {
         case .status(nil): say(run.clusterState.summary)
         case .status(let node?):
             run.viewport.selected = node
-            overlays.open(.node(node))
-        case .log: overlays.open(.entries)
+            return .node(node)
+        case .log: return .entries
         case .futures(let board): open(board)
         case .nodes(let count): resize(to: count)
         case .expect(let condition):
-            run.notice = Notice(condition.answer(for: auditedState), isTrouble: !condition.holds(for: auditedState))
+            show(Notice(condition.answer(for: auditedState), isTrouble: !condition.holds(for: auditedState)))
         case .say(let sentence):
             run.chronicle.log.add("» \(sentence)", at: run.presentNow, weight: .important)
             if !setup.display.showsDetails { say("» \(sentence)") }
@@ -51,14 +58,15 @@ extension Model {
         case .faq(let words): listQuestions(matching: words)
         case .next: turnForward()
         case .previous: turnBack()
-        case .back(let count): run.goBack(by: count)
-        case .why: explain()
+        case .back(let count): goBack(by: count)
+        case .why: return causesOfLastEvent()
         case .summary(let path?): effects.append(.screen(.summary(path)))
-        case .summary(nil): overlays.open(.summary)
+        case .summary(nil): return .summary
         case .hands(let hands): count(hands: hands)
         case .presenter(let code):
             guard classroom.audience != nil else {
-                return reject("the audience's page is closed: press A, and open it on your phone")
+                reject("the audience's page is closed: press \(moment.hint(forKey: "A")), and open it on your phone")
+                break
             }
             effects.append(.screen(.audience(.presenter(code))))
         case .live: run.returnToPresent()
@@ -69,12 +77,15 @@ extension Model {
         case .help(let filter): overlays.show(HelpOverlay(LineEditor(filter)))
         case .quit: effects.append(.quit)
         }
+        return nil
     }
 
     /// Opens the causes of the last event in the events pane.
-    mutating func explain() {
+    mutating func explain() { if let page = causesOfLastEvent() { overlays.open(page) } }
+
+    private mutating func causesOfLastEvent() -> Page? {
         let page = WhyPage(moment)
-        guard let index = page.lastEvent else { return say("no events yet") }
-        overlays.open(.why(page.causes(of: index)))
+        if page.lastEvent == nil { say("no events yet") }
+        return page.lastEvent.map { .why(page.causes(of: $0)) }
     }
 }

@@ -1,3 +1,5 @@
+import ClusterControl
+import Moment
 import Picture
 
 // Replacing the cluster by another one, setting it aside, and bringing it back.
@@ -6,7 +8,9 @@ extension Model {
     /// Starts a new cluster of this size, after asking if that deletes data. Without a size, asks for one.
     mutating func resize(to count: Int?) {
         if let resizeRefusal = setup.resizeRefusal { return reject(resizeRefusal) }
-        guard let count, !run.hasData, run.lecture == nil else { return overlays.show(SizeChoice(offering: count)) }
+        guard let count, !run.hasData, run.presentation == nil else {
+            return overlays.show(SizeChoice(offering: count))
+        }
         startCluster(of: count)
     }
 
@@ -19,63 +23,74 @@ extension Model {
     /// Continues on a new cluster of ordinary nodes. Like the first one, it slows down when it has a leader.
     mutating func adoptNewCluster(limits: [Capability: String]) {
         replaceNodes(byPhones: false, limits: limits)
-        run.isUsed = false
+        (run.isUsed, run.hasOwnWrite) = (false, false)
         setup.slowsTo = limits[.clock] == nil ? setup.speed : nil
         let undo = overlays.hasConsole || setup.display.hasButtons ? "undo" : "u u"
-        let isWorthIt = classroom.shelves[.replaced].map { $0.run.isUsed || $0.run.hasData } ?? false
+        let isWorthIt = classroom.stage.replaced.contains { classroom.stage.suspended[$0]?.isWorthKeeping == true }
         say(isWorthIt ? "a new cluster: until the next write, \(undo) brings the old one back" : "")
     }
 
     /// Continues on a new cluster. Phones run in real time, because their timeouts are long enough to watch.
     mutating func replaceNodes(byPhones: Bool, limits: [Capability: String]) {
-        closeLecture(at: 0)
+        closePresentation(at: 0)
         let usual = setup.speedWithoutPhones ?? setup.slowsTo ?? setup.speed
         setup.limits = limits
         setup.speedWithoutPhones = byPhones ? usual : nil
         (setup.speed, setup.slowsTo) = (byPhones ? 1 : usual, nil)
         run.restart()
         guard byPhones else { return }
-        discard(.replaced)
+        discardReplaced()
         say("five seats are open on the audience's page (A): a node without a phone is paused")
     }
 
-    // MARK: - Shelves
+    // MARK: - Clusters that are set aside
 
-    /// Returns the shelf for the cluster while a lesson plays; `nil` if it isn't worth keeping.
-    package func shelfDuringLesson(hasFixedPlace: Bool) -> Shelf? {
+    /// Returns the slot for the cluster while a lesson plays; `nil` if it isn't worth keeping.
+    package func slotDuringLesson(hasFixedPlace: Bool) -> SuspensionSlot? {
         guard setup.canSetAside else { return nil }
-        let isOwn = run.isUsed || classroom.shelves[.replaced] != nil || hasFixedPlace && run.ended == nil
-        if run.lecture == nil, isOwn { return .own }
+        let isOwn = run.isUsed || !classroom.stage.replaced.isEmpty || hasFixedPlace && run.ended == nil
+        if run.presentation == nil, isOwn { return .own }
         return isAfterLetter && !hasFixedPlace ? .typing : nil
     }
 
     /// True if the last input was a letter, which may turn out to begin a command.
-    package var isAfterLetter: Bool { !keyboard.trail.isEmpty }
+    package var isAfterLetter: Bool { !keyboard.letters.isEmpty }
 
-    /// The shelf for the cluster after a reset or a change of size. An older cluster with data stays there instead.
-    package var shelfAfterReplacement: Shelf? {
-        setup.canSetAside && classroom.shelves[.replaced]?.run.hasData != true ? .replaced : nil
+    /// The slot for the cluster after a reset or a change of size. Undo skips a cluster that was never used.
+    package var slotAfterReplacement: SuspensionSlot? {
+        let count = classroom.stage.replaced.count
+        return setup.canSetAside && (count == 0 || run.isUsed) && count < Model.replacedMax ? .replaced(count) : nil
     }
 
-    mutating func bringBack(from shelf: Shelf) {
-        guard let shelved = classroom.shelves.removeValue(forKey: shelf) else { return }
-        classroom.clusterNumber = shelved.number
+    /// Real nodes keep their threads and files while they are set aside.
+    private static let replacedMax = 4
+
+    mutating func bringBack(_ suspended: SuspendedRun, from slot: SuspensionSlot) {
+        var ended = suspended.run.ended
+        if slot == .own, viewBeforeLetters == nil, let left = run.presentation {
+            let isLesson = if case .lesson = left.activity { true } else { false }
+            if isLesson || classroom.plan.origin != nil { ended = EndedLesson(left) }
+        }
+        classroom.clusterNumber = suspended.number
         (classroom.whatIf, classroom.passage) = (nil, nil)
-        run = shelved.run
+        run = suspended.run
+        run.ended = ended
+        viewBeforeLetters?.restoreView(of: &run)
+        viewBeforeLetters = nil
         run.pace = Pace()
         run.console.endAnswer()
-        setup.limits = shelved.setup.limits
-        (setup.speed, setup.slowsTo) = (shelved.setup.speed, shelved.setup.slowsTo)
+        setup.limits = suspended.setup.limits
+        (setup.speed, setup.slowsTo) = (suspended.setup.speed, suspended.setup.slowsTo)
         setup.speedWithoutPhones = nil
         keyboard.forgetScreen()
         overlays.closeAllButPrompt()
-        say(shelf == .typing || shelf == .questioned ? "" : "your cluster is back" + wayToLesson)
+        say(slot == .typing || slot == .questioned ? "" : "your cluster is back" + wayToLesson)
     }
 
     /// Continues with the cluster of an earlier run.
     mutating func resume(with console: ConsoleLog, after ended: EndedLesson?) {
         (run.console, run.ended) = (console, ended)
-        guard run.lecture == nil else { return }
+        guard run.presentation == nil else { return }
         run.isUsed = true
         let notice = run.notice
         defer { if notice.isTrouble { run.notice = notice } }
@@ -85,10 +100,11 @@ extension Model {
     }
 
     private var wayToLesson: String {
-        (setup.display.hasButtons ? nil : moment.continuation).map { "; n: \($0.title)" } ?? ""
+        (setup.display.hasButtons ? nil : moment.continuation).map { "; \(moment.hint(forKey: "n")): \($0.title)" }
+            ?? ""
     }
 
-    mutating func discard(_ shelf: Shelf) {
-        if classroom.shelves.removeValue(forKey: shelf) != nil { effects.append(.discard(shelf)) }
+    mutating func discardReplaced() {
+        effects += classroom.stage.replaced.reversed().map { .discard($0) }.filter { !effects.contains($0) }
     }
 }

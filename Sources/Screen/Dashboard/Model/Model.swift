@@ -1,14 +1,21 @@
+import Canvas
 import Explanations
+import Moment
 import Picture
 import RaftAudit
+import RaftCore
+import RaftEvents
+import Script
 
 /// The dashboard's state, as a value. ``update(_:)`` changes it, and ``view()`` draws it.
 package struct Model: Sendable {
     package var setup: Setup
-    var classroom: Classroom = Classroom()
+    package internal(set) var classroom: Classroom = Classroom()
     package internal(set) var run: Run = Run()
     var overlays: OverlayStack = OverlayStack()
     var keyboard: Keyboard = Keyboard()
+    /// The view to restore when the cluster that a letter has replaced is back.
+    var viewBeforeLetters: RecentLetters.Snapshot?
     /// The effects that the current ``update(_:)`` requests.
     var effects: [Effect] = []
 
@@ -41,15 +48,23 @@ package struct Model: Sendable {
     /// Processes a message. Returns the effects for the program to carry out.
     package mutating func update(_ message: DashboardMessage) -> [Effect] {
         effects = []
+        guard run.activity.acceptsInput || !message.isInput else {
+            handleDuringReplay(message)
+            return effects
+        }
         switch message {
         case .key(let key): actAfterWaitingKeys { $0.handle(key) }
         case .action(let id): actAfterWaitingKeys { $0.trigger(id) }
         case .pointed(let input): actAfterWaitingKeys { $0.handle(input) }
         case .typed(let key, let time): receive(key, at: time)
         case .silence: handleSilence()
-        case .setAside(let shelf): classroom.setAside(run, setup, on: shelf)
-        case .resumed(let console, let ended): resume(with: console, after: ended)
-        case .broughtBack(let shelf): bringBack(from: shelf)
+        case .replacing: classroom.countCluster()
+        case .stage(let summary): classroom.stage = summary
+        case .continuing(let step): classroom.stepAfterReplay = step
+        case .resumed(let console, let ended, let hasOwnWrite):
+            run.hasOwnWrite = hasOwnWrite
+            resume(with: console, after: ended)
+        case .broughtBack(let suspended, let slot): bringBack(suspended, from: slot)
         case .newCluster(let limits): adoptNewCluster(limits: limits)
         case .events(let events, let now): apply(events, at: now)
         case .resized(let size): setup.size = size
@@ -57,6 +72,7 @@ package struct Model: Sendable {
         case .done(let sentence): say(sentence)
         case .branched:
             run.branch()
+            say("new branch from this event")
             if present.rate > 0 { setup.speed = present.rate }
         case .restarted: run.restart()
         case .phones(let isOn, let limits): replaceNodes(byPhones: isOn, limits: limits)
@@ -64,28 +80,30 @@ package struct Model: Sendable {
             classroom.audience = status
             recordVotes()
         case .planned(let plan): classroom.plan = plan
-        case .presenting(let script, let name, let step): begin(script, named: name, from: step)
+        case .presenting(let script, let activity, let step): begin(script, as: activity, from: step)
         case .progress(let progress): apply(progress)
         case .refused(let reason):
-            if run.lecture?.isRestoring != true { (classroom.whatIf, classroom.passage) = (nil, nil) }
-            keyboard.trail.noteRefusal()
+            if run.presentation?.isRestoring != true { (classroom.whatIf, classroom.passage) = (nil, nil) }
+            keyboard.letters.noteRefusal()
             reject(reason)
             run.chronicle.log.add(reason, at: run.presentNow, weight: .normal)
         }
         run.updateLens()
-        // The console's prompt has the row of notices.
-        if overlays.hasConsole, !run.notice.text.isEmpty {
-            run.console.add(run.notice)
-            say("")
-        }
         return effects
     }
 
-    /// Shows a notice. An empty text removes it.
-    mutating func say(_ text: String) { run.notice = Notice(text) }
+    /// Shows a notice: in the console while that is open, and otherwise above the keys. An empty one removes the last.
+    mutating func show(_ notice: Notice) {
+        if overlays.hasConsole, !notice.text.isEmpty { run.console.add(notice) } else { run.notice = notice }
+    }
+
+    mutating func say(_ text: String) { show(Notice(text)) }
 
     /// Shows why a key or a command has no effect.
-    mutating func reject(_ reason: String) { run.reject(reason) }
+    mutating func reject(_ reason: String) { show(Notice(reason, isTrouble: true)) }
+
+    /// Goes back by some events, or says why that isn't possible.
+    mutating func goBack(by count: Int) { if let reason = run.goBack(by: count) { say(reason) } }
 
     // MARK: - Real time
 

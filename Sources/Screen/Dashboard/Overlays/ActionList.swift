@@ -1,3 +1,7 @@
+import Canvas
+import Moment
+import Views
+
 /// The first page of the help: the most useful keys that work now, each with its effect on this cluster.
 final class ActionList: Overlay {
     let traits: OverlayTraits = OverlayTraits(covers: .body)

@@ -1,4 +1,10 @@
+import Canvas
+import ClusterControl
 import Lessons
+import Moment
+import RaftEvents
+import Script
+import Views
 
 /// The prompt that stays open, below its commands and their answers.
 final class ConsoleOverlay: Overlay {
@@ -29,7 +35,7 @@ final class ConsoleOverlay: Overlay {
         let isEmpty = prompt.line.text.isEmpty
         switch key {
         // A presenter's remote has no other keys: it must not stay stuck here.
-        case .pageDown where (extent == .ownRows || extent == .lastAnswer) && model.run.lecture != nil:
+        case .pageDown where (extent == .ownRows || extent == .lastAnswer) && model.run.presentation != nil:
             if !isEmpty { model.setup.history.append(prompt.line.line) }
             model.overlays.pop()
             model.press(key)
@@ -80,7 +86,7 @@ final class ConsoleOverlay: Overlay {
             answer(line, in: &model)
             if !model.overlays.hasConsole { model.overlays.insertAtBottom(next) }
         } catch {
-            model.run.console.begin(text)
+            model.run.console.begin(text, hint: text.hasSuffix(";") ? "a command needs no semicolon" : nil)
             model.reject(error.message + error.form(of: text))
         }
     }
@@ -94,13 +100,19 @@ final class ConsoleOverlay: Overlay {
         // The next line of a demo follows a look back. Real nodes can run it only in the present.
         switch line {
         case .command, .shorthand:
-            if !model.setup.canBranch, !model.setup.isReplay, model.run.lecture == nil { model.run.returnToPresent() }
+            if !model.setup.canBranch, !model.setup.isReplay, model.run.presentation == nil {
+                model.run.returnToPresent()
+            }
         default: break
         }
-        model.carryOut(line)
-        guard let page = model.overlays.top?.traits.page else { return }
-        model.overlays.pop()
-        let lines = page.lines(at: model.moment, columns: model.setup.size.columns - 2)
-        model.say(lines.map { $0.text }.joined(separator: "\n"))
+        guard let page = model.carryOut(line) else { return }
+        var lines = page.lines(at: model.moment, columns: model.setup.size.columns - 2).map { $0.text }
+        if page == .entries, lines.count > 1 {
+            // The console shows the end of an answer, so the newest entries and their heading belong there.
+            let (heading, room) = (lines.removeFirst(), ConsoleView(model.moment).pageHeight - 1)
+            lines.reverse()
+            lines.insert(heading, at: max(0, lines.count - room))
+        }
+        model.say(lines.joined(separator: "\n"))
     }
 }

@@ -1,3 +1,6 @@
+import Canvas
+import Moment
+
 /// The line in which the events' filter is typed.
 final class EventFilter: Overlay {
     private let line: LineEditor

@@ -1,3 +1,8 @@
+import Canvas
+import Moment
+import RaftEvents
+import Views
+
 /// The whole help, which typing filters: keys and commands on the left, explanations on the right. A narrow terminal
 /// shows them below each other.
 final class HelpOverlay: Overlay {

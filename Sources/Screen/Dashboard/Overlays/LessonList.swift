@@ -1,3 +1,7 @@
+import Canvas
+import Moment
+import Views
+
 /// The list of lessons. Enter starts the chosen one.
 final class LessonList: Overlay {
     private let chosen: Int
@@ -7,7 +11,8 @@ final class LessonList: Overlay {
     /// Selects the next lesson.
     init(at moment: Moment) {
         let plan = moment.plan
-        let next = moment.lecture.flatMap { plan.part(after: $0.name) } ?? plan.parts.first { !plan.isFinished($0) }
+        let next =
+            moment.presentation.flatMap { plan.part(after: $0.name) } ?? plan.parts.first { !plan.isFinished($0) }
         chosen = plan.parts.firstIndex { $0 == next } ?? 0
     }
 

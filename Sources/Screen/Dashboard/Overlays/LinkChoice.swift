@@ -1,3 +1,10 @@
+import Canvas
+import ClusterControl
+import Moment
+import RaftCore
+import RaftEvents
+import Views
+
 /// The choice of one of the selected node's links, by the node at its other end.
 final class LinkChoice: Overlay {
     let traits: OverlayTraits = OverlayTraits(passes: .allKeys, choosesNodes: true)

@@ -1,3 +1,7 @@
+import Canvas
+import Moment
+import Views
+
 /// The selected line of a list, and the lines that are visible around it.
 struct ListCursor: Sendable {
     /// The index of the line. Lists can shrink while they are open, so it is clamped to the last one.

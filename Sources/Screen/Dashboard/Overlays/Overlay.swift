@@ -1,4 +1,8 @@
+import Canvas
 import Lessons
+import Moment
+import RaftCore
+import Views
 
 /// Something that opens over the cluster and gets the input first: the prompt, a list, a choice or a page.
 ///

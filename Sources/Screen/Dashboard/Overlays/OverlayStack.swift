@@ -1,3 +1,5 @@
+import Views
+
 /// The open overlays. The top one gets the input, and closing it uncovers the one below.
 struct OverlayStack: Sendable {
     private var all: [any Overlay] = []

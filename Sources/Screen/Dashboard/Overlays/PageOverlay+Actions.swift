@@ -1,4 +1,10 @@
+import Canvas
+import ClusterControl
 import Explanations
+import Moment
+import RaftCore
+import RaftEvents
+import Views
 
 // The keys of all pages, the letters of some, and the links on their lines.
 
@@ -19,7 +25,7 @@ extension PageOverlay {
             choice("down", key: "Down", cursor.moved(by: 1)).label(.browser, text: "down"),
             choice("top", key: "Home", 0),
             choice("bottom", key: "End", cursor.moved(by: cursor.count)),
-            Action("earlier", keys: "Left") { $0.run.goBack(by: 1) },
+            Action("earlier", keys: "Left") { $0.goBack(by: 1) },
             Action("later", keys: "Right") { $0.run.goForward(by: 1) },
             enter.label(.browser, text: page.effectOfEnter),
         ] + letters(on: layout) + [

@@ -1,4 +1,8 @@
+import Canvas
+import Moment
 import Painter
+import RaftEvents
+import Views
 
 /// A page over the cluster, with its selected line.
 final class PageOverlay: Overlay {

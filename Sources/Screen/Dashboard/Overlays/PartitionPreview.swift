@@ -1,3 +1,11 @@
+import Canvas
+import ClusterControl
+import Moment
+import RaftCore
+import RaftEvents
+import Script
+import Views
+
 /// The preview of a partition, in which nodes can be moved across the wall.
 final class PartitionPreview: Overlay {
     /// The nodes to cut off.

@@ -1,3 +1,10 @@
+import Canvas
+import ClusterControl
+import Moment
+import RaftEvents
+import Script
+import Views
+
 /// The line that is typed at the prompt, with the lines typed before (Up, Down) and its completion (Tab).
 struct Prompt: Sendable {
     var line: LineEditor
@@ -14,6 +21,8 @@ struct Prompt: Sendable {
     var isRejected = false
     /// Pasted lines that follow this one.
     var waiting: [String]
+    /// The faults from before the first letters, which have acted as keys. They return when the line is run.
+    var faultsToRestore: Faults?
     /// True if the user has typed in this line. A pasted line can wait for minutes.
     private(set) var isEdited = false
 

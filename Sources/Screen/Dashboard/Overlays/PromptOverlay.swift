@@ -1,4 +1,8 @@
+import Canvas
 import Lessons
+import Moment
+import RaftEvents
+import Script
 
 /// The prompt for one command. A page may stay open below it.
 final class PromptOverlay: Overlay {
@@ -16,7 +20,7 @@ final class PromptOverlay: Overlay {
     }
 
     func handle(_ key: Key, in model: inout Model) -> Bool {
-        let isRemote = (key == .pageDown || key == .pageUp) && model.run.lecture != nil && prompt.waiting.isEmpty
+        let isRemote = (key == .pageDown || key == .pageUp) && model.run.presentation != nil && prompt.waiting.isEmpty
         if isRemote {
             // A presenter's remote has no other keys: it must not stay stuck at the prompt.
             if !prompt.line.text.isEmpty { model.setup.history.append(prompt.line.line) }
@@ -55,7 +59,8 @@ final class PromptOverlay: Overlay {
         if let line {
             model.remember(text)
             if let hint = line.hint(forText: text) { model.run.console.begin(text, hint: hint) }
-            model.carryOut(line)
+            if let faults = prompt.faultsToRestore { model.effects.append(.revert(faults, onlyRepairs: false)) }
+            if let page = model.carryOut(line) { model.overlays.open(page) }
         }
         if model.overlays.top == nil { model.overlays = pages }
         guard !prompt.waiting.isEmpty, model.screen.footer.question == nil, !model.effects.contains(.quit)
@@ -68,6 +73,7 @@ final class PromptOverlay: Overlay {
     private func reject(_ text: String, for error: ScriptError, in model: inout Model) {
         var prompt = Prompt(text, after: model.setup.history, waiting: prompt.waiting)
         prompt.isRejected = true
+        prompt.faultsToRestore = self.prompt.faultsToRestore
         model.overlays.replaceTop(by: PromptOverlay(prompt))
         model.reject(error.description + error.form(of: text))
     }

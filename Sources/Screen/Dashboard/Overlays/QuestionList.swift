@@ -1,4 +1,7 @@
+import Canvas
 import Lessons
+import Moment
+import Views
 
 /// The list of frequent questions, which typing filters. Enter plays the chosen answer.
 final class QuestionList: Overlay {

@@ -1,3 +1,7 @@
+import Canvas
+import Moment
+import RaftEvents
+
 /// The offer of a new cluster.
 final class SizeChoice: Overlay {
     let traits: OverlayTraits = OverlayTraits()
@@ -7,7 +11,7 @@ final class SizeChoice: Overlay {
     init(offering count: Int?) { offered = count }
 
     func question(at moment: Moment) -> String? {
-        let loss = moment.lecture != nil ? "ends the lesson" : moment.run.hasData ? "deletes all data" : nil
+        let loss = moment.presentation != nil ? "ends the lesson" : moment.run.hasData ? "deletes all data" : nil
         guard let offered else { return "How many nodes? A new cluster \(loss ?? "starts")." }
         return "Start \(offered.of("new node", "new nodes"))?" + (loss.map { " That \($0)." } ?? "")
     }

@@ -1,4 +1,6 @@
 import Lessons
+import Moment
+import Script
 
 /// The step of a lesson on the screen, in words.
 package struct LessonStep: Hashable, Sendable {
@@ -32,42 +34,43 @@ package struct LessonStep: Hashable, Sendable {
 
     /// Returns `nil` without a lesson.
     init?(_ moment: Moment) {
-        guard let lecture = moment.lecture else { return nil }
-        (name, title) = (lecture.name, lecture.title)
-        (number, count) = lecture.place
-        if lecture.name == Lesson.path[0] { unexplained = LessonStep.parts.filter { !lecture.hasSaid($0) } }
-        if lecture.isRestoring {
+        guard let presentation = moment.presentation else { return nil }
+        (name, title) = (presentation.name, presentation.title)
+        (number, count) = presentation.place
+        if presentation.name == Lesson.path[0] { unexplained = LessonStep.parts.filter { !presentation.hasSaid($0) } }
+        if presentation.isRestoring {
             remark = "Preparing step \(number) on a fresh cluster …"
-        } else if lecture.isAtLatest, let ending = lecture.ending {
+        } else if presentation.isAtLatest, let ending = presentation.ending {
             text = ending.text
             isTrouble = ending.isTrouble
             let next =
-                lecture.isSilent || lecture.isAnswer || ending.isTrouble ? nil : moment.plan.part(after: lecture.name)
+                presentation.isSilent || presentation.activity.isAnswer || ending.isTrouble
+                ? nil : moment.plan.part(after: presentation.name)
             remark = next.map { "The next lesson is \"\($0.title)\"." } ?? ""
         } else {
-            text = lecture.slide?.text ?? ""
-            remark = LessonStep.remark(on: lecture, at: moment)
-            if case .question(let question, let isAnswered)? = lecture.slide {
+            text = presentation.slide?.text ?? ""
+            remark = LessonStep.remark(on: presentation, at: moment)
+            if case .question(let question, let isAnswered)? = presentation.slide {
                 choices = question.choices.enumerated().map { index, text in
                     Choice(
                         text: text, isRight: isAnswered && question.answer == index + 1,
-                        isGuess: lecture.isAtLatest && lecture.guess == index + 1)
+                        isGuess: presentation.isAtLatest && presentation.guess == index + 1)
                 }
-                takesGuess = !isAnswered && lecture.isAtLatest && lecture.isPresenting && !moment.isPast
+                takesGuess = !isAnswered && presentation.isAtLatest && presentation.isPresenting && !moment.isPast
             }
         }
     }
 
-    private static func remark(on lecture: Lecture, at moment: Moment) -> String {
-        guard lecture.isAtLatest else { return "" }
+    private static func remark(on presentation: Presentation, at moment: Moment) -> String {
+        guard presentation.isAtLatest else { return "" }
         if moment.isPast { return "The picture shows an earlier moment. Next returns to this step." }
-        if lecture.isDisturbed { return "You changed the cluster. The lesson continues on a fresh one." }
-        if lecture.isWorking { return moment.isFrozen ? "The clock is frozen." : "Watch the cluster …" }
-        guard case .question(let question, isAnswered: true)? = lecture.slide, question.isPrediction,
-            let guess = lecture.guess
+        if presentation.isDisturbed { return "You changed the cluster. The lesson continues on a fresh one." }
+        if presentation.isWorking { return moment.isFrozen ? "The clock is frozen." : "Watch the cluster …" }
+        guard case .question(let question, isAnswered: true)? = presentation.slide, question.isPrediction,
+            let guess = presentation.guess
         else { return "" }
         if guess == question.answer { return "That is right." }
-        guard case .sentence? = lecture.allSlides.dropFirst(lecture.step).first else {
+        guard case .sentence? = presentation.allSlides.dropFirst(presentation.step).first else {
             return "Not quite. The right answer is marked."
         }
         return "Not quite. The next step shows why."

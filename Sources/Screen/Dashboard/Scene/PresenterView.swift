@@ -1,3 +1,8 @@
+import Moment
+import RaftEvents
+import Script
+import Views
+
 /// The lecturer's own view of a step, which the audience doesn't see.
 package struct PresenterView: Hashable, Sendable {
     package var heading: String = "No lesson: s on the laptop lists them."
@@ -9,14 +14,15 @@ package struct PresenterView: Hashable, Sendable {
     package var next: String = ""
 
     package init(_ moment: Moment) {
-        guard let lecture = moment.lecture else { return }
-        heading = LessonText(moment).title(of: lecture)
-        sentence = lecture.slide?.text ?? ""
-        notes = lecture.notes.filter { $0.step == lecture.step }.map { $0.text }
+        guard let presentation = moment.presentation else { return }
+        heading = LessonText(moment).title(of: presentation)
+        sentence = presentation.slide?.text ?? ""
+        notes = presentation.notes.filter { $0.step == presentation.step }.map { $0.text }
         next =
-            lecture.allSlides.dropFirst(lecture.step).first?.text ?? moment.plan.part(after: lecture.name)?.title
+            presentation.allSlides.dropFirst(presentation.step).first?.text ?? moment.plan.part(
+                after: presentation.name)?.title
             ?? "The end."
-        guard case .question(let question, _)? = lecture.slide else { return }
+        guard case .question(let question, _)? = presentation.slide else { return }
         let (votes, before) = (
             moment.votes(on: question), moment.poll?.question == question ? moment.audience?.votesBefore : nil
         )

@@ -1,3 +1,8 @@
+import Moment
+import RaftCore
+import RaftEvents
+import Views
+
 /// The timeline that a browser's user drags: all events that are kept, divided into a fixed number of places.
 package struct Ruler: Hashable, Sendable {
     package static let places: Int = 200

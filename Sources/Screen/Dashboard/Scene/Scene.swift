@@ -1,4 +1,8 @@
+import Moment
 import Picture
+import RaftCore
+import Script
+import Views
 
 /// The moment on the screen, for a browser: the picture or another view, and the lesson's step. It has no cells, and
 /// nothing that gives away the answer to an open question.
@@ -35,7 +39,7 @@ extension Screen {
     package var scene: Scene {
         let content = sceneContent
         var claims: [Picture.Claim] = []
-        if case .picture(let picture) = content, moment.display.hasSentence, lecture?.isBeforeQuestion != true {
+        if case .picture(let picture) = content, moment.display.hasSentence, presentation?.isBeforeQuestion != true {
             claims = Array(picture.claims.prefix(Picture.Claim.shownMax))
         }
         return Scene(
@@ -43,7 +47,7 @@ extension Screen {
             notes: moment.isStaged
                 ? [] : [StatusLine(moment).leaderCount, moment.isPast ? "the past" : nil].compactMap { $0 },
             note: moment.promiseLine ?? moment.loadNote,
-            isNoteAlarming: lecture?.promises?.count(at: moment.run.past?.index ?? .max).lost ?? 0 > 0,
+            isNoteAlarming: presentation?.promises?.count(at: moment.run.past?.index ?? .max).lost ?? 0 > 0,
             selected: moment.selected, rate: moment.isPast || moment.display.isWriting ? 0 : moment.actualRate)
     }
 

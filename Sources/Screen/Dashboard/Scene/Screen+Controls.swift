@@ -1,4 +1,9 @@
 import Lessons
+import Moment
+import RaftCore
+import RaftEvents
+import Script
+import Views
 
 // The buttons, lists and advice around a browser's scene.
 
@@ -6,7 +11,7 @@ extension Screen {
     /// The buttons that replace the last line of the screen. They keep their places while the cluster changes.
     package var buttons: [Button] {
         if let top = overlays.top { return top.actions(at: moment).compactMap { $0.button(on: .browser, at: moment) } }
-        let surface: Surface = lecture != nil ? .lesson : moment.display.isWriting ? .task : .browser
+        let surface: Surface = presentation != nil ? .lesson : moment.display.isWriting ? .task : .browser
         return surface.buttons(at: moment)
     }
 
@@ -37,7 +42,7 @@ extension Screen {
     package var advice: String {
         if let prompt = overlays.top?.traits.prompt { return prompt.hint(at: moment).map { $0.text }.joined() }
         if moment.plannedSide != nil { return "Choose a node to move it across the wall." }
-        guard overlays.top == nil, lecture == nil, moment.lens == nil else { return footer.question ?? "" }
+        guard overlays.top == nil, presentation == nil, moment.lens == nil else { return footer.question ?? "" }
         if moment.isPast {
             return "This is the past." + (moment.setup.canBranch ? " What you do here replaces all later events." : "")
         }

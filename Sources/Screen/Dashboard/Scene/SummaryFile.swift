@@ -1,4 +1,11 @@
+import Canvas
+import ClusterControl
 import Lessons
+import Moment
+import RaftCore
+import RaftEvents
+import Script
+import Views
 
 /// The summary as a web page in a single file, for the students to take home.
 package struct SummaryFile: View {

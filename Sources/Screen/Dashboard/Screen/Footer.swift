@@ -1,3 +1,7 @@
+import Canvas
+import Moment
+import Views
+
 /// The last lines of the screen: the timeline bar, the prompt or the notice, and the keys or the prompt's hints.
 struct Footer: View {
     let moment: Moment
@@ -61,7 +65,7 @@ struct Footer: View {
     private var touchHint: String {
         if let field = overlay?.traits.field { return "Type \(field.purpose)." }
         if let question { return question }
-        if overlay != nil || lecture != nil { return "" }
+        if overlay != nil || presentation != nil { return "" }
         if moment.display.isWriting, !moment.isPast { return "What you do becomes a line of your script." }
         return moment.isPast ? "The line above is time: choose a moment." : "Choose a node, a link or an event."
     }

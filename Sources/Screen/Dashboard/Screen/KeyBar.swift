@@ -1,3 +1,8 @@
+import Canvas
+import Moment
+import Script
+import Views
+
 /// The rows of keys at the bottom of the terminal. Each key is a button, too.
 struct KeyBar {
     /// A button with the columns that it takes.
@@ -27,7 +32,7 @@ struct KeyBar {
         if moment.run.showsNodeActions, !moment.isPast, !moment.isReplay {
             let heading = Button("", name: "\(moment.selected):")
             upper = KeyBar.place([heading] + buttons(on: .nodeBar), from: 0, to: columns).placed
-        } else if moment.hasTimelineBar && moment.lecture == nil || moment.lens == .futures {
+        } else if moment.hasTimelineBar && moment.presentation == nil || moment.lens == .futures {
             upper = KeyBar.place(buttons(on: .upperBar) + rest, from: 0, to: columns).placed
         }
     }

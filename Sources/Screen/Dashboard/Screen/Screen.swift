@@ -1,4 +1,7 @@
+import Canvas
+import Moment
 import Painter
+import Views
 
 /// The whole screen: the views of a moment, with the overlays over them.
 package struct Screen: View {

@@ -1,3 +1,7 @@
+import KeyValue
+import RaftCore
+import RaftEvents
+
 /// The cluster as its clients see it: their calls and answers, removed entries, and how long the cluster took to
 /// recover from each fault.
 package struct CallHistory: Sendable {

@@ -1,5 +1,6 @@
 import Picture
 import RaftAudit
+import RaftEvents
 import ScriptPlayer
 
 /// Everything that the dashboard derives from the cluster's events.

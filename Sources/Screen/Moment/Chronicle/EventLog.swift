@@ -1,5 +1,10 @@
+import Canvas
+import ClusterControl
 import Explanations
+import KeyValue
 import Picture
+import RaftCore
+import RaftEvents
 
 /// The lines of the events pane: the cluster's events and the program's own messages, the latest last.
 package struct EventLog: Sendable {

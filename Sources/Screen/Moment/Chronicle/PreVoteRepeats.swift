@@ -1,3 +1,6 @@
+import RaftCore
+import RaftEvents
+
 /// Finds events that only repeat an earlier pre-vote of the same node. A node that doesn't know that it was removed
 /// asks again at every election timeout, and is rejected each time (thesis §4.2.3).
 package struct PreVoteRepeats: Sendable {

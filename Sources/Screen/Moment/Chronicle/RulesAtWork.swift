@@ -1,4 +1,6 @@
 import Explanations
+import RaftCore
+import RaftEvents
 
 /// The last use of each protocol rule: on which node, and when.
 package struct RulesAtWork: Sendable {

@@ -1,3 +1,7 @@
+import KeyValue
+import RaftCore
+import RaftEvents
+
 /// The numbers of commits, elections and successful writes of a load (steady writes by clients) in each short interval
 /// of cluster time.
 package struct Statistics: Sendable {

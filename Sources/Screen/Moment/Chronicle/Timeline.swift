@@ -1,4 +1,6 @@
 import Picture
+import RaftCore
+import RaftEvents
 
 /// The latest events, from which the cluster's state after any of them can be rebuilt.
 ///

@@ -1,3 +1,6 @@
+import RaftCore
+import RaftEvents
+
 /// The contents of the timeline bar: terms as bands; elections, faults, writes and violations as marks.
 package struct TimelineMarks: Sendable {
     package struct Mark: Sendable {

@@ -1,4 +1,8 @@
+import KeyValue
 import RaftAudit
+import RaftCore
+import RaftEvents
+import Script
 
 /// Counts elections, crashes, writes and votes in the lessons of this lecture, for the summary at its end.
 package struct LectureStory: Sendable {

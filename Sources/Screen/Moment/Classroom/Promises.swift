@@ -1,3 +1,7 @@
+import KeyValue
+import RaftCore
+import RaftEvents
+
 /// The writes that clients got an "ok" for, and those of them that a later leader lacks (paper, Figure 3).
 package struct Promises: Sendable {
     /// The counts after the event at a timeline index.

@@ -1,3 +1,5 @@
+import RaftCore
+
 /// The order of the picture's cards, and their way to other seats.
 package struct Glide: Sendable {
     private(set) var seats: [NodeID] = []

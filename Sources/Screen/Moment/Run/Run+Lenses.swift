@@ -1,4 +1,6 @@
 import Picture
+import RaftEvents
+import Script
 
 // The open lens, and the way from one decision to the next in the lens of the checks.
 
@@ -16,7 +18,7 @@ extension Run {
 
     /// Opens the view of a lesson's step, and keeps the history only while a view needs it. Call this after each update.
     package mutating func updateLens() {
-        viewport.follow(lecture?.lens, at: lecture?.step)
+        viewport.follow(presentation?.lens, at: presentation?.step)
         if past == nil { viewport.chosenDecision = nil }
         switch viewport.lens {
         case .time, .checks: chronicle.updateHistory()
@@ -48,7 +50,9 @@ extension Run {
 
     /// Opens the checks to which the event at `index` belongs, at their moment.
     package mutating func showChecks(at index: Int) {
-        guard let checks = checks(at: index) else { return reject("the checks of this step are no longer kept") }
+        guard let checks = checks(at: index) else {
+            return notice = Notice("the checks of this step are no longer kept", isTrouble: true)
+        }
         viewport.leavePanes()
         viewport.show(.checks(nil))
         viewport.chosenDecision = index

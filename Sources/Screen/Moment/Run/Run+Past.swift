@@ -1,5 +1,6 @@
 import Picture
 import RaftAudit
+import RaftEvents
 
 // Looking back: the screen shows an earlier moment, while the cluster itself continues.
 
@@ -10,7 +11,7 @@ extension Run {
     /// The lines of the events pane: up to the moment on the screen, and matching the filter. While a lesson's question
     /// is open, events since the previous step are hidden, because they would reveal the answer.
     package var shownLines: ArraySlice<EventLog.Line> {
-        chronicle.log.lines(matching: viewport.filter, upTo: past?.index ?? lecture?.indexBeforeQuestion ?? .max)
+        chronicle.log.lines(matching: viewport.filter, upTo: past?.index ?? presentation?.indexBeforeQuestion ?? .max)
     }
 
     /// The same without the lines below the pane, if it is scrolled back.
@@ -29,16 +30,17 @@ extension Run {
     /// Goes back by `count` lines of the events pane. From the present, the first stop is the last event that matches
     /// the filter. Without a filter it is the event before the last, because the present already shows the state after
     /// the last event.
-    package mutating func goBack(by count: Int) {
+    ///
+    /// - Returns: The reason if there is no earlier line.
+    package mutating func goBack(by count: Int) -> String? {
         let stops = stops
         let here = past?.index ?? (viewport.filter.isEmpty ? stops.last ?? 0 : .max)
         let earlier = stops.prefix { $0 < here }
         guard !earlier.isEmpty else {
-            notice = Notice(
-                chronicle.log.lines.count > 1 ? "earlier events are no longer kept" : "this is the first event")
-            return
+            return chronicle.log.lines.count > 1 ? "earlier events are no longer kept" : "this is the first event"
         }
         showMoment(after: earlier[max(0, earlier.count - count)])
+        return nil
     }
 
     /// Goes forward by `count` lines of the events pane, at most to the present.
@@ -81,7 +83,7 @@ extension Run {
     package mutating func returnToPresent() {
         past = nil
         viewport.eventsBack = 0
-        lecture?.turnToLatest()
+        presentation?.turnToLatest()
         viewport.selectExisting(among: clusterState.nodes)
     }
 
@@ -90,18 +92,17 @@ extension Run {
     package mutating func branch() {
         guard let index = past?.index else { return }
         let events = Array(chronicle.timeline[...index])
-        lectureEnd = min(lectureEnd, index + 1)
+        presentationEnd = min(presentationEnd, index + 1)
         (chronicle, past, openCall) = (Chronicle(), nil, nil)
         for event in events {
             chronicle.findNews(in: event)
-            chronicle.fold(event, isInLesson: lecture != nil)
+            chronicle.fold(event, isInLesson: presentation != nil)
         }
         presentNow = present.now
         console.noteBranch()
         pace = Pace()
         staleReads = staleReads.filter { $0.sequence <= present.sequence }
         reportedFindings = audit.findings.count
-        notice = Notice("new branch from this event")
     }
 
     package mutating func scrollLogs(by step: Int) { viewport.scrollLogs(by: step, length: Int(longestLog)) }

@@ -1,5 +1,9 @@
+import KeyValue
 import Picture
 import RaftAudit
+import RaftCore
+import RaftEvents
+import Script
 import ScriptPlayer
 
 /// The state that belongs to one cluster. A lesson starts a new cluster, and replaces this value as a whole.
@@ -33,16 +37,18 @@ package struct Run: Sendable {
 
     /// True if the user or a client has changed the cluster outside a lesson.
     package var isUsed: Bool = false
+    /// True if that change includes a write, also one before a resume.
+    package var hasOwnWrite: Bool = false
 
     /// The lesson on the screen; `nil` if there is none.
-    package var lecture: Lecture?
+    package var presentation: Presentation?
     /// The disks with which a script has started the nodes.
     package var boots: [Boot] = []
     /// The lesson that ended last. Page Down leads on from there.
     package var ended: EndedLesson?
     /// The timeline index at which the latest lesson ended. Earlier events belong to a cluster with the lesson's faults
     /// and settings.
-    package var lectureEnd: Int = 0
+    package var presentationEnd: Int = 0
 
     package init() {}
 
@@ -77,8 +83,13 @@ package struct Run: Sendable {
     /// The index of the last entry in any log.
     package var longestLog: UInt64 { clusterState.nodes.map { $0.log.last.rawValue }.max() ?? 0 }
 
-    /// Shows why a key or a command has no effect.
-    package mutating func reject(_ reason: String) { notice = Notice(reason, isTrouble: true) }
+    /// Returns the script that repeats this run. `save`, `--resume`, links and reloads all use it.
+    package func savedScript(for path: String = "Your cluster", savedAt time: String) -> String {
+        switch activity {
+        case .demonstration(let text): "\(Script.savedMark), \(time).\n" + text
+        default: chronicle.transcript.text(for: path, savedAt: time, endingIn: chronicle.auditedState, boots: boots)
+        }
+    }
 
     /// Discards all events.
     package mutating func restart() {
@@ -89,10 +100,10 @@ package struct Run: Sendable {
     package mutating func fold(_ event: Event) {
         let news = chronicle.findNews(in: event)
         pace.apply(event, with: news, before: present, chronicle.recent)
-        chronicle.fold(event, isInLesson: lecture != nil)
+        chronicle.fold(event, isInLesson: presentation != nil)
         if case .began = event.kind { console.endCalls() }
         if case .returned(let answer) = event.kind, event.answeredCall != nil { console.apply(answer, chronicle) }
-        lecture?.promises?.apply(
+        presentation?.promises?.apply(
             event, index: chronicle.timeline.endIndex - 1, given: chronicle.auditedState.clusterState)
     }
 

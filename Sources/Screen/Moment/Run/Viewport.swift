@@ -1,3 +1,7 @@
+import RaftCore
+import RaftEvents
+import Script
+
 /// The focus, the selected node, the open view, the events' filter, and the scroll positions of the panes.
 package struct Viewport: Sendable {
     /// The selected node. Keys such as `x` act on it.

@@ -1,3 +1,5 @@
+import Canvas
+
 /// The user's display preferences. They stay when the cluster or the lesson changes.
 package struct DisplaySettings: Hashable, Sendable {
     /// The theme that the user has chosen; `nil` to follow the terminal's background.

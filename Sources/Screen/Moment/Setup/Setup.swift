@@ -1,3 +1,9 @@
+import Canvas
+import ClusterControl
+import KeyValue
+import RaftCore
+import RaftEvents
+
 /// The state that lasts as long as the dashboard: the terminal, the user's preferences, and the kind of cluster.
 package struct Setup: Sendable {
     /// The terminal's size.

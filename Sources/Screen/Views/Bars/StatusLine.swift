@@ -1,6 +1,12 @@
+import Canvas
+import ClusterControl
+import Moment
 import Painter
 import Picture
 import RaftAudit
+import RaftCore
+import RaftEvents
+import Script
 
 /// The first line of the screen.
 package struct StatusLine: View {
@@ -48,7 +54,7 @@ package struct StatusLine: View {
             return (moment.display.isWriting ? "END OF YOUR SCRIPT " : moment.rateText + " ", .plain)
         }
         // In a lesson, the clock is frozen while the presenter speaks. That needs no warning.
-        if lecture?.isPresenting == true { return (isShort ? "Page Down " : "n or Page Down ", .plain) }
+        if presentation?.isPresenting == true { return (isShort ? "Page Down " : "n or Page Down ", .plain) }
         let key = moment.hasConsole ? "Ctrl-S" : "Space"
         let hint = isShort ? "" : "\(symbols.separator) \(key)\(moment.size.columns < 120 ? "" : " continues") "
         return (" FROZEN " + hint, .plain.bold.reversed)
@@ -59,7 +65,7 @@ package struct StatusLine: View {
         let count = clusterState.nodes.count
         var items: [StatusItem] = clusterState.began?.engine.map { [($0, 2, .faint)] } ?? []
         // In a lesson, these would come and go with the items that a question hides.
-        if lecture == nil {
+        if presentation == nil {
             items += (items.isEmpty ? [("raft-tui", 5, .faint)] : []) + [(count.of("node", "nodes"), 4, .faint)]
         }
         if case .checks(let node?) = moment.lens { items.append(("only \(node)", 0, .plain.bold)) }
@@ -76,7 +82,7 @@ package struct StatusLine: View {
         guard count > 0 else { return items }
         let isBad = wasFound(audit.findings) || isStale || !alarms.isEmpty
         if !verdict.isEmpty { items.append((verdict, isBad || wasStale ? 0 : 2, isBad ? .fault.reversed : .faint)) }
-        if !moment.isAsking, lecture?.hasSaid("majorit") != false { items.append(majority) }
+        if !moment.isAsking, presentation?.hasSaid("majorit") != false { items.append(majority) }
         return items
     }
 
@@ -110,8 +116,8 @@ package struct StatusLine: View {
         // A phone has room only for the leader.
         let rank = moment.size.columns < 60 ? 3 : 1
         return [(name, 0, .plain), ("term \(term)", rank, Style(Ink(term))), ("commit \(commit)", rank, .faint)]
-            + (lecture == nil ? leaderCount.map { [($0, rank - 1, .plain.bold)] } ?? [] : [])
-            + leaders.dropFirst().map { ("also \($0.id) in term \($0.term)", lecture == nil ? 3 : 1, .faint) }
+            + (presentation == nil ? leaderCount.map { [($0, rank - 1, .plain.bold)] } ?? [] : [])
+            + leaders.dropFirst().map { ("also \($0.id) in term \($0.term)", presentation == nil ? 3 : 1, .faint) }
     }
 
     /// The number of voters that are a majority, or that there is none. During joint consensus, each configuration
@@ -121,14 +127,14 @@ package struct StatusLine: View {
         let members = clusterState.members
         let sets = members.isJoint ? [members.voters, members.outgoing] : [members.voters]
         let shares = sets.map { "\(Configuration.majority(of: $0)) of \($0.count)" }
-        return ("needs " + shares.joined(separator: " and "), members.isJoint && lecture == nil ? 2 : 5, .faint)
+        return ("needs " + shares.joined(separator: " and "), members.isJoint && presentation == nil ? 2 : 5, .faint)
     }
 
     /// Whether Raft runs as in the paper. Only a wide terminal names the extensions that are on by default.
     private var modeText: [(text: String, rank: Int)] {
         guard !clusterState.isDerived, let mode = clusterState.settings?.mode else { return [] }
         if mode == .paper {
-            return lecture == nil ? [("paper mode", moment.size.columns >= 80 ? 0 : 3)] : [("as in the paper", 3)]
+            return presentation == nil ? [("paper mode", moment.size.columns >= 80 ? 0 : 3)] : [("as in the paper", 3)]
         }
         return moment.size.columns >= 100 ? [("CheckQuorum on", 4)] : []
     }
@@ -157,8 +163,8 @@ package struct StatusLine: View {
         case (false, false) where isStale: return "\(safe) STALE READ"
         case (false, false) where wasStale: return "\(safe) had stale read"
         // A lesson shows a word from the step on that needs it.
-        case (false, false) where lecture?.hasSaid("linearizab") != false: return "\(safe) \(linearizable)"
-        case (false, false): return lecture?.hasSaid("promis", "safe", "rule", "commit") != false ? safe : ""
+        case (false, false) where presentation?.hasSaid("linearizab") != false: return "\(safe) \(linearizable)"
+        case (false, false): return presentation?.hasSaid("promis", "safe", "rule", "commit") != false ? safe : ""
         }
     }
 

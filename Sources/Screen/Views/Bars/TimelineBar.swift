@@ -1,4 +1,8 @@
+import Canvas
+import Moment
 import Painter
+import RaftCore
+import RaftEvents
 
 /// The row that shows all events that are kept, from the first to the present.
 package struct TimelineBar: View {

@@ -1,3 +1,7 @@
+import Canvas
+import Moment
+import Script
+
 // The choices of a lesson's question. They have the same places before and after the answer.
 
 extension LessonText {
@@ -48,7 +52,7 @@ extension LessonText {
             let isRight = isAnswered && place.number == question.answer
             let style: Style = isRight ? .plain.bold.reversed : isAnswered && question.answer != nil ? .faint : .plain
             let used = lines[place.row].reduce(0) { $0 + Glyph.width(of: $1.text) }
-            let mark = lecture?.guess == place.number && place.isFirst ? symbols.selection : " "
+            let mark = presentation?.guess == place.number && place.isFirst ? symbols.selection : " "
             lines[place.row].append((String(repeating: " ", count: max(0, place.column - used)) + mark, .plain))
             lines[place.row].append((place.text + (isRight && place.isLast ? " \(symbols.tick)" : ""), style))
             guard isAnswered, place.isLast else { continue }
@@ -59,7 +63,7 @@ extension LessonText {
 
     /// Returns the number of the open question's choice at a cell of the screen; `nil` if there is none.
     package func choice(row: Int, column: Int) -> Int? {
-        guard case .question(let question, isAnswered: false)? = lecture?.slide, row <= rows else { return nil }
+        guard case .question(let question, isAnswered: false)? = presentation?.slide, row <= rows else { return nil }
         let line = row - 2 - Glyph.wrapped(question.sentence, columns: moment.size.columns - 2).count
         let places = places(ofChoicesOf: question, columns: moment.size.columns - 2).all
         return places.last { $0.row == line && $0.column <= column }?.number

@@ -1,4 +1,9 @@
+import Canvas
+import Moment
 import Painter
+import RaftCore
+import RaftEvents
+import Script
 
 /// The lesson's title and its sentence or question, below the status line.
 package struct LessonText: View {
@@ -9,10 +14,12 @@ package struct LessonText: View {
     /// The height of the view: its title and its text; 0 without a lesson. It is the same for all steps if
     /// there is room for that, and always for a question and its answer, so that nothing below it moves.
     var rows: Int {
-        guard let lecture, lecture.typed == nil || moment.body.rows >= clusterState.nodes.count + 9 else { return 0 }
+        guard let presentation, presentation.typed == nil || moment.body.rows >= clusterState.nodes.count + 9 else {
+            return 0
+        }
         let most = linesMax
-        let longest = lecture.allSlides.map { lineCount(of: $0) }.max() ?? 1
-        let own = lecture.slide.map { lineCount(of: $0) } ?? 1
+        let longest = presentation.allSlides.map { lineCount(of: $0) }.max() ?? 1
+        let own = presentation.slide.map { lineCount(of: $0) } ?? 1
         let isSteady =
             longest <= most
             || moment.size.columns >= Moment.fullSize.columns && moment.size.rows >= Moment.fullSize.rows
@@ -41,14 +48,14 @@ package struct LessonText: View {
 
     func draw(_ pane: Size) -> Canvas {
         var canvas = Canvas(pane)
-        guard let lecture, pane.rows > 0 else { return canvas }
+        guard let presentation, pane.rows > 0 else { return canvas }
         let note =
             pane.columns < 70
-            ? (lecture.isSilent ? nil : lecture.progress)
-            : voteLine ?? (lecture.isSilent && lecture.ending == nil ? "plays by itself, q: end" : nil)
+            ? (presentation.isSilent ? nil : presentation.progress)
+            : voteLine ?? (presentation.isSilent && presentation.ending == nil ? "plays by itself" : nil)
         let end = pane.columns - (note.map { Glyph.width(of: $0) + 3 } ?? 0)
         canvas.fill(symbols.barLine, row: 0, columns: 0..<pane.columns, style: .faint)
-        canvas.write(" \(title(of: lecture)) ", row: 0, column: 0, style: .faint, limit: end, cutMark: "… ")
+        canvas.write(" \(title(of: presentation)) ", row: 0, column: 0, style: .faint, limit: end, cutMark: "… ")
         if let note { canvas.write(" \(note) ", row: 0, column: end, style: .plain) }
         let lines = lines(columns: pane.columns - 2)
         for (index, line) in lines.prefix(pane.rows - 1).enumerated() {
@@ -61,10 +68,10 @@ package struct LessonText: View {
     }
 
     /// Returns the lesson's title, its number in the lecture, and the number of the step on the screen.
-    package func title(of lecture: Lecture) -> String {
+    package func title(of presentation: Presentation) -> String {
         [
-            moment.plan.progress(at: lecture.name), lecture.title,
-            lecture.isSilent || moment.size.columns < 70 ? nil : lecture.progress,
+            moment.plan.progress(at: presentation.name), presentation.title,
+            presentation.isSilent || moment.size.columns < 70 ? nil : presentation.progress,
         ].compactMap { $0 }
             .joined(separator: " \(symbols.separator) ")
     }
@@ -76,22 +83,22 @@ package struct LessonText: View {
     /// Returns the lines of the view, wrapped to `columns`: the slide, and what the lesson does or how it
     /// ended.
     package func lines(columns: Int) -> [StyledText] {
-        guard let lecture else { return [] }
+        guard let presentation else { return [] }
         func lines(_ text: String, _ style: Style) -> [StyledText] { Self.wrapped(text, columns: columns, style) }
-        if lecture.isRestoring {
-            return lines("\(symbols.ellipsis) preparing step \(lecture.place.number) on a fresh cluster", .faint)
+        if presentation.isRestoring {
+            return lines("\(symbols.ellipsis) preparing step \(presentation.place.number) on a fresh cluster", .faint)
                 + lines(missingPhones ?? "", .plain)
         }
-        if lecture.isAtLatest, let ending = lecture.ending {
+        if presentation.isAtLatest, let ending = presentation.ending {
             return lines(ending.text, ending.isTrouble ? .fault : .plain.bold)
-                + lines(afterEnding(of: lecture), .faint)
+                + lines(afterEnding(of: presentation), .faint)
         }
         let work =
-            lecture.isAtLatest && lecture.isDisturbed
-            ? lines("You changed the cluster. n continues the lesson on a fresh one.", .plain)
-            : lecture.isWorking
-                ? missingPhones.map { lines($0, .plain) } ?? lines(workLine(of: lecture), .faint) : []
-        return (lecture.slide.map { self.lines(of: $0, columns: columns) } ?? []) + work
+            presentation.isAtLatest && presentation.isDisturbed
+            ? lines("You changed the cluster. \(nextKey) continues the lesson on a fresh one.", .plain)
+            : presentation.isWorking
+                ? missingPhones.map { lines($0, .plain) } ?? lines(workLine(of: presentation), .faint) : []
+        return (presentation.slide.map { self.lines(of: $0, columns: columns) } ?? []) + work
     }
 
     private func lines(of slide: Slide, columns: Int) -> [StyledText] {
@@ -104,28 +111,36 @@ package struct LessonText: View {
         }
     }
 
-    private func workLine(of lecture: Lecture) -> String {
+    private var nextKey: String { moment.hasConsole ? "Page Down" : "n" }
+
+    private func workLine(of presentation: Presentation) -> String {
         moment.isFrozen
-            ? "The clock is frozen. n or Space lets it run." : "\(symbols.ellipsis) \(lecture.work ?? "")"
+            ? "The clock is frozen. \(moment.hasConsole ? "Ctrl-S" : "n or Space") lets it run."
+            : "\(symbols.ellipsis) \(presentation.work ?? "")"
     }
 
     /// Returns what the user can do after the lesson has ended.
-    private func afterEnding(of lecture: Lecture) -> String {
-        if lecture.ending?.isTrouble == true { return "n: take this step again, on a fresh cluster." }
-        if lecture.typed != nil {
+    private func afterEnding(of presentation: Presentation) -> String {
+        if presentation.ending?.isTrouble == true { return "\(nextKey): take this step again, on a fresh cluster." }
+        if presentation.typed != nil {
             return moment.lens == .futures
-                ? "" : "O shows who can win, and what is safe. Timers are held: t starts an election."
+                ? ""
+                : "\(moment.hint(forKey: "O")) shows who can win, and what is safe. Timers are held: \(moment.hasConsole ? "timeout 1" : "t") starts an election."
         }
-        if lecture.isSilent { return "n closes the lesson. The cluster keeps running." }
-        if lecture.isAnswer { return "n: more questions. Any command: use this cluster freely." }
-        let next = moment.plan.part(after: lecture.name).map { "n: next lesson, \"\($0.title)\"." }
-        let wayOut = moment.hasOwnCluster ? " q q: back to your cluster." : " Any command: use this cluster freely."
-        return (next ?? "n: what happened in this room.") + wayOut
+        if presentation.isSilent { return "\(nextKey) closes the lesson. The cluster keeps running." }
+        if presentation.activity.isAnswer { return "\(nextKey): more questions. Any command: use this cluster freely." }
+        let next = moment.plan.part(after: presentation.name).map { "\(nextKey): next lesson, \"\($0.title)\"." }
+        let wayOut =
+            moment.hasOwnCluster
+            ? " \(moment.hint(forKey: "q q")): back to your cluster." : " Any command: use this cluster freely."
+        return (next ?? "\(nextKey): what happened in this room.") + wayOut
     }
 
     /// The phones that the lesson waits for, as a sentence; `nil` if it waits for something else.
     var missingPhones: String? {
-        guard moment.setup.hasPhones, moment.run.present.rate > 0, lecture?.work?.isEmpty == false else { return nil }
+        guard moment.setup.hasPhones, moment.run.present.rate > 0, presentation?.work?.isEmpty == false else {
+            return nil
+        }
         let paused = moment.run.present.nodes.filter { $0.isPaused }
         let absent = paused.filter { $0.term == .zero }.map { "\($0.id)" }.joined(separator: ", ")
         if !absent.isEmpty { return "Waiting for \(absent): unlock the phone, or tap \"be a node\"." }
@@ -135,7 +150,7 @@ package struct LessonText: View {
 
     /// The number of votes and the time left; `nil` if the audience's page is closed or no question is open.
     var voteLine: String? {
-        if moment.audience != nil, moment.poll == nil, moment.isAsking, lecture?.isAtLatest == true {
+        if moment.audience != nil, moment.poll == nil, moment.isAsking, presentation?.isAtLatest == true {
             return "ask aloud (v: vote)"
         }
         guard let audience = moment.audience, moment.poll?.isAnswered == false else { return nil }

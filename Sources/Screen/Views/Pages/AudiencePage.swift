@@ -1,3 +1,7 @@
+import Canvas
+import Moment
+import RaftEvents
+
 /// The address of the audience's web page, and what the audience may do there.
 struct AudiencePage: View {
     let moment: Moment

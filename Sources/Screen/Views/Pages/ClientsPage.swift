@@ -1,4 +1,10 @@
+import Canvas
+import ClusterControl
+import KeyValue
+import Moment
 import RaftAudit
+import RaftCore
+import RaftEvents
 
 /// The acknowledged writes, how long the cluster was unavailable, and the latest calls with their answers, on a common
 /// time axis with the faults.

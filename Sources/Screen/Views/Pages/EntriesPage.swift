@@ -1,5 +1,9 @@
+import Canvas
 import Explanations
+import Moment
 import Painter
+import RaftCore
+import RaftEvents
 
 /// The entries, the latest first: which nodes store an entry, and which know that it is committed. If logs differ at an
 /// index, each entry there has its own line.

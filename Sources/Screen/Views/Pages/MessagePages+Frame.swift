@@ -1,3 +1,7 @@
+import Canvas
+import Moment
+import RaftEvents
+
 // The bytes of a message on the wire.
 
 extension MessagePages {

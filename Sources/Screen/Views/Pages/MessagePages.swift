@@ -1,4 +1,8 @@
+import Canvas
 import Explanations
+import Moment
+import RaftCore
+import RaftEvents
 
 /// The page of all messages in flight, and the page of one message.
 package struct MessagePages: View {

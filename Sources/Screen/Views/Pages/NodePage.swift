@@ -1,4 +1,9 @@
+import Canvas
+import KeyValue
+import Moment
 import Painter
+import RaftCore
+import RaftEvents
 
 /// A node's state as in Figure 2 of the paper, its disk, its timer, and its followers' progress.
 struct NodePage: View {

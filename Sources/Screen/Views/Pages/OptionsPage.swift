@@ -1,3 +1,8 @@
+import Canvas
+import ClusterControl
+import Moment
+import RaftEvents
+
 /// The protocol's options, which can be changed while the cluster runs.
 struct OptionsPage: View {
     let moment: Moment

@@ -1,3 +1,8 @@
+import Canvas
+import ClusterControl
+import Moment
+import RaftCore
+
 /// A list of lines about one subject. Each drawing computes them again, from the moment on the screen.
 package enum Page: Hashable, Sendable {
     case node(NodeID)

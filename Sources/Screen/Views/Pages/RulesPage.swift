@@ -1,5 +1,9 @@
+import Canvas
 import Explanations
+import Moment
 import Picture
+import RaftCore
+import RaftEvents
 
 /// The protocol's rules. Rules that were used just now are highlighted, with the node that used them, and so are rules
 /// that are switched off.

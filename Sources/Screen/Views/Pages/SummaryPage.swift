@@ -1,3 +1,9 @@
+import Canvas
+import Moment
+import RaftCore
+import RaftEvents
+import Script
+
 /// The summary at the end of a lecture: counts of the cluster's events, and the main rules.
 package struct SummaryPage: View {
     package let moment: Moment

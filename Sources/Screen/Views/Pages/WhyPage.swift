@@ -1,6 +1,10 @@
+import Canvas
 import Explanations
+import Moment
 import Painter
 import RaftAudit
+import RaftCore
+import RaftEvents
 
 /// An event, and the chain of its causes, back to a command if possible.
 package struct WhyPage: View {

@@ -1,3 +1,7 @@
+import Canvas
+import RaftCore
+import RaftEvents
+
 // The marks of links that are cut or held, and their direction.
 
 extension ClusterPane {

@@ -1,3 +1,8 @@
+import Canvas
+import Moment
+import RaftCore
+import RaftEvents
+
 // The messages in flight.
 
 extension ClusterPane {

@@ -1,3 +1,9 @@
+import Canvas
+import ClusterControl
+import Moment
+import RaftCore
+import RaftEvents
+
 /// The nodes on a ring, the links between them, and the messages in flight.
 struct ClusterPane: View {
     let moment: Moment

@@ -1,4 +1,9 @@
+import Canvas
+import KeyValue
+import Moment
 import Painter
+import RaftCore
+import RaftEvents
 
 /// The panes in their places.
 package struct Details: View {

@@ -1,4 +1,7 @@
+import Canvas
 import Explanations
+import Moment
+import RaftEvents
 
 /// The latest events, as sentences.
 struct EventsPane: View {

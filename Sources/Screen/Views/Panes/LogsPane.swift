@@ -1,4 +1,8 @@
+import Canvas
+import Moment
 import Painter
+import RaftCore
+import RaftEvents
 
 /// The logs. A cell shows an entry's term, and is filled if the node knows that the entry is committed. Marks
 /// between the cells show the node's commit index and, for a follower, the leader's nextIndex and matchIndex for it. A

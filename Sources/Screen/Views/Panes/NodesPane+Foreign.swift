@@ -1,3 +1,8 @@
+import Canvas
+import Moment
+import RaftCore
+import RaftEvents
+
 // Nodes that run another program, such as etcd. Their election timers aren't visible. The last column shows a
 // follower's leader instead, or the time since it last heard from one, with its election timeout.
 

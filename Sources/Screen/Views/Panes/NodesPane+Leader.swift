@@ -1,3 +1,7 @@
+import Canvas
+import RaftCore
+import RaftEvents
+
 // The last column of the nodes pane for a leader: how many voters have its last entry, its lease, and the read round
 // that confirms its leadership. Other nodes have their election timer there.
 
@@ -6,7 +10,7 @@ extension NodesPane {
     func leadership(of node: NodeState, width: Int) -> StyledText {
         let voters = node.members?.electorate.count ?? clusterState.nodes.count
         let acknowledgements =
-            lecture != nil && voters == 1
+            presentation != nil && voters == 1
             ? "" : "copies \(clusterState.acknowledgements(of: node))/\(voters)"
         let round = node.readRound.map { step in
             let share = "\(step.confirmedBy.count) of \(step.voters)"

@@ -1,5 +1,9 @@
+import Canvas
+import Moment
 import Painter
 import Picture
+import RaftCore
+import RaftEvents
 
 /// A column of the table. The heading and the values are at the left, or at the right if `isNumber`.
 private struct NodesColumn {

@@ -1,4 +1,6 @@
+import Canvas
 import Platform
+import RaftCore
 
 /// The nodes' positions on an ellipse: the first at the top, the others clockwise. Columns are counted within the
 /// frame.

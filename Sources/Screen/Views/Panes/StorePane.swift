@@ -1,4 +1,8 @@
+import Canvas
+import KeyValue
+import Moment
 import Picture
+import RaftEvents
 
 /// The keys and values of each node.
 struct StorePane: View {

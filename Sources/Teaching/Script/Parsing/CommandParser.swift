@@ -100,9 +100,11 @@ extension LineParser {
     private mutating func newNode() throws(ScriptError) -> NodeID {
         let token = try require("the new node's number" + (nodes.map { ", like \($0 + 1)," } ?? ""))
         let digits = token.text.hasPrefix("n") ? token.text.dropFirst() : token.text[...]
-        guard let number = Int(digits), (1...CommandPlanner.nodesMax).contains(number) else {
+        // Node processes may have higher numbers than the nodes that a dashboard can start.
+        let highest = max(CommandPlanner.nodesMax, nodes ?? 63)
+        guard let number = Int(digits), (1...highest).contains(number) else {
             throw ScriptError(
-                "a new node is a number from 1 to \(CommandPlanner.nodesMax), not '\(token.text)'", column: token.column
+                "a new node is a number from 1 to \(highest), not '\(token.text)'", column: token.column
             )
         }
         return NodeID(number)

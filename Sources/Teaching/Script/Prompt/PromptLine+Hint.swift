@@ -2,7 +2,7 @@ import ClusterControl
 import KeyValue
 
 extension PromptLine {
-    /// Returns a hint if the line has a quote or a pattern that a shell or Redis would interpret, and that is text here.
+    /// Returns a hint if the line has a quote, a semicolon or a pattern that a shell or a database would interpret, and that is text here.
     package func hint(forText text: String) -> String? {
         guard case .command(.client(let command)) = self, !text.contains("\"") else { return nil }
         let words: [Bytes] =
@@ -12,6 +12,9 @@ extension PromptLine {
             case .write(.compareAndSet(let key, let old, let new)): [key, old, new]
             case .write(let operation): [operation.key]
             }
+        if words.contains(where: { $0.last == UInt8(ascii: ";") }) {
+            return "; is part of the text here: a command needs no semicolon"
+        }
         let beginnings = words.compactMap { String(decoding: $0, as: UTF8.self).unicodeScalars.first }
         if beginnings.contains(where: { Typography.singleQuotes.contains($0) }) {
             return "' is part of the text here: quote with \""

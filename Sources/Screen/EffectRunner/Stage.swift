@@ -3,12 +3,12 @@ import Moment
 import RaftCore
 import RaftEvents
 
-/// A cluster with the lesson that plays on it.
+/// The owner of all clusters: the one on the screen with its lesson, and those that are set aside.
 package struct Stage {
     package private(set) var cluster: any RunningCluster
     package internal(set) var presenter: Presenter?
     /// The clusters that are set aside.
-    package private(set) var shelves: [Shelf: Frozen] = [:]
+    package private(set) var suspended: [SuspensionSlot: SuspendedCluster] = [:]
     /// True if the user has asked for the paper's Raft.
     package var isPaperMode: Bool = false
     /// The number by which slow motion divides the clock's rate.
@@ -17,15 +17,13 @@ package struct Stage {
     }
 
     /// A cluster that was frozen to be set aside.
-    package struct Frozen {
+    package struct SuspendedCluster {
         package let cluster: any RunningCluster
         let presenter: Presenter?
         /// The state before it was frozen.
-        package let faults: Faults
+        package var faults: Faults
+        package var view: SuspendedRun
     }
-
-    /// The time that a client waits for its response in a lesson: a day, because the presenter may talk meanwhile.
-    package static let callTimeout: Interval = .seconds(86_400)
 
     package init(_ cluster: any RunningCluster) { self.cluster = cluster }
 
@@ -34,25 +32,40 @@ package struct Stage {
         [cluster.delay, presenter?.delay(at: cluster.now, rate: rate / Double(slowdown))].compactMap { $0 }.min()
     }
 
-    /// Continues with another cluster. The present one is closed unless it is on a shelf.
+    /// Continues with another cluster. The present one is closed unless it is in a slot.
     mutating func replace(by other: any RunningCluster) {
         slowdown = 1
-        if !shelves.values.contains(where: { $0.cluster === cluster }) { cluster.close() }
+        if !suspended.values.contains(where: { $0.cluster === cluster }) { cluster.close() }
         cluster = other
     }
 
-    /// Puts a cluster on a shelf, or empties the shelf. The cluster that was there is closed.
-    mutating func put(_ frozen: Frozen?, on shelf: Shelf) {
-        shelves[shelf]?.cluster.close()
-        shelves[shelf] = frozen
+    /// Puts a cluster in a slot, or empties the slot. The cluster that was there is closed.
+    mutating func put(_ frozen: SuspendedCluster?, in slot: SuspensionSlot) {
+        suspended[slot]?.cluster.close()
+        suspended[slot] = frozen
     }
 
-    mutating func take(from shelf: Shelf) -> Frozen? { shelves.removeValue(forKey: shelf) }
+    mutating func take(from slot: SuspensionSlot) -> SuspendedCluster? { suspended.removeValue(forKey: slot) }
+
+    /// The slots of the clusters that resets have replaced, the latest last.
+    package var replaced: [SuspensionSlot] {
+        (0..<suspended.count).map { .replaced($0) }.filter { suspended[$0] != nil }
+    }
+
+    /// The cluster that `undo` brings back; `nil` if there is none, or if a later fault comes first.
+    var slotToUndo: SuspensionSlot? { replaced.last.flatMap { cluster.canUndo || presenter != nil ? nil : $0 } }
+
+    var summary: StageSummary {
+        var summary = StageSummary()
+        for (slot, frozen) in suspended { summary.suspended[slot] = StageSummary.Cluster(frozen.view) }
+        (summary.replaced, summary.undoesReplacement) = (replaced, slotToUndo != nil)
+        return summary
+    }
 
     /// Closes all clusters.
     package func close() {
         cluster.close()
-        for frozen in shelves.values { frozen.cluster.close() }
+        for frozen in suspended.values { frozen.cluster.close() }
     }
 
     package mutating func endLesson(given present: ClusterState) {

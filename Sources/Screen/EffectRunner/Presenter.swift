@@ -9,17 +9,16 @@ import ScriptPlayer
 
 /// Plays a script for an audience, and reports its progress to the dashboard.
 package struct Presenter {
-    /// The lesson's name, or the name of the script's file.
-    package let name: String
+    package let activity: Activity
     private var player: Player
-    private var reported = LectureProgress(slides: [], work: nil, ending: nil)
+    private var reported = PresentationProgress(slides: [], work: nil, ending: nil)
     /// Whether the script has ended.
     package private(set) var isOver = false
     /// The cluster time at which the script continues even without an event.
     private var wake: Instant?
 
-    init(_ script: Script, named name: String, _ performance: Performance) {
-        self.name = name
+    init(_ script: Script, as activity: Activity, _ performance: Performance) {
+        self.activity = activity
         player = Player(script, performance: performance)
     }
 
@@ -94,7 +93,7 @@ package struct Presenter {
             }
             ending = Presenter.ending(of: outcome)
         }
-        var progress = LectureProgress(slides: player.performance?.slides ?? [], work: player.work, ending: ending)
+        var progress = PresentationProgress(slides: player.performance?.slides ?? [], work: player.work, ending: ending)
         progress.allowsSlowMotion = player.allowsSlowMotion
         if progress != reported { messages.append(.progress(progress)) }
         reported = progress

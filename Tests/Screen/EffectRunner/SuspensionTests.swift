@@ -1,10 +1,15 @@
-import Conductor
+import Canvas
+import ClusterControl
+import EffectRunner
+import Moment
+import RaftCore
+import RaftEvents
 import Testing
 
 @testable import Dashboard
 
 /// The user's cluster during lessons, and after a reset.
-struct ShelfTests {
+struct SuspensionTests {
     private let session = SimulatedSession()
 
     init() { session.command("set mine 7", "kill 5", "cut 1>2", "option prevote off") }
@@ -32,7 +37,7 @@ struct ShelfTests {
     @Test("it returns by itself after an answer's last step, also after two answers")
     func afterAnswer() {
         session.command("faq 4", "faq 2")
-        for _ in 1...30 where session.awaitStep() && session.lecture != nil { session.press(.pageDown) }
+        for _ in 1...30 where session.awaitStep() && session.presentation != nil { session.press(.pageDown) }
         #expect(hasData && session.screen.contains("your cluster is back"))
     }
 
@@ -41,7 +46,7 @@ struct ShelfTests {
         session.type(keys, every: 0.5)
         #expect(!hasData)
         session.type("uu", every: 0.5)
-        #expect(hasData && session.present[NodeID(5)]?.isRunning == false && session.stage.shelves.isEmpty)
+        #expect(hasData && session.present[NodeID(5)]?.isRunning == false && session.stage.suspended.isEmpty)
     }
 
     @Test("a reset keeps the options, undo reverts new faults first, and a write closes the old cluster")
@@ -58,5 +63,22 @@ struct ShelfTests {
         session.model.setup.isTraced = isTraced
         session.type("F")
         #expect(session.screen.contains(isTraced ? "deletes your cluster" : "your cluster waits"))
+    }
+
+    @Test("undo reverts faults and resets in the order in which they were made")
+    func order() {
+        session.command("reset", "kill 1", "reset", "latency 40ms", "undo")
+        #expect(Faults(session.present).downNodes.isEmpty && session.screen.contains("reverts latency"))
+        for down in [[1], [], [5]] {
+            session.command("undo")
+            #expect(Faults(session.present).downNodes == down.map { NodeID($0) })
+        }
+        #expect(hasData)
+    }
+
+    @Test("a new size keeps the options")
+    func options() {
+        session.type("#3", every: 0.5)
+        #expect(session.present.nodes.count == 3 && session.present.settings?.options.contains("prevote") == false)
     }
 }

@@ -1,5 +1,8 @@
-import Conductor
+import Canvas
 import Dashboard
+import EffectRunner
+import RaftCore
+import RaftEvents
 import TestSupport
 import Testing
 
@@ -8,7 +11,7 @@ struct ImprovisedLectureTests {
     @Test(
         "every frame is tidy, and every sentence is true of the nodes", arguments: 3...6,
         [Size(rows: 24, columns: 80), Size(rows: 40, columns: 140)])
-    func lecture(nodes: Int, size: Size) {
+    func presentation(nodes: Int, size: Size) {
         for round in Effort.rounds(2, thorough: 20) {
             let seed = round * 1_000 + UInt64(size.rows + nodes)
             var random = Generator(seed: seed)

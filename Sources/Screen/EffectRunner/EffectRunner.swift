@@ -9,7 +9,7 @@ import ScriptPlayer
 
 /// A session that carries out the dashboard's effects. The terminal and the browser supply only what differs between
 /// them: new clusters, scripts, files and the screen.
-package protocol Conductor: AnyObject {
+package protocol EffectRunner: AnyObject {
     var stage: Stage { get set }
     /// The cluster's current state, and the audit of its events.
     var auditedState: AuditedState { get }
@@ -36,27 +36,34 @@ package protocol Conductor: AnyObject {
     func carryOut(_ effect: SessionEffect) throws(CommandError)
 }
 
-extension Conductor {
+extension EffectRunner {
     package var present: ClusterState { auditedState.clusterState }
 
     /// Shows a message, and carries out its effects.
-    package func update(_ message: DashboardMessage) { for effect in show(message) { conduct(effect) } }
+    package func update(_ message: DashboardMessage) { for effect in show(message) { execute(effect) } }
+
+    /// Brings the dashboard's knowledge of the clusters up to date.
+    func reportStage() {
+        let summary = stage.summary
+        if let known = dashboard?.classroom.stage, known != summary { update(.stage(summary)) }
+    }
 
     /// Carries out an effect, or shows why it has failed.
-    package func conduct(_ effect: Effect) {
+    package func execute(_ effect: Effect) {
+        defer { reportStage() }
         do throws(CommandError) {
             switch effect {
             case .perform(let command): try perform(command)
-            case .lesson(let name, let step): try begin(name, from: step)
+            case .start(let activity, let step): try begin(activity, from: step)
             case .turnPage: stage.presenter?.turnPage()
             case .hurry: stage.presenter?.hurry()
             case .choose(let number): stage.presenter?.choose(number)
             case .endLesson: stage.endLesson(given: present)
             case .restore: stage.cluster.restore(given: present)
             case .newCluster(let nodes): try resize(to: nodes)
-            case .revert(let faults): revert(to: faults)
-            case .bringBack(let shelf): try bringBack(from: shelf)
-            case .discard(let shelf): stage.put(nil, on: shelf)
+            case .revert(let faults, let onlyRepairs): revert(to: faults, onlyRepairs: onlyRepairs)
+            case .bringBack(let slot): try bringBack(from: slot)
+            case .discard(let slot): stage.put(nil, in: slot)
             case .branch(let sequence, let restores, let command):
                 try branch(after: sequence, restoring: restores, then: command)
             case .session(let effect): try carryOut(effect)
@@ -69,22 +76,28 @@ extension Conductor {
     private func perform(_ command: Command) throws(CommandError) {
         if try addToTask(command) { return }
         if command == .reset, resetByReplacing() { return }
+        if command == .undo, dashboard?.run.activity == .freeUse, let slot = stage.slotToUndo {
+            return try bringBack(from: slot)
+        }
         if case .speed(let rate) = command, stage.presenter?.play(at: rate) == true { return }
-        if let call = try stage.cluster.perform(dashboard == nil ? command : command.withPatientClient, given: present)
+        let timeout = (stage.presenter?.activity ?? .freeUse).callTimeout
+        if let call = try stage.cluster.perform(
+            command.withClient(timeout: timeout, isPatient: dashboard != nil), given: present)
         {
             update(.called(call, line: command.description))
         }
     }
 
     /// Starts a script on the cluster, which must be new.
-    package func present(_ script: Script, named name: String, from step: Int) {
-        update(.presenting(script, name: name, step: step))
+    package func present(_ script: Script, as activity: Activity, from step: Int) {
+        update(.presenting(script, as: activity, step: step))
         // If the same lesson is presented again, the same nodes should win its elections.
-        let before = stage.presenter?.name == name ? stage.presenter : nil
+        let before = stage.presenter?.activity == activity ? stage.presenter : nil
         var performance = Performance(pace: pace, slowsDown: hasSlowMotion, from: step, leaders: before?.leaders ?? [:])
         performance.choices = before?.choices ?? [:]
-        performance.isHurried = name == Lecture.resumedName
-        stage.presenter = Presenter(script, named: name, performance)
+        performance.isHurried = !activity.acceptsInput
+        performance.callTimeout = activity.callTimeout
+        stage.presenter = Presenter(script, as: activity, performance)
     }
 
     /// Returns the cluster's new events, after passing them to the lesson.

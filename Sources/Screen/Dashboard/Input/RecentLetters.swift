@@ -1,7 +1,12 @@
+import ClusterControl
 import Explanations
+import Moment
+import RaftCore
+import RaftEvents
+import Script
 
 /// The last letters that were typed, with what is needed to revert them if they turn out to begin a command.
-struct LetterTrail: Sendable {
+struct RecentLetters: Sendable {
     /// The dashboard's state before a letter.
     struct Snapshot: Sendable {
         let clusterNumber: Int
@@ -13,7 +18,7 @@ struct LetterTrail: Sendable {
         let plan: LecturePlan
         let viewport: Viewport
         let past: Past?
-        let lecture: Lecture?
+        let presentation: Presentation?
     }
 
     private struct Letter: Sendable {
@@ -33,7 +38,7 @@ struct LetterTrail: Sendable {
             clusterNumber: model.classroom.clusterNumber, faults: Faults(run.present), leader: run.present.leader?.id,
             isUsed: run.isUsed, overlays: model.overlays, setup: model.setup, plan: model.classroom.plan,
             viewport: run.viewport,
-            past: run.past, lecture: run.lecture)
+            past: run.past, presentation: run.presentation)
         letters = letters.suffix(1) + [Letter(letter: letter, before: model.isAtPrompt ? nil : before)]
     }
 
@@ -52,8 +57,11 @@ struct LetterTrail: Sendable {
     }
 
     /// Reverts what the last letters have done as keys.
-    func revert(last count: Int, in model: inout Model) {
-        guard let before = letters.suffix(count).first?.before else { return }
+    ///
+    /// - Returns: The faults before the letters, if these have repaired one. The user may have meant the keys, so such a fault
+    ///   returns only when the command is entered.
+    func revert(last count: Int, in model: inout Model) -> Faults? {
+        guard let before = letters.suffix(count).first?.before else { return nil }
         let done = letters.suffix(count).flatMap { $0.effects }
         model.overlays = before.overlays
         model.setup.display = before.setup.display
@@ -61,26 +69,31 @@ struct LetterTrail: Sendable {
         (model.classroom.whatIf, model.classroom.passage) = (nil, nil)
         if done.contains(.screen(.audience(.open))) { model.effects.append(.screen(.audience(.close))) }
         let isReplaced = model.classroom.clusterNumber != before.clusterNumber
-        let shelved = model.classroom.shelves.first { $0.value.number == before.clusterNumber }
-        guard var run = isReplaced ? shelved?.value.run : model.run, !before.isLeft(by: run.lecture, after: done) else {
-            if let lecture = before.lecture { model.effects.append(.lesson(lecture.name, step: lecture.namedStep)) }
-            return
+        let slot = model.classroom.stage.suspended.first { $0.value.number == before.clusterNumber }?.key
+        guard isReplaced ? slot != nil : !before.isLeft(by: model.run.presentation, after: done) else {
+            if let presentation = before.presentation {
+                model.effects.append(.start(presentation.activity, step: presentation.namedStep))
+            }
+            return nil
         }
-        before.restoreView(of: &run)
-        if let shelf = shelved?.key {
-            model.classroom.shelves[shelf]?.run = run
-            model.effects.append(.bringBack(shelf))
+        if let slot {
+            model.viewBeforeLetters = before
+            model.effects.append(.bringBack(slot))
         } else {
-            model.run = run
+            before.restoreView(of: &model.run)
         }
         // Later commands went to the cluster that is closed now.
-        revertCommands(among: done.prefix { !isReplaced || $0.command != nil }, to: before, in: &model)
+        return revertCommands(among: done.prefix { !isReplaced || $0.command != nil }, to: before, in: &model)
     }
 
-    private func revertCommands(among done: [Effect], to before: Snapshot, in model: inout Model) {
-        guard done.contains(where: { $0.command != nil }) else { return }
-        if let script = before.setup.task?.script { return model.effects.append(.session(.rewrite(script))) }
-        model.effects.append(.revert(before.faults))
+    private func revertCommands(among done: [Effect], to before: Snapshot, in model: inout Model) -> Faults? {
+        guard done.contains(where: { $0.command != nil }) else { return nil }
+        if let script = before.setup.task?.script {
+            model.effects.append(.session(.rewrite(script)))
+            return nil
+        }
+        let hasRepair = done.contains { before.lastingEffects(of: $0) == [.repair] }
+        model.effects.append(.revert(before.faults, onlyRepairs: hasRepair))
         var lasting = done.flatMap { before.lastingEffects(of: $0) }
         if model.present.leader?.id != before.leader { lasting.append(.election) }
         let names = Lasting.allCases.filter { lasting.contains($0) }.map { $0.rawValue }
@@ -88,6 +101,7 @@ struct LetterTrail: Sendable {
             "letters acted as keys: undone" + (names.isEmpty ? "" : ", except " + names.joined(separator: ", "))
         model.reject(sentence)
         model.run.chronicle.log.add(sentence, at: model.run.presentNow, weight: .normal)
+        return hasRepair ? before.faults : nil
     }
 }
 
@@ -96,24 +110,25 @@ private enum Lasting: String, CaseIterable {
     case election = "an election"
     case restart = "a restart"
     case messages = "sent messages"
+    case repair = "a repair (until you press Enter)"
 }
 
-extension LetterTrail.Snapshot {
+extension RecentLetters.Snapshot {
     /// Returns true if the letters have made the lesson's script run on.
-    fileprivate func isLeft(by present: Lecture?, after done: [Effect]) -> Bool {
-        guard let lecture, let present, lecture.work == nil, done.contains(.turnPage) else { return false }
-        return present.slide == lecture.slide || present.slides.count > lecture.slides.count
+    fileprivate func isLeft(by present: Presentation?, after done: [Effect]) -> Bool {
+        guard let presentation, let present, presentation.work == nil, done.contains(.turnPage) else { return false }
+        return present.slide == presentation.slide || present.slides.count > presentation.slides.count
     }
 
-    fileprivate func restoreView(of run: inout Run) {
+    func restoreView(of run: inout Run) {
         run.viewport = viewport
         run.past = past
-        run.isUsed = isUsed || run.isUsed && run.hasData && lecture == nil
-        guard let lecture else { return }
-        if run.lecture == nil || lecture.ending != nil {
-            run.lecture = lecture
-        } else if let present = run.lecture, present.slides.count == lecture.slides.count {
-            _ = run.lecture?.turn(by: lecture.shown - present.shown)
+        run.isUsed = isUsed || run.isUsed && run.hasData && presentation == nil
+        guard let presentation else { return }
+        if run.presentation == nil || presentation.ending != nil {
+            run.presentation = presentation
+        } else if let present = run.presentation, present.slides.count == presentation.slides.count {
+            _ = run.presentation?.turn(by: presentation.shown - present.shown)
         } else {
             run.returnToPresent()
         }
@@ -125,7 +140,8 @@ extension LetterTrail.Snapshot {
         case .nodes(let action, let nodes) where [.kill, .power, .wipe].contains(action):
             guard case .node(let node)? = nodes.first, node != leader else { return [.restart, .election] }
             return faults.downNodes.contains(node) ? [] : [.restart]
-        case .undo, .links(.heal, _), .nodes(.revive, _), .messages: return [.messages]
+        case .undo, .links(.heal, _), .nodes(.revive, _), .nodes(.resume, _): return [.repair]
+        case .messages: return [.messages]
         default: return []
         }
     }

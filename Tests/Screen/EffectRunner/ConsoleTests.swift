@@ -1,4 +1,7 @@
-import Conductor
+import Canvas
+import EffectRunner
+import KeyValue
+import RaftEvents
 import Testing
 
 @testable import Dashboard

@@ -1,5 +1,9 @@
-import Conductor
+import Canvas
+import EffectRunner
+import Moment
 import RaftAudit
+import RaftCore
+import RaftEvents
 import Testing
 
 @testable import Dashboard
@@ -37,8 +41,12 @@ struct SlipTests {
                 let (before, display) = (facts(session), session.model.setup.display)
                 for letter in word { session.press(.character(letter), andWait: .random(in: 0.1...1, using: &random)) }
                 session.wait(0.3)
-                try #require(session.line == word && facts(session) == before, "\(word)")
-                session.press(.escape)
+                try #require(session.line == word)
+                // A repair is reverted only with Enter.
+                session.press(.control("u"))
+                session.type("status\n")
+                session.wait(0.3)
+                try #require(facts(session) == before, "\(word)")
                 try #require(!session.model.screen.isAnythingOpen && session.model.setup.display == display, "\(word)")
             }
         }
@@ -59,7 +67,8 @@ struct SlipTests {
     func keys() {
         let session = SimulatedSession()
         session.type("2xput", every: 0.5)
-        #expect(session.line == "put" && session.present[NodeID(2)]?.isRunning == false)
+        session.type(" x 1\n", every: 0.1)
+        #expect(session.present[NodeID(2)]?.isRunning == false)
         session.press(.escape)
         session.type("put", every: 2.1)
         #expect(session.line == nil && session.present[NodeID(2)]?.isRunning == true)
@@ -85,13 +94,24 @@ struct SlipTests {
         [false, true])
     func inLesson(word: String, hasFault: Bool) throws {
         let session = SimulatedSession()
-        try session.begin("leader-crash", from: 3)
+        try session.begin(Activity(named: "leader-crash"), from: 3)
         session.awaitStep()
         if hasFault { session.command("kill 2") }
         let before = facts(session)
         session.type(word, every: 1)
         session.wait(3)
-        #expect(session.line == word && session.lecture?.step == 3 && !session.model.moment.isPast)
-        #expect(facts(session) == before && session.stage.shelves.isEmpty)
+        #expect(session.line == word && session.presentation?.step == 3 && !session.model.moment.isPast)
+        session.press(.control("u"))
+        session.type("status\n", every: 0.1)
+        #expect(facts(session) == before && session.stage.suspended.isEmpty)
+    }
+
+    @Test("the keys H, e and a leave the network healed")
+    func meantKeys() {
+        let session = SimulatedSession()
+        session.command("partition")
+        session.type("Hea", every: 1)
+        session.press(.escape, andWait: 1)
+        #expect(!session.model.moment.hasCutLink)
     }
 }

@@ -1,12 +1,17 @@
+import ClusterControl
 import Futures
 import Lessons
+import RaftCore
+import RaftEvents
+import Script
 
-/// A lesson that is presented: its slides (sentences and questions) so far, and the one on the screen.
-package struct Lecture: Sendable {
-    /// The lesson's name in the list of lessons, or the name of a script's file.
+/// A script that is playing, such as a lesson: its slides (sentences and questions) so far, and the one on the screen.
+package struct Presentation: Sendable {
+    package let activity: Activity
+    /// The activity's name; empty if it has none.
     package let name: String
     package let title: String
-    /// The logs that the user has typed, if this is their cluster. The name is their line then.
+    /// The logs that the user has typed, if this is their cluster.
     package let typed: Origin?
     /// Whether clients call the cluster in this lesson.
     package let hasCalls: Bool
@@ -43,18 +48,13 @@ package struct Lecture: Sendable {
     /// True if the script has failed after such a command. That is to be expected, so it isn't shown.
     package private(set) var isAbandoned: Bool = false
 
-    /// The name of a script that repeats the user's own play. It closes at its end.
-    package static let resumedName: String = "Your cluster"
-
-    /// The name of a script that shows an answer of the view of the futures.
-    package static let demonstrationName: String = "Show me"
-
-    package init(name: String, script: Script, from firstStep: Int = 1) {
-        self.name = name
+    package init(_ activity: Activity, script: Script, from firstStep: Int = 1) {
+        self.activity = activity
+        name = activity.name ?? ""
         self.firstStep = firstStep
         hiddenSteps = min(firstStep, Lesson.firstStep(of: name)) - 1
         title = script.title ?? name
-        typed = Board(line: name).map { Origin($0) }
+        typed = if case .givenLogs(let board) = activity { Origin(board) } else { nil }
         allSlides = script.slides
         notes = script.notes
         lenses = script.lenses
@@ -67,10 +67,11 @@ package struct Lecture: Sendable {
     /// Whether the script has no slides, like a saved session. It runs without a presenter.
     package var isSilent: Bool { allSlides.isEmpty }
 
-    /// True if the lesson answers a frequent question. After its end comes their list.
-    package var isAnswer: Bool { FrequentQuestion.isAnswer(name) }
-
-    package var isDemonstration: Bool { name == Lecture.demonstrationName }
+    /// The step to which a detour returns; `nil` unless this is an unfinished lesson.
+    package var bookmark: Bookmark? {
+        guard case .lesson(let name) = activity, ending == nil, !isSilent else { return nil }
+        return Bookmark(lesson: name, number: namedStep)
+    }
 
     /// Whether the steps before ``firstStep`` are being repeated.
     package var isRestoring: Bool { slides.count < firstStep && firstStep > 1 && ending == nil }
@@ -148,7 +149,7 @@ package struct Lecture: Sendable {
     /// Updates the lesson's progress. Returns whether there is a new slide.
     ///
     /// - Parameter follows: Whether the screen goes to the new slide.
-    package mutating func apply(_ progress: LectureProgress, follows: Bool, index: Int) -> Bool {
+    package mutating func apply(_ progress: PresentationProgress, follows: Bool, index: Int) -> Bool {
         isAbandoned = isDisturbed && progress.ending?.isTrouble == true
         (work, ending) = isAbandoned ? (nil, nil) : (progress.work, progress.ending)
         if let typed, ending?.isTrouble == false {
@@ -191,10 +192,12 @@ package struct EndedLesson: Codable, Sendable {
     /// Whether it was presented to its end.
     let isFinished: Bool
 
-    package init(_ lecture: Lecture) {
-        name = lecture.name
-        step = lecture.namedStep
-        isFinished = lecture.ending?.isTrouble == false
+    package init(_ bookmark: Bookmark) { (name, step, isFinished) = (bookmark.lesson, bookmark.number, false) }
+
+    package init(_ presentation: Presentation) {
+        name = presentation.name
+        step = presentation.namedStep
+        isFinished = presentation.ending?.isTrouble == false
     }
 }
 
@@ -209,7 +212,7 @@ extension Slide {
 }
 
 /// The progress of a lesson's script.
-package struct LectureProgress: Equatable, Sendable {
+package struct PresentationProgress: Equatable, Sendable {
     /// The slides that the audience has seen.
     package var slides: [Slide]
     /// The condition or client's response that the lesson waits for, in words; empty if it waits for neither. `nil`

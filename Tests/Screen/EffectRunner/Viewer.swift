@@ -1,6 +1,11 @@
-import Conductor
+import Canvas
 import Dashboard
+import EffectRunner
+import KeyValue
+import Moment
 import Picture
+import RaftCore
+import RaftEvents
 import RaftSimulator
 import ScreenSupport
 

@@ -1,5 +1,7 @@
+import Canvas
 import Dashboard
 import Picture
+import RaftCore
 
 @testable import Painter
 

@@ -1,6 +1,10 @@
-import Conductor
+import Canvas
 import Dashboard
+import EffectRunner
+import Moment
 import Picture
+import RaftCore
+import RaftEvents
 import Testing
 
 /// What a class sees of single commands at the automatic pace: in the present, in the past, and in the console.

@@ -1,26 +1,30 @@
+import Script
+
 // The lesson's question and its votes: from the audience's phones, or a show of hands that the lecturer has typed.
 
 extension Moment {
     /// Whether the lesson's question on the screen is open.
     package var isAsking: Bool {
-        if case .question(_, isAnswered: false)? = lecture?.slide { true } else { false }
+        if case .question(_, isAnswered: false)? = presentation?.slide { true } else { false }
     }
 
     /// The question of the lesson's latest step, and whether its answer is shown; `nil` if that step has no question.
     /// The lecturer's screen may show an earlier step.
     package var latestPoll: (question: Question, isAnswered: Bool)? {
-        guard let lecture, lecture.ending == nil, !lecture.isRestoring,
-            case .question(let question, let isAnswered)? = lecture.slides.last?.slide,
-            question.kind != .aloud || lecture.isVoteWanted || !plan.isChosen(lecture.name)
+        guard let presentation, presentation.ending == nil, !presentation.isRestoring,
+            case .question(let question, let isAnswered)? = presentation.slides.last?.slide,
+            question.kind != .aloud || presentation.isVoteWanted || !plan.isChosen(presentation.name)
         else { return nil }
         return (question, isAnswered)
     }
 
     /// Like ``latestPoll``, but `nil` while the screen shows an earlier step.
-    package var poll: (question: Question, isAnswered: Bool)? { lecture?.isAtLatest == true ? latestPoll : nil }
+    package var poll: (question: Question, isAnswered: Bool)? { presentation?.isAtLatest == true ? latestPoll : nil }
 
     /// True if the audience may open clusters of its own: not before the lecture's last vote.
-    package var isOwnClusterOffered: Bool { latestPoll == nil && (plan.chosen.isEmpty ? lecture == nil : plan.isOver) }
+    package var isOwnClusterOffered: Bool {
+        latestPoll == nil && (plan.chosen.isEmpty ? presentation == nil : plan.isOver)
+    }
 
     /// The votes for each choice of a question; empty if there are none.
     package func votes(on question: Question) -> [Int] {
@@ -30,16 +34,16 @@ extension Moment {
 
     /// The command with the most votes, or the one that the presenter has marked; `nil` unless the audience chooses now.
     package var chosenCommand: Int? {
-        guard case .question(let question, isAnswered: false)? = lecture?.slide, !question.commands.isEmpty else {
+        guard case .question(let question, isAnswered: false)? = presentation?.slide, !question.commands.isEmpty else {
             return nil
         }
         let votes = votes(on: question)
-        return lecture?.guess ?? (votes.firstIndex { $0 == votes.max() } ?? 0) + 1
+        return presentation?.guess ?? (votes.firstIndex { $0 == votes.max() } ?? 0) + 1
     }
 
     /// The notice for a vote on commands in which several choices have the most votes; `nil` without such a tie.
     package var tie: String? {
-        guard case .question(let question, _)? = lecture?.slide, lecture?.guess == nil else { return nil }
+        guard case .question(let question, _)? = presentation?.slide, presentation?.guess == nil else { return nil }
         let votes = votes(on: question)
         let best = votes.indices.filter { votes[$0] > 0 && votes[$0] == votes.max() }.map { "\($0 + 1)" }
         return best.count > 1 ? "a tie between \(best.joined(separator: " and ")): \(best[0]) is taken" : nil
@@ -66,7 +70,7 @@ extension Moment {
 
     /// The same, also while Page Down has another meaning.
     package var wayBack: (name: String, step: Int, title: String)? {
-        guard let ended = run.ended, lecture == nil else { return nil }
+        guard let ended = run.ended, presentation == nil else { return nil }
         if let (name, step) = plan.origin { return (name, step, "step \(step) of \(name)") }
         if ended.isFinished, let next = plan.part(after: ended.name) { return (next.name, 1, "lesson \(next.name)") }
         return (ended.name, ended.step, "step \(ended.step) of \(ended.name)")

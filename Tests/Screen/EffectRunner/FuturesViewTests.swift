@@ -1,4 +1,7 @@
-import Conductor
+import Canvas
+import EffectRunner
+import Moment
+import RaftCore
 import RaftEvents
 import Testing
 
@@ -12,9 +15,9 @@ struct FuturesViewTests {
     /// Plays a demonstration to its end. Returns its last screen.
     private func watch(_ key: String) throws -> String {
         session.type(key, every: 3)
-        try #require(session.lecture?.isDemonstration == true)
+        try #require(session.presentation?.activity.isDemonstration == true)
         var screen = ""
-        for _ in 1...30 where session.lecture?.isDemonstration == true {
+        for _ in 1...30 where session.presentation?.activity.isDemonstration == true {
             session.awaitStep()
             screen = session.screen
             session.press(.pageDown, andWait: 0.5)
@@ -42,7 +45,7 @@ struct FuturesViewTests {
         session.press(.enter, andWait: 1)
         #expect(session.screen.contains("t2 safe"))
         session.type("qq", every: 1)
-        #expect(session.lecture == nil && logs == own)
+        #expect(session.presentation == nil && logs == own)
     }
 
     @Test("pasted rows make one line, whose timers stay held after a command, and whose disks are saved")
@@ -52,16 +55,16 @@ struct FuturesViewTests {
         session.command("kill 3")
         session.wait(5)
         #expect(logs == [[1, 1, 2], [1, 1], [1]] && session.present.leader == nil)
-        #expect(session.model.moment.script(for: "a", savedAt: "").contains("log=1:x=1,1:x=1,2:x=2"))
+        #expect(session.model.run.savedScript(savedAt: "").contains("log=1:x=1,1:x=1,2:x=2"))
     }
 
     @Test("Figure 8's entry is open and then safe, and a demonstration returns to the step")
     func lesson() throws {
-        try session.begin("figure-8", from: 10)
+        try session.begin(Activity(named: "figure-8"), from: 10)
         session.awaitStep()
         #expect(session.screen.contains("t2 open"), "\(session.screen)")
         _ = try watch("\n")
-        #expect(session.lecture?.name == "figure-8" && session.lecture?.step == 10)
+        #expect(session.presentation?.name == "figure-8" && session.presentation?.step == 10)
         session.press(.pageDown, andWait: 0.5)
         session.awaitStep()
         #expect(session.screen.contains("t2 safe") && session.screen.contains("t3 doomed"), "\(session.screen)")

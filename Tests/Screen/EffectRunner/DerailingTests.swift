@@ -1,5 +1,10 @@
-import Conductor
+import Canvas
+import EffectRunner
 import Lessons
+import Moment
+import RaftCore
+import RaftEvents
+import Script
 import Testing
 
 @testable import Dashboard
@@ -14,23 +19,24 @@ struct DerailingTests {
     func anyKeys(name: String) throws {
         var random = Generator(seed: name.utf8.reduce(0) { $0 &* 31 &+ UInt64($1) })
         let session = SimulatedSession(seed: 3)
-        try session.begin(name, from: Lesson.firstStep(of: name))
+        try session.begin(Activity(named: name), from: Lesson.firstStep(of: name))
         session.awaitStep()
-        while session.lecture?.ending == nil {
+        while session.presentation?.ending == nil {
             let keys = (0..<Int.random(in: 0...3, using: &random)).compactMap { _ in
                 Self.keys.randomElement(using: &random)
             }
             for key in keys + [.escape, .escape] { session.press(key, andWait: .random(in: 0...0.5, using: &random)) }
             // A fault in the past returns to the step of that moment.
-            session.wait { session.lecture?.isRestoring == false && session.model.classroom.whatIf == nil }
-            let (step, wasAsking) = (try #require(session.lecture?.step), session.model.moment.isAsking)
+            session.wait { session.presentation?.isRestoring == false && session.model.classroom.whatIf == nil }
+            let (step, wasAsking) = (try #require(session.presentation?.step), session.model.moment.isAsking)
             session.press(.pageDown)
             if wasAsking {
                 try #require(
-                    session.wait { session.lecture?.step == step && !session.model.moment.isAsking }, "\(keys)")
+                    session.wait { session.presentation?.step == step && !session.model.moment.isAsking }, "\(keys)")
             } else {
                 try #require(session.awaitStep(), "\(keys) at step \(step)")
-                try #require(session.lecture?.step == min(step + 1, session.lecture?.allSlides.count ?? 0), "\(keys)")
+                try #require(
+                    session.presentation?.step == min(step + 1, session.presentation?.allSlides.count ?? 0), "\(keys)")
             }
         }
         #expect(session.failures.isEmpty)
@@ -39,7 +45,7 @@ struct DerailingTests {
     private func session(playing text: String) throws -> SimulatedSession {
         let session = SimulatedSession()
         session.scripts["own"] = try Script(parsing: "sleep 1ms\n" + text, nodes: 5)
-        try session.begin("own", from: 1)
+        try session.begin(Activity(named: "own"), from: 1)
         session.awaitStep()
         session.press(.pageDown)
         return session
@@ -52,7 +58,7 @@ struct DerailingTests {
         #expect(session.present[NodeID(1)]?.isRunning == false && session.present.rate > 0)
         session.press(.pageDown)
         session.awaitStep()
-        #expect(session.lecture?.slide == .sentence("b") && session.failures.isEmpty)
+        #expect(session.presentation?.slide == .sentence("b") && session.failures.isEmpty)
     }
 
     @Test("a step never describes a cluster on which the presenter has let time pass")
@@ -63,7 +69,7 @@ struct DerailingTests {
         #expect(session.leader > 0)
         session.press(.pageDown)
         session.awaitStep()
-        #expect(session.lecture?.step == 3 && session.leader == 0)
+        #expect(session.presentation?.step == 3 && session.leader == 0)
     }
 
     @Test("an author still sees the mistake in a script")

@@ -3,7 +3,7 @@ import RaftEvents
 
 /// Merges the events of several nodes into one sequence, ordered by timestamp. Each event is held back for
 /// ``holdBack``, because events with earlier timestamps may still arrive.
-struct EventRow: Sendable {
+struct EventMerger: Sendable {
     private struct Waiting: Sendable {
         /// The timestamp for sorting. It is never before the node's previous event, nor before the sending of a message
         /// that arrives or is lost.
@@ -45,7 +45,7 @@ struct EventRow: Sendable {
         if case .sent(let sent) = kind { noteSent(sent.number, at: time) }
         lastOrder += 1
         // Events of a node whose clock is ahead aren't held back longer than those of other nodes.
-        let due = min(time, arrival) + EventRow.holdBack
+        let due = min(time, arrival) + EventMerger.holdBack
         waiting.append(
             Waiting(at: time, order: lastOrder, due: due, kind: kind, timestamp: moment, lag: lag, isOwn: source == nil)
         )
@@ -58,8 +58,8 @@ struct EventRow: Sendable {
     private mutating func lag(of source: Int?, _ moment: Instant, _ arrival: Instant) -> Interval {
         guard let source else { return .zero }
         let lag = arrival - moment
-        if let known = lags[source], known <= lag + EventRow.wayMax { return known }
-        let isClose = lag >= .zero && lag <= EventRow.wayMax
+        if let known = lags[source], known <= lag + EventMerger.wayMax { return known }
+        let isClose = lag >= .zero && lag <= EventMerger.wayMax
         lags[source] = isClose ? .zero : lag
         return isClose ? .zero : lag
     }
@@ -77,7 +77,7 @@ struct EventRow: Sendable {
     }
 
     private mutating func noteSent(_ number: UInt64, at time: Instant) {
-        if sendTimes.count >= EventRow.sendTimesMax { sendTimes = [:] }
+        if sendTimes.count >= EventMerger.sendTimesMax { sendTimes = [:] }
         sendTimes[number] = time
     }
 

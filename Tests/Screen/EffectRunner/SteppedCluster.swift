@@ -16,6 +16,7 @@ final class SteppedCluster: RunningCluster {
     var hasStarted: Bool { cluster.hasStarted }
     var isSettled: Bool { cluster.isSettled }
     var restoringCommands: [Command] { cluster.restoringCommands }
+    var canUndo: Bool { cluster.canUndo }
     var eventDescriptor: Int32? { nil }
     var delay: Int64? { nil }
 

@@ -1,7 +1,9 @@
+import Canvas
 import ClusterControl
 import ClusterTime
-import Conductor
+import EffectRunner
 import Lessons
+import Moment
 import Platform
 import RaftAudit
 import RaftCore
@@ -12,7 +14,7 @@ import Script
 @testable import Dashboard
 
 /// A whole session on simulated nodes. Real time is simulated, too.
-final class SimulatedSession: Conductor {
+final class SimulatedSession: EffectRunner {
     var stage: Stage
     var model: Model
     /// The reasons of all lessons' failures that the screen has shown.
@@ -44,8 +46,18 @@ final class SimulatedSession: Conductor {
         wait { self.present.leader?.commit ?? .zero > .zero }
     }
 
+    /// Opens a saved script, as `--resume`, a link and a reload do, or else as `play` does.
+    init(opening script: Script, seed: UInt64, isRestoring: Bool) {
+        self.seed = seed
+        stage = Stage(
+            SteppedCluster(.init(nodes: script.nodes ?? 5, seed: seed, latency: ClusterTiming.standard.latency)))
+        model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
+        model.setup.limits = stage.cluster.limits
+        if isRestoring { restore(script, then: nil) } else { present(script, named: "saved.raft", from: 1) }
+    }
+
     var screen: String { model.view().text }
-    var lecture: Lecture? { model.run.lecture }
+    var presentation: Presentation? { model.run.presentation }
     var line: String? { model.screen.typedLine?.text }
     var leader: Int { Int(present.leader?.id.rawValue ?? 0) }
 
@@ -88,7 +100,7 @@ final class SimulatedSession: Conductor {
     /// Waits until the lesson needs its presenter, or is over.
     @discardableResult
     func awaitStep() -> Bool {
-        wait { lecture.map { $0.ending != nil || $0.isPresenting && present.rate == 0 } ?? true }
+        wait { presentation.map { $0.ending != nil || $0.isPresenting && present.rate == 0 } ?? true }
     }
 
     private func look() {
@@ -96,10 +108,12 @@ final class SimulatedSession: Conductor {
         advanceLesson()
         if model.setup.hasAutomaticPace { _ = model.keepPace(at: time) }
         onLook(self)
-        if let ending = lecture?.ending, ending.isTrouble, failures.last != ending.text { failures.append(ending.text) }
+        if let ending = presentation?.ending, ending.isTrouble, failures.last != ending.text {
+            failures.append(ending.text)
+        }
     }
 
-    // MARK: - Conductor
+    // MARK: - EffectRunner
 
     var auditedState: AuditedState { model.auditedState }
     var dashboard: Model? { model }
@@ -119,8 +133,7 @@ final class SimulatedSession: Conductor {
     }
 
     func openCluster(nodes: Int?, for purpose: ClusterPurpose) -> any RunningCluster {
-        var options = SimulatedCluster.Options(nodes: nodes ?? 5, seed: seed, latency: ClusterTiming.standard.latency)
-        if case .lesson = purpose { options.callTimeout = Stage.callTimeout }
+        let options = SimulatedCluster.Options(nodes: nodes ?? 5, seed: seed, latency: ClusterTiming.standard.latency)
         return SteppedCluster(options)
     }
 }

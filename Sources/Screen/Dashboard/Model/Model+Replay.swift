@@ -1,0 +1,57 @@
+import Canvas
+import ClusterControl
+import Moment
+import Picture
+import Script
+import ScriptPlayer
+
+// The replay of a saved session.
+
+extension Model {
+    /// Handles input while the user's cluster is being restored. Any command would change the outcome.
+    mutating func handleDuringReplay(_ message: DashboardMessage) {
+        switch message {
+        case .key(.character("q")), .typed(.character("q"), _), .action("quit"):
+            // A page can't quit, so it keeps what has been restored so far.
+            setup.display.hasButtons
+                ? endRestoring(with: Notice("you have stopped the replay", isTrouble: true)) : effects.append(.quit)
+        default: say("wait a moment: your commands are being repeated")
+        }
+    }
+
+    /// Returns the notice at the end of a replay. It says if the replay has failed, or has ended in another state.
+    func verdict(onReplayOf script: Script, ending: Notice) -> Notice {
+        guard !ending.isTrouble else {
+            return Notice(ending.text.replacing("The lesson", with: "The replay"), isTrouble: true)
+        }
+        let parts = run.chronicle.transcript.differences(from: script, in: present)
+        guard !parts.isEmpty else { return Notice("your commands were repeated on new nodes, so elections may differ") }
+        return Notice("the replay differs from the saved run in its \(parts.joined(separator: ", "))", isTrouble: true)
+    }
+
+    /// Continues with free use, or with the lesson that was on the screen. A warning must be seen first.
+    mutating func endRestoring(with notice: Notice) {
+        (run.isUsed, run.hasOwnWrite) = (true, run.hasData)
+        closePresentation(at: 0)
+        run.pace = Pace()
+        effects += [.endLesson, .perform(.speed(setup.speed))]
+        show(notice)
+        guard let step = classroom.stepAfterReplay else { return }
+        if notice.isTrouble || !setup.canSetAside {
+            run.ended = EndedLesson(step)
+        } else {
+            effects.append(.lesson(step.lesson, step: step.number))
+        }
+    }
+}
+
+extension DashboardMessage {
+    var isInput: Bool {
+        switch self {
+        // The option `--audience` sends this one.
+        case .action("audience"): false
+        case .key, .typed, .action, .pointed: true
+        default: false
+        }
+    }
+}
