@@ -155,7 +155,7 @@ extension CauseSearch {
             switch events[index].kind {
             case .delivered(let delivered): return delivered.to == node && isOfThisTurn(index, on: node)
             case .command(let command):
-                return (command.name == .align || command.name == .timeout)
+                return (command.name == .align || command.name == .timer || command.name == .timeout)
                     && isNamed(node, by: command, at: index)
             case .node(node, _, .started): return true
             case .node(node, _, .raft(.persisted)), .node(node, _, .raft(.termChanged)): return isTogether(index)

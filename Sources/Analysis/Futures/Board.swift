@@ -10,6 +10,8 @@ package struct Board: Hashable, Sendable {
         package var term: Term?
         package var vote: NodeID?
         package var isDown: Bool = false
+        /// The user's name for the node, such as `S0`.
+        package var name: String?
         /// The real end of a log that lacks the first entry on the board, which is committed. ``log`` is empty then.
         package var hiddenEnd: LogPosition?
 
@@ -36,6 +38,25 @@ package struct Board: Hashable, Sendable {
         let terms = rows.compactMap { $0.term }
         return "futures " + logs.map { $0.text }.joined(separator: " ") + (down.isEmpty ? "" : " down=\(down)")
             + (terms.isEmpty ? "" : " terms=\(terms.text)") + (omitted == 0 ? "" : " first=\(omitted + 1)")
+    }
+
+    /// The same with the user's names for the nodes, if a link can hold them.
+    package var lineWithNames: String {
+        let names = rows.compactMap { $0.name }.filter { $0.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber) } }
+        return line + (names.count == rows.count ? " names=" + names.joined(separator: ",") : "")
+    }
+
+    /// A line for each node, such as `n1 (S0): 1,1,2`.
+    package var rowLines: [String] {
+        rows.enumerated().map { node, row in
+            [node].names + (row.name.map { " (\($0))" } ?? "") + ": " + row.log.text + (row.isDown ? " (down)" : "")
+        }
+    }
+
+    /// A sentence with the user's names for the nodes; empty if there are none.
+    package var naming: String {
+        let names = rows.compactMap { $0.name }
+        return names.isEmpty ? "" : "Your \(names.joined(separator: ", ")) are n1 to n\(rows.count). "
     }
 
     package var logs: [[Term]] { rows.map { $0.log } }

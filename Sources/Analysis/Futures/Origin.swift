@@ -18,7 +18,7 @@ package struct Origin: Sendable {
 
     package init(_ given: Board) {
         self.given = given
-        let rule = given.brokenRule
+        let rule = given.brokenRule ?? given.impossibleElection
         var search = HistorySearch(for: given)
         let found = rule == nil ? search.run() : nil
         history = found ?? []

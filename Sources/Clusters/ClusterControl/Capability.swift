@@ -84,7 +84,7 @@ extension CommandName {
         case .salvage: .preparedDisks
         case .snapshot: .snapshots
         case .holdTimer, .freeTimer: .timers
-        case .align: .timeouts
+        case .align, .timer: .timeouts
         case .hold, .release, .deliver, .drop, .duplicate: .messages
         case .freeze, .thaw, .speed: .clock
         case .step: .steps

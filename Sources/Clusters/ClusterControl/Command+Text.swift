@@ -40,6 +40,7 @@ extension Command: CustomStringConvertible {
         case .transfer(let node): (.transfer, ["\(node)"])
         case .compact(let revision): (.compact, revision.map { ["\($0)"] } ?? [])
         case .defragment(let node): (.defragment, ["\(node)"])
+        case .timer(let node, let delay): (.timer, [node.description, DurationText.text(of: delay)])
         case .align(let nodes): (.align, nodes.map { $0.description })
         case .disk(let node, let condition): (.disk, ["\(node)", condition.rawValue])
         case .rule(let rule, let isOn): (.rule, [rule.name, OnOff.text(of: isOn)])

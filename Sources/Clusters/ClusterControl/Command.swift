@@ -28,6 +28,8 @@ package enum Command: Hashable, Sendable {
     case defragment(NodeReference)
     /// Makes the election timers of these nodes expire at the same time.
     case align([NodeReference])
+    /// Lets a node's election timer expire after this time.
+    case timer(NodeReference, Interval)
     /// Sets how a node's disk behaves.
     case disk(NodeReference, DiskCondition)
     /// Switches a safety rule on or off.
@@ -65,6 +67,7 @@ extension Command {
         return switch self {
         case .client(let client): client.via == .leader
         case .nodes(_, let nodes), .members(_, let nodes), .align(let nodes): nodes.contains(.leader)
+        case .timer(let node, _): node == .leader
         case .links(_, let links): links.contains(where: isLeader)
         case .partition(let groups): groups.contains { $0.contains(.leader) }
         case .isolate(let node), .disk(let node, _), .transfer(let node), .defragment(let node): node == .leader

@@ -143,6 +143,16 @@ extension CommandPlanner {
         return deadlines.keys.sorted().map { .node($0, .setTimer(first)) }
     }
 
+    /// Sets a node's election timer, and releases it if it is held.
+    mutating func startTimer(of node: NodeID, _ delay: Interval, _ names: Names) throws(CommandError) -> [Order] {
+        guard standing[node] == .up else { throw CommandError("\(node) isn't running") }
+        guard names.clusterState[node]?.role != .leader else {
+            throw CommandError("\(node) is the leader and has no election timer")
+        }
+        return [.node(node, .startTimer(delay))]
+            + (heldTimers.remove(node) == nil ? [] : [.node(node, .holdTimer(false))])
+    }
+
     mutating func setDisk(of node: NodeID, _ condition: DiskCondition) throws(CommandError) -> [Order] {
         guard disks[node, default: .ok] != condition else {
             throw CommandError("the disk of \(node) is already \(condition.rawValue)")

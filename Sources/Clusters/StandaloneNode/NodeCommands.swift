@@ -96,7 +96,8 @@ final class NodeCommands: Sendable {
         for order in orders {
             switch order {
             case .settings: break
-            case .node(_, .changeMembers), .node(_, .transfer), .node(_, .setTimer), .node(_, .messages), .create,
+            case .node(_, .changeMembers), .node(_, .transfer), .node(_, .setTimer), .node(_, .startTimer),
+                .node(_, .messages), .create,
                 .clock, .step, .load, .call, .restart:
                 throw CommandError("a node process doesn't support this command")
             case .node(let node, _): if node != id { strangers.append(node) }

@@ -30,7 +30,7 @@ struct Requests {
         /// The user's input.
         case key, typed, action, line, paste, tap, wheel, close
         /// Clicks in the scene.
-        case node, command, choice, lesson, moment, event
+        case node, command, choice, lesson, moment, event, entry, logs
         /// Output.
         case frame, isRushing, spoken, keys, actions, wallActions, message, script, link
         /// A task: replace its script, and three questions.
@@ -91,6 +91,8 @@ struct Requests {
             }
         case .node: if let node = nodes.first { point(at: .node(node)) }
         case .command: session?.order(text)
+        case .entry: point(at: .entry(nodes[0], offset: numbers[1]))
+        case .logs: point(at: .logs(text))
         case .choice: point(at: .choice(numbers[0]))
         case .lesson: point(at: .lesson(text))
         case .moment: point(at: .moment(numbers[0]))

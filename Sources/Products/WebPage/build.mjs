@@ -114,7 +114,7 @@ const program = make('raft-tui.wasm', objects, 'wasm-ld', [
 // The page.
 
 const scripts = (...names) => "'use strict'\n" + names.map(name => read(`${here}/Browser/${name}.js`)).join('\n')
-const scene = ['elements', 'ring', 'space', 'network', 'motion', 'logs', 'diagram', 'lenses', 'scene'].map(name => read(`${picture}/${name}.js`))
+const scene = ['elements', 'ring', 'space', 'network', 'motion', 'logs', 'diagram', 'lenses', 'futures', 'scene'].map(name => read(`${picture}/${name}.js`))
 const script = [
   scripts('engine', 'signs', 'screen', 'speech', 'keys', 'pointers', 'controls', 'console', 'lessons', 'dialogs', 'homework', 'address', 'welcome'),
   ...scene, read(`${here}/Browser/main.js`),
@@ -150,7 +150,7 @@ const licences = [
 const parts = {
   script, worker: scripts('program', 'worker'), style: read(`${picture}/scene.css`) + read(`${here}/Browser/page.css`),
   hash: createHash('sha256').update(script).digest('base64'),
-  program: inParts(packed), megabytes: Math.ceil(packed.length / 1e6),
+  program: inParts(packed), megabytes: Math.round(packed.length / 1e6),
   licences: licences.replaceAll('&', '&amp;').replaceAll('<', '&lt;'),
 }
 const page = read(`${here}/Browser/page.html`).replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name])

@@ -324,7 +324,7 @@ extension Raft {
     mutating func setElectionTimer(_ moment: Instant) {
         if case .leader = role { return }
         timers.election = max(now, moment)
-        emit(.timerSet(TimerSet(deadline: timers.election, timeout: timers.timeout)))
+        emit(.timerSet(TimerSet(deadline: timers.election, timeout: max(timers.timeout, moment - now))))
     }
 }
 

@@ -21,6 +21,9 @@ extension Raft {
     mutating func follow(_ message: Message) -> Bool {
         let leader = message.from
         switch role {
+        // Only without ``Rule/refuseEarlierTerm``. The node obeys the sender, which doesn't lead this term.
+        case .follower where message.term < currentTerm: break
+        case _ where message.term < currentTerm: becomeFollower(leader: nil, .leaderDiscovered, peer: leader)
         case .leader:
             halt(.twoLeaders(term: currentTerm, one: id, other: leader))
             return false
@@ -31,7 +34,7 @@ extension Raft {
                 following.leader = leader
                 role = .follower(following)
                 emit(.roleChanged(RoleChange(role: .follower, reason: .leaderDiscovered, peer: leader)))
-            } else if let known = following.leader, known != leader, message.term == currentTerm {
+            } else if let known = following.leader, known != leader {
                 halt(.twoLeaders(term: currentTerm, one: known, other: leader))
                 return false
             }
@@ -139,7 +142,13 @@ extension Raft {
         guard enforces(.truncateWholeTail) || index == log.lastIndex else {
             skip(.truncateWholeTail, at: index)
             durability.change(from: index)
+            // Events can't replace a single entry, so they remove the tail and append it again.
+            let had = log[index].term
             log.overwrite(at: index, with: entry)
+            let rest = (0...index.distance(to: log.lastIndex)).map { log[index.advanced(by: $0)] }
+            let removal = Truncated(first: index, last: log.lastIndex, had: had, wanted: entry.term)
+            emit(.truncated(removal))
+            emit(.appended(Appended(first: index, entries: rest[...])))
             revertConfigurations(from: index)
             return true
         }

@@ -21,6 +21,9 @@ public enum Violation: Hashable, Sendable, Error, CustomStringConvertible {
         switch self {
         case .twoLeaders(let term, let one, let other):
             "\(one) and \(other) both lead in term \(term) (Election Safety, §5.2)"
+        // A message without entries removes one only if ``Rule/truncateOnlyOnConflict`` is off.
+        case .committedEntryReplaced(let index, let own, .zero, let commit):
+            "entry \(index) of term \(own) is committed (commit index \(commit)), but a message without entries would remove it (§5.3)"
         case .committedEntryReplaced(let index, let own, let other, let commit):
             """
             entry \(index) of term \(own) is committed (commit index \(commit)), but the leader's entry is of term \

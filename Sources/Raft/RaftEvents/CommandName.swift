@@ -6,7 +6,7 @@ package enum CommandName: String, Hashable, Sendable, CaseIterable {
     case kill, power, wipe, revive, pause, resume, timeout, transfer, add, remove, salvage, snapshot
     case holdTimer = "hold-timer"
     case freeTimer = "free-timer"
-    case align, disk
+    case align, timer, disk
     case cut, heal, partition, isolate, latency, loss, hold, release, deliver, drop, duplicate
     case freeze, thaw, step, speed
     case rule, option
@@ -51,7 +51,7 @@ package enum CommandName: String, Hashable, Sendable, CaseIterable {
         case .add: [.startsNodes, .changesMembers, .changesLinks]
         case .remove: [.changesMembers]
         case .salvage: [.fault, .startsNodes, .changesMembers, .decidesLeader]
-        case .timeout, .transfer, .align: [.decidesLeader]
+        case .timeout, .transfer, .align, .timer: [.decidesLeader]
         case .holdTimer: [.decidesLeader, .preparesNodes]
         case .freeTimer: [.repair, .decidesLeader]
         case .freeze, .thaw, .speed: [.changesClock]

@@ -25,6 +25,8 @@ package enum Intervention: Hashable, Sendable {
     case holdTimer(Bool)
     /// Sets the moment at which the election timer expires.
     case setTimer(Instant)
+    /// Lets the election timer expire after this time.
+    case startTimer(Interval)
     /// Sets how the node's disk behaves.
     case disk(DiskCondition)
     case link(to: NodeID, LinkChange)

@@ -133,6 +133,7 @@ extension Replica {
         case .changeMembers(let added, let removed):
             handle(.raft(.changeMembers(adding: added, removing: removed)), at: now)
         case .transfer(let target): handle(.raft(.transfer(to: target)), at: now)
+        case .startTimer(let delay): handle(.raft(.timer(now + delay)), at: now)
         case .setTimer(let moment): handle(.raft(.timer(moment)), at: now)
         }
     }

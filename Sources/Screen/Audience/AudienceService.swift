@@ -119,7 +119,8 @@ private struct PageResponder: Responder {
             return String(cString: text)
         }
         let scripts = [
-            "elements", "ring", "space", "network", "motion", "logs", "diagram", "lenses", "scene", "lectern", "node",
+            "elements", "ring", "space", "network", "motion", "logs", "diagram", "lenses", "futures", "scene",
+            "lectern", "node",
             "seat",
         ]
         return ByteBuffer(

@@ -1,6 +1,7 @@
 import ClusterControl
 import Dashboard
 import Futures
+import Lessons
 import Moment
 import RaftEvents
 import Script
@@ -36,7 +37,8 @@ extension EffectRunner {
         case .freeUse: return Script([])
         case .lesson(let name), .answer(let name): return try script(ofLesson: name)
         case .replay(let script, _): return script
-        case .givenLogs(let board): text = board.line
+        case .givenLogs(let board): return try Script(startingWith: board)
+        case .story(let story): text = story.text
         case .demonstration(let script): text = script
         }
         do { return try Script(parsing: text, nodes: nil) } catch { throw CommandError(error.message) }

@@ -7,7 +7,12 @@ import ScriptPlayer
 
 extension Moment {
     package func outlook() throws(BoardError) -> Outlook {
+        let typed = presentation?.typed
+        if typed?.given.brokenRule != nil { throw BoardError("these logs can't exist") }
+        // The answers don't wait for the nodes to start.
+        if let typed, presentation?.ending == nil { return Outlook(typed.board) }
         var board = try Board(disksOf: clusterState)
+        for (node, row) in zip(board.rows.indices, typed?.given.rows ?? []) { board.rows[node].name = row.name }
         if run.audit.safety.findings.contains(where: isShown) { throw BoardError("a safety property was broken") }
         board.omitted += omittedEntries
         return Outlook(board)

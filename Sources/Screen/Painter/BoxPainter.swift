@@ -1,12 +1,14 @@
 import Canvas
 
 /// Draws the box of a log entry. A gap or a line separates it from the next log, so that each log reads as a row.
-struct BoxPainter {
+package struct BoxPainter {
     /// The number of rows of a log, with the space around its boxes.
     let height: Int
     let isASCII: Bool
 
-    enum Look {
+    package init(height: Int, isASCII: Bool) { (self.height, self.isASCII) = (height, isASCII) }
+
+    package enum Look {
         /// The node knows that the entry is committed.
         case filled
         case hollow
@@ -15,7 +17,9 @@ struct BoxPainter {
     }
 
     /// - Parameter place: The row of the box's text.
-    func draw(_ term: String, _ words: String, _ look: Look, _ ink: Ink, at place: Rect, on canvas: inout Canvas) {
+    package func draw(
+        _ term: String, _ words: String, _ look: Look, _ ink: Ink, at place: Rect, on canvas: inout Canvas
+    ) {
         let inside = place.size.columns - 2
         func drawRow(_ offset: Int, _ edges: (String, String), _ text: String, _ style: Style) {
             canvas.write(edges.0, row: place.row + offset, column: place.column, style: Style(ink))

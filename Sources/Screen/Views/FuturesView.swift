@@ -5,152 +5,139 @@ import Painter
 import RaftCore
 import RaftEvents
 
-/// The logs with the fate of each entry, each node's chance, and the reasons for the chosen one.
+/// The logs with the fate of each entry, each node's chance and vote, and the answer for the chosen node or entry.
 struct FuturesView: View {
     let moment: Moment
-    private let outlook: Outlook
+    private let picture: FuturesPicture
     private let area: Rect
-    private let chosen: LogPosition?
     /// The offsets of the entries that fit.
     private let visible: Range<Int>
+    private let firstColumn: Int
     private let boxWidth: Int
-    /// True if the boxes have room for words instead of marks.
-    private let hasWords: Bool
-    /// The width of the column of voters; 0 if there is no room for it.
-    private let votersWidth: Int
+    private let voteWidth: Int
+    /// The number of rows of each log.
+    private let pitch: Int
 
-    private static let firstColumn = 9
     private static let chanceWidth = 9
+    /// The rows of the indices, the legend and the answer.
+    private static let textRows = 5
 
     init(_ moment: Moment, in area: Rect) throws(BoardError) {
         self.moment = moment
         self.area = area
-        outlook = try moment.outlook()
-        chosen = moment.chosenEntry
-        let board = outlook.board
+        picture = try FuturesPicture(moment)
+        let board = picture.board
         guard area.size.rows >= board.rows.count + 2 else { throw BoardError("the window is too low") }
+        pitch = max(1, min(4, (area.size.rows - Self.textRows) / board.rows.count))
+        firstColumn = 10 + (board.rows.map { $0.name.map { Glyph.width(of: $0) + 1 } ?? 0 }.max() ?? 0)
         let length = board.logs.map { $0.count }.max() ?? 0
-        let digits = "\(board.logs.joined().max() ?? .zero)".count
-        votersWidth = area.size.columns < 70 ? 0 : max(10, 2 * board.rows.count - 1)
-        let room = area.size.columns - Self.firstColumn - Self.chanceWidth - votersWidth - 1
-        hasWords = length * (digits + 10) <= room
-        boxWidth = max(digits + (hasWords ? 10 : 3), "\(board.omitted + UInt64(length))".count + 1)
+        let least = max(
+            "\(board.logs.joined().max() ?? .zero)".count + 3, "\(board.omitted + UInt64(length))".count + 1)
+        let rest = area.size.columns - firstColumn - Self.chanceWidth - 2
+        voteWidth = rest - 20 >= length * (least + 2) ? 20 : 7
+        let room = rest - voteWidth
+        boxWidth = max(least, min(10 + 4 * pitch, room / max(1, length)))
         let count = min(length, max(1, room / boxWidth))
-        let start = min(length - count, chosen.map { board.offset(of: $0) } ?? length)
+        let start = min(length - count, picture.chosenEntry.map { board.offset(of: $0) } ?? length)
         visible = start..<start + count
     }
 
-    private var board: Board { outlook.board }
-    private var selected: Int { min(Int(viewport.selected.rawValue), board.rows.count) - 1 }
-    private var chanceColumn: Int { column(of: visible.upperBound) + 1 }
+    private var chanceColumn: Int { column(of: visible.upperBound) + 2 }
+    private var voteColumn: Int { chanceColumn + Self.chanceWidth }
 
-    private var heading: [String] {
-        let lines = Glyph.wrapped("The entries' fates, \(Outlook.premise):", columns: area.size.columns - 2)
-        if area.size.rows >= board.rows.count + 11, lines.count == 1 { return [""] + lines }
-        return area.size.rows >= board.rows.count + 1 + lines.count ? lines : ["If all nodes restart now:"]
-    }
-
-    private var firstRow: Int { area.row + heading.count + 1 }
-
-    private func column(of offset: Int) -> Int { Self.firstColumn + (offset - visible.lowerBound) * boxWidth }
+    private func column(of offset: Int) -> Int { firstColumn + (offset - visible.lowerBound) * boxWidth }
+    private func row(of node: Int) -> Int { area.row + 1 + node * pitch + (pitch > 2 ? 1 : 0) }
 
     func draw(on canvas: inout Canvas) {
-        for (row, line) in zip(area.row..., heading) { canvas.write(line, row: row, column: 1, style: .plain.bold) }
-        let titleRow = firstRow - 1
-        canvas.write("index", row: titleRow, column: 3, style: .faint)
+        canvas.write("index", row: area.row, column: firstColumn - 6, style: .faint)
         for offset in visible {
-            canvas.write(
-                "\(board.omitted + UInt64(offset) + 1)", row: titleRow, column: column(of: offset) + 1, style: .faint)
+            let index = "\(picture.board.omitted + UInt64(offset) + 1)"
+            canvas.write(index, row: area.row, column: column(of: offset) + (boxWidth - index.count) / 2, style: .faint)
         }
-        canvas.write(
-            votersWidth > 0 ? "can win  who votes" : "can win", row: titleRow, column: chanceColumn, style: .faint)
-        for node in board.rows.indices { draw(node, on: &canvas) }
+        let hasFates = !picture.rows[0].chance.isEmpty
+        if hasFates { canvas.write("can win", row: area.row, column: chanceColumn, style: .faint) }
+        if let candidate = picture.candidate {
+            canvas.write(
+                (voteWidth > 7 ? "who votes " : "") + "for \(candidate)", row: area.row, column: voteColumn,
+                style: .faint)
+        }
+        for (node, log) in picture.rows.enumerated() { draw(log, at: row(of: node), on: &canvas) }
 
-        let rest = firstRow + board.rows.count..<area.rows.upperBound
-        let reasons = Glyph.wrapped(reasons, columns: area.size.columns - 2).map { ($0, Style.plain) }
-        let legend = legend.flatMap { Glyph.wrapped($0, columns: area.size.columns - 2) }.map { ($0, Style.faint) }
-        let gap = rest.count >= legend.count + 6 ? [("", Style.plain)] : []
-        let lines = gap + legend.prefix(max(0, rest.count - reasons.count - 2 * gap.count)) + gap + reasons
-        for (row, line) in zip(rest, lines) { canvas.write(line.0, row: row, column: 1, style: line.1) }
+        let rest = area.row + 1 + picture.rows.count * pitch..<area.rows.upperBound
+        let answer = Glyph.wrapped(picture.answer, columns: area.size.columns - 2).map { ($0, Style.plain.bold) }
+        let legend = (hasFates ? legend : []).flatMap { Glyph.wrapped($0, columns: area.size.columns - 2) }.map {
+            ($0, Style.faint)
+        }
+        let gap = rest.count > answer.count + legend.count ? [("", Style.plain)] : []
+        for (row, line) in zip(rest, answer + gap + legend) { canvas.write(line.0, row: row, column: 1, style: line.1) }
     }
 
     private var legend: [String] {
-        let names = [Outlook.Fate.safe, .open, .doomed].map { (hasWords ? "" : mark(of: $0) + " ") + $0.rawValue }
-        return [
-            "\(names[0]): every future leader has it. \(names[1]): some do. \(names[2]): none does.",
-            "Only in a filled box does the node know that the entry is committed.",
+        [
+            "\(mark(of: .safe)) safe: every future leader has it. ? open: some do. \(mark(of: .doomed)) doomed: none does.",
+            "These are the futures \(Outlook.premise).",
         ]
     }
 
-    private var reasons: String {
-        guard let chosen else {
-            return (moment.hasCutLink ? "With all links healed, " : "") + outlook.sentences(about: selected)
-        }
-        let isKnown = board.holders(of: chosen).contains { isCommitted(chosen, on: $0) }
-        let knowledge = isKnown ? " It is known to be committed." : " No node knows it to be committed."
-        return outlook.sentence(about: chosen) + (outlook.fate(of: chosen) == .safe ? knowledge : "")
-    }
-
-    private func isCommitted(_ entry: LogPosition, on node: Int) -> Bool {
-        entry.index.rawValue <= clusterState.nodes[node].commit.rawValue + moment.omittedEntries
-    }
-
-    private func mark(of fate: Outlook.Fate) -> String {
+    private func mark(of fate: Outlook.Fate?) -> String {
         switch fate {
         case .safe: symbols.isASCII ? "+" : "✓"
         case .open: "?"
         case .doomed: symbols.cross
+        case nil: ""
         }
     }
 
-    private func draw(_ node: Int, on canvas: inout Canvas) {
-        let (row, disk, state) = (firstRow + node, board.rows[node], clusterState.nodes[node])
-        let isChosen = chosen == nil && node == selected
+    private func draw(_ log: FuturesPicture.Row, at row: Int, on canvas: inout Canvas) {
+        let (disk, isChosen) = (log.disk, log.node == picture.candidate)
         if isChosen { canvas.write(symbols.selection, row: row, column: 0, style: .plain.bold) }
-        canvas.write("\(state.id)", row: row, column: 1, style: isChosen ? .plain.bold.underlined : .plain.bold)
+        canvas.write("\(log.node)", row: row, column: 1, style: isChosen ? .plain.bold.reversed : .plain.bold)
+        canvas.write(disk.name ?? "", row: row, column: 4)
         if disk.isDown {
-            canvas.write(state.isRunning ? symbols.held : "down", row: row, column: 4, style: Style(.red))
-        } else {
-            let star = state.role == .leader ? symbols.star : ""
+            canvas.write("down", row: row, column: firstColumn - 6, style: Style(.red))
+        } else if let term = disk.term {
+            let star = clusterState[log.node]?.role == .leader ? symbols.star : ""
             canvas.write(
-                "t\(state.term)\(star)", row: row, column: 4, style: Style(Ink(state.term)), limit: 4, cutMark: "…")
+                "t\(term)\(star)", row: row, column: firstColumn - 6, style: Style(Ink(term)), limit: 5, cutMark: "…")
         }
         if disk.hiddenEnd != nil {
-            canvas.write("behind", row: row, column: Self.firstColumn, style: .faint)
-        } else if !disk.log.isEmpty, visible.lowerBound > 0 || board.omitted > 0 {
-            canvas.write("…", row: row, column: Self.firstColumn - 1, style: .faint)
+            canvas.write("behind", row: row, column: firstColumn, style: .faint)
+        } else if !disk.log.isEmpty, visible.lowerBound > 0 || picture.board.omitted > 0 {
+            canvas.write("…", row: row, column: firstColumn - 1, style: .faint)
         }
-        if disk.log.count > visible.upperBound { canvas.write("…", row: row, column: chanceColumn - 1, style: .faint) }
-        for offset in visible.clamped(to: disk.log.indices) {
-            canvas.write(
-                box(for: board.entry(at: offset, of: disk.log), on: node), row: row, column: column(of: offset),
-                limit: boxWidth)
+        if disk.log.count > visible.upperBound { canvas.write("…", row: row, column: chanceColumn - 2, style: .faint) }
+        for offset in visible.clamped(to: log.boxes.indices) {
+            draw(log.boxes[offset], row: row, column: column(of: offset), on: &canvas)
         }
-        let chance = outlook.chance(of: node)
+        canvas.write(log.chance, row: row, column: chanceColumn, style: .plain.bold)
+        guard let vote = log.vote.first(where: { $0.count < voteWidth }) else { return }
         canvas.write(
-            chance.rawValue, row: row, column: chanceColumn,
-            style: chance == .never ? .faint : .plain.bold)
-        for voter in outlook.voters(for: node) where votersWidth > 0 && !disk.isDown {
-            canvas.write("\(voter + 1)", row: row, column: chanceColumn + Self.chanceWidth + 2 * voter)
-        }
+            log.isVoteGranted ? " \(vote) " : vote, row: row, column: voteColumn,
+            style: log.isVoteGranted ? .plain.bold.reversed : .plain)
     }
 
-    private func box(for entry: LogPosition, on node: Int) -> StyledText {
-        let fate = outlook.fate(of: entry)
-        let label = hasWords ? "t\(entry.term) \(fate.rawValue)" : "\(entry.term)\(mark(of: fate))"
-        let isFilled = isCommitted(entry, on: node)
-        let edges = entry == chosen ? ("►", "◄") : !isFilled ? ("[", "]") : symbols.isASCII ? ("#", "#") : ("▐", "▌")
-        let style = Style(Ink(entry.term), isBold: entry == chosen)
-        let edge = entry == chosen ? Style.plain.bold : style
-        let padding = String(repeating: " ", count: boxWidth - 2 - label.count)
-        return [(edges.0, edge), (label + padding, isFilled ? style.reversed : style), (edges.1, edge)]
+    /// Draws a safe entry filled, an open one hollow, and a doomed one red and between crosses.
+    private func draw(_ box: FuturesPicture.Box, row: Int, column: Int, on canvas: inout Canvas) {
+        let (term, mark) = (box.entry.term, mark(of: box.fate))
+        let words = "t\(term) \(box.fate?.rawValue ?? "")"
+        let crosses = String(repeating: mark, count: max(0, (boxWidth - 4 - words.count) / 2))
+        let long = box.fate == .doomed ? "\(crosses) \(words) \(crosses)" : "\(words) \(mark)"
+        let text =
+            boxWidth >= 14 ? long : boxWidth >= 12 ? words : boxWidth >= 7 ? "t\(term) \(mark)" : "\(term)\(mark)"
+        BoxPainter(height: pitch, isASCII: symbols.isASCII).draw(
+            text, "", box.fate == .safe ? .filled : box.fate == .doomed ? .broken : .hollow,
+            box.fate == .doomed ? .red : Ink(term),
+            at: Rect(row: row, column: column, size: Size(rows: 1, columns: boxWidth)), on: &canvas)
+        guard box.entry == picture.chosenEntry else { return }
+        canvas.write("►", row: row, column: column, style: .plain.bold)
+        canvas.write("◄", row: row, column: column + boxWidth - 1, style: .plain.bold)
     }
 
     func target(row: Int, column: Int) -> MouseTarget? {
-        let node = row - firstRow
-        guard board.rows.indices.contains(node) else { return nil }
-        let log = board.rows[node].log
-        let offset = visible.clamped(to: log.indices).first { (0..<boxWidth).contains(column - self.column(of: $0)) }
-        return .future(NodeID(node + 1), offset.map { board.entry(at: $0, of: log) })
+        guard row > area.row, let log = picture.rows.dropFirst((row - area.row - 1) / pitch).first else { return nil }
+        let offset = visible.clamped(to: log.boxes.indices).first {
+            (0..<boxWidth).contains(column - self.column(of: $0))
+        }
+        return .future(log.node, offset.map { log.boxes[$0].entry })
     }
 }

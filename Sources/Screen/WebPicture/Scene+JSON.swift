@@ -25,6 +25,7 @@ extension Scene {
         case .checks(let checks, let age, let shown):
             lens = JSON(fields: ["checks": JSON(checks, age: age)])
             logs = JSON(shown.logs, shown.cards)
+        case .futures(let futures): lens = JSON(fields: ["futures": JSON(futures)])
         case .lacking(let reason): lens = JSON(fields: ["lack": JSON(reason)])
         }
         let headline = JSON(fields: [
@@ -50,7 +51,7 @@ extension JSON {
         self.init(fields: [
             "name": JSON(step.name), "title": JSON(step.title), "number": JSON(step.number), "count": JSON(step.count),
             "text": JSON(step.text), "choices": JSON(list: choices), "takesGuess": JSON(step.takesGuess),
-            "remark": JSON(step.remark), "isTrouble": JSON(step.isTrouble),
+            "remark": JSON(step.remark), "isTrouble": JSON(step.isTrouble), "hasGivenLogs": JSON(step.hasGivenLogs),
             "unexplained": step.unexplained.map { JSON(strings: $0) },
         ])
     }

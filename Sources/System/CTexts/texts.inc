@@ -122,6 +122,75 @@
 {"two-sites.raft", (const char[]){
 #embed "../../Teaching/Lessons/Answers/two-sites.raft"
 , 0}},
+{"answerByIndexAndTerm.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/answerByIndexAndTerm.raft"
+, 0}},
+{"commitOnlyOwnTerm.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/commitOnlyOwnTerm.raft"
+, 0}},
+{"commitOnlyProven.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/commitOnlyProven.raft"
+, 0}},
+{"configurationAfterOwnCommit.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/configurationAfterOwnCommit.raft"
+, 0}},
+{"electionRestriction.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/electionRestriction.raft"
+, 0}},
+{"exactlyOnce.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/exactlyOnce.raft"
+, 0}},
+{"jointNeedsBothMajorities.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/jointNeedsBothMajorities.raft"
+, 0}},
+{"keepMatchingSuffix.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/keepMatchingSuffix.raft"
+, 0}},
+{"leaseExpires.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/leaseExpires.raft"
+, 0}},
+{"logMatching.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/logMatching.raft"
+, 0}},
+{"majorityCommits.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/majorityCommits.raft"
+, 0}},
+{"majorityElects.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/majorityElects.raft"
+, 0}},
+{"oneChangeAtATime.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/oneChangeAtATime.raft"
+, 0}},
+{"persistBeforeReply.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/persistBeforeReply.raft"
+, 0}},
+{"readIndexNeedsMajority.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/readIndexNeedsMajority.raft"
+, 0}},
+{"readIndexNeedsOwnTermCommit.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/readIndexNeedsOwnTermCommit.raft"
+, 0}},
+{"refuseEarlierTerm.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/refuseEarlierTerm.raft"
+, 0}},
+{"rememberIdentity.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/rememberIdentity.raft"
+, 0}},
+{"snapshotHoldsSessions.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/snapshotHoldsSessions.raft"
+, 0}},
+{"stepDownOnLaterTerm.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/stepDownOnLaterTerm.raft"
+, 0}},
+{"truncateOnlyOnConflict.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/truncateOnlyOnConflict.raft"
+, 0}},
+{"truncateWholeTail.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/truncateWholeTail.raft"
+, 0}},
+{"voteOncePerTerm.raft", (const char[]){
+#embed "../../Teaching/Lessons/Rules/voteOncePerTerm.raft"
+, 0}},
 {"basics.raft", (const char[]){
 #embed "../../Teaching/Lessons/Scripts/basics.raft"
 , 0}},
@@ -258,6 +327,9 @@
 , 0}},
 {"elements.js", (const char[]){
 #embed "../../Screen/WebPicture/Browser/elements.js"
+, 0}},
+{"futures.js", (const char[]){
+#embed "../../Screen/WebPicture/Browser/futures.js"
 , 0}},
 {"lenses.js", (const char[]){
 #embed "../../Screen/WebPicture/Browser/lenses.js"

@@ -80,6 +80,8 @@ struct Renaming {
         case .key(let name, let isEqual, let content, let store, let subject):
             .key(key(name), isEqual: isEqual, value(content), store, on: subject.map { self($0) })
         case .message(let link): .message(ClusterState.LinkID(from: node(link.from), to: node(link.to)))
+        case .progress(let index, let link, let comparison, let value):
+            .progress(index, ClusterState.LinkID(from: node(link.from), to: node(link.to)), comparison, value)
         case .cut(let link): .cut(ClusterState.LinkID(from: node(link.from), to: node(link.to)))
         case .answered(let name, let content): .answered(key(name), content.map { value($0) })
         case .result(let isEqual, let name, let detail):
@@ -128,6 +130,7 @@ struct Renaming {
         case .members(let added, let removed): return .members(adding: added.map(node), removing: self(removed))
         case .transfer(let id): return .transfer(self(id))
         case .defragment(let id): return .defragment(self(id))
+        case .timer(let node, let delay): return .timer(self([node])[0], delay)
         case .align(let nodes): return .align(self(nodes))
         case .disk(let id, let condition): return .disk(self(id), condition)
         case .messages(_, .numbered), .compact, .rule, .option, .freeze, .thaw, .step, .speed, .load, .undo, .reset:

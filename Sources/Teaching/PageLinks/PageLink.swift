@@ -1,4 +1,5 @@
 import ClusterControl
+import Futures
 import Homework
 import Lessons
 import RaftCore
@@ -109,7 +110,9 @@ package struct PageLink: Hashable, Sendable, CustomStringConvertible {
         let text: String
         switch content {
         case .cluster: return nil
-        case .lesson(let line) where line.hasPrefix("futures "): text = line
+        case .lesson(let line) where line.hasPrefix("futures "):
+            if let board = Board(line: line) { return try Script(startingWith: board) }
+            text = line
         case .lesson(let name):
             text = try PageLink.builtIn(name, among: Lesson(named: name).map { [$0] } ?? Lesson.all).textForStudent
         case .task(let name):

@@ -90,6 +90,8 @@ enum ScriptName: String, CaseIterable {
 enum ConditionName: String, CaseIterable {
     case leader, no, role, term, commit, applied, first, last
     case lastTerm = "last-term"
+    case nextIndex = "next-index"
+    case matchIndex = "match-index"
     case snapshot, log, vote, members, value, entry, message, cut
     case result, answered, acked, converged, stale, safe, linearizable, violation, not
 }
@@ -149,6 +151,11 @@ extension CommandName {
         case .holdTimer: ["hold-timer N…": "Hold election timers, so that these nodes start no election."]
         case .freeTimer: ["free-timer [N…]": "Release held election timers. Without a node: all."]
         case .align: ["align N N…": "Let election timers run out at the same moment."]
+        case .timer:
+            [
+                "timer N 170ms":
+                    "Let a node's election timer expire after this time, unless a vote or a heartbeat resets it first."
+            ]
         case .disk: ["disk N \(forms(DiskCondition.self))": "Choose how a node's disk behaves."]
         case .cut: ["cut LINK…": "Cut links. 1-3 is a link in both directions, 1>3 in one."]
         case .heal:
@@ -318,6 +325,13 @@ extension ConditionName {
         case .last: ["last N = COUNT": "The index of the last entry in the node's log."]
         case .lastTerm: ["last-term N = COUNT": "The term of the last entry in the node's log."]
         case .snapshot: ["snapshot N >= COUNT": "The index of the last entry that the node's snapshot covers."]
+        case .nextIndex:
+            ["next-index N>N = COUNT": "A leader's nextIndex for a follower: the entry that it sends next."]
+        case .matchIndex:
+            [
+                "match-index N>N = COUNT":
+                    "A leader's matchIndex for a follower: the last entry that it knows to be there."
+            ]
         case .log: ["log N = 1,1,2|empty": "The terms of the entries in the node's log."]
         case .vote: ["vote N = N|none": "The candidate that node N voted for in its term."]
         case .members:

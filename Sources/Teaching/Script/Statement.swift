@@ -91,6 +91,7 @@ package struct Script: Hashable, Sendable {
     /// - Throws: ``ScriptError`` at the first invalid line.
     package init(parsing text: String, nodes: Int?) throws(ScriptError) {
         var nodes = nodes
+        var hasBoard = false
         statements = []
         // Split by scalars, because `\r\n` is a single `Character`. The carriage return then counts as white space.
         // Some editors begin a file with a byte order mark.
@@ -115,11 +116,15 @@ package struct Script: Hashable, Sendable {
             do throws(ScriptError) {
                 if let board = try Board(command: String(line)) {
                     try begin(with: board, line: number)
-                    nodes = board.rows.count
+                    (nodes, hasBoard) = (board.rows.count, true)
                     continue
                 }
                 guard let kind = try Statement.Kind(parsing: String(line), nodes: nodes) else { continue }
                 try checkPlace(of: kind)
+                // A sentence or a question about given logs needs the nodes, which only a line such as `sleep` starts.
+                if hasBoard, kind.isSlide, statements.allSatisfy({ $0.kind.isPrologue }) {
+                    statements.append(Statement(line: number, kind: .sleep(.milliseconds(1))))
+                }
                 if case .cluster(let count) = kind { nodes = count }
                 if case .command(.members(let added, _)) = kind, let last = added.max(), let known = nodes {
                     nodes = max(known, Int(last.rawValue))
@@ -211,6 +216,13 @@ extension Statement.Kind {
         case .command(let command): [command.capability(isFirst: isFirst)]
         case .shorthand(let shorthand): [shorthand.name.capability]
         case .title, .source, .cluster, .tolerate, .say, .display, .sleep, .wait, .expect, .forbid, .once, .hint: []
+        }
+    }
+
+    fileprivate var isSlide: Bool {
+        switch self {
+        case .say, .ask: true
+        default: false
         }
     }
 

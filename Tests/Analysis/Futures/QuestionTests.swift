@@ -59,6 +59,8 @@ struct QuestionTests {
             "1,1,2 - 1 down=3", "[[1,1,2 ],[],[1]] down=3", "1, 1, 2\n-\n1\ndown=3",
             "S1: 1 1 2\r\nS2:\r\nS3: 1 (down)\r\n", "(a) 1 1 2 (b) empty (c) 1 down",
             "[1, 1, 2], [], [1] down=n3", "Server 0: [1 1 2]; Server 1: -; Server 2: 1 down",
+            "'1 1 2' '' \"1\" down=3", "- Alice: 1 1 2\n- Bob:\n- Carol: 1\ndown=carol", "• (1, 1, 2)\n• -\n• 1 down",
+            "a 1 1 2\nb\nc 1\ndown=c", "S0: 1 1 2 S1: S2: 1 down=S2", "1. {1 1 2}\n2. {}\n3. {1} down",
             "| n1 | 1 | 1 | 2 | n2 n3\t1 down",
         ])
     func forms(text: String) throws { #expect(try Board(parsing: text).line == "futures 1,1,2 - 1 down=3") }
@@ -67,7 +69,8 @@ struct QuestionTests {
         "unclear logs are refused",
         arguments: [
             "", "1,,2 1", "0 1", "100 1", "S1: 1 S3: 1", "1 1 down=3", "1 1 terms=1", "1 2 first=5", "1 S1: 1",
-            "index: 1 S1: 1", "S1: 1 terms: 2", "1 1 down=1 2", "1 1 down 2", "1,2, 1", "S0: 1 S1: 1 down=1",
+            "index: 1 S1: 1", "S1: 1 terms: 2", "1 1 down=1 2", "1 1 down 2", "1,2, 1", "a: 1\n1\n1",
+            "S0: 1 S1: 1 down=1",
         ])
     func refusals(text: String) { #expect(throws: BoardError.self) { try Board(parsing: text) } }
 
@@ -77,5 +80,13 @@ struct QuestionTests {
     func bootWarning(disk: String, warns: Bool) throws {
         let script = try Script(parsing: "boot 1 term=2 vote=1 log=2\nboot 2 \(disk)", nodes: 3)
         #expect((script.bootWarning(nodes: 3) != nil) == warns)
+    }
+
+    @Test("quoted arguments are logs, and the answer repeats the user's names")
+    func arguments() throws {
+        #expect(try Board(arguments: ["1 1 2", "1 1", "1 1 2"]).line == "futures 1,1,2 1,1 1,1,2")
+        #expect(try Board(arguments: ["1 1 2"]).rows.count == 3)
+        let board = try Board(arguments: ["S0: 1", "S1: 1 2", "down=S0"])
+        #expect(board.rowLines == ["n1 (S0): 1 (down)", "n2 (S1): 1,2"] && Board(line: board.lineWithNames) == board)
     }
 }

@@ -103,7 +103,7 @@ struct SmallWorldTests {
             (.voteOncePerTerm, .promise, 3),
             // One node leads and commits alone. The third node, which lacks the entry, then elects the other.
             (.majorityCommits, .leaderCompleteness, 7),
-            (.stepDownOnLaterTerm, .electionSafety, 7), (.refuseEarlierTerm, .electionSafety, 7),
+            (.stepDownOnLaterTerm, .electionSafety, 7), (.refuseEarlierTerm, .monotone, 10),
             (.truncateOnlyOnConflict, .leaderCompleteness, 9), (.electionRestriction, .leaderCompleteness, 9),
         ])
     func mutants(rule: Rule, property: Property, length: Int) throws {

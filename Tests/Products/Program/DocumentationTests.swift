@@ -48,7 +48,7 @@ struct DocumentationTests {
                 let ending = try Program.command(words)
                 #expect(ending.status == 0, "\(page): \(line): \(ending.errors)")
             }
-            let calls = try line.matches(of: /(?:^|\| )(raft-tui(?: [^|>#]*|$))/).map {
+            let calls = try line.matches(of: /(?:^|\| )(raft-tui(?: [^|>#&]*|$))/).map {
                 Array(try ProgramCommand(String($0.1)).words.dropFirst())
             }
             for arguments in calls {

@@ -123,6 +123,43 @@ await on(phone, '#v1&lesson=figure-7&step=2', "a phone shows where each of Figur
   await tab.until(`state.lesson && ${ends} === '10,9,4,11,12,7,11'`)
 })
 
+await on(phone, '#v1&futures=1+1+1+1+1', 'taps enter the logs of Figure 8 (c), and the address and the answers follow', async tab => {
+  const tap = async (key, logs) => {
+    await tab.tap(await tab.placeOf(`document.querySelector('[data-key="${key}"]')`))
+    await tab.until(`location.hash === '#v1&futures=${logs}' && document.querySelector('.box.chosen')`)
+  }
+  await tab.tapButton('Show the answers')
+  await tab.sees(/n1 can win now/)
+  await tap('0 +', '1,1+1+1+1+1')
+  await tap('Term +', '1,2+1+1+1+1')
+  await tap('1 +', '1,2+1,2+1+1+1')
+  await tap('2 +', '1,2+1,2+1,2+1+1')
+  await tap('4 +', '1,2+1,2+1,2+1+1,2')
+  await tap('Term +', '1,2+1,2+1,2+1+1,3')
+  await tap('0 1', '1,2+1,2+1,2+1+1,3')
+  await tab.sees(/Entry 2 of term 2, on 3 of 5 disks, is open/)
+})
+
+await on(laptop, '#v1&futures=1,3+2,3+1', "a link to logs that can't exist shows them with the reason", async tab => {
+  await tab.sees(/These logs can't exist: n1 and n2 share entry 2/)
+})
+
+await on(laptop, '#v1&futures=1,2+1,2+1', 'given logs, a timeout and faults come back after a reload and by a link', async tab => {
+  await tab.sees(/These logs can exist/)
+  await tab.tapButton('Play freely')
+  await tab.sees(/★ LEADER/)
+  await tab.press(...'>speed 4', 'Enter', ...'kill 1 2', 'Enter', ...'get x', 'Enter')
+  await tab.sees(/> get x\s+(unknown|no answer)/)
+  await tab.press(...'revive 1', 'Enter', ...'set y 5', 'Enter')
+  await tab.until("sessionStorage.getItem(ownPlay.key)?.includes('acknowledged writes: 1')")
+  const link = await tab.evaluate("engine.ask('script', 'a').then(text => engine.ask('link', text))")
+  await tab.evaluate('self.isOld = true, location.reload()')
+  await tab.until('!self.isOld && document.body?.innerText.includes("your commands were repeated")')
+  await tab.evaluate(`location.hash = '${link}'`)
+  await tab.tapButton('Start it')
+  await tab.until("state.link?.includes('script=') && state.notice.includes('your commands were repeated')")
+})
+
 await on(laptop, '#v1&futures=1,2+1,2+1,2+1+1,3', 'a link opens typed logs, and stays while an entry gets lost', async tab => {
   await tab.sees(/These logs can exist/)
   for (const button of ['Futures', 'Next entry', 'Lose it']) await tab.tapButton(button)

@@ -1,9 +1,12 @@
 import Canvas
 import EffectRunner
+import Explanations
 import Moment
+import Picture
 import RaftCore
 import RaftEvents
 import Testing
+import Views
 
 @testable import Dashboard
 
@@ -68,5 +71,48 @@ struct FuturesViewTests {
         session.press(.pageDown, andWait: 0.5)
         session.awaitStep()
         #expect(session.screen.contains("t2 safe") && session.screen.contains("t3 doomed"), "\(session.screen)")
+    }
+
+    @Test(
+        "w plays both endings of a rule's story in at most eight steps, and then the cluster returns",
+        arguments: Rule.allCases)
+    func story(rule: Rule) throws {
+        session.command("set mine 7")
+        let line = try #require(RulesPage.rows.compactMap { $0 }.first { $0.rule == rule })
+        session.type("!")
+        for _ in RulesPage.rows where session.model.screen.chosenLine?.contains(line.sentence.prefix(60)) != true {
+            session.press(.down)
+        }
+        session.type("w")
+        var titles: [String] = []
+        while session.awaitStep(), let presentation = session.presentation, titles.count < 9 {
+            titles.append(String(presentation.title.prefix(5)))
+            session.press(.pageDown, andWait: 0.1)
+        }
+        #expect(titles.count <= 8 && titles.first == "Witho" && titles.last == "With ")
+        #expect(session.failures.isEmpty && session.screen.contains("mine=7"))
+    }
+
+    /// Homework 3 of ECE 428 at the University of Illinois, spring 2023, question 1.
+    @Test(
+        "given timeouts and delays have their published winners", arguments: [(140, 3), (165, 0), (190, 2), (250, 2)])
+    func timeouts(ofThree timeout: Int, winner: Int) {
+        session.command("futures - - - - - down=1")
+        for delay in ["2-3 50", "2-4 15", "2-5 20", "3-4 35", "3-5 10", "4-5 5"] {
+            session.command("latency \(delay)ms")
+        }
+        session.command("freeze", "timer 2 170ms", "timer 3 \(timeout)ms", "display time")
+        session.type(":thaw\n")
+        session.wait(0.3)
+        #expect(session.leader == winner && session.present.nodes.allSatisfy { $0.term <= Term(1) })
+        #expect(session.present[NodeID(3)]?.vote == NodeID(timeout == 250 ? 2 : 3))
+        let marks = session.model.moment.timeDiagram?.marks.map { $0.words[0] } ?? []
+        #expect(marks.contains("asks at 170 ms") && marks.contains { $0.hasPrefix("wins at 21") } == (winner != 0))
+    }
+
+    @Test("conditions read a leader's nextIndex and matchIndex")
+    func progress() {
+        session.command("futures 1,1,1 1 1,1 down=3", "timeout 1", "expect match-index 1>2 = 3 and next-index 1>3 = 4")
+        #expect(session.screen.contains("yes: match-index"), "\(session.screen)")
     }
 }

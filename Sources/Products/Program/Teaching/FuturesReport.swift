@@ -31,6 +31,9 @@ struct FuturesReport: Encodable {
         let commitScript: String?
     }
 
+    /// The logs as they were read, and the user's names for their nodes.
+    private let logs: [[UInt64]]
+    private let names: [String?]
     private let canExist: String
     private let reason: String
     private var history: [String]?
@@ -43,7 +46,9 @@ struct FuturesReport: Encodable {
     init(_ origin: Origin) {
         canExist = origin.verdict.rawValue
         reason = origin.sentence
-        guard origin.verdict != .no else { return }
+        logs = origin.given.logs.map { $0.map(\.rawValue) }
+        names = origin.given.rows.map(\.name)
+        guard origin.given.brokenRule == nil else { return }
         let (board, outlook) = (origin.board, Outlook(origin.board))
         history = origin.verdict == .yes ? origin.story : nil
         historyScript = try? origin.script()

@@ -42,12 +42,12 @@ struct ShowFutures: DashboardCommand {
 
     func run() throws {
         let isPiped = isatty(STDIN_FILENO) == 0
-        let input = logs.isEmpty && isPiped ? try Files.read("-") : logs.joined(separator: " ")
+        let input = logs.isEmpty && isPiped ? [try Files.read("-")] : logs
         let board: Board
-        do { board = try Board(parsing: input) } catch { throw Failure(error.description) }
+        do { board = try Board(arguments: input) } catch { throw Failure(error.description) }
         let hasScreen = dashboard.screen.plain || !isPiped && isatty(STDOUT_FILENO) == 1
         if hasScreen, !text, !json, board.rows.count > 1, board.brokenRule == nil {
-            return try dashboard.open([(board.line, Script(parsing: board.line, nodes: nil))])
+            return try dashboard.open([(board.lineWithNames, Script(startingWith: board))])
         }
         let origin = Origin(board)
         try Console.print(
@@ -56,9 +56,10 @@ struct ShowFutures: DashboardCommand {
     }
 
     private func lines(about origin: Origin) -> [String] {
-        guard origin.verdict != .no else { return [origin.sentence] }
+        let logs = ["The logs:"] + origin.given.rowLines.map { "    " + $0 } + [""]
+        guard origin.verdict != .no else { return logs + [origin.sentence] }
         let history = ([origin.board.renumbering] + origin.story).filter { !$0.isEmpty }.map { "    " + $0 }
-        return ([origin.sentence] + history + [origin.choice]).filter { !$0.isEmpty } + [""]
+        return logs + ([origin.sentence] + history + [origin.choice]).filter { !$0.isEmpty } + [""]
             + Outlook(origin.board).lines
     }
 }

@@ -5,7 +5,8 @@
 const linkInAddress = () => location.hash.slice(1).replace(/%(26|2B|2C|3B|3D)/gi, decodeURIComponent) || 'v1'
 /** Returns the whole address of a link. */
 const addressOf = link => `${location.href.split('#')[0]}#${link}`
-const withoutStep = link => link.replace(/&step=\d+/, '')
+/** The steps of a lesson share one entry of the history, and so do the edits of given logs. */
+const withoutStep = link => link.replace(/&step=\d+/, '').replace(/&futures=[^&]*/, '&futures')
 const isAnythingOpen = () => !!(state.isOpen || openDialog() || !$('actions').hidden)
 /** The link that this page has last opened or written. */
 let currentLink, isGoingBack = false

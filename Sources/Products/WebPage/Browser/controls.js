@@ -141,6 +141,8 @@ const placeOf = ({ clientX, clientY }) => ({ left: clientX, top: clientY })
 
 /** The clicks in the scene. */
 const sceneActions = {
+  entry: (node, offset) => engine.send(`entry ${node} ${offset}`),
+  logs: text => engine.send('logs', text),
   select: node => engine.send(`node ${numberOf(node)}`),
   async node(node, { currentTarget: disc, detail: clicks }) {
     endWelcome()

@@ -10,7 +10,8 @@ function addLines(list, texts) {
 
 /** Announces new events, and the notice, the lesson's text and the chosen line where they have changed. */
 function speak(before) {
-  addLines($('events'), state.events)
+  // The cluster on the start page is only a decoration.
+  if (!document.body.matches('.welcome')) addLines($('events'), state.events)
   const parts = ({ lesson, chosen, notice, typed }) =>
     [lesson, chosen, notice, typed && `Type ${typed.purpose}.`]
   const news = parts(state).filter((text, index) => text && text !== parts(before)[index])

@@ -13,6 +13,9 @@ extension Action {
             $0.run.toggle(.futures)
         }
         .label(.bar) { $0.presentation?.typed == nil ? nil : "futures" }
+        .button(.futures) {
+            $0.presentation?.typed == nil || $0.lens == .futures ? nil : Button("show the answers", isPrimary: true)
+        }
         .label(.help, text: "Show who can win, and what is safe")
         .button(.views) { Button("futures", isPrimary: $0.run.viewport.lens == .futures) },
         inFutures("next-entry", key: "Tab", does: "There: choose the next entry.", label: { _ in "next entry" }) {

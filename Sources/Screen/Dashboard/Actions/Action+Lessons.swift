@@ -111,7 +111,12 @@ extension Moment {
     fileprivate var destination: String {
         switch exit {
         case .lesson: "the lesson"
-        case .suspended(.questioned): "the futures"
+        case .suspended(.questioned):
+            if case .story = run.activity {
+                classroom.stage.suspended[.questioned]?.bookmark == nil ? "your cluster" : "the lesson"
+            } else {
+                "the futures"
+            }
         default: "your cluster"
         }
     }
@@ -124,7 +129,9 @@ extension Moment {
 
     /// The destination of a lesson's primary button; `nil` after a script that plays by itself.
     fileprivate var wayOn: WayOn? {
-        guard let presentation, !presentation.isSilent || presentation.ending == nil else { return nil }
+        guard let presentation, presentation.typed == nil, !presentation.isSilent || presentation.ending == nil else {
+            return nil
+        }
         guard presentation.isAtLatest, presentation.ending?.isTrouble == false else { return .step }
         return presentation.activity.isAnswer
             ? .questions : plan.part(after: presentation.name) == nil ? .lessons : .step

@@ -42,7 +42,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
                 "write", "read", "console", "kill-leader", "revive-all", "partition", "heal", "old-cluster",
                 "continue-lesson",
             ]
-        case .futures: Surface.futuresBar
+        case .futures: ["futures"] + Surface.futuresBar
         case .task: ["kill", "elect", "freeze", "undo"]
         case .lesson: ["quit", "end-lesson", "back", "questions", "lessons", "next"]
         case .clock: ["freeze", "slower", "faster", "earlier", "later", "now"]

@@ -88,10 +88,12 @@ extension Model {
             return editor.line
         }.filter { !$0.isEmpty && !$0.hasPrefix("#") }
         // The rows of a board make one command.
-        let isBoard = lines.count > 1 && lines.allSatisfy { Board.isRow($0) }
-        if isBoard, overlays.top == nil { openPrompt("futures ") }
+        let isAfterCommand = overlays.top?.traits.prompt?.line.line == "futures"
+        let isBoard = isAfterCommand || Board.areRows(lines)
+        if isBoard, overlays.top == nil { openPrompt() }
+        let command = isBoard && overlays.top?.traits.prompt?.line.text.isEmpty == true ? "futures " : ""
         if lines.isEmpty
-            || overlays.top?.handle(.paste(lines.joined(separator: isBoard ? " " : "\n")), in: &self) == true
+            || overlays.top?.handle(.paste(command + lines.joined(separator: isBoard ? "; " : "\n")), in: &self) == true
         {
             return
         }

@@ -1,8 +1,10 @@
 import Canvas
 import ClusterControl
+import Futures
 import Moment
 import RaftCore
 import RaftEvents
+import Script
 import Views
 
 // The mouse: a click triggers a button's action, cuts or heals a link, or selects an item. A click on a selected item
@@ -32,9 +34,16 @@ extension Model {
         keyboard.unconfirmed = nil
         switch input {
         case .node(let node):
+            // After an edit of the logs, the nodes may not have started yet.
+            if moment.lens == .futures { return run.viewport.select(node) }
             guard run.clusterState[node] != nil else { return }
             // While a partition or a link is chosen, the node belongs to that choice.
             overlays.top != nil ? click(.node(node, nil)) : select(node)
+        case .entry(let node, let offset):
+            let row = (try? FuturesPicture(moment))?.rows.first { $0.node == node }
+            run.viewport.entry = row?.boxes.dropFirst(offset).first?.entry
+        case .logs(let text):
+            do { open(try Board(parsing: text)) } catch { reject(error.description) }
         case .command(let command): order(command)
         case .choice(let number):
             guard LessonStep(moment)?.takesGuess == true else { return }

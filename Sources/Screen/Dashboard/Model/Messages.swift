@@ -125,6 +125,10 @@ package enum SceneInput: Sendable {
     /// A choice of the open question, counted from 1.
     case choice(Int)
     case lesson(String)
+    /// An entry in the view of the futures, by its offset in a node's log.
+    case entry(NodeID, offset: Int)
+    /// The logs after an edit in that view.
+    case logs(String)
     /// A place of the ``Ruler``.
     case moment(Int)
     /// A line of the story, by the timeline index of its event.

@@ -9,10 +9,10 @@ extension Model {
     mutating func open(_ board: Board) {
         guard classroom.plan.hasAnswers, !setup.isReplay else { return reject(Model.needsOwnNodes) }
         guard setup.canSetAside || !run.isUsed || run.presentation != nil else { return reject(Model.needsShelf) }
-        visit(board.line)
+        visit(board.lineWithNames)
     }
 
-    private static let needsOwnNodes = "this needs raft-tui's own nodes: start raft-tui futures with these logs"
+    private static let needsOwnNodes = "this needs raft-tui's own nodes: start raft-tui without --on or a trace"
     private static let needsShelf = "this cluster can't be set aside during --trace, a task, or phones as nodes"
 
     mutating func editLogs() {
@@ -22,7 +22,7 @@ extension Model {
         if let typed = run.presentation?.typed?.given, typed.logs == board?.logs ?? typed.logs, !run.isUsed {
             board = typed
         }
-        openPrompt(board?.line ?? "futures ")
+        openPrompt(board?.lineWithNames ?? "futures ")
     }
 
     /// Moves to another entry. The first one is the open one with the most copies, if there is any.
@@ -62,9 +62,11 @@ extension Model {
         do { demonstrate(try origin.script()) } catch { reject(error.description) }
     }
 
-    private mutating func demonstrate(_ script: String) {
+    private mutating func demonstrate(_ script: String) { demonstrate(.demonstration(script: script)) }
+
+    mutating func demonstrate(_ activity: Activity) {
         guard classroom.plan.hasAnswers, !setup.isReplay else { return reject(Model.needsOwnNodes) }
         guard setup.canSetAside, !setup.display.isWriting else { return reject(Model.needsShelf) }
-        effects.append(.start(.demonstration(script: script), step: 1))
+        effects.append(.start(activity, step: 1))
     }
 }

@@ -1,5 +1,6 @@
 import ClusterControl
 import Explanations
+import Futures
 import Lessons
 import Moment
 import Picture
@@ -16,7 +17,7 @@ extension Model {
     /// Starts a lesson on a fresh cluster, and discards earlier events.
     mutating func begin(_ script: Script, as activity: Activity, from step: Int) {
         let presentation = Presentation(activity, script: script, from: step)
-        let keepsView = presentation.typed != nil && run.viewport.lens == .futures
+        let keepsView = presentation.typed.map { run.viewport.lens == .futures || $0.given.brokenRule != nil } ?? false
         run = Run()
         run.boots = script.boots
         if keepsView { run.show(.futures) }
@@ -87,6 +88,10 @@ extension Model {
 
     /// Continues after a lesson's last step: back from a detour, to the lecture's next lesson, or to its summary.
     private mutating func finish(_ presentation: Presentation) {
+        if case .story(let story) = presentation.activity, !story.keepsRule {
+            let second = RuleStory(of: story.rule, keepsRule: true)
+            return effects.append(.start(.story(second), step: second.firstStep))
+        }
         if presentation.activity.isDemonstration { return leaveActivity() }
         guard presentation.typed == nil else { return }
         classroom.plan.finish(presentation.name)

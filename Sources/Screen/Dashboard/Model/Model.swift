@@ -29,7 +29,7 @@ package struct Model: Sendable {
     package var moment: Moment {
         let traits = overlays.top?.traits
         let lens = traits?.choosesNodes == true ? nil : run.viewport.lens
-        let needsCells = overlays.needsCells ?? (setup.display.showsDetails && lens == nil || lens == .futures)
+        let needsCells = overlays.needsCells ?? (setup.display.showsDetails && lens == nil)
         return Moment(
             setup, classroom, run, lens: lens, plannedSide: traits?.plannedSide, needsCells: needsCells,
             hasConsole: overlays.hasConsole)

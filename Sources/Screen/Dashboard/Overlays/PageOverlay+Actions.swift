@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import Explanations
+import Lessons
 import Moment
 import RaftCore
 import RaftEvents
@@ -86,7 +87,11 @@ extension PageOverlay {
         switch (page, layout.chosen?.link) {
         case (.message(let number, _), _), (.messages, .inspect(let number)): letters(forMessage: number)
         case (.messages, _): letters(forMessage: nil)
-        case (.rules, _): [letter("x", "on or off", needs: .rules) { self.switchRule(layout.cursor.index, in: &$0) }]
+        case (.rules, _):
+            [
+                letter("w", "watch why it exists") { self.playStory(layout.cursor.index, in: &$0) },
+                letter("x", "on or off", needs: .rules) { self.switchRule(layout.cursor.index, in: &$0) },
+            ]
         case (.audience, _):
             [
                 letter("u", "use the cluster or not") { $0.order(.play($0.classroom.audience?.canPlay != true)) },
@@ -124,6 +129,11 @@ extension PageOverlay {
                 return .links(link.isHeld ? .release : .hold, [oneWay])
             },
         ]
+    }
+
+    private func playStory(_ row: Int, in model: inout Model) {
+        guard let rule = RulesPage.rows[row]?.rule else { return model.reject("choose a rule with a check mark first") }
+        model.demonstrate(.story(RuleStory(of: rule, keepsRule: false)))
     }
 
     private func switchRule(_ row: Int, in model: inout Model) {

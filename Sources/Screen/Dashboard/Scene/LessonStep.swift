@@ -10,6 +10,7 @@ package struct LessonStep: Hashable, Sendable {
     /// The step's number, counted from 1, and the number of all steps. A saved session has none.
     package let number: Int
     package let count: Int
+    package let hasGivenLogs: Bool
     package var text: String = ""
     /// The choices of a question; empty for a sentence.
     package var choices: [Choice] = []
@@ -36,6 +37,7 @@ package struct LessonStep: Hashable, Sendable {
     init?(_ moment: Moment) {
         guard let presentation = moment.presentation else { return nil }
         (name, title) = (presentation.name, presentation.title)
+        hasGivenLogs = presentation.typed != nil
         (number, count) = presentation.place
         if presentation.name == Lesson.path[0] { unexplained = LessonStep.parts.filter { !presentation.hasSaid($0) } }
         if presentation.isRestoring {

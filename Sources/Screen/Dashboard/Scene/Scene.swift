@@ -28,6 +28,7 @@ package struct Scene: Sendable {
         case picture(Picture)
         case time(TimeDiagram)
         case viewpoint(Viewpoint)
+        case futures(FuturesPicture)
         /// A decision of this age, with the picture for its logs.
         case checks(Checks, age: Interval, Picture)
         /// The open view has nothing to show, for this reason.
@@ -62,13 +63,18 @@ extension Screen {
         return scene
     }
 
+    private var futuresContent: Scene.Content {
+        do { return .futures(try FuturesPicture(moment)) } catch {
+            return .lacking("No verdict on the futures: \(error).")
+        }
+    }
+
     private var sceneContent: Scene.Content {
         guard let lens = moment.lens else { return .picture(moment.picture) }
         let content: Scene.Content? =
             switch lens {
             case .time: moment.timeDiagram.map { .time($0) }
-            // Only cells can show it, which the audience's phones don't get.
-            case .futures: .picture(moment.picture)
+            case .futures: futuresContent
             case .view: moment.viewpoint.map { .viewpoint($0) }
             case .checks: moment.run.shownChecks.map { .checks($0, age: moment.age(of: $0), moment.picture) }
             }

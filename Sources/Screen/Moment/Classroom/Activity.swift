@@ -16,6 +16,7 @@ package enum Activity: Hashable, Sendable {
     case givenLogs(Board)
     /// A script that shows an answer to a question about the cluster on the screen.
     case demonstration(script: String)
+    case story(RuleStory)
     /// A saved session. While it restores the user's cluster, it runs at full speed, and free use follows.
     case replay(Script, isRestoring: Bool)
 
@@ -30,18 +31,25 @@ package enum Activity: Hashable, Sendable {
     package var name: String? {
         switch self {
         case .lesson(let name), .answer(let name): name
-        case .givenLogs(let board): board.line
-        case .freeUse, .demonstration, .replay: nil
+        case .givenLogs(let board): board.lineWithNames
+        case .freeUse, .demonstration, .story, .replay: nil
         }
     }
 
     package var isAnswer: Bool { if case .answer = self { true } else { false } }
-    package var isDemonstration: Bool { if case .demonstration = self { true } else { false } }
+
+    /// True if the activity interrupts another one, which then returns as it was.
+    package var isDemonstration: Bool {
+        switch self {
+        case .demonstration, .story: true
+        default: false
+        }
+    }
 
     /// The time after which a client gives up. A step of a lesson may depend on a call that is still open.
     package var callTimeout: Interval {
         switch self {
-        case .lesson, .answer, .demonstration: .seconds(86_400)
+        case .lesson, .answer, .demonstration, .story: .seconds(86_400)
         case .freeUse, .givenLogs, .replay: Client.callTimeout
         }
     }
@@ -53,7 +61,7 @@ package enum Activity: Hashable, Sendable {
     package var savesCluster: Bool {
         switch self {
         case .freeUse, .givenLogs: true
-        case .lesson, .answer, .demonstration, .replay: false
+        case .lesson, .answer, .demonstration, .story, .replay: false
         }
     }
 
@@ -69,7 +77,7 @@ package enum Activity: Hashable, Sendable {
     package func exit(in classroom: Classroom) -> Exit {
         switch (self, classroom.plan.origin) {
         case (.freeUse, _), (.replay(_, isRestoring: true), _): .quit
-        case (.demonstration, _): .suspended(.questioned)
+        case (.demonstration, _), (.story, _): .suspended(.questioned)
         case (.givenLogs, let origin?): .lesson(Bookmark(lesson: origin.name, number: origin.step))
         default: classroom.stage.suspended[.own] == nil ? .freeUse : .suspended(.own)
         }

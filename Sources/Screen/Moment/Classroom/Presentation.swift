@@ -53,8 +53,8 @@ package struct Presentation: Sendable {
         name = activity.name ?? ""
         self.firstStep = firstStep
         hiddenSteps = min(firstStep, Lesson.firstStep(of: name)) - 1
-        title = script.title ?? name
         typed = if case .givenLogs(let board) = activity { Origin(board) } else { nil }
+        title = script.title ?? typed?.given.line ?? name
         allSlides = script.slides
         notes = script.notes
         lenses = script.lenses
@@ -153,7 +153,9 @@ package struct Presentation: Sendable {
         isAbandoned = isDisturbed && progress.ending?.isTrouble == true
         (work, ending) = isAbandoned ? (nil, nil) : (progress.work, progress.ending)
         if let typed, ending?.isTrouble == false {
-            ending = Notice(typed.board.renumbering + typed.sentence + " " + typed.choice)
+            ending = Notice(
+                typed.given.naming + typed.board.renumbering + typed.sentence
+                    + (typed.verdict == .no ? "" : " " + typed.choice))
         }
         allowsSlowMotion = progress.allowsSlowMotion
         let count = slides.count

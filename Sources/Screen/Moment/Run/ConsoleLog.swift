@@ -1,6 +1,7 @@
 import KeyValue
 import Picture
 import RaftAudit
+import RaftCore
 
 /// The commands of the console with their answers, and the user's calls from elsewhere.
 package struct ConsoleLog: Sendable {

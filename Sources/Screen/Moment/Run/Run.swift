@@ -1,4 +1,5 @@
 import KeyValue
+import Lessons
 import Picture
 import RaftAudit
 import RaftCore
@@ -86,6 +87,7 @@ package struct Run: Sendable {
     /// Returns the script that repeats this run. `save`, `--resume`, links and reloads all use it.
     package func savedScript(for path: String = "Your cluster", savedAt time: String) -> String {
         switch activity {
+        case .story(let story): "\(Script.savedMark), \(time).\n" + story.text
         case .demonstration(let text): "\(Script.savedMark), \(time).\n" + text
         default: chronicle.transcript.text(for: path, savedAt: time, endingIn: chronicle.auditedState, boots: boots)
         }

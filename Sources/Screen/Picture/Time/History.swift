@@ -29,6 +29,9 @@ package struct History: Sendable {
     /// The time of each node's last change of term, until it reports its role in that term.
     private var termChanges: [NodeID: Instant] = [:]
 
+    /// The time of the last `timer` command, until the next election is won. Votes are labelled with the time since then.
+    private var stopwatch: Instant?
+
     /// The number of messages, of marks and of calls in a diagram. They fill the widest screen.
     private static let partsMax = 400
 
@@ -57,6 +60,7 @@ package struct History: Sendable {
 
     private mutating func apply(_ event: Event, at moment: TimeDiagram.Moment) {
         arrows.apply(event, at: moment, given: state)
+        markTime(of: event, at: moment)
         switch event.kind {
         case .sent(let sent):
             guard state.isForeign, arrows.isShown(sent.number) else { break }
@@ -87,6 +91,20 @@ package struct History: Sendable {
         case .returned(let answer) where Load.number(of: answer.client) == nil: end(answer, at: moment)
         default: break
         }
+    }
+
+    private mutating func markTime(of event: Event, at moment: TimeDiagram.Moment) {
+        if case .command(let command) = event.kind, command.name == .timer { stopwatch = event.at }
+        guard let start = stopwatch, case .node(let node, _, .raft(let report)) = event.kind else { return }
+        let deed: String
+        switch report {
+        case .voteCast(let cast) where cast.isGranted && !cast.isPreVote: deed = "votes \(cast.candidate)"
+        case .roleChanged(let change) where change.role == .candidate: deed = "asks"
+        case .roleChanged(let change) where change.role == .leader: (deed, stopwatch) = ("wins", nil)
+        default: return
+        }
+        let time = "\((event.at - start).nanoseconds / 1_000_000) ms"
+        mark(["\(deed) at \(time)", time], on: node, isFault: false, at: moment)
     }
 
     private static let gap = ["some events are missing", "gap"]

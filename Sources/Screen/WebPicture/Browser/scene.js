@@ -2,7 +2,7 @@
  * Paints the parts of a scene, as `Scene+JSON.swift` encodes them, so that they fill an element. Swift has decided what
  * is shown. This code decides only where, and how large.
  *
- * `actions` gets the clicks: `node`, `link`, `wall`, `message`, `select`, `choice` and `event`; and `lostFocus` when a button
+ * `actions` gets the clicks: `node`, `link`, `wall`, `message`, `select`, `choice`, `event`, `entry` and `logs`; and `lostFocus` when a button
  * with the focus has gone. Without it, the scene is only watched.
  */
 class SceneView {
@@ -25,6 +25,7 @@ class SceneView {
   #network
   #diagram = new DiagramView()
   #viewpoint
+  #futures
   /** The sizes in pixels. They are measured when they change, because measuring for each frame is slow. */
   #area
   #recordsWidth = 0
@@ -36,6 +37,7 @@ class SceneView {
     this.#actions = actions
     this.#network = new NetworkView(actions)
     this.#viewpoint = new ViewpointView(actions)
+    this.#futures = new FuturesView(actions)
     this.#story.setAttribute('aria-label', 'What happened, the latest first')
     this.#legend.setAttribute('aria-hidden', true)
     root.classList.add('scene')
@@ -66,7 +68,9 @@ class SceneView {
       // While news is told, the table keeps the columns that it had before.
       if (logs.hold !== this.#shownLogs?.hold) this.#heldLogs = logs.hold && this.#shownLogs
       this.#shownLogs = logs
-      this.#logs.replaceChildren(logTable(logs, this.#heldLogs, !step?.count, this.#recordsWidth / this.#em, this.#root.matches('.low, .crowded')))
+      // Every entry of given logs is a part of the question.
+      const shown = step?.hasGivenLogs ? { ...logs, columns: logs.columns.map(column => ({ ...column, importance: 1 })) } : logs
+      this.#logs.replaceChildren(logTable(shown, this.#heldLogs, !step?.count && !step?.hasGivenLogs, this.#recordsWidth / this.#em, this.#root.matches('.low, .crowded')))
     }
     if ('calls' in changes) this.#calls.replaceChildren(...calls ? callList(calls, this.#root.matches('.wide:not(.low)') ? 3 : 2) : [])
     if ('story' in changes) this.#story.replaceChildren(...storyList(story ?? [], this.#actions))
@@ -89,6 +93,7 @@ class SceneView {
 
   #showStep(step) {
     this.#step.hidden = !step
+    this.#step.classList.toggle('given', !!step?.hasGivenLogs)
     this.#root.classList.toggle('lesson', !!step?.count)
     if (step?.unexplained) this.#root.dataset.unexplained = step.unexplained.join(' ')
     else delete this.#root.dataset.unexplained
@@ -123,11 +128,12 @@ class SceneView {
 
   #showLens(lens) {
     this.#lens.hidden = !lens
+    this.#root.classList.toggle('withFutures', !!lens?.futures)
     this.#lens.classList.toggle('checked', !!lens?.checks)
-    const kept = lens?.diagram ? this.#diagram : lens?.viewpoint ? this.#viewpoint : null
+    const kept = lens?.diagram ? this.#diagram : lens?.viewpoint ? this.#viewpoint : lens?.futures ? this.#futures : null
     if (!kept) return this.#lens.replaceChildren(!lens ? '' : lens.checks ? checkList(lens.checks) : htmlOf('p', 'lack', lens.lack))
     const isNew = this.#lens.firstChild !== kept.element
     if (isNew) this.#lens.replaceChildren(kept.element)
-    kept.show(lens.diagram ?? lens.viewpoint, this.#em, isNew)
+    kept.show(lens.diagram ?? lens.viewpoint ?? lens.futures, this.#em, isNew)
   }
 }

@@ -191,7 +191,7 @@ private struct Worksheet {
         } else {
             if drawn?.hasEntries != true, table.hasEntries { page.add(Worksheet.legend, after: "") }
             let isAnswer = slides[index...].contains { $0.isAboutNow && $0.table?.hasSameLogs(as: table) == true }
-            hidesCommits = hidesCommits || isAnswer
+            hidesCommits = hidesCommits || isAnswer && table.hasLeader
             page.addTable(table.cells(marksCommits: !hidesCommits, showsRoles: questions == 0))
             if hidesCommits { page.add("The parentheses are missing here. Add them.") }
         }

@@ -148,3 +148,23 @@ extension Condition.NodeNumber {
         }
     }
 }
+
+extension Condition {
+    /// One of the two indices that a leader keeps for each follower (paper, Figure 2).
+    package enum ProgressIndex: String, Hashable, Sendable {
+        case next, match
+
+        func value(for link: ClusterState.LinkID, in state: ClusterState) -> UInt64? {
+            guard !state.isForeign, let leader = state[link.from], leader.isRunning, leader.role == .leader else {
+                return nil
+            }
+            if let known = leader.peers[link.to] { return (self == .next ? known.next : known.match).rawValue }
+            guard leader.members?.contains(link.to) == true else { return nil }
+            // No event reports the values before a follower's first answer.
+            let lastAtElection = leader.log.last.rawValue - UInt64(leader.log.terms.count { $0 == leader.term })
+            return self == .next ? max(lastAtElection, leader.membersIndex.rawValue) + 1 : 0
+        }
+
+        func words(for link: ClusterState.LinkID) -> String { "\(link.from)'s \(rawValue)Index for \(link.to)" }
+    }
+}

@@ -23,6 +23,8 @@ extension Condition {
             store.sentence(key, value, on: subject.map(name) ?? "the leader", isEqual: isEqual)
         case .message(let link): "a message is on its way from \(link.from) to \(link.to)"
         case .cut(let link): "the link from \(link.from) to \(link.to) is cut"
+        case .progress(let index, let link, let comparison, let value):
+            "\(index.words(for: link)) \(comparison.rawValue) \(value)"
         case .answered(let key, let value): "the last answer to a client is for \(Condition.words(key, value))"
         case .result(let isEqual, let name, let value):
             "the last answer to a client is \(isEqual ? "" : "not ")\(name)\(value.map { " " + Word.quoted($0) } ?? "")"

@@ -20,6 +20,8 @@ package indirect enum Condition: Hashable, Sendable {
     case key(Bytes, isEqual: Bool, Bytes, Store, on: Subject?)
     /// A message is on its way on this link.
     case message(ClusterState.LinkID)
+    /// A leader's index for a follower compares like this with a value.
+    case progress(ProgressIndex, ClusterState.LinkID, Comparison, UInt64)
     /// This link is cut.
     case cut(ClusterState.LinkID)
     /// The last result of a client is that of a write of this value; without a value, that of a read of the key.
@@ -96,6 +98,9 @@ extension Condition {
             return clusterState.inFlight.all.contains {
                 $0.sent.message.from == link.from && $0.sent.message.to == link.to
             }
+        case .progress(let index, let link, let comparison, let value):
+            return index.value(for: link, in: clusterState).map { comparison.holds($0, value) }
+                ?? (clusterState.isForeign ? nil : false)
         case .cut(let link): return clusterState.link(from: link.from, to: link.to).isCut
         case .answered(let key, let value):
             switch clusterState.lastAnswered {
@@ -143,7 +148,8 @@ extension Condition {
         case .stale, .linearizable, .violation(.linearizability), .result, .answered, .acknowledged: true
         case .not(let condition): condition.isAboutAnswers
         case .and(let one, let other): one.isAboutAnswers && other.isAboutAnswers
-        case .leader, .leads, .role, .number, .node, .key, .message, .cut, .converged, .safe, .violation: false
+        case .leader, .leads, .role, .number, .node, .key, .progress, .message, .cut, .converged, .safe, .violation:
+            false
         }
     }
 
@@ -161,6 +167,10 @@ extension Condition {
             return Condition.sentence(subject, in: clusterState) { store.actual(of: key, value, on: $0) }
         case .message(let link):
             return "\(holds(for: auditedState) ? "a" : "no") message is on its way from \(link.from) to \(link.to)"
+        case .progress(let index, let link, _, _):
+            return index.value(for: link, in: clusterState).map { "\(index.words(for: link)) is \($0)" }
+                ?? (clusterState.isForeign
+                    ? "unknown: these nodes don't report it" : "\(link.from) isn't the leader of \(link.to)")
         case .cut, .answered: return holds(for: auditedState) ? sentence : Condition.not(self).sentence
         case .result: return "the last result is \(clusterState.lastReturn.map { "\($0.result)" } ?? "missing")"
         case .acknowledged: return "\(clusterState.acknowledgedWrites) writes are acknowledged"

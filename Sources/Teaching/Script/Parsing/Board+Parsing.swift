@@ -5,30 +5,35 @@ import RaftCore
 
 extension Board {
     private static let entriesMax = 20
+    private static let nameMax = 12
 
     package init(parsing text: String) throws(BoardError) {
         guard text.utf8.count <= 4_096 else { throw BoardError("the logs are longer than 4096 bytes: shorten them") }
         self.init([])
-        let lines = text.split { $0.isNewline || $0 == ";" }.map { Board.words(in: $0) }.filter { !$0.isEmpty }
+        let texts = text.split { $0.isNewline || $0 == ";" }.filter { !$0.allSatisfy { $0.isWhitespace } }
+        let lines = texts.map { BoardWords(in: $0, isRow: texts.count > 1).all }.filter { !$0.isEmpty }
         let words = Array(lines.joined())
         let logs = words.prefix { !$0.contains("=") }
-        let labels = logs.filter { Board.isLabel($0) }
+        let labels = logs.filter { BoardWords.isLabel($0) }
+        let names = labels.map { String($0.filter { !"():.".contains($0) }.prefix(Board.nameMax)) }
         let numbers = labels.compactMap { UInt8($0.filter { $0.isNumber }) }
         guard zip(numbers, numbers.dropFirst()).allSatisfy({ Int($0) + 1 == $1 }) else {
             throw BoardError("the rows aren't numbered in order: give each node one row, even if its log is empty")
         }
-        if numbers.first ?? 1 != 1, words.contains(where: { $0.hasPrefix("down=") }) {
-            throw BoardError("the nodes count from 1, and these rows don't: write down at the end of a row instead")
-        }
+        guard
+            labels.isEmpty
+                || !lines.dropFirst().contains(where: { $0[0].first?.isNumber == true && !BoardWords.isLabel($0[0]) })
+                || lines.contains(where: { $0.count == 1 && BoardWords.isLabel($0[0]) })
+        else { throw BoardError("only some rows have names: give a name to each row, or to none") }
 
         var groups = lines.map { $0.prefix { !$0.contains("=") } }.filter { !$0.isEmpty }
         if !labels.isEmpty {
-            guard Board.isLabel(logs[0]) else {
+            guard BoardWords.isLabel(logs[0]) else {
                 throw BoardError("'\(logs[0].prefix(20))' comes before the first node's row: leave it out")
             }
-            groups = logs.dropFirst().split(omittingEmptySubsequences: false) { Board.isLabel($0) }
+            groups = logs.dropFirst().split(omittingEmptySubsequences: false) { BoardWords.isLabel($0) }
         } else if groups.count == 1 {
-            guard !logs.contains(where: { $0.last == "," || Board.isDownMark($0) }) else {
+            guard !logs.contains(where: { $0.last == "," || BoardWords.isDownMark($0) }) else {
                 throw BoardError("it isn't clear where each log ends: write them as in 1,2 1,2 1 down=3")
             }
             groups = logs.map { [$0] }
@@ -37,7 +42,17 @@ extension Board {
             throw BoardError("give 1 to \(Board.nodesMax) logs, as in futures 1,2 1,2 1 -")
         }
         for group in groups { try addRow(group) }
+        let areOurs = names.enumerated().allSatisfy { ["n\($0 + 1)", "\($0 + 1)"].contains($1.lowercased()) }
+        for (node, name) in names.enumerated() where !areOurs { rows[node].name = name }
         for word in words.dropFirst(logs.count) { try set(word) }
+    }
+
+    /// Reads the arguments of a command line. Among several, one that has spaces is a log, as in `'1 1 2' '1 1'`.
+    package init(arguments: [String]) throws(BoardError) {
+        let logs = arguments.prefix { !$0.contains("=") }
+        let areRows = logs.count > 1 && logs.contains { $0.isEmpty || $0.contains(" ") }
+        try self.init(
+            parsing: arguments.map { $0.isEmpty && areRows ? "-" : $0 }.joined(separator: areRows ? "\n" : " "))
     }
 
     /// Reads ``line``; `nil` for any other text.
@@ -48,48 +63,25 @@ extension Board {
 
     /// Returns true if a line is a row such as `S1: 1 1 2`.
     package static func isRow(_ line: String) -> Bool {
-        words(in: line.prefix(20)).first.map { isLabel($0) } == true && (try? Board(parsing: line)) != nil
+        BoardWords(in: line.prefix(30), isRow: false).all.first.map { BoardWords.isLabel($0) } == true
+            && (try? Board(parsing: line)) != nil
     }
 
-    private static func isLabel(_ word: String) -> Bool {
-        let name = word.filter { !"():".contains($0) }
-        let isNumbered = name.last?.isNumber == true && ["s", "n", "server", "node"].contains(String(name.dropLast()))
-        return isNumbered || word == "leader:" || name.count == 1 && word.count > 1
-    }
-
-    private static func isDownMark(_ word: String) -> Bool { word == "down" || word == "(down)" }
-
-    /// Splits a line into lowercase words. A list in brackets is one word.
-    private static func words(in line: Substring) -> [String] {
-        var words = [""]
-        var isInBrackets = false
-        for letter in line.lowercased() {
-            let word = words[words.count - 1]
-            if letter == "[" || letter == "]" {
-                let list = word.split(separator: ",").joined(separator: ",")
-                if isInBrackets, letter == "]" { words[words.count - 1] = list.isEmpty ? "-" : list }
-                isInBrackets = letter == "["
-                words.append("")
-            } else if letter.isWhitespace || "|\u{feff}".contains(letter) {
-                if word.isEmpty || word == "server" || word == "node" { continue }
-                if isInBrackets { words[words.count - 1] += "," } else { words.append("") }
-            } else if !word.isEmpty || letter != "," && letter != ":" {
-                words[words.count - 1].append(letter)
-                if letter == ":" { words.append("") }
-            }
-        }
-        return words.filter { !$0.isEmpty }
+    /// Returns true if pasted lines are the rows of a board, and can't be commands.
+    package static func areRows(_ lines: [String]) -> Bool {
+        lines.count > 1 && lines.allSatisfy { isRow($0) || $0.first?.isLetter == false || $0.hasPrefix("down=") }
+            && (try? Board(parsing: lines.joined(separator: ";"))) != nil
     }
 
     private mutating func addRow(_ words: ArraySlice<String>) throws(BoardError) {
         var row = Row(log: [])
-        row.isDown = words.last.map { Board.isDownMark($0) } ?? false
+        row.isDown = words.last.map { BoardWords.isDownMark($0) } ?? false
         let parts = words.dropLast(row.isDown ? 1 : 0).map { $0.last == "," ? String($0.dropLast()) : $0 }
         guard parts.count < 2 || !parts.contains(where: { $0.contains(",") }) else {
             throw BoardError("row \(rows.count + 1) has several lists: give each log a row, or put all into one line")
         }
         let list = parts.joined(separator: ",")
-        if !["", "-", "–", "—", "empty", "(empty)"].contains(list) {
+        if !["", "-", "–", "—", "empty", "(empty)"].contains(list.lowercased()) {
             row.log = try Board.numbers(list, "an entry's term", in: 1...Board.termMax).map { Term($0) }
         }
         guard row.log.count <= Board.entriesMax else {
@@ -108,12 +100,29 @@ extension Board {
         }
     }
 
+    /// Returns the node that has this name, or else this number.
+    private func node(named name: String) throws(BoardError) -> Int {
+        if let node = rows.firstIndex(where: { $0.name?.lowercased() == name }) { return node }
+        for (node, row) in rows.enumerated() {
+            guard let own = row.name, let number = Int(own.filter { $0.isNumber }), number != node + 1 else { continue }
+            throw BoardError("the nodes count from 1, and these rows don't: use their names, as in down=\(own)")
+        }
+        return Int(try Board.numbers(name.filter { $0 != "n" }, "a node", in: 1...UInt64(rows.count))[0]) - 1
+    }
+
     private mutating func set(_ word: String) throws(BoardError) {
         let value = String(word.drop { $0 != "=" }.dropFirst())
-        switch word.prefix(while: { $0 != "=" }) {
+        switch word.prefix(while: { $0 != "=" }).lowercased() {
         case "down":
-            let nodes = try Board.numbers(value.filter { $0 != "n" }, "a node", in: 1...UInt64(rows.count))
-            for node in nodes { rows[Int(node) - 1].isDown = true }
+            for name in value.split(separator: ",", omittingEmptySubsequences: false) {
+                rows[try node(named: name.lowercased())].isDown = true
+            }
+        case "names":
+            let names = value.split(separator: ",")
+            guard names.count == rows.count else {
+                throw BoardError("names= needs \(rows.count) names, one for each log")
+            }
+            for node in rows.indices { rows[node].name = String(names[node].prefix(Board.nameMax)) }
         case "terms":
             let terms = try Board.numbers(value, "a node's term", in: 0...Board.termMax)
             guard terms.count == rows.count else {

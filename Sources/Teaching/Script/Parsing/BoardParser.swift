@@ -1,3 +1,4 @@
+import ClusterControl
 import Futures
 import RaftCore
 import RaftEvents
@@ -26,6 +27,12 @@ extension Board {
 }
 
 extension Script {
+    /// The script that starts nodes with these logs. Logs that no node can hold are left out.
+    package init(startingWith board: Board) throws(CommandError) {
+        let held = board.brokenRule == nil ? board : Board(board.rows.map { _ in Board.Row(log: []) })
+        do { try self.init(parsing: held.line, nodes: nil) } catch { throw CommandError(error.message) }
+    }
+
     package var boots: [Boot] { statements.compactMap { if case .boot(let boot) = $0.kind { boot } else { nil } } }
 
     /// Returns why no cluster of this size can have the disks of the `boot` lines; `nil` if they break no rule.
@@ -38,6 +45,8 @@ extension Script {
                 let boot = boots.first { $0.node == NodeID(node + 1) }
                 return Board.Row(log: boot?.log.map { $0.term } ?? [], term: boot?.term ?? .zero, vote: boot?.vote)
             })
-        return (board.brokenRule ?? board.missingVotes).map { "warning: these disks are impossible: \($0)" }
+        return (board.brokenRule ?? board.impossibleElection ?? board.missingVotes).map {
+            "warning: these disks are impossible: \($0)"
+        }
     }
 }

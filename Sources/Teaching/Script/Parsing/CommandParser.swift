@@ -52,6 +52,7 @@ extension LineParser {
         case .snapshot: try .nodes(.snapshot, nodeReferences())
         case .holdTimer: try .nodes(.holdTimer, nodeReferences())
         case .freeTimer: try .nodes(.freeTimer, next == nil ? [] : nodeReferences())
+        case .timer: try .timer(nodeReference(), waitingTime("a time"))
         case .align: try .align(nodeReferences())
         case .disk: try .disk(nodeReference(), diskCondition())
         case .cut: try .links(.cut, linkReferences(isNeeded: true))

@@ -68,6 +68,8 @@ extension LineParser {
         case .value: return try key(in: .value)
         case .entry: return try key(in: .entry)
         case .message: return .message(try link())
+        case .nextIndex, .matchIndex:
+            return try .progress(name == .nextIndex ? .next : .match, link(), comparison(), number("an index"))
         case .cut: return .cut(try link())
         case .result: return try result()
         case .answered: return try answered()
@@ -199,6 +201,8 @@ extension Condition: CustomStringConvertible {
             "\(store.rawValue) \(Word.quoted(key)) \(sign(isEqual)) \(Word.quoted(value))"
                 + (node.map { " on \($0)" } ?? "")
         case .message(let link): "message \(link.from.rawValue)>\(link.to.rawValue)"
+        case .progress(let index, let link, let comparison, let value):
+            "\(index.rawValue)-index \(link.from.rawValue)>\(link.to.rawValue) \(comparison.rawValue) \(value)"
         case .cut(let link): "cut \(link.from.rawValue)>\(link.to.rawValue)"
         case .answered(let key, nil): "answered get \(Word.quoted(key))"
         case .answered(let key, let value?): "answered set \(Word.quoted(key)) \(Word.quoted(value))"

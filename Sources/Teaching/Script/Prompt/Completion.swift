@@ -68,6 +68,7 @@ package struct Completion: Hashable, Sendable {
                 + clusterState.nodes.filter { $0.isOutside }.map(number)
         case .remove: return others + ["leader"]
         case .transfer: return isFirst ? clusterState.nodes.filter { $0.role != .leader }.map(number) : []
+        case .timer: return isFirst ? nodes : []
         case .timeout, .isolate: return isFirst ? nodes + ["leader"] : []
         case .cut, .hold: return links(nodes)
         case .heal: return links(in: clusterState, where: { $0.isCut })

@@ -1,0 +1,80 @@
+import RaftCore
+
+/// The words in a line of typed logs. A list in brackets or quotes is one word, and so is a row's name.
+struct BoardWords {
+    private(set) var all: [String] = []
+
+    /// The first words of rows that aren't a node's log.
+    private static let headings = ["index", "idx", "logindex", "term", "terms", "down", "empty", "first"]
+    private static let quotes = "\"'`“”‘’"
+
+    /// - Parameter isRow: True if the line is one of several. It may then begin with a bullet, or a name without a colon.
+    init(in line: Substring, isRow: Bool) {
+        var rest = line.drop { $0.isWhitespace || "*•·\u{feff}".contains($0) }
+        if isRow, rest.hasPrefix("- "), !BoardWords.isDownMark(rest.dropFirst().filter { !$0.isWhitespace }),
+            rest.dropFirst().contains(where: { !$0.isWhitespace })
+        {
+            rest = rest.dropFirst(2)
+        }
+        // A name may have several words, as in `Follower 1:`.
+        let name = rest.prefix { $0.isLetter || $0.isNumber || $0 == " " }
+        if name.first?.isLetter == true, name.split(separator: " ").count == 2, rest.dropFirst(name.count).first == ":"
+        {
+            rest = name.filter { $0 != " " } + rest.dropFirst(name.count)
+        }
+        split(rest)
+        if isRow, let first = all.first, !first.contains("="), !first.hasSuffix(":"), BoardWords.isLabel(first + ":"),
+            first.first?.isLetter == true
+        {
+            all[0] += ":"
+        }
+    }
+
+    private mutating func split(_ line: Substring) {
+        var word = ""
+        var isInList = false
+        func endWord() {
+            if !word.isEmpty { all.append(word) }
+            word = ""
+        }
+        for (index, letter) in zip(line.indices, line) {
+            let isTuple = letter == "(" && BoardWords.isList(line[index...].dropFirst().prefix { $0 != ")" })
+            let opens = "[{".contains(letter) || isTuple || !isInList && BoardWords.quotes.contains(letter)
+            if opens || "]}".contains(letter) || isInList && (letter == ")" || BoardWords.quotes.contains(letter)) {
+                if isInList, !opens { word = BoardWords.list(word) } else if isInList { word = "" }
+                endWord()
+                isInList = opens
+            } else if isInList {
+                word.append(letter)
+            } else if letter.isWhitespace || letter == "|" {
+                if !["server", "node"].contains(word.lowercased()) { endWord() }
+            } else if !word.isEmpty || letter != "," && letter != ":" {
+                word.append(letter)
+                if letter == ":" { endWord() }
+            }
+        }
+        if isInList { word = BoardWords.list(word) }
+        endWord()
+    }
+
+    /// Returns true for the inside of `(1, 2)`. A single number in parentheses names a row.
+    private static func isList(_ text: Substring) -> Bool {
+        text.first?.isNumber == true && text.contains { $0 == "," || $0 == " " }
+    }
+
+    /// Returns the inside of brackets as in `1,1,2`.
+    private static func list(_ text: String) -> String {
+        let terms = text.split { $0.isWhitespace || $0 == "," || $0 == "|" }
+        return terms.isEmpty ? "-" : terms.joined(separator: ",")
+    }
+
+    /// Returns true for a row's name, such as `S1`, `(a)`, `2.` or `Alice:`.
+    static func isLabel(_ word: String) -> Bool {
+        let name = word.lowercased().filter { !"():.".contains($0) }
+        let isNumbered = name.last?.isNumber == true && ["s", "n", "server", "node"].contains(String(name.dropLast()))
+        let isNamed = word.hasSuffix(":") && name.first?.isLetter == true && !headings.contains(name)
+        return isNumbered || isNamed || name.count == 1 && word.count > 1
+    }
+
+    static func isDownMark(_ word: String) -> Bool { ["down", "(down)"].contains(word.lowercased()) }
+}
