@@ -70,12 +70,12 @@ build-tests: setup-test build
 	@$(SCRIPTS)/build.sh tests
 
 test: build-tests ## run the tests
-check: $(STRICT) build-tests ## run the quick tests: everything without sockets and terminals
+check: $(STRICT) build-tests ## run the quick tests, the same ones as plain `swift test`
 test-more: $(STRICT) setup-more build-tests $(TESTED_PAGE) ## run what `make test` leaves out: the long tests, and those of the page
 test-long: setup-long build-tests ## run the long tests, with etcd and Go
 test-mac: setup-mac build-tests ## check on Linux that the code compiles with Apple's C headers
 test-page: setup-page-tests build $(TESTED_PAGE) ## test raft-tui.html in node, Chromium and WebKit
-goldens: $(STRICT) build-tests ## update the expected screens, and the tables in the guides: check the difference
+goldens: $(STRICT) build-tests ## update the expected screens, and the tables and output in the manual: check the difference
 test check test-more test-long test-mac test-page goldens:
 	@Tests/Tools/parts.sh $@
 
@@ -107,7 +107,7 @@ bench: setup-test build ## measure the start, a failover, writes, what the dashb
 	@Tests/Benchmarks/all.sh
 
 bench-peers: setup-peers $(if $(RAFT_TUI),,build) ## compare writes with libraft, hashicorp/raft and etcd
-	@python3 Tests/Benchmarks/peers.py
+	@/usr/bin/python3 -B Tests/Benchmarks/peers.py
 
 simulate: build ## run 10,000 simulated clusters with faults
 	@$(BINARY) simulate --seeds 1...10000

@@ -1,15 +1,15 @@
 #!/usr/bin/env python3
 """How raft-tui does beside other Rafts, on this machine, in turn.
 
-usage: peers.py [--seconds 5] [--rounds 1] [--json FILE] [--raft-tui FILE] [--go-cluster DIR]
+usage: peers.py [--seconds 5] [--rounds 1] [--json FILE] [--plot FILE] [--raft-tui FILE] [--etcd FILE] [--go-cluster DIR]
 
-What an option doesn't say is taken from SECONDS, ROUNDS, JSON, RAFT_TUI and GO_CLUSTER in the environment.
+What an option doesn't say is taken from SECONDS, ROUNDS, JSON, PLOT, RAFT_TUI, ETCD and GO_CLUSTER in the environment.
 
-Durable: three servers on 127.0.0.1 with `raft-tui bench`, libraft, hashicorp/raft with BoltDB, and three processes of
-etcd over gRPC; in memory: `raft-tui bench --memory` and hashicorp/raft with its own store. Clients wait for one write before the
-next; a write is a short key and a value of 64 bytes. Over HTTP: three processes of `raft-tui node`, and of the teaching
-cluster amaanx86/raft-implementation, which keeps nothing on disk. GO_CLUSTER is a checkout of that; without one its row
-is left out. `make setup-peers` installs the others.
+Clients on a socket: `wrk` writes to three processes of `raft-tui node`, and etcd's Go client to three of etcd. GO_CLUSTER
+adds a checkout of the teaching cluster amaanx86/raft-implementation, which keeps nothing on disk. The plot shows these runs.
+
+Clients in the leader's process: `raft-tui bench`, libraft, and hashicorp/raft with BoltDB; then the first and the last
+without disks. Every client waits for one write before the next, and a value has 64 bytes.
 
 Each figure is measured on a fresh cluster, with nobody else's in between but those it is compared with. Of several
 rounds the best counts, for everybody: what else a machine does makes a program slower, never faster. Beside them stands
@@ -29,10 +29,13 @@ import tempfile
 import time
 import urllib.request
 
+import plot
+
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.normpath(os.path.join(HERE, "../.."))
 BUILT = os.path.join(ROOT, ".build/peers")
 VALUE_SIZE = 64
+CLIENTS = (1, 16, 64, 256)
 OURS, HASHICORP, ETCD, GO, FLOOR = "raft-tui", "hashicorp/raft", "etcd", "Go teaching cluster", "bare wire and disks"
 LIBRAFT, APART = "libraft", "libraft, three processes"
 # A run that takes so much longer than it measures is stuck.
@@ -51,24 +54,26 @@ def arguments():
     parser.add_argument("--seconds", type=int, default=set_to("SECONDS") or 5)
     parser.add_argument("--rounds", type=int, default=set_to("ROUNDS") or 1)
     parser.add_argument("--json", default=set_to("JSON"))
+    parser.add_argument("--plot", default=set_to("PLOT") or os.path.join(BUILT, "writes.svg"))
     parser.add_argument("--raft-tui", default=set_to("RAFT_TUI") or os.path.join(ROOT, ".build/release/raft-tui"))
+    parser.add_argument("--etcd", default=set_to("ETCD") or os.path.join(ROOT, ".build/etcd-3.5/etcd"))
     parser.add_argument("--go-cluster", default=set_to("GO_CLUSTER"))
     return parser.parse_args()
 
 
 def round_of_runs():
     """What is run in a round, in order: section, who, servers, clients."""
-    for clients in (1, 16, 64, 256):
-        for who in (OURS, LIBRAFT, APART, HASHICORP, ETCD, FLOOR):
+    for clients in CLIENTS:
+        for who in (OURS, LIBRAFT, APART, HASHICORP, FLOOR):
             yield "durable", who, 3, clients
     yield "durable", OURS, 3, 1024
     yield "durable", OURS, 5, 256
     for clients in (1, 64, 256):
         for who in (OURS, HASHICORP):
             yield "memory", who, 3, clients
-    for clients in (1, 16, 64):
-        for who in (OURS, GO):
-            yield "http", who, 3, clients
+    for clients in CLIENTS:
+        for who in (OURS, ETCD, GO):
+            yield "socket", who, 3, clients
 
 
 def rate(figures):
@@ -77,6 +82,10 @@ def rate(figures):
 
 def p50(figures):
     return figures["latency_us"]["p50"]
+
+
+def p99(figures):
+    return figures["latency_us"]["p99"]
 
 
 def targets():
@@ -99,7 +108,7 @@ def targets():
     for clients in (16, 64):
         yield (
             f"HTTP, {clients} clients: writes to the Go teaching cluster's",
-            ours("http", clients), theirs("http", GO, clients), rate, "least", 1)
+            ours("socket", clients), theirs("socket", GO, clients), rate, "least", 1)
     yield (
         "durable, 256 clients: writes of 5 nodes to those of 3",
         ours("durable", 256, nodes=5), ours("durable", 256), rate, "least", 0.6)
@@ -111,7 +120,7 @@ def targets():
 # How each is run
 
 def run(command):
-    """Runs a program that prints JSON until it ends or is stuck."""
+    """Runs a program until it ends or is stuck. Returns the JSON at the end of its output."""
     name, patience = os.path.basename(command[0]), said.seconds * 4 + PATIENCE
     process = subprocess.Popen(
         command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, start_new_session=True)
@@ -127,7 +136,7 @@ def run(command):
     if process.returncode != 0:
         raise Missing(f"{' '.join([name, *command[1:2]])} ended with status {process.returncode}: {why(errors)}")
     try:
-        return json.loads(output)
+        return json.loads(output[output.rfind("\n[") + 1:])
     except ValueError:
         raise Missing(f"{name} printed no JSON, but {output[:60]!r}")
 
@@ -146,10 +155,14 @@ def closed_loop(program, nodes, clients, data, *more):
 
 
 def measure(section, who, nodes, clients, data):
-    if section == "http":
+    if who == ETCD:
+        return closed_loop([built("etcd"), "--etcd", said.etcd], nodes, clients, data)
+    if section == "socket":
         start = our_servers if who == OURS else go_servers
         with servers(start, nodes, data) as port:
-            return run([built("http-load"), str(port), str(clients), str(said.seconds), str(VALUE_SIZE)])[0]
+            return run([
+                "wrk", "-t1", f"-c{clients}", f"-d{said.seconds}s", "-s", os.path.join(HERE, "Peers/writes.lua"),
+                f"http://127.0.0.1:{port}", "--", "PUT" if who == OURS else "POST", str(VALUE_SIZE)])[0]
     if who == FLOOR:
         # One second tells it, and the disk is asked twice besides.
         floor = run([built("floor"), data, "1", str(clients)])
@@ -157,7 +170,7 @@ def measure(section, who, nodes, clients, data):
     if who in (LIBRAFT, APART):
         numbers = (said.seconds, clients, VALUE_SIZE, *free_ports(nodes))
         return run([built("libraft"), data, *map(str, numbers), *(["apart"] if who == APART else [])])[0]
-    program = [ours(), "bench", "--json"] if who == OURS else [built({HASHICORP: "hashicorp", ETCD: "etcd"}[who])]
+    program = [ours(), "bench", "--json"] if who == OURS else [built("hashicorp")]
     return closed_loop(program, nodes, clients, data, *(["--memory"] if section == "memory" else []))
 
 
@@ -244,7 +257,7 @@ def built(name):
 
 def build(name):
     source, program = os.path.join(HERE, "Peers"), os.path.join(BUILT, name)
-    if name in ("http-load", "floor"):
+    if name == "floor":
         return make(program, ["cc", "-O2", "-o", program, os.path.join(source, f"{name}.c")])
     if name == "libraft":
         return make(program, ["cc", "-O2", "-o", program, os.path.join(source, "libraft.c"), "-lraft", "-luv"])
@@ -257,8 +270,8 @@ def build(name):
         if os.access(there, os.X_OK):
             return there
         return make(program, ["go", "build", "-o", program, "./cmd/raftkv"], cwd=said.go_cluster)
-    if name == "etcd" and not shutil.which("etcd"):
-        raise Missing("etcd is left out: there is no program of that name, `make setup-peers` installs it")
+    if name == "etcd" and not shutil.which(said.etcd):
+        raise Missing(f"etcd is left out: {said.etcd} is no program, and `make setup-peers` fetches one")
     files = [os.path.join(source, file) for file in (f"{name}.go", "load.go")]
     # Debian's packages are source trees below one directory, from before modules.
     environment = dict(os.environ, GO111MODULE="off", GOPATH="/usr/share/gocode", GOFLAGS="")
@@ -293,7 +306,7 @@ def machine():
         "cores": len(os.sched_getaffinity(0)), "load_before": os.getloadavg()[0], "system": " ".join(os.uname()[0:3:2]),
         HASHICORP: ask("dpkg-query", "-W", "-f", "${Version}", "golang-github-hashicorp-raft-dev"),
         LIBRAFT: ask("dpkg-query", "-W", "-f", "${Version}", "libraft-dev"),
-        ETCD: ask("etcd", "--version").removeprefix("etcd Version: "), "go": ask("go", "version"),
+        ETCD: ask(said.etcd, "--version").removeprefix("etcd Version: "), "go": ask("go", "version"),
     }
 
 
@@ -303,7 +316,7 @@ def short(microseconds):
     return f"{microseconds / 1000:.1f} ms" if microseconds < 100_000 else f"{microseconds / 1000:.0f} ms"
 
 
-def table(title, section, rows, counts, best):
+def table(title, section, rows, counts, best, latency=p50):
     if not any(key[0] == section for key in best):
         return
     width = max(len(row[0]) for row in rows) + 2
@@ -314,13 +327,13 @@ def table(title, section, rows, counts, best):
         if not any(cells):
             continue
         print(name.ljust(width) + "".join(
-            (f"{rate(cell):,.0f}/s {short(p50(cell)):>8}" if cell else "").rjust(20) for cell in cells))
+            (f"{rate(cell):,.0f}/s {short(latency(cell)):>8}" if cell else "").rjust(20) for cell in cells))
         if who == OURS:
             continue
         pairs = [(best.get((section, OURS, nodes, count)), cell) for count, cell in zip(counts, cells)]
         if any(mine and cell for mine, cell in pairs):
             print("  ours / theirs".ljust(width) + "".join(
-                (f"{rate(mine) / rate(cell):.2f}×  {p50(mine) / p50(cell):>6.2f}×" if mine and cell else "").rjust(20)
+                (f"{rate(mine) / rate(cell):.2f}×  {latency(mine) / latency(cell):>6.2f}×" if mine and cell else "").rjust(20)
                 for mine, cell in pairs))
 
 
@@ -374,16 +387,19 @@ def main():
         middle, least, most = (short(figure) for figure in (syncs[len(syncs) // 2], syncs[0], syncs[-1]))
         print(f"fdatasync beside them: p50 {middle}, in the quietest run {least}, in the busiest {most}")
     table(
-        "Durable, three nodes: writes a second, p50", "durable",
+        "Clients in the process, durable: writes a second, p50", "durable",
         [(OURS, OURS, 3), (f"{OURS}, five nodes", OURS, 5), (f"{LIBRAFT} {about[LIBRAFT]}", LIBRAFT, 3),
          (APART, APART, 3), (f"{HASHICORP} {about[HASHICORP]}, BoltDB", HASHICORP, 3),
-         (f"{ETCD} {about[ETCD]}, gRPC", ETCD, 3), (FLOOR, FLOOR, 3)], (1, 16, 64, 256, 1024), best)
+         (FLOOR, FLOOR, 3)], (1, 16, 64, 256, 1024), best)
     table(
-        "In memory, three nodes: writes a second, p50", "memory",
+        "Clients in the process, in memory: writes a second, p50", "memory",
         [(OURS, OURS, 3), (f"{HASHICORP} {about[HASHICORP]}", HASHICORP, 3)], (1, 64, 256), best)
-    table(
-        "HTTP, three processes: writes a second, p50", "http",
-        [(f"{OURS}, durable", OURS, 3), (f"{GO}, not durable", GO, 3)], (1, 16, 64), best)
+    rows = [(f"{OURS}, HTTP", OURS, 3), (f"{ETCD} {about[ETCD]}, gRPC", ETCD, 3), (f"{GO}, no disk", GO, 3)]
+    table("Clients on a socket, three processes: writes a second, p99", "socket", rows, CLIENTS, best, p99)
+    plot.draw(said.plot, CLIENTS, {
+        name: [(count, rate(cell), p99(cell)) for count in CLIENTS if (cell := best.get(("socket", who, nodes, count)))]
+        for name, who, nodes in rows})
+    print(f"The plot is in {said.plot}")
     judged = judge(best)
     for sentence in sentences:
         print(f"! {sentence}")

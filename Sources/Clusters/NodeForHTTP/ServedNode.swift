@@ -6,13 +6,8 @@ import RaftEvents
 package protocol ServedNode: Sendable {
     var id: NodeID { get }
 
-    /// Handles a client's request, or forwards it to the leader, until there is a result or the call times out.
-    ///
-    /// - Parameter key: An idempotency key: a write is applied once for each key, and a repeated one gets the first
-    ///   result.
-    /// - Returns: The result. ``ClientResult/notLeader(_:)`` means that there is no leader and nothing was appended,
-    ///   ``ClientResult/unknown`` that the write may or may not be applied.
-    func call(_ request: Request, once key: String?) async -> ClientResult
+    /// Handles clients' requests, or forwards them to the leader, until each has a result or times out.
+    func start(_ calls: [ServedCall])
 
     /// The node's status; `nil` while it is down.
     func status() async -> ServedStatus?
@@ -28,6 +23,28 @@ package protocol ServedNode: Sendable {
     ///
     /// - Returns: The reason for the failure; `nil` on success.
     func perform(line: String) async -> String?
+}
+
+/// A client's request to a ``ServedNode``.
+package struct ServedCall: Sendable {
+    package let request: Request
+    /// An idempotency key: a write is applied once for each key, and a repeated one gets the first result.
+    package let key: String?
+    /// Receives the result, on any thread. ``ClientResult/notLeader(_:)`` means that there is no leader and nothing was
+    /// appended, ``ClientResult/unknown`` that the write may or may not be applied.
+    package let completion: @Sendable (ClientResult) -> Void
+
+    package init(_ request: Request, once key: String?, completion: @escaping @Sendable (ClientResult) -> Void) {
+        (self.request, self.key, self.completion) = (request, key, completion)
+    }
+}
+
+extension ServedNode {
+    package func call(_ request: Request, once key: String?) async -> ClientResult {
+        await withCheckedContinuation { continuation in
+            start([ServedCall(request, once: key) { continuation.resume(returning: $0) }])
+        }
+    }
 }
 
 /// A fault that lasts until a command undoes it.

@@ -147,7 +147,7 @@ package struct FaultProfile: Hashable, Sendable {
         if later.chance(0.4) { letMembersChange(&later) }
         if !onlyLeadersFall, !changesOnElection { letDisksBeSlow(seed: seed) }
         boundLogByWeight(seed: seed)
-        // The number of this stream was chosen so that the seeds in the README's table stay valid.
+        // The number of this stream was chosen so that the seeds in the manual's table stay valid.
         var names = Generator(seed: seed, stream: 257)
         if names.chance(0.3) { (namedWrites, longValues) = (0.5, 0.5) }
         appliesLater = names.chance(0.5)

@@ -29,17 +29,18 @@ package struct ServedHost: ServedNode {
         self.isAlone = isAlone
     }
 
-    package func call(_ request: Request, once key: String?) async -> ClientResult {
-        let result = await withCheckedContinuation { continuation in
-            clients.eventLoop.execute { [clients] in
-                clients.value.request(request, once: key) { continuation.resume(returning: $0) }
+    package func start(_ calls: [ServedCall]) {
+        clients.eventLoop.execute { [clients, host] in
+            for call in calls {
+                clients.value.request(call.request, once: call.key) { [completion = call.completion] result in
+                    switch result {
+                    case .notLeader, .error:
+                        host.execute { completion($0.replica.isRunning ? result : .error(.down($0.id))) }
+                    default: completion(result)
+                    }
+                }
             }
         }
-        switch result {
-        case .notLeader, .error: break
-        default: return result
-        }
-        return await status() == nil ? .error(.down(id)) : result
     }
 
     package func status() async -> ServedStatus? { try? await host.submit { $0.servedStatus }.get() }

@@ -89,7 +89,7 @@ package struct Client: Sendable {
     }
 
     /// When to call ``wake(at:nodes:nextID:)``; `nil` while no call is open.
-    package var deadline: Instant? { calls.map { min($0.next, $0.expires) }.min() }
+    package var deadline: Instant? { calls.lazy.map { min($0.next, $0.expires) }.min() }
 
     package var openCalls: Int { calls.count }
 

@@ -10,14 +10,14 @@ import RaftReplica
 package final class ClientHost {
     private let loop: any EventLoop
     private let events: EventQueue
-    /// The clients that were called by name, or have an open call of ``request(_:once:completion:)``.
+    /// The clients that were called by name, or were created for ``request(_:once:completion:)``.
     private var clients: [String: HostedClient] = [:]
     private var hosts: [NodeID: HostReference] = [:]
     private var nodes: [NodeID] = []
     private var clock: ClusterClock
     /// The suffix of all session names. It makes them unique for as long as the cluster's disks exist.
     private var sessionSuffix: String
-    private var owners: [RequestID: String] = [:]
+    private var owners: [RequestID: HostedClient] = [:]
     private var lastRequestID: RequestID = 0
     private var wake: (task: Scheduled<Void>, at: Instant)?
     private let callNumbers: CallNumbers
@@ -27,7 +27,7 @@ package final class ClientHost {
     package var isObserved = true
     /// The clients without a call that ``request(_:once:completion:)`` can use, and the number of all clients that were
     /// created for it. Their names have the same prefix.
-    private var idle: [Client] = []
+    private var idle: [HostedClient] = []
     private var clientCount = 0
     private let namePrefix: String
     private var load: LoadSchedule?
@@ -45,12 +45,14 @@ package final class ClientHost {
 
     private let callTimeout: Interval
 
-    private struct HostedClient {
+    private final class HostedClient {
         var client: Client
         /// Receives the result of the open call; `nil` for a client that was called by name.
         var completion: ((ClientResult) -> Void)?
         /// The client whose name a write with an idempotency key uses; `nil` for other requests.
         var replaced: Client?
+
+        init(client: Client) { self.client = client }
     }
 
     /// A random suffix that makes the session names of this run unique.
@@ -111,11 +113,15 @@ package final class ClientHost {
 
     /// Starts a client's call.
     package func call(_ call: ClientCall) {
-        var hosted = clients[call.client] ?? HostedClient(client: newClient(call.client))
+        let hosted = clients[call.client] ?? HostedClient(client: newClient(call.client))
+        clients[call.client] = hosted
+        begin(call, by: hosted)
+    }
+
+    private func begin(_ call: ClientCall, by hosted: HostedClient) {
         if isObserved { events.emit([.called(call)], at: clock.now) }
         let actions = hosted.client.begin(call, at: clock.now, nodes: nodes, nextID: nextRequestID)
-        clients[call.client] = hosted
-        carryOut(actions, for: call.client)
+        carryOut(actions, for: hosted)
     }
 
     // MARK: - Calls with a completion handler
@@ -132,31 +138,32 @@ package final class ClientHost {
         guard clientCount - idle.count < ClientHost.openCallsMax else {
             return completion(.error("too many requests at a time: retry later"))
         }
-        let client = idle.popLast() ?? newIdleClient()
-        let call = ClientCall(client: client.name, call: callNumbers.draw(), request: request)
+        let hosted = idle.popLast() ?? newIdleClient()
+        let name = hosted.client.name
+        hosted.completion = completion
         if let key, !request.isRead {
             // The write has a client of its own, because the session belongs to the key. This client has the free
             // client's name.
-            let writer = Client(
-                name: client.name, session: "once:" + key, callTimeout: callTimeout, saysWhenUndone: true,
-                isForOneWrite: true)
-            clients[client.name] = HostedClient(client: writer, completion: completion, replaced: client)
-        } else {
-            clients[client.name] = HostedClient(client: client, completion: completion)
+            hosted.replaced = hosted.client
+            hosted.client = Client(
+                name: name, session: "once:" + key, callTimeout: callTimeout, saysWhenUndone: true, isForOneWrite: true)
         }
-        self.call(call)
+        begin(ClientCall(client: name, call: callNumbers.draw(), request: request), by: hosted)
     }
 
-    private func newIdleClient() -> Client {
+    private func newIdleClient() -> HostedClient {
         clientCount += 1
         let name = namePrefix + String(clientCount)
-        return Client(name: name, session: name + sessionSuffix, callTimeout: callTimeout, saysWhenUndone: true)
+        let hosted = HostedClient(
+            client: Client(name: name, session: name + sessionSuffix, callTimeout: callTimeout, saysWhenUndone: true))
+        clients[name] = hosted
+        return hosted
     }
 
-    private func finish(_ answer: ClientReturn) {
-        guard let hosted = clients[answer.client], let completion = hosted.completion else { return }
-        clients[answer.client] = nil
-        idle.append(hosted.replaced ?? hosted.client)
+    private func finish(_ answer: ClientReturn, of hosted: HostedClient) {
+        guard let completion = hosted.completion.take() else { return }
+        if let replaced = hosted.replaced.take() { hosted.client = replaced }
+        idle.append(hosted)
         completion(answer.result)
     }
 
@@ -171,35 +178,37 @@ package final class ClientHost {
     private lazy var replies = {
         let box = NIOLoopBound(Weak(self), eventLoop: loop)
         return ReplyChannel { [loop] replies in
-            loop.execute { for reply in replies { box.value.object?.handle(reply) } }
+            loop.execute {
+                guard let host = box.value.object else { return }
+                for reply in replies { host.handle(reply) }
+            }
         }
     }()
 
     private func handle(_ reply: Reply) {
-        guard !isOver, let name = owners.removeValue(forKey: reply.id), var hosted = clients[name] else { return }
+        guard !isOver, let hosted = owners.removeValue(forKey: reply.id) else { return }
         let actions = hosted.client.take(reply, at: clock.now, nodes: nodes, nextID: nextRequestID)
-        clients[name] = hosted
-        carryOut(actions, for: name)
+        carryOut(actions, for: hosted)
         if load != nil { continueLoad() }
     }
 
-    private func carryOut(_ actions: [Client.Action], for name: String) {
+    private func carryOut(_ actions: [Client.Action], for hosted: HostedClient) {
         actionCount += 1
         for action in actions {
             switch action {
-            case .send(let request, let node): send(request, to: node, for: name)
+            case .send(let request, let node): send(request, to: node, for: hosted)
             case .finish(let answer):
                 if isObserved { events.emit([.returned(answer)], at: clock.now) }
-                finish(answer)
-                if let number = Load.number(of: name) { load?.finish(number) }
+                finish(answer, of: hosted)
+                if load != nil, let number = Load.number(of: answer.client) { load?.finish(number) }
             }
         }
-        scheduleWake(by: clients[name]?.client.deadline)
+        scheduleWake(by: hosted.client.deadline)
     }
 
-    private func send(_ request: ClientRequest, to node: NodeID, for name: String) {
-        owners[request.id] = name
-        if isObserved, let hosted = clients[name], hosted.completion == nil,
+    private func send(_ request: ClientRequest, to node: NodeID, for hosted: HostedClient) {
+        owners[request.id] = hosted
+        if isObserved, hosted.completion == nil,
             let attempt = hosted.client.attempt(of: request.id)
         {
             events.emit([.attempted(attempt)], at: clock.now)
@@ -209,6 +218,10 @@ package final class ClientHost {
         }
         // The call ends at this time or earlier, because it began earlier.
         let end = clock.now + callTimeout
+        // The node ends its turn later, so a direct call can't return here.
+        if host.eventLoop === loop {
+            return host.onLoop.submit([request], to: replies, forwardingUntil: knowsOnlyOne ? end : nil)
+        }
         host.execute { [replies, knowsOnlyOne] in
             $0.submit([request], to: replies, forwardingUntil: knowsOnlyOne ? end : nil)
         }
@@ -244,10 +257,9 @@ package final class ClientHost {
         wake = nil
         let now = clock.now
         for name in clients.keys.sorted() {
-            guard var hosted = clients[name], let deadline = hosted.client.deadline, deadline <= now else { continue }
+            guard let hosted = clients[name], let deadline = hosted.client.deadline, deadline <= now else { continue }
             let actions = hosted.client.wake(at: now, nodes: nodes, nextID: nextRequestID)
-            clients[name] = hosted
-            carryOut(actions, for: name)
+            carryOut(actions, for: hosted)
         }
         scheduleWake(by: deadline)
         continueLoad()

@@ -12,6 +12,9 @@ package struct HostReference: Sendable {
 
     package var eventLoop: any EventLoop { host.eventLoop }
 
+    /// The host itself, for a caller on its loop.
+    var onLoop: NodeHost { host.value }
+
     /// Runs `body` on the host's loop.
     package func execute(_ body: @escaping @Sendable (NodeHost) -> Void) {
         host.eventLoop.execute { [host] in body(host.value) }

@@ -49,7 +49,15 @@ private struct PageResponder: Responder {
     let audience: Audience
     let guards: ServerGuards
 
-    func respond(to request: WebRequest, on channel: any Channel) async throws -> Response {
+    func handle(_ exchange: Exchange) {
+        exchange.run {
+            try await respond(to: exchange.request, on: exchange.channel)
+        } completion: { result in
+            do { exchange.respond(try result.get()) } catch { exchange.fail(error) }
+        }
+    }
+
+    private func respond(to request: WebRequest, on channel: any Channel) async throws -> Response {
         do { try guards.hosts.check(request) } catch { return PageResponder.wrongName }
         do {
             let path = request.target.split(separator: "?", omittingEmptySubsequences: false)

@@ -72,6 +72,12 @@ extension Moment {
         return hasTimer || !clusterState.inFlight.isEmpty
     }
 
+    /// Whether only the election timers move, between two heartbeats of a cluster without a partition.
+    package var isBetweenHeartbeats: Bool {
+        run.glide.way == nil && clusterState.inFlight.isEmpty && !clusterState.leaders.isEmpty
+            && clusterState.groups.count <= 1
+    }
+
     package func silence(of node: NodeState) -> Interval? { clusterState.silence(of: node, at: run.now) }
 
     /// Whether the screen shows the time since a node last heard from a leader. It changes as time passes.

@@ -27,10 +27,12 @@ final class ScreenInterface: UserInterface {
     private var audience: AudienceHost?
     private let seats: PhoneSeats
     private var isTraceOver = true
-    /// Whether something has changed since the last drawing, or was moving in it.
+    /// Whether something has changed since the last drawing.
     private var isStale = true
     /// The earliest time of the next drawing, in nanoseconds.
     private var nextDrawing: Int64 = 0
+    /// When movement alone needs the next drawing; `nil` if nothing moved in the last one.
+    private var nextMovement: Int64?
 
     /// The time of the last key if it was Ctrl-C; otherwise `nil`.
     private var lastInterrupt: Int64?
@@ -39,6 +41,8 @@ final class ScreenInterface: UserInterface {
     private static let interruptPause: Int64 = 1_000_000_000
     /// Minimum time between two drawings, in nanoseconds.
     private static let frame: Int64 = 50_000_000
+    /// The time between two drawings in which only the bars of timers change. A bar has few cells.
+    private static let calmFrame: Int64 = 200_000_000
 
     /// Opens the screen.
     ///
@@ -84,7 +88,7 @@ final class ScreenInterface: UserInterface {
         }
         guard !events.isEmpty else {
             // Time alone can start a movement, such as the count of a follower's silence.
-            defer { isStale = isStale || model.moment.isMoving }
+            defer { isStale = isStale || nextMovement == nil && model.moment.isMoving }
             return model.update(message)
         }
         isStale = true
@@ -106,7 +110,7 @@ final class ScreenInterface: UserInterface {
     var descriptors: [Int32] { terminal.descriptors + (audience?.descriptors ?? []) }
 
     var delay: Int64? {
-        let drawing = isStale ? max(0, nextDrawing - RealTime.now) : nil
+        let drawing = drawingDeadline.map { max(0, $0 - RealTime.now) }
         let keys = model.keyDeadline.map { max(0, $0 - RealTime.now) }
         let subtitle = model.paceDeadline.map { max(0, $0 - RealTime.now) }
         return [drawing, keys, subtitle, terminal.delay, audience?.delay].compactMap { $0 }.min()
@@ -166,9 +170,11 @@ final class ScreenInterface: UserInterface {
 
     // MARK: - Drawing
 
+    private var drawingDeadline: Int64? { isStale ? nextDrawing : nextMovement }
+
     func show() {
         terminal.readsInterrupt = model.readsInterrupt || lastInterrupt != nil
-        guard isStale, RealTime.now >= nextDrawing else { return }
+        guard let drawingDeadline, RealTime.now >= drawingDeadline else { return }
         model.animate(at: RealTime.now)
         let screen = model.screen
         let canvas = screen.draw()
@@ -177,7 +183,9 @@ final class ScreenInterface: UserInterface {
         terminal.draw(canvas)
         audience?.show(canvas, of: screen)
         nextDrawing = RealTime.now + ScreenInterface.frame
-        isStale = screen.moment.isMoving
+        let isCalm = model.slowdown == 1 && screen.moment.isBetweenHeartbeats
+        nextMovement = !screen.moment.isMoving ? nil : isCalm ? RealTime.now + ScreenInterface.calmFrame : nextDrawing
+        isStale = false
         do { try recorder?.record(canvas, model.setup.display.theme) } catch {
             (recorder, writeError) = (nil, error as? WriteError)
             show(.refused("recording stopped: \(error)"))

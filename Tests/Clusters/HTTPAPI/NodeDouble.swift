@@ -4,6 +4,7 @@ import RaftCore
 import RaftEvents
 import RaftReplica
 import Synchronization
+import TestSupport
 
 /// A node that consists only of a state machine. A test can make it lose its leader, return unknown results or wait.
 final class NodeDouble: ServedNode {
@@ -69,6 +70,14 @@ final class NodeDouble: ServedNode {
     }
 
     // MARK: - ServedNode
+
+    func start(_ calls: [ServedCall]) {
+        for one in calls {
+            Task(executorPreference: OwnThreads.executor) {
+                one.completion(await self.call(one.request, once: one.key))
+            }
+        }
+    }
 
     func call(_ request: Request, once key: String?) async -> ClientResult {
         let mood = state.withLock { state in

@@ -15,6 +15,8 @@ final class ConnectionGuard: ChannelDuplexHandler {
     private let idleness: Idleness
     private let decoder: RequestDecoder
     private var timer: Scheduled<Void>?
+    /// This handler's place in the pipeline, and that of the encoder, from which bytes go straight to the socket.
+    private var contexts: (own: ChannelHandlerContext, encoder: ChannelHandlerContext)?
 
     /// The time at which the request that is still arriving began; `nil` between requests. Also set when the connection
     /// opens, so that a client that sends nothing times out.
@@ -45,6 +47,9 @@ final class ConnectionGuard: ChannelDuplexHandler {
     }
 
     func handlerAdded(context: ChannelHandlerContext) {
+        contexts = (try? context.pipeline.syncOperations.context(handlerType: HTTPResponseEncoder.self)).map {
+            (context, $0)
+        }
         requestSince = context.eventLoop.now
         idleSince = context.eventLoop.now
         schedule(context)
@@ -52,7 +57,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
 
     func handlerRemoved(context: ChannelHandlerContext) {
         timer?.cancel()
-        timer = nil
+        (timer, contexts) = (nil, nil)
     }
 
     // MARK: - Inbound
@@ -61,7 +66,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
         hasReadPart = true
         guard !discards else { return }
         switch unwrapInboundIn(data) {
-        case .head(let head): handle(head, context)
+        case .head(let head): handle(head, in: data, context)
         case .body(let chunk):
             bodyBytes += chunk.readableBytes
             context.fireChannelRead(data)
@@ -73,7 +78,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
         }
     }
 
-    private func handle(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
+    private func handle(_ head: HTTPRequestHead, in data: NIOAny, _ context: ChannelHandlerContext) {
         // No request follows one that closes the connection.
         guard !isLast, idleness.wake() else {
             discards = true
@@ -88,7 +93,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
         let length = head.headers.first(name: "content-length").flatMap { Int($0) } ?? 0
         // An HTTP/1.0 client's `Expect` is ignored (RFC 9110, 10.1.1). `HTTPHandler` rejects unsupported expectations.
         let isExpecting = !isOldClient && head.headers.first(name: "expect")?.lowercased() == "100-continue"
-        context.fireChannelRead(wrapInboundOut(.head(head)))
+        context.fireChannelRead(data)
         if length > guards.limits.body {
             rejectRest(context)
         } else if isExpecting, unanswered == 1 {
@@ -145,6 +150,17 @@ final class ConnectionGuard: ChannelDuplexHandler {
 
     // MARK: - Outbound
 
+    private var connectionHeader: String? { isLast && unanswered == 1 ? "close" : isOldClient ? "keep-alive" : nil }
+
+    /// Sends a response of a known length as one buffer. The encoder would need three writes through the pipeline.
+    func send(_ response: Response, body: ByteBuffer, isHead: Bool, promise: EventLoopPromise<Void>) {
+        guard let contexts else { return promise.fail(ChannelError.ioOnClosedChannel) }
+        let bytes = response.encoded(with: body, isHead: isHead, date: dates.now, connection: connectionHeader)
+        contexts.encoder.write(NIOAny(bytes), promise: promise)
+        endResponse(contexts.own)
+        contexts.encoder.flush()
+    }
+
     func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
         switch unwrapOutboundIn(data) {
         case .head(var head):
@@ -152,11 +168,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
             head.headers.add(name: "Date", value: dates.now)
             // A body without a length and without chunks ends with its connection.
             if head.version == .http1_0 { isLast = true }
-            if isLast, unanswered == 1 {
-                head.headers.replaceOrAdd(name: "Connection", value: "close")
-            } else if isOldClient {
-                head.headers.replaceOrAdd(name: "Connection", value: "keep-alive")
-            }
+            if let connectionHeader { head.headers.replaceOrAdd(name: "Connection", value: connectionHeader) }
             isStream = head.headers.first(name: "content-type") == ServerSentEvents.contentType
             context.write(wrapOutboundOut(.head(head)), promise: promise)
         case .body: context.write(data, promise: promise)
@@ -170,7 +182,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
 
     /// Marks the connection idle once all responses are written. From then on it may be closed to make room for
     /// another.
-    private func becomeIdle() {
+    func becomeIdle() {
         guard unanswered == 0, !isLast else { return }
         idleness.rest()
         guards.connections.makeRoom()

@@ -23,7 +23,8 @@ package struct ServerGuards: Sendable {
 package protocol Responder: Sendable {
     var guards: ServerGuards { get }
 
-    func respond(to request: WebRequest, on channel: any Channel) async throws -> Response
+    /// Begins to answer a request, on its connection's event loop.
+    func handle(_ exchange: Exchange)
 
     /// Ends all event streams. Called when the listener has closed.
     func endStreams()
@@ -31,6 +32,10 @@ package protocol Responder: Sendable {
 
 /// An HTTP server with a `ConnectionGuard` in each connection.
 package struct GuardedServer: Sendable {
+    /// The event loops of all servers. They leave half of the cores to the nodes and their disks. With fewer loops, each
+    /// turn also handles more requests.
+    package static let loops: MultiThreadedEventLoopGroup = .init(numberOfThreads: max(1, System.coreCount / 2))
+
     private let responder: any Responder
     private let options: ServiceOptions
 
@@ -45,7 +50,7 @@ package struct GuardedServer: Sendable {
     /// - Parameter onListening: Called with the port once the server listens.
     /// - Throws: ``ListeningFailure`` if the address can't be used.
     package func run(onListening: @escaping @Sendable (Int) async -> Void = { _ in }) async throws {
-        let loop = MultiThreadedEventLoopGroup.singleton.next()
+        let loop = GuardedServer.loops.next()
         // The server must still respond when the threads that all tasks share are busy.
         try await withTaskExecutorPreference(LoopExecutor(loop)) {
             let listener: any Channel
@@ -71,7 +76,7 @@ package struct GuardedServer: Sendable {
 
     private var bootstrap: ServerBootstrap {
         let (responder, guards, dates) = (responder, responder.guards, DateLine())
-        return ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+        return ServerBootstrap(group: GuardedServer.loops)
             .serverChannelOption(.backlog, value: 1_024)
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
             .serverChannelInitializer { channel in
@@ -89,8 +94,9 @@ package struct GuardedServer: Sendable {
                     let pipeline = channel.pipeline.syncOperations
                     try pipeline.addHandler(HTTPResponseEncoder())
                     try pipeline.addHandler(ByteToMessageHandler(decoder))
-                    try pipeline.addHandler(ConnectionGuard(guards, dates: dates, idleness: idleness, decoder: decoder))
-                    try pipeline.addHandler(RequestHandler(responder, on: channel.eventLoop))
+                    let connectionGuard = ConnectionGuard(guards, dates: dates, idleness: idleness, decoder: decoder)
+                    try pipeline.addHandler(connectionGuard)
+                    try pipeline.addHandler(RequestHandler(responder, behind: connectionGuard))
                 }
             }
     }

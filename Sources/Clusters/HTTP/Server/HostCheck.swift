@@ -21,14 +21,14 @@ package struct HostCheck: Sendable {
     package func check(_ request: WebRequest) throws(HTTPError) {
         // Load balancers check health in this way (RFC 9112, 3.2). A browser always sends the header.
         if request.head.version == .http1_0, request.host == nil { return }
-        guard let authority = request.host, !authority.isEmpty, request.head.headers["Host"].count == 1 else {
+        guard let authority = request.host, !authority.isEmpty, request.hostHeaderCount == 1 else {
             throw HTTPError(.badRequest, "missing or repeated Host header: send one")
         }
         let name = HostCheck.withoutDot(HostCheck.name(of: authority))
-        if names.contains(name) || names.contains(name.lowercased()) || names.contains(authority.lowercased()) {
+        if names.contains(name) || acceptsAddresses && HostCheck.isAddress(name) { return }
+        if names.contains(name.lowercased()) || names.contains(authority.lowercased()) {
             return
         }
-        if acceptsAddresses, HostCheck.isAddress(name) { return }
         throw HTTPError(
             .misdirectedRequest,
             "unknown host \(authority.quoted): \(advice)",
@@ -39,7 +39,7 @@ package struct HostCheck: Sendable {
     /// with every request to this machine. With a GET to another machine they send at most `Referer`, which the page
     /// can suppress. To be safe, don't let browsers reach the server.
     package func checkOrigin(of request: WebRequest) throws(HTTPError) {
-        let own = ["http://", "https://"].map { $0 + (request.host ?? "") }
+        var own: [String] { ["http://", "https://"].map { $0 + (request.host ?? "") } }
         if let origin = request.header("Origin"), !own.contains(origin) { throw foreign(origin) }
         if let site = request.header("Sec-Fetch-Site"), site != "same-origin", site != "none" { throw foreign(site) }
         if let page = request.header("Referer"), !page.isEmpty,
@@ -62,12 +62,13 @@ package struct HostCheck: Sendable {
         guard let colon = utf8.lastIndex(of: UInt8(ascii: ":")) else { return authority }
         let port = utf8[utf8.index(after: colon)...]
         guard port.allSatisfy({ (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }) else { return authority }
-        return String(authority[..<colon])
+        return String(decoding: utf8[..<colon], as: UTF8.self)
     }
 
     /// A host name without the trailing dot of a fully qualified name.
     private static func withoutDot(_ name: String) -> String {
-        let rest = name.hasSuffix(".") ? String(name.dropLast()) : name
+        guard name.utf8.last == UInt8(ascii: ".") else { return name }
+        let rest = String(name.dropLast())
         return isAddress(rest) ? name : rest
     }
 

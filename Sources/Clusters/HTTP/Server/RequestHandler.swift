@@ -2,31 +2,34 @@ import DequeModule
 import NIOCore
 import NIOHTTP1
 
-/// An HTTP request. A ``RaftEvents/Request`` is a request to the store.
-package struct WebRequest: Sendable {
-    package let head: HTTPRequestHead
-    /// The whole body. It fails if the client's message is malformed or incomplete.
-    package let body: EventLoopFuture<ByteBuffer>
+/// A request that waits for its response. Use it only on the event loop of its ``channel``.
+package struct Exchange: Sendable {
+    package let request: WebRequest
+    package let channel: any Channel
+    fileprivate let handler: NIOLoopBound<RequestHandler>
 
-    /// The host name and port in the request. Those of an absolute target count before the header (RFC 9112, 3.2.2).
-    var host: String? { absolute?.host ?? header("Host") }
+    package func respond(_ response: Response) { handler.value.send(response, to: request) }
 
-    /// The path and the query.
-    package var target: String { absolute?.target ?? head.uri }
-
-    /// The parts of an absolute target, as proxies send it.
-    private var absolute: (host: String, target: String)? {
-        let scheme = "http://"
-        guard !head.uri.hasPrefix("/"), head.uri.lowercased().hasPrefix(scheme) else { return nil }
-        let rest = head.uri.dropFirst(scheme.count)
-        let end = rest.firstIndex { $0 == "/" || $0 == "?" } ?? rest.endIndex
-        return (String(rest[..<end]), rest[end...].hasPrefix("/") ? String(rest[end...]) : "/" + rest[end...])
+    /// Ends the exchange after an error of the connection.
+    package func fail(_ error: any Error) {
+        if error is HTTPParserError {
+            respond(HTTPError.malformedRequest.response)
+        } else {
+            channel.close(promise: nil)
+        }
     }
 
-    /// The value of a header; `nil` if it is missing. Repeated headers are joined by commas.
-    package func header(_ name: String) -> String? {
-        let values = head.headers[name]
-        return values.isEmpty ? nil : values.joined(separator: ", ")
+    /// Runs `work` in a task, and passes its result to `completion` on the event loop. A task costs more than a whole
+    /// write to the store, so frequent requests do without one.
+    package func run<Value: Sendable>(
+        _ work: @escaping @Sendable () async throws -> Value,
+        completion: @escaping @Sendable (Result<Value, any Error>) -> Void
+    ) {
+        let promise = channel.eventLoop.makePromise(of: Value.self)
+        promise.futureResult.whenComplete(completion)
+        Task(executorPreference: LoopExecutor(channel.eventLoop)) {
+            do { promise.succeed(try await work()) } catch { promise.fail(error) }
+        }
     }
 }
 
@@ -35,36 +38,56 @@ package struct WebRequest: Sendable {
 final class RequestHandler: ChannelDuplexHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundIn = HTTPServerResponsePart
-    typealias OutboundOut = HTTPServerResponsePart
 
     private let responder: any Responder
-    private let executor: LoopExecutor
+    private let connectionGuard: ConnectionGuard
+    /// `nil` once the connection has closed.
+    private var context: ChannelHandlerContext?
+    private var reference: NIOLoopBound<RequestHandler>?
     /// The requests that wait for the response before theirs.
     private var waiting = Deque<WebRequest>()
     private var isResponding = false
     /// Whether the channel wants to read. It doesn't while requests wait, so that a client can't fill the memory.
     private var isReadPending = false
-    /// The body of the request that is arriving.
-    private var body: (bytes: ByteBuffer, promise: EventLoopPromise<ByteBuffer>)?
+    /// The request that is arriving. If a read ends before its body does, it is passed on with a promise.
+    private var head: HTTPRequestHead?
+    private var body: ByteBuffer?
+    private var promisedBody: EventLoopPromise<ByteBuffer>?
 
-    init(_ responder: any Responder, on loop: any EventLoop) {
+    init(_ responder: any Responder, behind connectionGuard: ConnectionGuard) {
         self.responder = responder
-        executor = LoopExecutor(loop)
+        self.connectionGuard = connectionGuard
     }
+
+    func handlerAdded(context: ChannelHandlerContext) {
+        (self.context, reference) = (context, NIOLoopBound(self, eventLoop: context.eventLoop))
+    }
+
+    func handlerRemoved(context: ChannelHandlerContext) { (self.context, reference) = (nil, nil) }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         switch unwrapInboundIn(data) {
-        case .head(let head):
-            let promise = context.eventLoop.makePromise(of: ByteBuffer.self)
-            body = (ByteBuffer(), promise)
-            waiting.append(WebRequest(head: head, body: promise.futureResult))
-            respondToNext(context)
-        case .body(var chunk): body?.bytes.writeBuffer(&chunk)
+        case .head(let head): self.head = head
+        case .body(var chunk): body.setOrWriteBuffer(&chunk)
         case .end:
-            let whole = body
-            body = nil
-            whole?.promise.succeed(whole?.bytes ?? ByteBuffer())
+            let bytes = body.take() ?? ByteBuffer()
+            promisedBody.take()?.succeed(bytes)
+            if let head = head.take() { enqueue(WebRequest(head: head, body: .complete(bytes))) }
         }
+    }
+
+    func channelReadComplete(context: ChannelHandlerContext) { enqueueIncomplete(context) }
+
+    private func enqueueIncomplete(_ context: ChannelHandlerContext) {
+        guard let head = head.take() else { return }
+        let promise = context.eventLoop.makePromise(of: ByteBuffer.self)
+        promisedBody = promise
+        enqueue(WebRequest(head: head, body: .arriving(promise.futureResult)))
+    }
+
+    private func enqueue(_ request: WebRequest) {
+        waiting.append(request)
+        respondToNext()
     }
 
     func read(context: ChannelHandlerContext) {
@@ -73,57 +96,56 @@ final class RequestHandler: ChannelDuplexHandler {
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        if let body { body.promise.fail(error) } else if !isResponding { context.close(promise: nil) }
-        body = nil
+        enqueueIncomplete(context)
+        if let promise = promisedBody.take() {
+            promise.fail(error)
+        } else if !isResponding {
+            context.close(promise: nil)
+        }
     }
 
     func channelInactive(context: ChannelHandlerContext) {
-        body?.promise.fail(ChannelError.inputClosed)
-        body = nil
-        waiting = []
+        promisedBody.take()?.fail(ChannelError.inputClosed)
+        (head, waiting) = (nil, [])
         context.fireChannelInactive()
     }
 
-    private func respondToNext(_ context: ChannelHandlerContext) {
-        guard !isResponding, let request = waiting.popFirst() else { return }
+    private func respondToNext() {
+        guard !isResponding, let request = waiting.popFirst(), let context, let reference else { return }
         isResponding = true
-        Task(executorPreference: executor) { [responder, channel = context.channel] in
-            do {
-                let response = try await RequestHandler.response(of: responder, to: request, on: channel)
-                let parts = response.parts(
-                    isHead: request.head.method == .HEAD, isOldClient: request.head.version == .http1_0)
-                for part in parts { channel.write(part, promise: nil) }
-                channel.flush()
-                guard case .stream(let write) = response.body else { return }
-                try await write(ResponseWriter(channel: channel))
-                channel.writeAndFlush(HTTPServerResponsePart.end(nil), promise: nil)
-            } catch {
-                channel.close(promise: nil)
-            }
-        }
+        responder.handle(Exchange(request: request, channel: context.channel, handler: reference))
         guard waiting.isEmpty, isReadPending else { return }
         isReadPending = false
         context.read()
     }
 
-    private static func response(
-        of responder: any Responder, to request: WebRequest, on channel: any Channel
-    ) async throws -> Response {
-        do {
-            return try await responder.respond(to: request, on: channel)
-        } catch is HTTPParserError {
-            return HTTPError.malformedRequest.response
-        }
-    }
-
-    func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
-        guard case .end = unwrapOutboundIn(data) else { return context.write(data, promise: promise) }
+    fileprivate func send(_ response: Response, to request: WebRequest) {
+        guard let context else { return }
+        let isHead = request.head.method == .HEAD
         // The next response begins when the client has received this one, so that they don't fill the memory.
-        let written = promise ?? context.eventLoop.makePromise(of: Void.self)
+        let written = context.eventLoop.makePromise(of: Void.self)
         written.futureResult.assumeIsolated().whenSuccess {
+            self.connectionGuard.becomeIdle()
             self.isResponding = false
-            self.respondToNext(context)
+            // A client with many pipelined requests must not keep the loop to itself.
+            if !self.waiting.isEmpty { context.eventLoop.assumeIsolated().execute { self.respondToNext() } }
         }
-        context.write(data, promise: written)
+        switch response.body {
+        case .bytes(let bytes): connectionGuard.send(response, body: bytes, isHead: isHead, promise: written)
+        case .stream(let write):
+            let channel = context.channel
+            for part in response.parts(isHead: isHead, isOldClient: request.head.version == .http1_0) {
+                channel.writeAndFlush(part, promise: nil)
+            }
+            Task(executorPreference: LoopExecutor(context.eventLoop)) {
+                do {
+                    try await write(ResponseWriter(channel: channel))
+                    channel.writeAndFlush(HTTPServerResponsePart.end(nil), promise: written)
+                } catch {
+                    written.fail(error)
+                    channel.close(promise: nil)
+                }
+            }
+        }
     }
 }

@@ -33,6 +33,29 @@ package struct Response: Sendable {
         self.init(headers: ["Content-Type": type], body: ByteBuffer(string: text))
     }
 
+    /// Returns the whole message for the socket (RFC 9112, 2.1).
+    func encoded(with body: ByteBuffer, isHead: Bool, date: String, connection: String?) -> ByteBuffer {
+        var bytes = ByteBufferAllocator().buffer(capacity: 224 + body.readableBytes)
+        func add(_ name: String, _ value: String) {
+            bytes.writeString(name)
+            bytes.writeStaticString(": ")
+            bytes.writeString(value)
+            bytes.writeStaticString("\r\n")
+        }
+        bytes.writeString(
+            status.code == 200 ? "HTTP/1.1 200 OK\r\n" : "HTTP/1.1 \(status.code) \(status.reasonPhrase)\r\n")
+        for index in headers.indices {
+            let (name, value) = headers[index]
+            if connection == nil || name != "Connection" { add(name, value) }
+        }
+        if status.mayHaveResponseBody { add("Content-Length", String(body.readableBytes)) }
+        add("Date", date)
+        if let connection { add("Connection", connection) }
+        bytes.writeStaticString("\r\n")
+        if !isHead { bytes.writeImmutableBuffer(body) }
+        return bytes
+    }
+
     /// The parts to write, without those of a stream. The response to a `HEAD` request has no body.
     func parts(isHead: Bool = false, isOldClient: Bool = false) -> [HTTPServerResponsePart] {
         var head = HTTPResponseHead(version: .http1_1, status: status, headers: headers)

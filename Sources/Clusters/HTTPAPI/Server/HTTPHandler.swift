@@ -3,18 +3,20 @@ import HTTP
 import KeyValue
 import NIOCore
 import NIOHTTP1
+import NIOPosix
 import NodeForHTTP
 import RaftCore
 import RaftEvents
 
 /// Handles a node's HTTP requests: checks the client, calls the route, and counts the response.
-struct HTTPHandler: Responder {
+final class HTTPHandler: Responder {
     let node: any ServedNode
     package let guards: ServerGuards
     /// The token that `POST /fault` requires.
     let token: String?
     let metrics = Metrics()
     let readers = EventReaders()
+    private let batchers: [CallBatcher]
     let workers: any TaskExecutor
     let droppedLogLines: @Sendable () -> Int
 
@@ -23,27 +25,47 @@ struct HTTPHandler: Responder {
         guards = ServerGuards(options)
         workers = options.workers
         token = options.token
+        batchers = GuardedServer.loops.makeIterator().map { CallBatcher(on: $0, for: node) }
         droppedLogLines = options.droppedLogLines
     }
 
-    /// Returns the response to a request, also to an invalid one.
-    ///
-    /// - Throws: An error of the connection.
-    package func respond(to request: WebRequest, on channel: any Channel) async throws -> Response {
-        let start = ContinuousClock.now
-        let request = APIRequest(request, on: channel)
-        let response: Response
-        do {
-            response = try await checkedResponse(to: request)
-        } catch let error as HTTPError {
-            if let complaint = error.complaint { guards.clientErrors.note(complaint) }
-            response = error.response
-        }
-        metrics.count(request.path ?? "other", response.status, took: .now - start)
-        return response
+    func handle(_ exchange: Exchange) {
+        let request = APIRequest(exchange)
+        proceed(with: request) { try check(request) }
     }
 
-    private func checkedResponse(to request: APIRequest) async throws -> Response {
+    /// Carries out a step of a request, and then the following ones.
+    private func proceed(with request: APIRequest, _ step: () throws -> Route.Step) {
+        do {
+            switch try step() {
+            case .respond(let response): finish(request, with: response)
+            case .call(let call, let key):
+                let loop = request.channel.eventLoop
+                guard let batcher = batchers.first(where: { $0.loop === loop }) else {
+                    preconditionFailure("GuardedServer accepts connections only on its own event loops")
+                }
+                batcher.call(call, once: key) { [self] result in
+                    proceed(with: request) { .respond(try response(to: request, call, result, isOnce: key != nil)) }
+                }
+            case .wait(let work):
+                request.exchange.run(work) { result in self.proceed(with: request) { try result.get() } }
+            }
+        } catch let error as HTTPError {
+            if let complaint = error.complaint { guards.clientErrors.note(complaint) }
+            finish(request, with: error.response)
+        } catch {
+            request.exchange.fail(error)
+        }
+    }
+
+    private func finish(_ request: APIRequest, with response: Response) {
+        metrics.count(
+            request.path ?? "other", response.status,
+            took: .nanoseconds((NIODeadline.now() - request.start).nanoseconds))
+        request.exchange.respond(response)
+    }
+
+    private func check(_ request: APIRequest) throws -> Route.Step {
         try guards.hosts.check(request.http)
         if let expectation = request.http.header("Expect"), expectation.lowercased() != "100-continue" {
             throw HTTPError(
@@ -52,14 +74,13 @@ struct HTTPHandler: Responder {
         }
         guard let route = request.route else { throw request.routeError }
         if route.changesState { try guards.hosts.checkOrigin(of: request.http) }
-        if let redirect = try await redirect(request) { return redirect }
-        return try await route.handler(self)(request)
+        guard try request.text("redirect") == "1" else { return try route.handler(self, request) }
+        return .wait { try await self.redirect(request).map { .respond($0) } ?? route.handler(self, request) }
     }
 
-    /// Returns a redirect to the leader, if the client asked for one, this node isn't the leader, and the leader's
-    /// address is known.
-    private func redirect(_ request: APIRequest) async throws -> Response? {
-        guard try request.text("redirect") == "1", let status = await node.status(), let leader = status.state.leader,
+    /// Returns a redirect to the leader, if this node isn't the leader, and the leader's address is known.
+    private func redirect(_ request: APIRequest) async -> Response? {
+        guard let status = await node.status(), let leader = status.state.leader,
             leader != node.id, let address = status.leaderAddress
         else { return nil }
         return Response(
@@ -67,16 +88,24 @@ struct HTTPHandler: Responder {
             headers: ["Location": "http://\(address)\(request.target)"])
     }
 
-    /// Reads the whole request body.
-    func body(of request: APIRequest) async throws -> Bytes {
+    /// Continues with the whole request body, at once if it has arrived.
+    func withBody(of request: APIRequest, _ next: @escaping @Sendable (APIRequest, Bytes) throws -> Route.Step) throws
+        -> Route.Step
+    {
         try requirePlainBody(of: request.http)
-        let declared = request.http.header("Content-Length").flatMap { Int($0) }
-        let limit = guards.limits.body
-        if declared ?? 0 <= limit {
-            let body = try await request.http.body.get()
-            if body.readableBytes <= limit { return Bytes(body.readableBytesView) }
-        }
-        throw HTTPError.tooLarge("the request body is too large: the limit is \(limit) bytes")
+        try requireBodySize(request.http.header("Content-Length").flatMap { Int($0) } ?? 0)
+        if case .complete(let body) = request.http.body { return try next(request, bytes(of: body)) }
+        return .wait { try next(request, self.bytes(of: await request.http.body.get())) }
+    }
+
+    private func bytes(of body: ByteBuffer) throws(HTTPError) -> Bytes {
+        try requireBodySize(body.readableBytes)
+        return body.withUnsafeReadableBytes { Bytes($0) }
+    }
+
+    private func requireBodySize(_ size: Int) throws(HTTPError) {
+        guard size > guards.limits.body else { return }
+        throw HTTPError.tooLarge("the request body is too large: the limit is \(guards.limits.body) bytes")
     }
 
     /// Rejects a body that is compressed or only a part, because its bytes aren't the value (RFC 9110, 8.4 and 14.5).
@@ -93,9 +122,8 @@ struct HTTPHandler: Responder {
     }
 
     /// Decodes the JSON body of a request.
-    func json<Body: Decodable>(_ type: Body.Type, of request: APIRequest) async throws -> Body {
-        let body = try await body(of: request)
-        let example = "send\(request.route?.arguments ?? "")"
+    func json<Body: Decodable>(_ type: Body.Type, from body: Bytes, of request: APIRequest) throws -> Body {
+        var example: String { "send\(request.route?.arguments ?? "")" }
         guard body.isText else {
             throw HTTPError(
                 .badRequest, "the body is not valid UTF-8: \(example), or use PUT /kv/{key} for other bytes")

@@ -8,6 +8,13 @@ final class Metrics: Sendable {
         var buckets = [UInt64](repeating: 0, count: Metrics.bounds.count)
         var count: UInt64 = 0
         var total = Duration.zero
+
+        mutating func add(code: UInt, bucket: Int?, duration: Duration) {
+            codes[code, default: 0] += 1
+            count += 1
+            total += duration
+            if let bucket { buckets[bucket] += 1 }
+        }
     }
 
     /// Upper bounds of the histogram's buckets, with their Prometheus labels.
@@ -24,12 +31,7 @@ final class Metrics: Sendable {
     /// Counts a response.
     func count(_ path: String, _ status: HTTPResponseStatus, took duration: Duration) {
         let bucket = Metrics.bounds.firstIndex { duration <= $0.duration }
-        tallies.withLock { tallies in
-            tallies[path, default: Tally()].codes[status.code, default: 0] += 1
-            tallies[path, default: Tally()].count += 1
-            tallies[path, default: Tally()].total += duration
-            if let bucket { tallies[path, default: Tally()].buckets[bucket] += 1 }
-        }
+        tallies.withLock { $0[path, default: Tally()].add(code: status.code, bucket: bucket, duration: duration) }
     }
 
     /// Writes the metrics in Prometheus' text format.

@@ -95,20 +95,23 @@ extension HTTPHandler {
         }
         // If the client disconnects before the first write, the body below never runs.
         let channel = request.channel
-        channel.closeFuture.whenComplete { _ in
+        channel.closeFuture.whenComplete { [readers] _ in
             mailbox.close()
             readers.remove(mailbox)
         }
         let stream = EventStream(node: node, guards: guards, workers: workers)
-        return Response(headers: headers) { writer in
+        return Response(headers: headers) { [readers] writer in
             defer { readers.remove(mailbox) }
             try await stream.write(to: writer, mailbox: mailbox, channel: channel)
         }
     }
 
-    func fault(_ request: APIRequest) async throws -> Response {
+    func fault(_ request: APIRequest) throws -> Route.Step {
         try checkToken(request.http.header("Authorization"))
-        let body = try await body(of: request)
+        return try withBody(of: request) { _, body in .wait { .respond(try await self.inject(body)) } }
+    }
+
+    private func inject(_ body: Bytes) async throws -> Response {
         // The node waits while the line is parsed, and a longer line takes longer.
         guard body.count <= guards.limits.faultLine else {
             throw HTTPError.tooLarge("the command is too long: the limit is \(guards.limits.faultLine) bytes")

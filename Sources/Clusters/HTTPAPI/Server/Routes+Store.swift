@@ -9,62 +9,62 @@ import NodeForHTTP
 
 extension HTTPHandler {
     /// The content type of the JSON body is ignored, because curl labels every body as a form.
-    func set(_ request: APIRequest) async throws -> Response {
-        let body = try await json(SetBody.self, of: request)
-        let key = try APIRequest.checked(Bytes(body.key.utf8))
-        return try await write(.set(key: key, value: Bytes(body.value.utf8)), request)
+    func set(_ request: APIRequest) throws -> Route.Step {
+        try withBody(of: request) { [self] request, bytes in
+            let body = try json(SetBody.self, from: bytes, of: request)
+            let key = try APIRequest.checked(Bytes(body.key.utf8))
+            return try write(.set(key: key, value: Bytes(body.value.utf8)), request)
+        }
     }
 
-    func put(_ request: APIRequest) async throws -> Response {
-        try await write(.set(key: try request.key(), value: try await body(of: request)), request)
+    func put(_ request: APIRequest) throws -> Route.Step {
+        let key = try request.key()
+        return try withBody(of: request) { try self.write(.set(key: key, value: $1), $0) }
     }
 
-    func delete(_ request: APIRequest) async throws -> Response {
-        try await write(.delete(key: try request.key()), request)
+    func delete(_ request: APIRequest) throws -> Route.Step {
+        try write(.delete(key: try request.key()), request)
     }
 
-    func increment(_ request: APIRequest) async throws -> Response {
+    func increment(_ request: APIRequest) throws -> Route.Step {
         let by = try request.text("by") ?? "1"
         guard let amount = Int64(by) else {
             throw HTTPError(
                 .badRequest, "'by' must be an integer, not \(Bytes(by.utf8).quoted): use incr?by=1")
         }
-        return try await write(.increment(key: try request.key(), by: amount), request)
+        return try write(.increment(key: try request.key(), by: amount), request)
     }
 
-    func compareAndSet(_ request: APIRequest) async throws -> Response {
-        let body = try await json(CompareAndSetBody.self, of: request)
-        let (old, new) = (Bytes(body.old.utf8), Bytes(body.new.utf8))
-        return try await write(.compareAndSet(key: try request.key(), old: old, new: new), request)
-    }
-
-    /// Returns a value and a newline, for terminals.
-    func get(_ request: APIRequest) async throws -> Response {
-        Response(value: try await value(request) + [UInt8(ascii: "\n")])
-    }
-
-    /// Returns a value as it is.
-    func getBytes(_ request: APIRequest) async throws -> Response {
-        Response(value: try await value(request))
-    }
-
-    func keys(_ request: APIRequest) async throws -> Response {
-        let list = KeyValue.Request.keys(prefix: try request.parameter("prefix") ?? [], try readMode(request))
-        switch await node.call(list, once: nil) {
-        case .keys(let keys): return Response(json: KeysBody(keys))
-        case let result: throw HTTPError(of: result, to: list)
+    func compareAndSet(_ request: APIRequest) throws -> Route.Step {
+        try withBody(of: request) { [self] request, bytes in
+            let body = try json(CompareAndSetBody.self, from: bytes, of: request)
+            let (old, new) = (Bytes(body.old.utf8), Bytes(body.new.utf8))
+            return try write(.compareAndSet(key: try request.key(), old: old, new: new), request)
         }
     }
 
-    private func value(_ request: APIRequest) async throws -> Bytes {
-        let get = KeyValue.Request.get(key: try request.key(), try readMode(request))
-        switch await node.call(get, once: nil) {
-        case .value(let value): return value
-        case let result: throw HTTPError(of: result, to: get)
+    func get(_ request: APIRequest) throws -> Route.Step {
+        .call(.get(key: try request.key(), try readMode(request)), once: nil)
+    }
+
+    func keys(_ request: APIRequest) throws -> Route.Step {
+        .call(.keys(prefix: try request.parameter("prefix") ?? [], try readMode(request)), once: nil)
+    }
+
+    /// Returns the response for the result of a call. `/get` adds a newline to its value, for terminals.
+    func response(to request: APIRequest, _ call: KeyValue.Request, _ result: ClientResult, isOnce: Bool)
+        throws(HTTPError) -> Response
+    {
+        switch (call, result) {
+        case (.write, .ok): .done
+        case (.write, .value(let sum)): Response(json: WriteBody(value: Int64(String(decoding: sum, as: UTF8.self))))
+        case (.get, .value(let value)): Response(value: request.path == "/get" ? value + [UInt8(ascii: "\n")] : value)
+        case (.keys, .keys(let keys)): Response(json: KeysBody(keys))
+        default: throw HTTPError(of: result, to: call, isOnce: isOnce)
         }
     }
 
-    private func write(_ operation: Operation, _ request: APIRequest) async throws -> Response {
+    private func write(_ operation: Operation, _ request: APIRequest) throws -> Route.Step {
         try requireUnconditional(request)
         // Otherwise the key could be written in a body, but neither read nor deleted in a URL.
         if operation.key.count > HTTPHandler.keyMax / 3, !operation.isDeletion {
@@ -78,19 +78,12 @@ extension HTTPHandler {
         guard operation.bytes <= Operation.bytesMax else {
             throw HTTPError.tooLarge("the write is too large: key and value have at most \(Operation.bytesMax) bytes")
         }
-        let once = try idempotencyKey(request)
-        switch await node.call(.write(operation), once: once) {
-        case .ok: return .done
-        case .value(let value):
-            return Response(json: WriteBody(value: Int64(String(decoding: value, as: UTF8.self))))
-        case let result: throw HTTPError(of: result, to: .write(operation), isOnce: once != nil)
-        }
+        return .call(.write(operation), once: try idempotencyKey(request))
     }
 
     /// Rejects a write with a condition of HTTP, Consul or etcd, and one that a browser sends ahead of its user.
     private func requireUnconditional(_ request: APIRequest) throws {
-        let headers = request.http.head.headers
-        let header = ["If-Match", "If-None-Match", "If-Unmodified-Since"].first { headers.contains(name: $0) }
+        let header = ["If-Match", "If-None-Match", "If-Unmodified-Since"].first { request.http.header($0) != nil }
         let parameter = request.parameterNames.lazy.compactMap { name in
             ["cas", "prevExist", "prevValue", "prevIndex", "acquire"].first { $0.lowercased() == name }
         }.first
@@ -99,7 +92,7 @@ extension HTTPHandler {
                 .badRequest, "\(condition) isn't supported, and nothing was changed: use POST /kv/{key}/cas")
         }
         guard request.http.head.method == .GET,
-            ["Sec-Purpose", "Purpose", "X-Purpose", "X-Moz"].contains(where: headers.contains(name:))
+            ["Sec-Purpose", "Purpose", "X-Purpose", "X-Moz"].contains(where: { request.http.header($0) != nil })
         else { return }
         throw HTTPError(
             .forbidden, "a prefetch changes nothing: open the address, or use DELETE",

@@ -1,0 +1,29 @@
+-- Makes wrk write to 1,000 keys, and print the result in the format of `raft-tui bench --json`.
+--
+-- usage: wrk -s writes.lua URL -- PUT|POST VALUE-SIZE
+local requests, last = {}, 0
+
+function init(arguments)
+  local value = string.rep("v", tonumber(arguments[2]))
+  for number = 1, 1000 do
+    local key = string.format("k%015d", number)
+    if arguments[1] == "PUT" then
+      requests[number] = wrk.format("PUT", "/kv/" .. key, nil, value)
+    else
+      requests[number] = wrk.format("POST", "/set", nil, string.format('{"key":"%s","value":"%s"}', key, value))
+    end
+  end
+end
+
+function request()
+  last = last % #requests + 1
+  return requests[last]
+end
+
+function done(summary, latency)
+  local errors = summary.errors
+  print(string.format(
+    '[{"ops_per_second":%.1f,"latency_us":{"p50":%d,"p99":%d},"failures":%d}]',
+    (summary.requests - errors.status) / summary.duration * 1e6, latency:percentile(50), latency:percentile(99),
+    errors.connect + errors.read + errors.write + errors.status + errors.timeout))
+end
