@@ -4,10 +4,13 @@
 # usage: parts.sh TARGET
 . assets/scripts/common.sh
 
-# The tests that need no socket, no terminal and no other process.
-quick='BasicsTests|ByteCoding|Canvas|EffectRunnerTests|DashboardTests|KeyValueTests|ClusterControl|Explanations|RaftAudit'
-quick+='|RaftCore|RaftReplica|RaftSimulator|RaftStorage|RaftEvents|ScriptTests|ScriptPlayerTests|LessonsTests|HomeworkTests'
-quick+='|FuturesTests|PageLinksTests|EtcdLogsTests|GoLabTests|OutsideViewTests|PhonesTests|PictureTests|ScratchTests'
+# See Package.swift.
+export RAFT_TUI_ALL_TESTS=1
+
+quick=$(sed -n '/^let quickTests/,/^]/{/^ /p;}' Package.swift | grep -oE '[A-Za-z]+' | paste -sd '|' -)
+quick="^($quick)Tests"
+# These take longer, but need no socket, terminal or other process either. So a process can run a whole module.
+computing="$quick|^(Dashboard|EffectRunner|Futures|Homework|RaftSimulator|RaftStorage)Tests|PictureTests"
 # The tests that take minutes, or need more than the program and tmux.
 slow='EtcdLessons|ProgramTests.TransferTests'
 
@@ -15,12 +18,12 @@ slow='EtcdLessons|ProgramTests.TransferTests'
 tests="assets/scripts/build.sh swift test --skip-build --disable-xctest"
 if is_linux; then tests="$test_bundle --testing-library swift-testing"; fi
 
-values="values=Tests/Tools/processes.py --jobs 2 --by-module --filter '$quick' -- $tests"
+by_module="Tests/Tools/processes.py --jobs 2 --by-module --filter"
 logs="logs=Tests/Integrations/EtcdLogs/EndToEnd/run.sh $binary"
 mac="mac=nice -n 10 Tests/Tools/Mac/typecheck.py $apple_headers"
 usual=(
-    "processes=Tests/Tools/processes.py --jobs 4 --skip '$quick|$slow' -- $tests"
-    "$values"
+    "processes=Tests/Tools/processes.py --jobs 4 --skip '$computing|$slow' -- $tests"
+    "values=$by_module '$computing' -- $tests"
     "simulations=Tests/Clusters/RaftSimulator/EndToEnd/all.sh $binary"
     "nodes=Tests/Integrations/ProgramCluster/EndToEnd/run.sh $binary"
     "$logs"
@@ -49,7 +52,7 @@ test)
     echo "The tests take about 4 minutes on two cores. The longest ones start first."
     parts=("${usual[@]}")
     ;;
-check) parts=("$values") ;;
+check) parts=("quick=$by_module '$quick' -- $tests") ;;
 test-more) parts=("${long[@]}" "${page[@]}") ;;
 test-long) parts=("${long[@]}") ;;
 test-mac) parts=("$mac") ;;

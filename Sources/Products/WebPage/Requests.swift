@@ -1,12 +1,13 @@
 import Canvas
 import ClusterControl
-import EffectRunner
 import Dashboard
+import EffectRunner
 import Homework
 import Moment
 import PageLinks
 import Platform
 import RaftCore
+import RaftEvents
 import RaftSimulator
 import Script
 import ScriptPlayer

@@ -1,6 +1,7 @@
 import ClusterControl
 import Dashboard
 import Homework
+import Moment
 import RaftEvents
 import RaftSimulator
 import Script

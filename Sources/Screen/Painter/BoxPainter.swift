@@ -5,8 +5,12 @@ package struct BoxPainter {
     /// The number of rows of a log, with the space around its boxes.
     let height: Int
     let isASCII: Bool
+    /// The number of empty rows above and below the text of a high box.
+    let padding: Int
 
-    package init(height: Int, isASCII: Bool) { (self.height, self.isASCII) = (height, isASCII) }
+    package init(height: Int, isASCII: Bool, padding: Int = 0) {
+        (self.height, self.isASCII, self.padding) = (height, isASCII, padding)
+    }
 
     package enum Look {
         /// The node knows that the entry is committed.
@@ -31,15 +35,19 @@ package struct BoxPainter {
         style.isUnderlined = height == 1 && look == .filled
         let isHigh = height > 2 && !isASCII
         let text = [term, words].filter { !$0.isEmpty }.joined(separator: " ")
-        drawRow(0, isHigh && look == .hollow ? ("│", "│") : edges(of: look), text.centred(in: inside), style)
+        for offset in isHigh ? -padding...padding : 0...0 {
+            drawRow(
+                offset, isHigh && look == .hollow ? ("│", "│") : edges(of: look),
+                (offset == 0 ? text : "").centred(in: inside), style)
+        }
         guard isHigh else { return }
         if look == .filled {
-            drawRow(-1, ("▗", "▖"), String(repeating: "▄", count: inside), Style(ink))
-            drawRow(1, ("▝", "▘"), String(repeating: "▀", count: inside), Style(ink))
+            drawRow(-1 - padding, ("▗", "▖"), String(repeating: "▄", count: inside), Style(ink))
+            drawRow(1 + padding, ("▝", "▘"), String(repeating: "▀", count: inside), Style(ink))
         } else {
             let rule = String(repeating: look == .hollow ? "─" : "╌", count: inside)
-            drawRow(-1, ("╭", "╮"), rule, Style(ink))
-            drawRow(1, ("╰", "╯"), rule, Style(ink))
+            drawRow(-1 - padding, ("╭", "╮"), rule, Style(ink))
+            drawRow(1 + padding, ("╰", "╯"), rule, Style(ink))
         }
     }
 

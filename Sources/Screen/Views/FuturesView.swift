@@ -28,7 +28,7 @@ struct FuturesView: View {
         picture = try FuturesPicture(moment)
         let board = picture.board
         guard area.size.rows >= board.rows.count + 2 else { throw BoardError("the window is too low") }
-        pitch = max(1, min(4, (area.size.rows - Self.textRows) / board.rows.count))
+        pitch = max(1, min(5, (area.size.rows - Self.textRows) / board.rows.count))
         firstColumn = 10 + (board.rows.map { $0.name.map { Glyph.width(of: $0) + 1 } ?? 0 }.max() ?? 0)
         let length = board.logs.map { $0.count }.max() ?? 0
         let least = max(
@@ -46,7 +46,7 @@ struct FuturesView: View {
     private var voteColumn: Int { chanceColumn + Self.chanceWidth }
 
     private func column(of offset: Int) -> Int { firstColumn + (offset - visible.lowerBound) * boxWidth }
-    private func row(of node: Int) -> Int { area.row + 1 + node * pitch + (pitch > 2 ? 1 : 0) }
+    private func row(of node: Int) -> Int { area.row + 1 + node * pitch + (pitch - 1) / 2 }
 
     func draw(on canvas: inout Canvas) {
         canvas.write("index", row: area.row, column: firstColumn - 6, style: .faint)
@@ -116,15 +116,18 @@ struct FuturesView: View {
             style: log.isVoteGranted ? .plain.bold.reversed : .plain)
     }
 
-    /// Draws a safe entry filled, an open one hollow, and a doomed one red and between crosses.
+    /// Draws a safe entry filled, an open one hollow, and a doomed one red and shaded.
     private func draw(_ box: FuturesPicture.Box, row: Int, column: Int, on canvas: inout Canvas) {
         let (term, mark) = (box.entry.term, mark(of: box.fate))
         let words = "t\(term) \(box.fate?.rawValue ?? "")"
-        let crosses = String(repeating: mark, count: max(0, (boxWidth - 4 - words.count) / 2))
-        let long = box.fate == .doomed ? "\(crosses) \(words) \(crosses)" : "\(words) \(mark)"
-        let text =
-            boxWidth >= 14 ? long : boxWidth >= 12 ? words : boxWidth >= 7 ? "t\(term) \(mark)" : "\(term)\(mark)"
-        BoxPainter(height: pitch, isASCII: symbols.isASCII).draw(
+        var text =
+            boxWidth >= 14
+            ? "\(words) \(mark)" : boxWidth >= 12 ? words : boxWidth >= 7 ? "t\(term) \(mark)" : "\(term)\(mark)"
+        if box.fate == .doomed {
+            let (shade, rest) = (symbols.isASCII ? "/" : "▒", max(0, boxWidth - 2 - text.count))
+            text = String(repeating: shade, count: rest / 2) + text + String(repeating: shade, count: rest - rest / 2)
+        }
+        BoxPainter(height: pitch, isASCII: symbols.isASCII, padding: pitch / 5).draw(
             text, "", box.fate == .safe ? .filled : box.fate == .doomed ? .broken : .hollow,
             box.fate == .doomed ? .red : Ink(term),
             at: Rect(row: row, column: column, size: Size(rows: 1, columns: boxWidth)), on: &canvas)

@@ -14,6 +14,7 @@ package final class Terminal {
     private var shown: Canvas?
     private let keyboard: KeyboardReader
     private var decoder: KeyDecoder
+    private var lastMouseReportAt: Int64?
     private var modesBefore = termios()
     package private(set) var size: Size
     /// The colours of canvases. After a change, the next canvas is redrawn completely.
@@ -104,6 +105,7 @@ package final class Terminal {
     /// Restores the terminal, and prints what was written to standard error while the screen was open.
     package func close() {
         awaitAnswers()
+        awaitMouseReports()
         keyboard.stop()
         signals.restore()
         leaveModes()
@@ -119,8 +121,26 @@ package final class Terminal {
     private func awaitAnswers() {
         while let rest = decoder.askedAt.map({ $0 + 1_500_000_000 - RealTime.now }), rest > 0 {
             _ = RealTime.wait(forReadable: [keyboard.descriptor], nanoseconds: rest)
-            for piece in keyboard.take() { _ = decoder.decode(piece.bytes, at: piece.at) }
+            for piece in takeInput() { _ = decoder.decode(piece.bytes, at: piece.at) }
         }
+    }
+
+    /// Switches the mouse off. If it was just used, reads the reports that are on their way, which would otherwise be typed
+    /// into the shell. A wheel keeps turning for a while.
+    private func awaitMouseReports() {
+        reportsMouse = false
+        _ = takeInput()
+        let (silence, end) = (Int64(200_000_000), RealTime.now + 1_000_000_000)
+        while let rest = lastMouseReportAt.map({ min($0 + silence, end) - RealTime.now }), rest > 0 {
+            _ = RealTime.wait(forReadable: [keyboard.descriptor], nanoseconds: rest)
+            _ = takeInput()
+        }
+    }
+
+    private func takeInput() -> [KeyboardReader.Piece] {
+        let pieces = keyboard.take()
+        if let report = pieces.last(where: { $0.bytes.contains("\u{1b}[<".utf8) }) { lastMouseReportAt = report.at }
+        return pieces
     }
 
     // MARK: - Output
@@ -175,7 +195,7 @@ package final class Terminal {
     /// Returns the keys that were pressed since the last call.
     package func takeKeys() -> [Key] {
         var keys: [Key] = []
-        for piece in keyboard.take() {
+        for piece in takeInput() {
             // A terminal that is closed sends the same signal.
             if piece.bytes.isEmpty { kill(getpid(), SIGHUP) }
             keys += decoder.decode(piece.bytes, at: piece.at)

@@ -53,6 +53,16 @@ struct FailureReportTests {
             ])
     }
 
+    @Test("a leader whose heartbeats don't say where its log ends isn't shown with an empty log")
+    mutating func unknownEnd() {
+        vote(0, 1, term: 1)
+        append(0, 1, [7, 8])
+        recording.call(
+            1, 2, "Raft.AppendEntries", #"{"Term":2,"PrevLogIndex":2,"PrevLogTerm":0,"Entries":[],"LeaderCommit":2}"#,
+            #"{"Term":2,"Success":true}"#)
+        #expect(lines(at: 1).contains("  n2 (server 1): led term 2 until 0.0 s, with commit 2"))
+    }
+
     @Test("different requests aren't one that was repeated, and a refusal without a term raises none")
     mutating func onlyWhatWasSeen() {
         vote(0, 1, term: 1)

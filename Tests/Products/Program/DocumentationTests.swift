@@ -21,12 +21,9 @@ struct DocumentationTests {
         }
     }
 
-    @Test("the tables of keys, commands and conditions equal the program's own", arguments: Page.all)
-    func tables(page: Page) throws {
-        let text = try page.text.replacing(/(<!-- raft-tui help --markdown (\w+) -->\n)(?s).*?(<!-- end -->)/) {
-            match in
-            match.1 + (try Program.run(["help", "--markdown", String(match.2)]).output) + match.3
-        }
+    @Test("the tables, screens and output in a page are the program's own", arguments: Page.all)
+    func generatedParts(page: Page) throws {
+        let text = try page.regenerated()
         guard text != page.text else { return }
         if ProcessInfo.processInfo.environment["UPDATE_GOLDENS"] != nil {
             try text.write(to: page.file, atomically: true, encoding: .utf8)
@@ -37,10 +34,7 @@ struct DocumentationTests {
 
     @Test("every command line in a page works, or can at least be parsed", arguments: Page.all)
     func commands(page: Page) throws {
-        let directory = try TemporaryDirectory()
-        for (name, text) in page.files {
-            try text.write(toFile: directory.path + "/" + name, atomically: false, encoding: .utf8)
-        }
+        let directory = try page.readersDirectory()
         for line in page.commandLines {
             if line.hasPrefix("make ") {
                 let words =
@@ -55,8 +49,7 @@ struct DocumentationTests {
                 #expect(throws: Never.self, "\(page): \(line)") { _ = try RaftTUI.parseAsRoot(arguments) }
             }
             guard line.hasPrefix("printf ") || !calls.isEmpty, calls.allSatisfy(Page.isQuick) else { continue }
-            let script = "cd \(directory.path) && PATH=\"$(dirname \"$0\"):$PATH\" && \(line)"
-            let ending = try Program.command(["bash", "-c", script, Program.path])
+            let ending = try Program.command(Page.shell(line, in: directory))
             #expect(ending.status == 0, "\(page): \(line): \(ending.output)\(ending.errors)")
         }
     }

@@ -237,6 +237,8 @@ struct GradingTests {
         let alike = ["hw_3_2027001_ash.raft", "hw_3_2027002_birch.raft"]
         #expect(try divided(alike) == (.plain, ["hw_3_2027001_ash 1", "hw_3_2027002_birch 1"]))
         #expect(try divided(alike, format: .canvas) == (.canvas, ["hw 2"]))
+        let groups = ["teamred_41001_7001_a.raft", "team_blue_LATE_41003_7003_a.raft"]
+        #expect(try divided(groups) == (.canvas, ["team_blue 1", "teamred 1"]))
         let anonymous = ["anon_Ab3_701_a.raft", "anon_Ab3_702_b.txt", "LATE_anon_x9Y_703_a.raft"]
         #expect(try divided(anonymous) == (.canvas, ["anon Ab3 2", "anon x9Y 1"]))
         let attempts = ["z_ash", "birch"].flatMap { user in

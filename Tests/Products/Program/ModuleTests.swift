@@ -62,6 +62,21 @@ struct ModuleTests {
         }
     }
 
+    @Test("the architecture's diagram has the layers of the package, in their order and with their modules")
+    func diagram() throws {
+        let package = try String(contentsOf: Self.root.appending(path: "Package.swift"), encoding: .utf8)
+        let layers = package.matches(of: /(?m)^    "(\w+)": \[$((?s).*?)^    \],$/)
+        let page = try Page(Self.root.appending(path: "assets/docs/architecture.md"))
+        let diagram = try #require(page.text.firstMatch(of: /```mermaid\n((?s).*?)```/)).1
+        let boxes = diagram.replacing("<br/>", with: " ").matches(of: /\["(\w+): (.*)"\]/).reversed()
+        #expect(layers.count > 3)
+        #expect(boxes.map(\.1) == layers.map(\.1))
+        for (box, layer) in zip(boxes, layers) {
+            let modules = layer.2.matches(of: /(?m)^        \.?\w+\(\s*(?:name: )?"([\w-]+)"/).map(\.1)
+            #expect(Set(box.2.split { ", ".contains($0) }) == Set(modules), "\(layer.1)")
+        }
+    }
+
     @Test("no module imports one of a higher layer")
     func layers() throws {
         let package = try String(contentsOf: Self.root.appending(path: "Package.swift"), encoding: .utf8)

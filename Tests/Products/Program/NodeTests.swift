@@ -66,15 +66,15 @@ struct NodeTests {
         #expect(output.contains("connections=344 "))
     }
 
-    @Test("an advertised address is an IP address, with or without a port")
+    @Test("an advertised address is an IP address or a name, with or without a port")
     func advertisedAddresses() throws {
         for (text, address) in [
             ("192.168.1.7", "192.168.1.7:0"), ("192.168.1.7:80", "192.168.1.7:80"), ("::1", "[::1]:0"),
-            ("[::1]", "[::1]:0"), ("[fe80::1]:9001", "[fe80::1]:9001"),
+            ("[::1]", "[::1]:0"), ("[fe80::1]:9001", "[fe80::1]:9001"), ("name:80", "name:80"),
         ] {
             #expect(AdvertisedAddress(argument: text).map { "\($0.address)" } == address)
         }
-        for text in ["", "0.0.0.0", "0.0.0.0:1", "::", "[::]:9001", "name", "1.2.3", "1.2.3.4:x", "1.2.3.4:99999"] {
+        for text in ["", "0.0.0.0", "0.0.0.0:1", "::", "[::]:9001", "1.2.3", "1.2.3.4:x", "1.2.3.4:99999"] {
             #expect(AdvertisedAddress(argument: text) == nil, "\(text)")
         }
     }

@@ -99,7 +99,7 @@ struct SlipsInTmux {
     func releasedRun(kind: String) throws {
         let file = "\(Released.fifth.directory)/last-run-\(kind).json.gz"
         try tmux.shell("mkdir -p ~/state/raft-tui; gzip -dc '\(file)' > \(lastRun); \(Program.path) --resume")
-        try tmux.wait { screen in ["x=2", "n2 ✕ down", "q quit"].allSatisfy(screen.contains) }
+        try tmux.wait { screen in ["x=2", "n2 ✕ down", "> console"].allSatisfy(screen.contains) }
         try tmux.type("o", until: "150ms..300ms")
     }
 

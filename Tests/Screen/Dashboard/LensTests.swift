@@ -153,7 +153,7 @@ struct LensTests {
             ["NO     Is n4's log at least", "mine ends with entry 3"],
             ["SKIPPED  Is n4's log at least"],
         ],
-        "figure-7": [["[6✓][6✓][6?]"], ["▐6✓▌▐8✓▌"]],
+        "figure-7": [["▐6✓▌▐6✓▌[6?]"], ["▐6✓▌▐8✓▌"]],
         "figure-8": [
             ["yes    Does a majority store entry 2?", "NO     Is entry 2 from my own term (term 4)?", "x←dog"],
             ["t2 open"], ["t2 open"], ["t2 safe", "t3 doomed"], ["NO     Is n5's log at least"],

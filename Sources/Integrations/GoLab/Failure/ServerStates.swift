@@ -174,8 +174,10 @@ struct ServerStates {
             return server.term == .zero ? "term unknown" : "term \(server.term)"
         }
         if request.isFromLeader {
-            return "led term \(server.term) until \(moment.seconds), with entries up to \(server.led.end) and commit "
-                + "\(server.led.commit)"
+            // Some labs' heartbeats don't say where the log ends.
+            let isEndUnknown = request.kind == .append && request.previous == nil && server.led.end < server.led.commit
+            let entries = isEndUnknown ? "" : "entries up to \(server.led.end) and "
+            return "led term \(server.term) until \(moment.seconds), with \(entries)commit \(server.led.commit)"
         }
         return "asked for votes in term \(server.term) at \(moment.seconds)"
             + (request.last.map { ", with a log up to \($0.words)" } ?? "")
@@ -186,7 +188,8 @@ struct ServerStates {
         guard !isLeader else { return nil }
         guard let moment = server.answeredAt else { return "never answered" }
         let acknowledged = server.acknowledged.map {
-            "acknowledged up to \($0.index) in term \($0.term), with commit \($0.commit)"
+            let extent = $0.index == .zero && $0.commit > .zero ? "heartbeats" : "up to \($0.index)"
+            return "acknowledged \(extent) in term \($0.term), with commit \($0.commit)"
         }
         let refusals = server.refusedVotes > 1 ? "refused the last \(server.refusedVotes) vote requests" : nil
         return [acknowledged, refusals, "last answered at \(moment.seconds)"].compactMap { $0 }.joined(separator: "; ")

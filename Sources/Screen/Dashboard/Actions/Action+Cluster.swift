@@ -20,6 +20,7 @@ extension Action {
         Action("kill-leader", keys: "X", needs: .faults, does: "Kill the leader.") {
             $0.order(.nodes(.kill, [.leader]))
         }
+        .label(.help, text: "Kill the leader")
         .button(.browser) { Button("kill the leader", isEnabled: $0.clusterState.leader != nil) },
         command("revive-all", on: .browser) { moment in
             let down = moment.clusterState.nodes.filter { $0.standing == .down && !$0.hasLeft }.map {

@@ -68,6 +68,13 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         "slower", "faster",
     ]
 
+    /// The dozen keys that a lecture needs. The README lists the same ones.
+    private static let lectureKeys = [
+        "write", "console", "next-node", "kill", "kill-leader", "partition", "heal", "mode", "freeze", "earlier",
+        "explain", "lessons",
+    ]
+    private static let notInLessons = ["mode", "resize", "freeze", "slower", "earlier"]
+
     private static func help(at moment: Moment) -> [String] {
         var ids = moment.presentation == nil ? [] : ["next", "back", "repeat"]
         if moment.isPast {
@@ -75,13 +82,11 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         } else if moment.isReplay {
             ids += ["freeze", "later", "earlier", "now", "reset"]
         } else {
-            ids += ["write", "write-here", "console", "next-node", "kill", "partition", "heal"]
-            if moment.presentation == nil { ids += ["mode", "resize", "freeze", "slower", "earlier"] }
+            let isLesson = moment.presentation != nil
+            ids += (lectureKeys + ["write-here", "resize", "slower"]).filter { !isLesson || !notInLessons.contains($0) }
         }
-        return ids + [
-            "lessons", "questions", "diagram", "node-view", "checks", "futures", "explain", "picture", "end-lesson",
-            "quit",
-        ]
+        let others = ["explain", "lessons", "questions", "diagram", "futures", "node-view", "checks", "picture"]
+        return ids + others.filter { !ids.contains($0) } + ["end-lesson", "quit"]
     }
 }
 

@@ -1,4 +1,5 @@
 import ClusterControl
+import RaftCore
 import Script
 import Views
 

@@ -1,4 +1,5 @@
 import Canvas
+import RaftCore
 
 /// A line editor with the usual Emacs keys, such as Ctrl-A and Ctrl-E.
 package struct LineEditor: Hashable, Sendable {

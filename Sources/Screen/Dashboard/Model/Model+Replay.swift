@@ -2,6 +2,7 @@ import Canvas
 import ClusterControl
 import Moment
 import Picture
+import RaftCore
 import Script
 import ScriptPlayer
 

@@ -9,14 +9,14 @@ final class ActionList: Overlay {
     /// The letter that has chosen an action. With a second letter, it becomes a search.
     private let typed: String
 
-    /// The number of lines that fit into a terminal of 24 rows.
-    private static let linesMax = 17
+    /// The list fills the window. In a window with less room than this, it scrolls.
+    private static let leastCount = 19
 
     init(chosen: Int? = nil, typed: String = "") { (self.chosen, self.typed) = (chosen, typed) }
 
     func buttons(at moment: Moment) -> [Button] {
         let all = Surface.help.buttons(at: moment)
-        return all.dropLast().prefix(ActionList.linesMax - 1) + all.suffix(1)
+        return all.dropLast().prefix(max(ActionList.leastCount, moment.body.rows - 2) - 1) + all.suffix(1)
     }
 
     func actions(at moment: Moment) -> [Action] {

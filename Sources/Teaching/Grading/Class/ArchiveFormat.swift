@@ -105,9 +105,13 @@ extension ArchiveFormat.Label {
     }
 
     /// `doejane_LATE_1234_56789_own name.raft`, or `LATE_anon_Ab3dE_56789_own name.raft` in anonymous grading. Text that
-    /// was typed has `text.html` after the student's number.
+    /// was typed has `text.html` after the student's number. A group's file has the group's name, which may contain
+    /// underscores, and the number of one member.
     init?(canvas name: String) {
         var parts = name.split(separator: "_")
+        if !parts.prefix(2).contains("anon"), let end = Self.endOfCanvasName(in: parts) {
+            parts.replaceSubrange(..<end, with: [parts[..<end].joined(separator: "_")[...]])
+        }
         let mark = parts.prefix(2).firstIndex { $0.lowercased() == "late" }.flatMap { place in
             place == 1 || parts.dropFirst().first == "anon" ? place : nil
         }
@@ -118,5 +122,10 @@ extension ArchiveFormat.Label {
         guard isFile || ["text.html", "link.html"].contains(parts[2]) else { return nil }
         self.init(name: isAnonymous ? "anon \(parts[1])" : String(parts[0]), id: String(parts[1]), isLate: mark != nil)
         if isFile { feedbackPrefix = parts.prefix(3).joined(separator: "_") }
+    }
+
+    /// Returns the place of the first part after the name: the mark of lateness, or the first number.
+    private static func endOfCanvasName(in parts: [Substring]) -> Int? {
+        parts.dropFirst().firstIndex { $0.lowercased() == "late" || $0.allSatisfy(\.isNumber) }
     }
 }
