@@ -40,12 +40,7 @@ package struct Faults: Codable, Hashable, Sendable {
             Node(id: $0.id, isDown: false, isWiped: false, isPaused: false, isTimerHeld: false, disk: .ok)
         }
         healthy.links = links.map { LinkState(from: $0.from, to: $0.to) }
-        return commands(from: healthy).map { command in
-            guard case .links(let change, let changed) = command,
-                changed.count(where: { $0.isBothWays }) * 2 == links.count, change != .cut, change != .hold
-            else { return command }
-            return .links(change, [])
-        }
+        return commands(from: healthy)
     }
 
     /// Returns the commands that lead from `present` to these faults.
@@ -95,7 +90,17 @@ package struct Faults: Codable, Hashable, Sendable {
                 }
             }
         }
-        return kinds.map { .links($0, changed[$0] ?? []) }
+        return kinds.flatMap { commands(for: $0, on: changed[$0] ?? []) }
+    }
+
+    /// A script can set a latency or a loss only on one link or on all, and `save` must be able to write each command.
+    private func commands(for change: LinkChange, on changed: [LinkReference]) -> [Command] {
+        switch change {
+        case .latency, .loss:
+            changed.count { $0.isBothWays } * 2 == links.count
+                ? [.links(change, [])] : changed.map { .links(change, [$0]) }
+        default: [.links(change, changed)]
+        }
     }
 }
 

@@ -147,7 +147,7 @@ package final class ProgramCluster: RunningCluster {
         case .armedCommands, .steps: CommandError("such nodes don't wait between their steps")
         case .clock:
             NodeClock.path == nil
-                ? CommandError("the nodes have their own clock: the library for theirs isn't beside raft-tui")
+                ? CommandError("the nodes have their own clock: put libraft-tui-clock.so beside raft-tui")
                 : NodeClock.reaches(command.path ?? "") ? nil : ProgramCluster.ownClock
         case .maintenance: .onlyEtcd
         case .goingBack: CommandError("real processes can't go back")

@@ -75,7 +75,7 @@ final class PlainInterface: UserInterface {
         case .progress(let progress): Console.print(plain.apply(progress))
         case .newCluster: plain.restart()
         case .key, .action, .pointed, .typed, .silence, .resized, .branched, .restarted, .phones, .audience, .planned,
-            .replacing, .stage, .continuing, .broughtBack, .resumed:
+            .replacing, .stage, .continuing, .broughtBack, .resumed, .ignoredLesson:
             break
         }
         return []

@@ -103,6 +103,10 @@ extension Session {
                 run.step = nil
             }
             try run.write()
+            if case .givenLogs = model.run.activity, model.run.isUsed, model.moment.hasOwnCluster {
+                Console.report(
+                    "only your own cluster is saved, so the given logs will start again without your changes")
+            }
             if isEarlierKept { Console.report("this run wrote nothing, so the earlier run's cluster is kept") }
             Console.writeError(advice)
         } catch {

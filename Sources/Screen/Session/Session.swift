@@ -123,9 +123,7 @@ package final class Session: @MainActor EffectRunner {
         if let http = options.http { update(.done(http.sentence(nodes: cluster.members.count))) }
         if let run = options.launch?.resumed {
             try resume(run)
-            if let name = options.launch?.ignoredLesson {
-                update(.done("--resume continues the last run: leave it out to start \(name)"))
-            }
+            if let name = options.launch?.ignoredLesson { update(.ignoredLesson(name)) }
         } else if let first = options.lecture.first {
             present(first.script, named: first.name, from: options.firstStep)
         } else {

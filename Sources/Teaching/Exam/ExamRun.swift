@@ -69,7 +69,9 @@ extension ExamRun {
         let cluster = try ProgramCluster(options)
         defer { cluster.close() }
         if pace.speed > 1, cluster.refusal(of: .clock) != nil { pace.keep() }
-        var (player, trace) = (Player(script), [Event]())
+        // Nodes with their own clock run in real time anyway, and a script with that line would be refused.
+        let played = cluster.refusal(of: .clock) == nil ? text : text.replacing("\nspeed 1\n", with: "\n\n")
+        var (player, trace) = (Player(try Script(parsing: played, nodes: nil)), [Event]())
         let speed = max(1, pace.speed / slowdown)
         var isHurried = speed == 1
         outcome = try cluster.run(until: signals) { events in

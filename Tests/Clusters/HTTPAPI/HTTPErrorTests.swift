@@ -150,7 +150,7 @@ import Testing
         }
         for host in [
             "evil.example", "localhost.evil.example:80", "192.168.1.1", "localhost:x", "127.0.0.1.", "[::2]", "1",
-            "@localhost", "localhost..", ".",
+            "@localhost", "localhost..", ".", "localhost\u{600}.",
         ] {
             #expect(try await site.ask("GET", "/kv", ["Host: \(host)"]).code == 421, "\(host)")
         }

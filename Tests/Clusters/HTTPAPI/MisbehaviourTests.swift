@@ -162,6 +162,14 @@ private let host = "Host: localhost\r\n"
         #expect(!site.node.calls.contains { !$0.request.isRead })
     }
 
+    @Test("a rejected request gets no second response if its body is cut off")
+    func rejectedAndCutOff() async throws {
+        let wire = try await site.open("PUT /no HTTP/1.1\r\n\(host)Content-Length: 3\r\n\r\na")
+        #expect(try await wire.answer().code == 404)
+        try await wire.finish()
+        #expect(await wire.rest() == "")
+    }
+
     @Test("a client that has closed its side still gets its response")
     func halfClosed() async throws {
         let wire = try await site.open("GET /kv HTTP/1.1\r\n\(host)\r\n")

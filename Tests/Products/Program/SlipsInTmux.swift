@@ -103,6 +103,34 @@ struct SlipsInTmux {
         try tmux.type("o", until: "150ms..300ms")
     }
 
+    @Test("a write that a node rejects doesn't replace the saved data")
+    func rejectedWrite() throws {
+        try startAndWrite("")
+        try tmux.type("q", until: "To continue where you were")
+        try tmux.shell("clear; \(Program.path) --speed 1", until: "★ leader")
+        try tmux.type(":kill 1\n", until: "n1 ✕ down")
+        try tmux.type(":set b 1 via 1\n", until: "via 1 →")
+        try tmux.type("q", until: "this run wrote nothing")
+    }
+
+    @Test("a script that is saved after --resume has the loss on each link")
+    func lossAfterResume() throws {
+        try startAndWrite("")
+        try tmux.type(":loss 1-2 1%\n:loss 1-3 1%\n:kill 5\n", until: "n5 ✕ down")
+        try tmux.type("q", until: "To continue where you were")
+        try tmux.shell("clear; \(Program.path) --resume", until: "your cluster is back")
+        try tmux.type(":save ~/resumed.raft\n", until: "saved")
+        try tmux.type("q", until: "To continue where you were")
+        try tmux.shell("clear; grep ^loss ~/resumed.raft", until: "loss 1-3 1%")
+    }
+
+    @Test("--resume says that it ignores the name of a lesson", arguments: ["", "--simulated"])
+    func ignoredLesson(arguments: String) throws {
+        try startAndWrite(arguments)
+        try tmux.type("q", until: "To continue where you were")
+        try tmux.shell("\(Program.path) lesson election --resume", until: "leave it out to start election")
+    }
+
     @Test("after --resume, an entry stays committed although no node knows that yet")
     func committedAfterResume() throws {
         try startAndWrite("")

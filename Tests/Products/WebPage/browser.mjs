@@ -251,7 +251,7 @@ await on(laptop, '#v1', 'L makes a link that repeats the commands', async tab =>
   await tab.call('Page.navigate', { url: await tab.until("$('share').open && $('link').value") })
   await tab.until("$('note').open && $('noteScript').textContent.includes('kill 4')")
   await tab.press('Tab', 'Tab', 'Enter')
-  await tab.sees(/My script[^]*n4 ✕ down/)
+  await tab.sees(/your commands were repeated[^]*n4 ✕ down/)
 })
 
 await on(phone, '#v1', 'fingers kill a node, cut and heal a link, and reach every key', async tab => {

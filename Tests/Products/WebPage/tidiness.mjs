@@ -3,7 +3,7 @@ export function watchPicture() {
   const visible = selector => [...document.querySelectorAll(selector)].filter(element => element.checkVisibility({ opacityProperty: true }))
   const boxOf = element => element.getBoundingClientRect()
   const flaws = window.flaws = new Set()
-  let before
+  let before, lastCount = 0
   window.labelCount = 0
 
   function checkNetwork() {
@@ -29,11 +29,15 @@ export function watchPicture() {
   }
 
   function checkLogs() {
-    const { hold, columns } = scene.parts.logs, width = boxOf(document.querySelector('.logs')).width
+    const { hold, columns, rows } = scene.parts.logs, width = boxOf(document.querySelector('.logs')).width
     const places = new Map(visible('.logs tr:first-child th').filter(head => head.textContent).map(head => [head.textContent, boxOf(head).x]))
-    if (!hold || before?.hold !== hold || before.width !== width) before = { hold, width, places, count: columns.length }
+    // A column of empty entries is narrow on a phone, and must widen if another leader puts a command there.
+    const narrow = visible('.logs th.narrow').map(head => head.textContent)
+    if (!hold || before?.hold !== hold || before.width !== width) before = { hold, width, places, narrow, count: lastCount }
+    lastCount = columns.length
+    if (columns.some(({ index }, place) => before.narrow.includes(`${index}`) && rows.some(row => row.cells[place]?.isCommand))) return
     const hasMoved = [...before.places].some(([name, x]) => !(Math.abs(places.get(name) - x) < 2))
-    if (hasMoved && columns.length <= before.count + 1) flaws.add("the log's columns jump")
+    if (hasMoved && columns.length <= before.count + 1) flaws.add(`the log's columns jump from ${[...before.places]} to ${[...places]}`)
   }
 
   // An observer runs after all scripts of a frame, and so sees what is painted.

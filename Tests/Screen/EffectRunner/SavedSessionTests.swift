@@ -93,7 +93,7 @@ struct SavedSessionTests {
         let first = SimulatedSession()
         first.command("set x 1", "set y 2")
         let text = first.model.run.savedScript(savedAt: "today").replacing("set x 1\n", with: "")
-        #expect(try open(text).screen.contains("differs from the saved run in its acknowledged writes, keys"))
+        #expect(try open(text).screen.contains("differs from the saved run in its acknowledged writes, store"))
     }
 
     @Test("during a replay, q quits, and no letters open a prompt")

@@ -22,6 +22,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
     /// opens, so that a client that sends nothing times out.
     private var requestSince: NIODeadline?
     private var bodyBytes = 0
+    private var isInBody = false
     /// Whether the current read has brought part of a request.
     private var hasReadPart = false
     /// Number of requests whose response isn't complete.
@@ -72,7 +73,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
             context.fireChannelRead(data)
             if bodyBytes > guards.limits.body { rejectRest(context) }
         case .end:
-            requestSince = nil
+            (requestSince, isInBody) = (nil, false)
             decoder.end()
             context.fireChannelRead(data)
         }
@@ -86,7 +87,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
         }
         decoder.begin(head)
         requestSince = requestSince ?? context.eventLoop.now
-        bodyBytes = 0
+        (bodyBytes, isInBody) = (0, true)
         unanswered += 1
         isOldClient = head.version == .http1_0
         if !head.isKeepAlive { isLast = true }
@@ -141,6 +142,8 @@ final class ConnectionGuard: ChannelDuplexHandler {
         discards = true
         // The `RequestHandler` responds to a request that is malformed after its head.
         guard unanswered == 0 else { return context.fireErrorCaught(error) }
+        // A request that was rejected by its head has its response already.
+        guard !isInBody else { return close(context: context, mode: .output, promise: nil) }
         unanswered += 1
         let isTooLong = if case .headerOverflow? = error as? HTTPParserError { true } else { false }
         for part in (isTooLong ? HTTPError.headTooLarge : .malformedRequest).response.parts() {

@@ -68,7 +68,7 @@ package struct HostCheck: Sendable {
     /// A host name without the trailing dot of a fully qualified name.
     private static func withoutDot(_ name: String) -> String {
         guard name.utf8.last == UInt8(ascii: ".") else { return name }
-        let rest = String(name.dropLast())
+        let rest = String(decoding: name.utf8.dropLast(), as: UTF8.self)
         return isAddress(rest) ? name : rest
     }
 

@@ -60,6 +60,8 @@ function showViews(views) {
 }
 
 function showClock({ buttons: [freeze, slower, faster, earlier, later, now], speed }) {
+  // While a saved session is being restored, the clock has no actions.
+  if (!freeze) return
   for (const [id, button] of Object.entries({ freeze, now })) showButton($(id), button)
   for (const [id, button] of Object.entries({ slower, faster, earlier, later })) {
     showButton($(id), button, $(id).textContent)

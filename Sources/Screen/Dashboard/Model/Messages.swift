@@ -40,6 +40,8 @@ package enum DashboardMessage: Sendable {
     case broughtBack(SuspendedRun, from: SuspensionSlot)
     /// The cluster continues an earlier run, which had this console, and had left this lesson.
     case resumed(ConsoleLog, ended: EndedLesson?, hasOwnWrite: Bool)
+    /// `--resume` has ignored the lesson with this name on the command line.
+    case ignoredLesson(String)
     /// The cluster begins again. Its events replace all earlier ones.
     case restarted
     /// The state of the audience's web page; `nil` if it is closed.

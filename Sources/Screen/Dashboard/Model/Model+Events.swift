@@ -73,7 +73,10 @@ extension Model {
                 isTrouble: !answer.result.isOK && !answer.result.isRedirect)
             showKeys(answer.result)
         case .called(let call) where !call.request.isRead && run.activity.savesCluster:
-            (run.isUsed, run.hasOwnWrite) = (true, true)
+            run.isUsed = true
+            // A node that doesn't lead rejects the write, which must not cost the user an earlier cluster.
+            if let via = call.via, !present.leaders.contains(where: { $0.id == via }) { return }
+            run.hasOwnWrite = true
             if run.activity == .freeUse { discardReplaced() }
         case .node(let node, _, .raft(.skipped(let skipped))): noteSkip(skipped, of: node)
         case .node(let node, _, .failed(let reason)):

@@ -25,7 +25,7 @@ extension Model {
         guard !ending.isTrouble else {
             return Notice(ending.text.replacing("The lesson", with: "The replay"), isTrouble: true)
         }
-        let parts = run.chronicle.transcript.differences(from: script, in: present)
+        let parts = run.chronicle.transcript.differences(from: script, in: present).map { $0 == "keys" ? "store" : $0 }
         guard !parts.isEmpty else { return Notice("your commands were repeated on new nodes, so elections may differ") }
         return Notice("the replay differs from the saved run in its \(parts.joined(separator: ", "))", isTrouble: true)
     }
@@ -36,7 +36,8 @@ extension Model {
         closePresentation(at: 0)
         run.pace = Pace()
         effects += [.endLesson, .perform(.speed(setup.speed))]
-        show(notice)
+        let remark = classroom.remarkAfterReplay.take()
+        show(notice.isTrouble ? notice : remark.map { Notice($0) } ?? notice)
         guard let step = classroom.stepAfterReplay else { return }
         if notice.isTrouble || !setup.canSetAside {
             run.ended = EndedLesson(step)

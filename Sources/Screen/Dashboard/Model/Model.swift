@@ -61,6 +61,9 @@ package struct Model: Sendable {
         case .replacing: classroom.countCluster()
         case .stage(let summary): classroom.stage = summary
         case .continuing(let step): classroom.stepAfterReplay = step
+        case .ignoredLesson(let name):
+            let remark = "--resume continues the last run: leave it out to start \(name)"
+            if run.activity.acceptsInput { say(remark) } else { classroom.remarkAfterReplay = remark }
         case .resumed(let console, let ended, let hasOwnWrite):
             run.hasOwnWrite = hasOwnWrite
             resume(with: console, after: ended)

@@ -132,7 +132,10 @@ extension PageOverlay {
     }
 
     private func playStory(_ row: Int, in model: inout Model) {
-        guard let rule = RulesPage.rows[row]?.rule else { return model.reject("choose a rule with a check mark first") }
+        // The page opens on a heading, which stands for the rule below it.
+        guard let rule = (RulesPage.rows[row] ?? RulesPage.rows[row + 1])?.rule else {
+            return model.reject("choose a rule with a check mark first")
+        }
         model.demonstrate(.story(RuleStory(of: rule, keepsRule: false)))
     }
 

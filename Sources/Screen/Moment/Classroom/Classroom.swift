@@ -13,6 +13,8 @@ package struct Classroom: Sendable {
     package var failure: (activity: Activity, step: Int, count: Int)?
     /// The step to continue at once a replay has restored the user's cluster.
     package var stepAfterReplay: Bookmark?
+    /// A notice that waits for the end of that replay.
+    package var remarkAfterReplay: String?
     package var stage: StageSummary = StageSummary()
     /// The number of the cluster on the screen, and the highest number so far.
     package var clusterNumber: Int = 0

@@ -79,7 +79,7 @@ package struct ConsoleLog: Sendable {
     /// Ends the open calls, because their client is gone.
     mutating func endCalls() {
         for index in entries.indices where entries[index].openCall != nil {
-            entries[index] = Entry(line: entries[index].line, result: "no answer: the client is gone", isTrouble: true)
+            entries[index] = Entry(line: entries[index].line, result: "no answer in that run", isTrouble: true)
         }
     }
 }

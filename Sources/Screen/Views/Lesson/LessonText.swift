@@ -127,7 +127,7 @@ package struct LessonText: View {
                 ? ""
                 : "\(moment.hint(forKey: "O")) shows who can win, and what is safe. Timers are held: \(moment.hasConsole ? "timeout 1" : "t") starts an election."
         }
-        if presentation.isSilent { return "\(nextKey) closes the lesson. The cluster keeps running." }
+        if presentation.isSilent { return "\(nextKey) closes the script. The cluster keeps running." }
         if presentation.activity.isAnswer { return "\(nextKey): more questions. Any command: use this cluster freely." }
         let next = moment.plan.part(after: presentation.name).map { "\(nextKey): next lesson, \"\($0.title)\"." }
         let wayOut =

@@ -36,12 +36,14 @@ class FuturesView {
     const length = Math.max(...rows.map(row => row.boxes.length)) + (this.#actions ? 1 : 0), room = this.element.clientWidth / em
     const isWide = room > 18 + 4 * length
     this.element.classList.toggle('narrow', room < 10 + 4 * length)
+    // On a phone, long logs get smaller boxes, so that the answers at their right stay in sight.
+    const least = 10.5 + 1.6 * length
     const heads = Array.from({ length }, (_, offset) => htmlOf('th', '', Number(first) + offset))
     const table = htmlOf('table', '',
       htmlOf('tr', '', htmlOf('th', 'name', 'index'), ...heads, htmlOf('th', 'chance', 'can win'),
         htmlOf('th', isWide ? 'vote long' : 'vote', candidate && `votes for ${candidate}`)),
       ...rows.map((row, index) => this.#rowOf(row, index, length, isWide)))
-    Object.assign(table.style, { minWidth: `${9 + 1.6 * length}em`, maxWidth: `${20 + 8 * length}em` })
+    Object.assign(table.style, { fontSize: `${Math.max(.7, Math.min(1, room / least))}em`, minWidth: `${least}em`, maxWidth: `${20 + 8 * length}em` })
     table.setAttribute('aria-label', 'The log of each node, and the fate of its entries')
     this.#table.replaceChildren(table)
     this.#table.style.maxHeight = `${2.5 + rows.length * 4.2}em`

@@ -12,6 +12,10 @@ extension Board {
         self.init([])
         let texts = text.split { $0.isNewline || $0 == ";" }.filter { !$0.allSatisfy { $0.isWhitespace } }
         let lines = texts.map { BoardWords(in: $0, isRow: texts.count > 1).all }.filter { !$0.isEmpty }
+        guard !lines.contains(where: { BoardWords.hasRemark($0) }) else {
+            throw BoardError(
+                "a row's name has a remark in parentheses: leave it out, and end with terms=3,3,2 or down=2")
+        }
         let words = Array(lines.joined())
         let logs = words.prefix { !$0.contains("=") }
         let labels = logs.filter { BoardWords.isLabel($0) }

@@ -16,6 +16,7 @@ struct BoardWords {
         {
             rest = rest.dropFirst(2)
         }
+        if isRow { rest = BoardWords.withPlainName(rest) }
         // A name may have several words, as in `Follower 1:`.
         let name = rest.prefix { $0.isLetter || $0.isNumber || $0 == " " }
         if name.first?.isLetter == true, name.split(separator: " ").count == 2, rest.dropFirst(name.count).first == ":"
@@ -27,6 +28,26 @@ struct BoardWords {
             first.first?.isLetter == true
         {
             all[0] += ":"
+        }
+    }
+
+    /// Rewrites `A = 1 2` and `A (leader): 1 2` as `A: 1 2`. A role doesn't matter, because all nodes restart.
+    private static func withPlainName(_ row: Substring) -> Substring {
+        let name = row.prefix { $0.isLetter || $0.isNumber || $0 == " " }
+        let (label, rest) = (name.filter { $0 != " " } + ":", row.dropFirst(name.count))
+        guard name.first?.isLetter == true, isLabel(label) else { return row }
+        if name.last == " ", rest.hasPrefix("= ") { return label + rest.dropFirst() }
+        for (remarks, mark) in [(["leader", "follower", "candidate"], ""), (["down", "crashed", "dead"], " down")] {
+            guard let remark = remarks.first(where: { rest.lowercased().hasPrefix("(\($0)):") }) else { continue }
+            return "\(label)\(rest.dropFirst(remark.count + 3))\(mark)"
+        }
+        return row
+    }
+
+    /// True if a name has a remark in parentheses, which would be read as the name of another node.
+    static func hasRemark(_ words: [String]) -> Bool {
+        zip(words, words.dropFirst()).contains { name, next in
+            isLabel(name) && name.first != "(" && next.first == "(" && (next.hasSuffix("):") || !next.contains(")"))
         }
     }
 

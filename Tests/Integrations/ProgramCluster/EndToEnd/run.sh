@@ -75,6 +75,8 @@ if [ "${2:-}" = exams ]; then
     for form in struct typed; do FORM=$form report "raft.py has no mistake in the form $form" holds "$python"; done
     # Delays can keep a scenario from being reached, but they never excuse BROKEN.
     report "raft.js isn't accused in real time" "$binary" exam 'node raft.js' --random 1
+    cp "$binary" "$TMPDIR/alone"
+    report "an exam runs without the clock's library" "$TMPDIR/alone" exam 'node raft.js' --print-dialect
     exit $failures
 fi
 
