@@ -243,6 +243,18 @@ await on(laptop, '#v1', 'Back closes the help, and returns from a lesson', async
   await tab.until("state.link === 'v1'")
 })
 
+await on(laptop, '#v1', "after a reload in given logs, Back leads to the user's cluster", async tab => {
+  await tab.sees(/★ LEADER/)
+  await tab.press(...':set mine 7', 'Enter')
+  await tab.until("sessionStorage.getItem(ownPlay.key)?.includes('acknowledged writes: 1')")
+  await tab.press(...':futures 1,2 1 1', 'Enter')
+  await tab.until("sessionStorage.getItem(ownPlay.key).includes('v1&futures')")
+  await tab.evaluate('self.isOld = true, location.reload()')
+  await tab.until('!self.isOld && document.body?.innerText.includes("These logs can exist") && ownPlay.timer === null')
+  await tab.evaluate('history.back()')
+  await tab.sees(/mine=7/)
+})
+
 await on(laptop, '#v1', 'L makes a link that repeats the commands', async tab => {
   await tab.sees(/★ LEADER/)
   await tab.press(' ', '4', 'x')

@@ -194,9 +194,9 @@ struct HostilePeerTests {
         defer { listener.close() }
         let one = try Peer(n1)
         try one.on { [port = listener.port] in _ = $0.setPeer(n2, at: .loopback(port: port)) }
-        try one.until { !$0.clientErrors.isEmpty }
+        // The node connects again once it has closed the connection.
+        try one.until { $0.clientErrors.count > 1 }
         let errors = try one.clientErrors()
-        #expect(errors.count == 1)
         #expect(errors.allSatisfy { $0.hasPrefix("n2 ") && $0.contains("unexpected") }, "\(errors)")
     }
 

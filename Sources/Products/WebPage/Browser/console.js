@@ -37,6 +37,7 @@ const ownPlay = {
   read(link) {
     try {
       const saved = JSON.parse(sessionStorage.getItem(this.key))
+      this.freeLink ??= saved.freeLink
       return [saved.link, saved.freeLink].some(known => known && withoutStep(known) === withoutStep(link)) && saved.script
     } catch {}
   },

@@ -74,7 +74,7 @@ extension Action {
         .button(.nodeMenu) { $0.menuItem("isolate", as: "cut all its links") },
         Action("heal", keys: "H", needs: .faults, does: "Heal all links.") { $0.order(.links(.heal, [])) }
             .label(.bar) { $0.isLive && $0.hasCutLink ? "heal" : nil }
-            .label(.help) { $0.hasCutLink ? "Heal the network" : nil }
+            .label(.help, text: "Heal the network")
             .label(.wallMenu, text: "heal")
             .button(.browser) { Button("heal", isEnabled: $0.hasCutLink) },
     ]

@@ -85,7 +85,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             let isLesson = moment.presentation != nil
             ids += (lectureKeys + ["write-here", "resize", "slower"]).filter { !isLesson || !notInLessons.contains($0) }
         }
-        let others = ["explain", "lessons", "questions", "diagram", "futures", "node-view", "checks", "picture"]
+        let others = ["explain", "lessons", "futures", "questions", "diagram", "node-view", "checks", "picture"]
         return ids + others.filter { !ids.contains($0) } + ["end-lesson", "quit"]
     }
 }

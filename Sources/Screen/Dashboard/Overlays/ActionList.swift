@@ -10,7 +10,7 @@ final class ActionList: Overlay {
     private let typed: String
 
     /// The list fills the window. In a window with less room than this, it scrolls.
-    private static let leastCount = 19
+    private static let leastCount = 18
 
     init(chosen: Int? = nil, typed: String = "") { (self.chosen, self.typed) = (chosen, typed) }
 

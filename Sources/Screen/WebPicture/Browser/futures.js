@@ -6,6 +6,7 @@
  * @typedef {{ name?: string, isDown: boolean, terms: number[] }} EditedLog
  */
 
+const givenEntriesMax = 20
 const fateMarks = { safe: '✓', open: '?', doomed: '✕' }
 
 /** The logs with the fate of each entry. With `actions`, taps choose and edit them. */
@@ -49,7 +50,7 @@ class FuturesView {
     this.#table.style.maxHeight = `${2.5 + rows.length * 4.2}em`
     this.#tools.replaceChildren(...this.#actions ? this.#toolButtons() : [])
     setText(this.#answer, answer)
-    if (focused) this.element.querySelector(`[data-key="${focused}"]`)?.focus()
+    if (focused) (this.element.querySelector(`[data-key="${focused}"]`) ?? this.element.querySelector('.chosen'))?.focus()
   }
 
   /** Keys can choose nodes and entries, too. */
@@ -76,7 +77,7 @@ class FuturesView {
       `${node}, entry ${Number(this.#futures.first) + offset} of term ${term}${fate ? `, ${fate}` : ''}`, () => this.#choose(row, offset),
       htmlOf('b', '', 't', htmlOf('i', '', 'erm '), term), fate && htmlOf('small', '', fateMarks[fate], htmlOf('i', '', ` ${fate}`))))
     if (isBehind) cells.push('behind')
-    else if (this.#actions) cells.push(this.#button(`${row} +`, 'add', `Add an entry to ${node}`, () => this.#addEntry(row), '+'))
+    else if (this.#actions && boxes.length < givenEntriesMax) cells.push(this.#button(`${row} +`, 'add', `Add an entry to ${node}`, () => this.#addEntry(row), '+'))
     const title = this.#button(node, classesOf('', { chosen: isHere(undefined) }), '', () => this.#choose(row),
       node, name && htmlOf('small', '', ` ${name}`), isDown && htmlOf('small', 'fault', ' down'))
     return htmlOf('tr', '', htmlOf('th', '', title), ...Array.from({ length }, (_, offset) => htmlOf('td', '', cells[offset])),
@@ -85,8 +86,9 @@ class FuturesView {
 
   #toolButtons() {
     const { rows } = this.#futures, { row, offset } = this.#shownPlace, { node, isDown, boxes } = rows[row]
+    // A button that is really disabled would lose the focus, and the next Enter would start a demonstration.
     const tool = (text, isEnabled, change, next = this.#shownPlace) =>
-      Object.assign(this.#button(text, '', '', () => this.#edit(change, next), text), { disabled: !isEnabled })
+      Object.assign(this.#button(text, '', '', () => isEnabled && this.#edit(change, next), text), { ariaDisabled: `${!isEnabled}` })
     if (offset === undefined) {
       return [
         tool(isDown ? `Bring ${node} up` : `Take ${node} down`, true, logs => { logs[row].isDown = !isDown }),
