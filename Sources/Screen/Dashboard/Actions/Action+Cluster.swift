@@ -89,7 +89,7 @@ extension Action {
         Action("write-here", keys: "@", needs: .calls, does: "Write the next value at the selected node.") {
             writeNext(at: $0.moment.selected, in: &$0)
         }
-        .label(.help) { "Write it at \($0.selected)" }
+        .label(.help) { "Write the next value of x at \($0.selected)" }
         .label(.nodeBar) { $0.isNodeAwake ? "write here" : nil }
         .label(.nodeMenu) { $0.isNodeAwake ? "write \($0.nextWriteText) here" : nil },
         command("read", on: .browser) { _ in Button("read x", line: "get x &") },

@@ -11,7 +11,7 @@
 set -euo pipefail
 program=${1:-.build/release/raft-tui}
 known_seeds="commitOnlyOwnTerm=66 readIndexNeedsMajority=30 leaseExpires=56 keepMatchingSuffix=67
-    jointNeedsBothMajorities=42 oneChangeAtATime=35 configurationAfterOwnCommit=95 rememberIdentity=62"
+    jointNeedsBothMajorities=42 oneChangeAtATime=35 configurationAfterOwnCommit=95 rememberIdentity=62 refuseEarlierTerm=49"
 kept_seeds=1...$([ -n "${THOROUGH:-}" ] && echo 600 || echo 100)
 status=0
 trace=$(mktemp)
