@@ -38,14 +38,15 @@ package final class HostLookup: Sendable {
         var list: UnsafeMutablePointer<addrinfo>?
         guard getaddrinfo(name, nil, &hints, &list) == 0, let list else { return [] }
         defer { freeaddrinfo(list) }
-        return sequence(first: list) { $0.pointee.ai_next }.compactMap { item in
-            guard let address = UnsafeRawPointer(item.pointee.ai_addr) else { return nil }
-            return switch item.pointee.ai_family {
-            case AF_INET: SocketAddress(address.load(as: sockaddr_in.self), host: name)
-            case AF_INET6: SocketAddress(address.load(as: sockaddr_in6.self), host: name)
-            default: nil
-            }
-        }
+        return sequence(first: list) { $0.pointee.ai_next }.compactMap { address(in: $0.pointee) }
+    }
+
+    private static func address(in item: addrinfo) -> SocketAddress? {
+        var text = [CChar](repeating: 0, count: Int(NI_MAXHOST))
+        guard getnameinfo(item.ai_addr, item.ai_addrlen, &text, socklen_t(NI_MAXHOST), nil, 0, NI_NUMERICHOST) == 0
+        else { return nil }
+        let bytes = text.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }
+        return try? SocketAddress(ipAddress: String(decoding: bytes, as: UTF8.self), port: 0)
     }
 }
 
