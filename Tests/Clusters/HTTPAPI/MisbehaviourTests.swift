@@ -206,11 +206,11 @@ private let host = "Host: localhost\r\n"
 
     @Test(
         "a connection whose client doesn't read its response times out",
-        .serving { $0.limits.answer = .milliseconds(50) })
-    func slowReader() async throws {
-        #expect(try await site.ask("PUT", "/kv/x", body: Bytes(repeating: 1, count: 1_000_000)).code == 200)
+        .serving { $0.limits.answer = .milliseconds(50) }, arguments: [20_000, 1_000_000])
+    func slowReader(size: Int) async throws {
+        #expect(try await site.ask("PUT", "/kv/x", body: Bytes(repeating: 1, count: size)).code == 200)
         let wire = try await Wire.connect(site.port, reads: false)
-        wire.push(Bytes(String(repeating: "GET /kv/x HTTP/1.1\r\n\(host)\r\n", count: 64).utf8))
+        wire.push(Bytes(String(repeating: "GET /kv/x HTTP/1.1\r\n\(host)\r\n", count: 64_000_000 / size).utf8))
         await site.log.until(Complaint.slowReader.message)
         wire.close()
     }

@@ -29,6 +29,8 @@ final class ConnectionGuard: ChannelDuplexHandler {
     private var unanswered = 0
     private var idleSince = NIODeadline.distantPast
     private var stuckSince: NIODeadline?
+    /// Since when the end of a response waits for the socket. A small rest leaves the channel writable.
+    private var unsentSince: NIODeadline?
     /// Whether the response is an event stream, which has no end of its own.
     private var isStream = false
     /// Whether the next response is the connection's last, and whether the client uses HTTP/1.0. Both decide the
@@ -159,6 +161,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
     func send(_ response: Response, body: ByteBuffer, isHead: Bool, promise: EventLoopPromise<Void>) {
         guard let contexts else { return promise.fail(ChannelError.ioOnClosedChannel) }
         let bytes = response.encoded(with: body, isHead: isHead, date: dates.now, connection: connectionHeader)
+        unsentSince = contexts.own.eventLoop.now
         contexts.encoder.write(NIOAny(bytes), promise: promise)
         endResponse(contexts.own)
         contexts.encoder.flush()
@@ -177,15 +180,17 @@ final class ConnectionGuard: ChannelDuplexHandler {
         case .body: context.write(data, promise: promise)
         case .end:
             let written = promise ?? context.eventLoop.makePromise(of: Void.self)
-            written.futureResult.assumeIsolated().whenComplete { _ in self.becomeIdle() }
+            written.futureResult.assumeIsolated().whenComplete { _ in self.noteWritten() }
+            unsentSince = context.eventLoop.now
             context.write(data, promise: written)
             endResponse(context)
         }
     }
 
-    /// Marks the connection idle once all responses are written. From then on it may be closed to make room for
-    /// another.
-    func becomeIdle() {
+    /// Notes that the socket has taken a whole response. After the last one, the connection is idle, and may be closed
+    /// to make room for another.
+    func noteWritten() {
+        unsentSince = nil
         guard unanswered == 0, !isLast else { return }
         idleness.rest()
         guards.connections.makeRoom()
@@ -233,7 +238,7 @@ final class ConnectionGuard: ChannelDuplexHandler {
     /// client only waits for this node.
     private var deadline: (at: NIODeadline, complaint: Complaint?)? {
         if let lingersSince { return (lingersSince + TimeAmount(guards.limits.linger), nil) }
-        if let stuckSince { return (stuckSince + TimeAmount(guards.limits.answer), .slowReader) }
+        if let since = stuckSince ?? unsentSince { return (since + TimeAmount(guards.limits.answer), .slowReader) }
         if unanswered > (requestSince == nil ? 0 : 1) { return nil }
         if let requestSince { return (requestSince + TimeAmount(guards.limits.request), .slowRequest) }
         return (idleSince + TimeAmount(guards.limits.idle), nil)

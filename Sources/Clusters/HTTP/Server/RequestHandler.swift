@@ -125,7 +125,7 @@ final class RequestHandler: ChannelDuplexHandler {
         // The next response begins when the client has received this one, so that they don't fill the memory.
         let written = context.eventLoop.makePromise(of: Void.self)
         written.futureResult.assumeIsolated().whenSuccess {
-            self.connectionGuard.becomeIdle()
+            self.connectionGuard.noteWritten()
             self.isResponding = false
             // A client with many pipelined requests must not keep the loop to itself.
             if !self.waiting.isEmpty { context.eventLoop.assumeIsolated().execute { self.respondToNext() } }
