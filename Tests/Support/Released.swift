@@ -10,7 +10,9 @@ package struct Released: Sendable, CustomStringConvertible {
     package static let fourth = Released(description: "2b6967e")
     /// Version 0.2.0, with samples of `--resume`, `futures` and wire version 8.
     package static let fifth = Released(description: "998eea0")
-    package static let all = [first, Released(description: "7f972f3")] + withHomework + [fifth]
+    /// Version 0.3.0, with samples of a halted disk and wire version 9.
+    package static let sixth = Released(description: "e90ab37")
+    package static let all = [first, Released(description: "7f972f3")] + withHomework + [fifth, sixth]
 
     /// The versions that have links, homework, folders of results and a list of the fields of `why --json`.
     package static let withHomework = [Released(description: "eaea8c3"), fourth]

@@ -128,10 +128,12 @@ import Testing
         }
     }
 
-    @Test("futures --json has every field of a released version, with the same verdicts")
-    func futures() throws {
-        let old = try Released.fifth.text("futures.json")
-        let new = try Program.run(["futures", "--json", "1,2", "1,2", "1,3", "1", "1"]).output
+    @Test(
+        "futures --json has every field of a released version, with the same verdicts",
+        arguments: [(Released.fifth, ["1,2", "1,2", "1,3", "1", "1"]), (.sixth, ["1,2", "1,2", "1,2", "1", "1,3"])])
+    func futures(version: Released, logs: [String]) throws {
+        let old = try version.text("futures.json")
+        let new = try Program.run(["futures", "--json"] + logs).output
         let fields = try [old, new].map { Set(try JSONDecoder().decode(Fields.self, from: Data($0.utf8)).all) }
         #expect(fields[0].isSubset(of: fields[1]))
         let verdicts = [old, new].map { $0.matches(of: /"(?:canExist|canWin|fate)" : "?\w+/).map(\.0) }

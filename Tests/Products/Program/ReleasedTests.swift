@@ -31,6 +31,14 @@ import Testing
         }
     }
 
+    @Test("a node that has halted in a released version because of a lost disk stays halted")
+    func haltedDisk() throws {
+        let directory = try ReleasedTests.unpack("halted.tar.gz", of: .sixth, with: "gzip -dc | tar -x")
+        let arguments = ["run", "-", "--data-dir", directory.path + "/halted"]
+        let output = try Program.run(arguments, input: "wait leader\n", status: 1).output
+        #expect(output.contains("n3 halts: its disk was replaced (it acknowledged 4, its log ends at 0)"), "\(output)")
+    }
+
     @Test("traces of a released version open whole, and end in the same state", arguments: Released.all)
     func traces(version: Released) throws {
         let lines = try version.lines("traces").map { $0.split(separator: ": ", maxSplits: 1).map(String.init) }
@@ -62,6 +70,7 @@ import Testing
     @Test("a copy of a released version's lesson still passes", arguments: [[], ["--paper"]] as [[String]])
     func lesson(options: [String]) throws {
         try Program.run(["run", "--simulated", "\(Released.fourth.directory)/split-vote.raft"] + options)
+        try Program.run(["run", "--simulated", "\(Released.sixth.directory)/figure-7.raft"] + options)
     }
 
     @Test("every subcommand and option of a released version is still there", arguments: Released.all)

@@ -6,12 +6,13 @@ import Testing
 
 @testable import RaftTransport
 
-/// Frames of wire versions 7 and 8, recorded between nodes of released versions.
+/// Frames of wire versions 7 to 9, recorded between nodes of released versions.
 struct ReleasedFramesTests {
     private var frames: [String: Frame] = [:]
 
     init() throws {
-        for line in try Released.fourth.lines("frames") + Released.fifth.lines("frames").map({ "8-" + $0 }) {
+        let prefixes: [(Released, String)] = [(.fourth, ""), (.fifth, "8-"), (.sixth, "9-")]
+        for line in try prefixes.flatMap({ version, prefix in try version.lines("frames").map { prefix + $0 } }) {
             let words = line.split(separator: " ")
             let digits: [Int] = words[1].compactMap { $0.hexDigitValue }
             var buffer = ByteBuffer()
@@ -106,5 +107,14 @@ struct ReleasedFramesTests {
             return
         }
         #expect(hello.latestVersion == 8 && hello.call == 1)
+    }
+
+    @Test("a welcome of version 9 may have a host name")
+    func version9() {
+        guard case .version(9)? = frames["9-version"], case .welcome(let welcome)? = frames["9-welcome"] else {
+            Issue.record("a frame has the wrong kind: \(frames)")
+            return
+        }
+        #expect(welcome.httpAddress == "node-2:19802")
     }
 }
