@@ -107,6 +107,7 @@ package struct FaultProfile: Hashable, Sendable {
         settings.options.checkQuorum = either(0.5)
         settings.options.noop = either(0.7)
         settings.options.staysCandidate = seed.isMultiple(of: 3)
+        settings.options.backsUpByOne = seed.isMultiple(of: 5)
         let timeout = Interval.milliseconds([50, 150, 150, 400][Int(random.below(4))])
         let spread = [1, 2, 4][Int(random.below(3))]
         settings.timing.electionTimeout = timeout...Interval(nanoseconds: timeout.nanoseconds * (2 + Int64(spread)) / 2)

@@ -39,11 +39,18 @@ extension Raft {
 
     /// Sends a heartbeat to every follower (paper §5.2). It refers to the last entry sent, so that a follower that
     /// missed an entry rejects it.
-    mutating func sendHeartbeats() {
+    ///
+    /// - Parameter skipsBusy: True to leave out the followers that have just got a request after a rejection. Heartbeats
+    ///   are for idle periods (paper, Figure 2), and would only repeat that request.
+    mutating func sendHeartbeats(skipsBusy: Bool = false) {
         timers.heartbeat = now + settings.timing.heartbeat
         beginRoundIfNeeded()
         guard case .leader(let leadership) = role else { return }
         for (index, progress) in leadership.peers.enumerated() {
+            if progress.hasSteppedBack {
+                leaderState?.peers[index].hasSteppedBack = false
+                if skipsBusy, progress.isProbing, leadership.reads.pending.isEmpty { continue }
+            }
             if needsSnapshot(progress), let transfer = progress.installing,
                 transfer.last == leadership.image?.metadata.last
             {
@@ -134,12 +141,14 @@ extension Raft {
         }
         guard var progress = progress(at: index) else { return }
         let wasProbing = progress.isProbing
+        // The answer to a heartbeat shows where the logs agree. The entries after that are still to be sent.
+        let keepsNext = settings.options.backsUpByOne && wasProbing && match < min(progress.next, log.lastIndex)
         let isNews = progress.maybeAdvance(to: match)
         if let lost = progress.ignoredUntil, match >= lost { progress.ignoredUntil = nil }
         // A response that doesn't advance ``Progress/match`` is late, unless it answers the last probe. Ignore a late
         // one: it would trigger new messages, whose responses would trigger more.
         if isNews || match >= progress.next.previous {
-            progress.isProbing = false
+            progress.isProbing = keepsNext
             progress.isProbeSent = false
         }
         // Keep `installing` until the follower has reached this leader's latest snapshot: it prevents the compaction of
@@ -164,14 +173,18 @@ extension Raft {
     }
 
     /// Handles a rejection: the follower lacks the entry at `previous`, so the leader probes at an earlier index. With
-    /// the follower's hint, this takes one message per term instead of one per entry (paper §5.3).
+    /// the follower's hint, this takes one message per term instead of one per entry (paper §5.3), unless
+    /// ``Options/backsUpByOne`` is set.
     ///
-    /// A rejection at or below ``Progress/match`` is late and changes nothing.
+    /// A rejection at or below ``Progress/match``, or of an earlier probe, is late and changes nothing.
     private mutating func retreat(at index: Int, from previous: LogIndex, _ hint: LogPosition) {
         guard var progress = progress(at: index), previous > progress.match, previous < progress.next else { return }
         guard !progress.isProbing || previous == progress.next.previous else { return }
         let latest = min(hint.index, previous.previous)
-        progress.probe(from: log.lastIndex(upTo: latest, withTermAtMost: hint.term).next)
+        let hinted = log.lastIndex(upTo: latest, withTermAtMost: hint.term)
+        let isNear = hinted >= log.base.index && hinted.distance(to: previous) <= Options.singleStepsMax
+        progress.hasSteppedBack = settings.options.backsUpByOne && isNear
+        progress.probe(from: progress.hasSteppedBack ? previous : hinted.next)
         leaderState?.peers[index] = progress
         emitProgress(at: index)
     }

@@ -329,7 +329,7 @@ extension Raft {
         if case .leader = role {
             if timers.quorumCheck <= now { checkQuorum() }
             if let deadline = transferDeadline, deadline <= now { cancelTransfer() }
-            if case .leader = role, timers.heartbeat <= now { sendHeartbeats() }
+            if case .leader = role, timers.heartbeat <= now { sendHeartbeats(skipsBusy: true) }
         } else if timers.election <= now {
             electionTimeoutElapsed()
         }

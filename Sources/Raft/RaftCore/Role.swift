@@ -97,6 +97,8 @@ package struct Progress: Hashable, Sendable {
     package internal(set) var isProbing = true
     /// Whether a probe is in flight.
     var isProbeSent = false
+    /// Whether the leader has gone back by one entry since its last heartbeat (``Options/backsUpByOne``).
+    var hasSteppedBack = false
     /// The progress of the snapshot that the follower is receiving, because the entries that it needs are compacted.
     package internal(set) var installing: SnapshotTransfer?
     /// The messages with entries in flight, oldest first.

@@ -57,6 +57,13 @@ public struct Options: Hashable, Sendable {
     /// A candidate that a majority has refused stays a candidate until its timer expires, or it hears of a leader or a
     /// later term (paper §5.2, Figure 4). Otherwise it becomes a follower at once, as in etcd.
     public var staysCandidate = false
+    /// After a rejection, a leader moves nextIndex back by one entry, and advances it only when the follower has
+    /// accepted entries (paper, Figure 2). Otherwise it uses the follower's hint to skip whole terms (§5.3). It also
+    /// does so if the hint leads more than ``singleStepsMax`` entries back, or to a compacted entry.
+    public var backsUpByOne = false
+
+    /// The largest number of entries that a leader goes back one by one (``backsUpByOne``).
+    public static let singleStepsMax: Int = 20
 
     /// Every extension except leases.
     public init() {}
