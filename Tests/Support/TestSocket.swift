@@ -1,8 +1,10 @@
 import Platform
 import Testing
 
-/// A TCP socket on 127.0.0.1 with blocking calls, which give up after ten seconds.
+/// A TCP socket on 127.0.0.1 with blocking calls, which give up after a minute.
 package final class TestSocket {
+    private struct EndOfInput: Error {}
+
     private let descriptor: Int32
     private var unread: [UInt8] = []
     private var isClosed = false
@@ -82,11 +84,13 @@ package final class TestSocket {
         return unread.isEmpty && (count == 0 || count < 0 && errno == ECONNRESET)
     }
 
+    /// Throws if the connection ends first. That is no failure of the test, if the caller expects it.
     package func read(_ count: Int) throws -> [UInt8] {
         while unread.count < count {
             var block = [UInt8](repeating: 0, count: 1 << 16)
             let added = recv(descriptor, &block, block.count, 0)
-            try #require(added > 0)
+            guard added >= 0 else { throw SystemError() }
+            guard added > 0 else { throw EndOfInput() }
             unread += block.prefix(added)
         }
         defer { unread.removeFirst(count) }

@@ -49,7 +49,7 @@ page=(
 
 case $1 in
 test)
-    echo "The tests take about 4 minutes on two cores. The longest ones start first."
+    echo "The tests take 10 to 15 minutes on two cores. The longest ones start first."
     parts=("${usual[@]}")
     ;;
 check) parts=("quick=$by_module '$quick' -- $tests") ;;

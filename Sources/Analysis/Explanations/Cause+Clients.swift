@@ -18,7 +18,7 @@ extension CauseSearch {
                 ? call.via == nil ? nil : lossOfTheWrite(operation, call, since: called)
                 : application(of: operation, call, answer, since: called)
             return cause ?? called
-        case .get(_, let mode), .keys(_, let mode):
+        case .get(_, let mode), .keys(_, let mode, _):
             guard mode.isLinearizable, answer.result.isAnswer else { return called }
             return confirmation(since: called) ?? called
         }

@@ -174,8 +174,7 @@ extension AppendRejected {
         }
         let has = own.map { "its entry \(previous.index) is of term \($0)" } ?? "it has no entry \(previous.index)"
         return Explanation(
-            "rejects \(leader)'s entries after \(previous.short): \(has), retry from \(hint.index.next)", "§5.3",
-            .important, with: leader)
+            "rejects \(leader)'s entries after \(previous.short): \(has)", "§5.3", .important, with: leader)
     }
 }
 

@@ -7,8 +7,9 @@ extension Board {
 
     /// Reads what the nodes have synced to their disks.
     ///
+    /// - Parameter shown: The first index of a typed board. All logs agree up to it.
     /// - Throws: ``BoardError`` if the model doesn't hold for this cluster.
-    package init(disksOf state: ClusterState) throws(BoardError) {
+    package init(disksOf state: ClusterState, from shown: UInt64 = 1) throws(BoardError) {
         try Board.check(state)
         let logs = state.nodes.map { node in
             var log = node.log
@@ -21,7 +22,8 @@ extension Board {
 
         // Long logs begin at an entry that is committed, or that all nodes have.
         let longest = logs.map { $0.last.rawValue }.max() ?? 0
-        let wanted = LogIndex(longest > Board.lengths.lowerBound ? longest - Board.lengths.lowerBound + 1 : 0)
+        let latest = longest > Board.lengths.lowerBound ? longest - Board.lengths.lowerBound + 1 : 0
+        let wanted = LogIndex(max(latest, shown > 1 ? shown : 0))
         var first = LogPosition.zero
         for (node, log) in zip(state.nodes, logs) {
             let own = min(wanted, log.last)

@@ -25,8 +25,16 @@ package struct Board: Hashable, Sendable {
     package var rows: [Row]
     /// The number of entries that are left out at the beginning of each log.
     package var omitted: UInt64 = 0
+    /// The node that is marked as the leader, and its term if that is given.
+    package var leader: Int?
+    package var leaderTerm: Term?
+    /// `nil` unless the board is ``asDrawn``.
+    var look: BoardLook?
 
     package static let nodesMax: Int = 9
+    /// The largest number of entries in a typed log.
+    package static let entriesMax: Int = 20
+    package static let nameMax: Int = 12
     /// The latest term of typed logs. A history needs an election for each term before it.
     package static let termMax: UInt64 = 99
 
@@ -38,25 +46,23 @@ package struct Board: Hashable, Sendable {
         let terms = rows.compactMap { $0.term }
         return "futures " + logs.map { $0.text }.joined(separator: " ") + (down.isEmpty ? "" : " down=\(down)")
             + (terms.isEmpty ? "" : " terms=\(terms.text)") + (omitted == 0 ? "" : " first=\(omitted + 1)")
+            + (leader.map { " leader=\($0 + 1)" } ?? "") + (leaderTerm.map { " term=\($0)" } ?? "")
     }
 
     /// The same with the user's names for the nodes, if a link can hold them.
     package var lineWithNames: String {
-        let names = rows.compactMap { $0.name }.filter { $0.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber) } }
-        return line + (names.count == rows.count ? " names=" + names.joined(separator: ",") : "")
+        let names = rows.map { row in
+            row.name.flatMap { $0.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber) } ? $0 : nil }
+        }
+        return line + (names.contains { $0 != nil } ? " names=" + names.map { $0 ?? "-" }.joined(separator: ",") : "")
     }
 
     /// A line for each node, such as `n1 (S0): 1,1,2`.
     package var rowLines: [String] {
         rows.enumerated().map { node, row in
             [node].names + (row.name.map { " (\($0))" } ?? "") + ": " + row.log.text + (row.isDown ? " (down)" : "")
+                + (node == leader ? " (leader)" : "")
         }
-    }
-
-    /// A sentence with the user's names for the nodes; empty if there are none.
-    package var naming: String {
-        let names = rows.compactMap { $0.name }
-        return names.isEmpty ? "" : "Your \(names.joined(separator: ", ")) are n1 to n\(rows.count). "
     }
 
     package var logs: [[Term]] { rows.map { $0.log } }

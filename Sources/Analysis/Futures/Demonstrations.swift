@@ -4,7 +4,11 @@ import RaftCore
 
 extension Board {
     /// The beginning of a script's first sentence if its nodes count entries differently.
-    package var renumbering: String { omitted == 0 ? "" : "On these nodes, entry \(omitted + 1) is entry 1. " }
+    package var renumbering: String { renumbering(in: "On these nodes") }
+
+    package func renumbering(in place: String) -> String {
+        omitted == 0 ? "" : "\(place), entry \(omitted + 1) is entry 1. "
+    }
 
     /// A single node elects itself at its start, which no script can hold back.
     package func requireSeveralNodes() throws(BoardError) {
@@ -92,7 +96,9 @@ extension Origin {
     }
 
     private var writer: ScriptWriter {
-        var writer = ScriptWriter(Board(board.rows.map { _ in Board.Row(log: []) }), title: "How these logs can arise")
+        var empty = Board(board.rows.map { _ in Board.Row(log: []) })
+        empty.look = board.look
+        var writer = ScriptWriter(empty, title: "How these logs can arise")
         writer.limits = board.rows.map { $0.term }
         writer.expectLogs()
         writer.say(board.renumbering + "All logs are empty. A node skips a term by timing out while it is cut off.")

@@ -9,26 +9,33 @@ struct ScriptWriter {
     /// The latest term that each node may reach.
     var limits: [Term?]
     private var writes = 0
+    /// True if the entries have no commands.
+    private let isDrawn: Bool
     /// A sentence for each leadership so far.
     private(set) var story: [String] = []
 
     /// Begins with nodes that have a board's disks, and run the paper's Raft with held timers.
-    init(_ board: Board, title: String?) {
+    ///
+    /// - Parameter setup: Further lines before the nodes start.
+    init(_ board: Board, title: String?, setup: [String] = []) {
+        isDrawn = board.look != nil
         logs = board.logs
         limits = logs.map { _ in nil }
         // A candidate needs two lines for each term that it is behind.
         let latest = board.rows.compactMap { $0.term?.rawValue }.max() ?? 0
         terms = board.rows.map { max($0.term ?? .zero, Term(latest - min(latest, 2 * Board.termMax))) }
         if let title { add("title \"\(title)\"") }
+        if let look = board.look { add(look.comment) }
         add("cluster \(logs.count)")
         for (node, row) in board.rows.enumerated() where terms[node] > .zero {
             let vote = row.vote.map { " vote=\($0.rawValue)" } ?? ""
-            // Each entry writes its term, so that the stores tell entries apart.
-            let log = row.log.map { "\($0):x=\($0)" }.joined(separator: ",")
+            // A command sets x to its entry's term, so that different entries give different stores.
+            let log = row.log.map { isDrawn ? "\($0)" : "\($0):x=\($0)" }.joined(separator: ",")
             add("boot \(node + 1) term=\(terms[node])\(vote)" + (row.log.isEmpty ? "" : " log=\(log)"))
         }
         add("option prevote off", "option checkquorum off", "option stay-candidate on", "option noop off")
         add("hold-timer", for: Array(logs.indices))
+        lines += setup
         kill(logs.indices.filter { board.rows[$0].isDown })
     }
 
@@ -39,9 +46,11 @@ struct ScriptWriter {
     mutating func add(_ new: String...) { lines += new }
 
     /// Adds a command with an argument for each node, unless there are no nodes.
-    private mutating func add(_ command: String, for nodes: [Int], _ argument: (Int) -> String = { "\($0)" }) {
+    mutating func add(_ command: String, for nodes: [Int], _ argument: (Int) -> String = { "\($0)" }) {
         if !nodes.isEmpty { add(command + nodes.map { " " + argument($0 + 1) }.joined()) }
     }
+
+    mutating func setLog(of node: Int, to log: [Term]) { logs[node] = log }
 
     mutating func say(_ sentence: String) { add("say \"\(sentence)\"") }
 
@@ -119,7 +128,10 @@ struct ScriptWriter {
         story.append("\(sentence). \(sending).")
 
         elect(step.leader, in: term, by: voters.filter { $0 != step.leader })
-        for index in appended {
+        if isDrawn, let last = appended.last {
+            add("noop \(leader) \(appended.count)", "wait last \(leader) = \(last)")
+        }
+        for index in appended where !isDrawn {
             writes += 1
             add("set x \(term) via \(leader) as c\(writes) &", "wait last \(leader) = \(index)")
         }
@@ -136,7 +148,7 @@ struct ScriptWriter {
     }
 
     /// Elects a leader that reaches no other node. The votes wait until its links are cut.
-    private mutating func elect(_ node: Int, in term: Term, by voters: [Int]) {
+    mutating func elect(_ node: Int, in term: Term, by voters: [Int]) {
         let leader = node + 1
         advance(node, to: Term(term.rawValue - 1))
         add("cut", for: logs.indices.filter { $0 != node && !voters.contains($0) }) { "\(leader)>\($0)" }
@@ -149,7 +161,7 @@ struct ScriptWriter {
     }
 
     /// Returns true if no link is cut afterwards.
-    private mutating func copy(_ step: Leadership, in term: Term, to followers: [Int]) -> Bool {
+    mutating func copy(_ step: Leadership, in term: Term, to followers: [Int]) -> Bool {
         let leader = step.leader + 1
         let partial = followers.filter { step.copies[$0] < step.log.count }
         for node in followers {

@@ -15,10 +15,16 @@ extension ClientAudit {
     private static let listedStoreMax = 10_000
 
     mutating func beginListing(_ call: ClientCall, answer: ClientResult?, busyKeys: [Bytes]) {
-        guard case .keys(let prefix, _) = call.request, case .keys(let found)? = answer else { return }
+        guard case .keys(let prefix, _, let page) = call.request, case .keys(let found)? = answer else { return }
         guard keys.count <= ClientAudit.listedStoreMax else { return unchecked += 1 }
         let listed = Set(found)
-        let all = listed.union(keys.keys.filter { $0.starts(with: prefix) }).sorted { $0.lexicographicallyPrecedes($1) }
+        // A page says nothing about the keys before and after it.
+        let end = page?.isOverfull(with: found) == true ? found.last : nil
+        let covered = keys.keys.filter { key in
+            key.starts(with: prefix) && page?.after.lexicographicallyPrecedes(key) != false
+                && end?.lexicographicallyPrecedes(key) != true
+        }
+        let all = listed.union(covered).sorted { $0.lexicographicallyPrecedes($1) }
         for key in all {
             keys[key, default: KeyAudit(isKnown: isStoreKnown)].begin(
                 call.call, call.request, result: listed.contains(key) ? .ok : .notFound)

@@ -231,6 +231,8 @@ struct SafetyAudit: Sendable {
 
     private mutating func truncate(_ truncated: Truncated, of node: NodeID) {
         guard servers[node].isLogKnown else { return verdict.unchecked += 1 }
+        // One entry in the middle of the log is replaced by the next event, which is checked then.
+        guard truncated.last.rawValue >= servers[node].log.count else { return }
         overwrite(from: truncated.first, on: node)
         servers[node].log.truncate(from: truncated.first)
     }
@@ -263,10 +265,13 @@ struct SafetyAudit: Sendable {
         guard let term = server.log.term(at: index), let previous = server.log.term(at: index.previous) else { return }
         let position = LogPosition(term: term, index: index)
         guard let other = entries.conflict(at: position, previous: previous, content: content, on: node) else { return }
-        find(
-            .logMatching,
-            "\(other) and \(node) both have an entry \(index) of term \(term), but it or the entry before it differs",
-            entry: index, nodes: [other, node])
+        let holders =
+            other == node
+            ? "\(node) has an entry \(index) of term \(term), as it had before"
+            : servers[other].log.term(at: index) == term
+                ? "\(other) and \(node) both have an entry \(index) of term \(term)"
+                : "\(node) has an entry \(index) of term \(term), as \(other) had before"
+        find(.logMatching, holders + ", but it or the entry before it differs", entry: index, nodes: [other, node])
     }
 
     // MARK: - Commits

@@ -13,7 +13,8 @@ package enum Capability: Hashable, Sendable, CaseIterable {
     case powerCuts
     /// Commands can make a node's disk stall, run full, or fail.
     case diskFaults
-    /// `boot` can write the initial contents of disks before the nodes start, and `salvage` can change a disk.
+    /// `boot` can write the initial contents of disks before the nodes start, `salvage` can change a disk, and `noop`
+    /// can append entries without a client.
     case preparedDisks
     /// Commands can make a node take a snapshot.
     case snapshots
@@ -81,7 +82,7 @@ extension CommandName {
         case .power: .powerCuts
         case .disk: .diskFaults
         case .add, .remove, .transfer: .members
-        case .salvage: .preparedDisks
+        case .salvage, .noop: .preparedDisks
         case .snapshot: .snapshots
         case .holdTimer, .freeTimer: .timers
         case .align, .timer: .timeouts

@@ -17,10 +17,11 @@ extension ClusterState {
     /// The nodes as a table, which helps to see why an expectation failed.
     package var table: [String] {
         let header = ["node", "role", "term", "last", "commit", "applied", "log"]
-        let rows = nodes.map { node in
-            [
+        let rows = nodes.map { node -> [String] in
+            if node.isUnseen { return ["\(node.id)", node.standing.rawValue] + header.dropFirst(2).map { _ in "?" } }
+            return [
                 "\(node.id)", node.standing.rawValue, "\(node.term)", "\(node.log.last)", "\(node.commit)",
-                "\(node.applied)", Array(node.log.terms.suffix(24)).listed,
+                "\(node.applied)", (node.log.terms.count > 24 ? "…," : "") + Array(node.log.terms.suffix(24)).listed,
             ]
         }
         let widths = header.indices.map { column in ([header] + rows).map { $0[column].count }.max() ?? 0 }

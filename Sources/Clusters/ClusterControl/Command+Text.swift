@@ -40,6 +40,7 @@ extension Command: CustomStringConvertible {
         case .transfer(let node): (.transfer, ["\(node)"])
         case .compact(let revision): (.compact, revision.map { ["\($0)"] } ?? [])
         case .defragment(let node): (.defragment, ["\(node)"])
+        case .noop(let node, let count): (.noop, [node.description] + (count == 1 ? [] : ["\(count)"]))
         case .timer(let node, let delay): (.timer, [node.description, DurationText.text(of: delay)])
         case .align(let nodes): (.align, nodes.map { $0.description })
         case .disk(let node, let condition): (.disk, ["\(node)", condition.rawValue])
@@ -87,7 +88,7 @@ extension ClientCommand: CustomStringConvertible {
         switch request {
         case .write(let operation): words = [operation.description]
         case .get(let key, let mode): words = ["get", Word.quoted(key)] + Self.words(of: mode)
-        case .keys(let prefix, let mode):
+        case .keys(let prefix, let mode, _):
             words = ["keys"] + (prefix.isEmpty ? [] : [Word.quoted(prefix)]) + Self.words(of: mode)
         }
         if let via { words += ["via", via.description] }
@@ -136,6 +137,7 @@ extension OptionChange: CustomStringConvertible {
         case .noop(let isOn): "noop \(OnOff.text(of: isOn))"
         case .lease(let isOn): "lease \(OnOff.text(of: isOn))"
         case .stayCandidate(let isOn): "stay-candidate \(OnOff.text(of: isOn))"
+        case .backByOne(let isOn): "back-by-one \(OnOff.text(of: isOn))"
         case .electionTimeout(let range): "election-timeout \(DurationText.text(of: range))"
         case .heartbeat(let interval): "heartbeat \(DurationText.text(of: interval))"
         case .snapshotEvery(let count): "snapshot-every \(count.map { "\($0)" } ?? "off")"

@@ -30,6 +30,8 @@ package enum Command: Hashable, Sendable {
     case align([NodeReference])
     /// Lets a node's election timer expire after this time.
     case timer(NodeReference, Interval)
+    /// Lets a leader append this many empty entries.
+    case noop(NodeReference, count: Int)
     /// Sets how a node's disk behaves.
     case disk(NodeReference, DiskCondition)
     /// Switches a safety rule on or off.
@@ -67,7 +69,7 @@ extension Command {
         return switch self {
         case .client(let client): client.via == .leader
         case .nodes(_, let nodes), .members(_, let nodes), .align(let nodes): nodes.contains(.leader)
-        case .timer(let node, _): node == .leader
+        case .timer(let node, _), .noop(let node, _): node == .leader
         case .links(_, let links): links.contains(where: isLeader)
         case .partition(let groups): groups.contains { $0.contains(.leader) }
         case .isolate(let node), .disk(let node, _), .transfer(let node), .defragment(let node): node == .leader
@@ -126,6 +128,8 @@ package enum OptionChange: Hashable, Sendable {
     case lease(Bool)
     /// A candidate that a majority has refused stays a candidate (paper, Figure 4).
     case stayCandidate(Bool)
+    /// A leader goes back one entry for each rejection (paper, Figure 2).
+    case backByOne(Bool)
     /// How long a follower waits for a leader before it starts an election.
     case electionTimeout(ClosedRange<Interval>)
     /// The interval between a leader's heartbeats.
@@ -140,7 +144,7 @@ package enum OptionChange: Hashable, Sendable {
 
     /// Returns the changes that lead to the paper's Raft, or back to that of production systems.
     package static func paperMode(_ isOn: Bool) -> [OptionChange] {
-        [.preVote(!isOn), .checkQuorum(!isOn), .stayCandidate(isOn)]
+        [.preVote(!isOn), .checkQuorum(!isOn), .stayCandidate(isOn), .backByOne(isOn)]
     }
 
     /// Applies the change to `settings`.
@@ -151,6 +155,7 @@ package enum OptionChange: Hashable, Sendable {
         case .noop(let isOn): settings.options.noop = isOn
         case .lease(let isOn): settings.options.lease = isOn
         case .stayCandidate(let isOn): settings.options.staysCandidate = isOn
+        case .backByOne(let isOn): settings.options.backsUpByOne = isOn
         case .electionTimeout(let range): settings.timing.electionTimeout = range
         case .heartbeat(let interval): settings.timing.heartbeat = interval
         case .snapshotEvery(let count): settings.compaction.every = count

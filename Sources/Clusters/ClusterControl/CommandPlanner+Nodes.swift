@@ -153,6 +153,17 @@ extension CommandPlanner {
             + (heldTimers.remove(node) == nil ? [] : [.node(node, .holdTimer(false))])
     }
 
+    func appendNoops(_ count: Int, at node: NodeID, _ names: Names) throws(CommandError) -> [Order] {
+        guard standing[node] == .up else { throw CommandError("\(node) isn't running") }
+        guard let leader = names.clusterState[node], leader.standing == .leader else {
+            throw CommandError("\(node) isn't a leader, and only a leader appends entries")
+        }
+        if let target = leader.transferTarget {
+            throw CommandError("\(node) is transferring its leadership to \(target): retry later")
+        }
+        return [.node(node, .appendNoops(count))]
+    }
+
     mutating func setDisk(of node: NodeID, _ condition: DiskCondition) throws(CommandError) -> [Order] {
         guard disks[node, default: .ok] != condition else {
             throw CommandError("the disk of \(node) is already \(condition.rawValue)")

@@ -39,6 +39,7 @@ extension SettingsChanged {
         let switches: [(name: String, change: (Bool) -> OptionChange)] = [
             ("prevote", OptionChange.preVote), ("checkquorum", OptionChange.checkQuorum), ("noop", OptionChange.noop),
             ("lease", OptionChange.lease), ("stay-candidate", OptionChange.stayCandidate),
+            ("back-by-one", OptionChange.backByOne),
         ]
         var changes: [OptionChange] = []
         for (name, change) in switches where options.contains(name) != former.options.contains(name) {

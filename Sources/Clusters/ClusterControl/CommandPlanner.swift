@@ -151,6 +151,7 @@ package struct CommandPlanner: Sendable {
         case .members(let added, let removed): return try changeMembers(adding: added, removing: removed, names)
         case .transfer(let reference): return try transfer(to: try names.node(reference), names)
         case .compact, .defragment: throw .onlyEtcd
+        case .noop(let reference, let count): return try appendNoops(count, at: try names.node(reference), names)
         case .timer(let reference, let delay): return try startTimer(of: try names.node(reference), delay, names)
         case .align(let references): return try align(references, names)
         case .disk(let reference, let condition): return try setDisk(of: try names.node(reference), condition)

@@ -34,7 +34,7 @@ package struct Faults: Codable, Hashable, Sendable {
     package var downNodes: [NodeID] { nodes.filter { $0.isDown }.map { $0.id } }
 
     /// The commands that cause these faults in a healthy cluster. Each latency is among them.
-    package var standingFaults: [Command] {
+    package var lastingFaults: [Command] {
         var healthy = self
         healthy.nodes = nodes.map {
             Node(id: $0.id, isDown: false, isWiped: false, isPaused: false, isTimerHeld: false, disk: .ok)

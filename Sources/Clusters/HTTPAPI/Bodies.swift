@@ -4,12 +4,6 @@ import KeyValue
 // The JSON bodies that the server and the client exchange. `NodeStatus` is one of them, too. JSON can't represent bytes
 // that aren't UTF-8: they are percent-encoded, in a field of their own.
 
-/// The request body of `POST /set`.
-struct SetBody: Codable {
-    var key: String
-    var value: String
-}
-
 /// The request body of `POST /kv/{key}/cas`.
 package struct CompareAndSetBody: Codable {
     var old: String
@@ -29,11 +23,24 @@ package struct WriteBody: Codable {
 package struct KeysBody: Codable {
     private var keys: [String]
     private var encoded: [String]?
+    /// The target of the request for the next page; `nil` if no keys follow.
+    private var next: String?
 
     init(_ keys: [Bytes]) {
         self.keys = keys.compactMap { String(validating: $0, as: UTF8.self) }
         guard self.keys.count < keys.count else { return }
         encoded = keys.filter { !$0.isText }.map(\.percentEncoded)
+    }
+
+    /// A page that is followed by another.
+    init(_ keys: [Bytes], beginning page: ListPage, prefix: Bytes, _ mode: ReadMode) {
+        self.init(keys)
+        let query = [
+            prefix.isEmpty ? nil : "prefix=\(prefix.percentEncoded)",
+            mode == .readindex ? nil : "read=\(mode.rawValue)",
+            "limit=\(page.limit)", keys.last.map { "after=\($0.percentEncoded)" },
+        ]
+        next = "/kv?" + query.compactMap { $0 }.joined(separator: "&")
     }
 
     /// All keys: first those that are UTF-8.

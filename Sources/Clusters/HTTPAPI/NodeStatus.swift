@@ -6,7 +6,7 @@ import RaftEvents
 package struct NodeStatus: Codable, Hashable, Sendable {
     package var node: NodeID
     /// The node's role, or `halted`.
-    package var role: Standing
+    package var role: StateWord
     /// Whether its vote counts.
     package var isVoter: Bool
     /// Why the node has halted for good; `nil` while it works.

@@ -13,7 +13,7 @@ package protocol ServedNode: Sendable {
     func status() async -> ServedStatus?
 
     /// The node's faults that last until a command undoes them. If the node is stopped, that is one of them.
-    func faults() async -> [StandingFault]
+    func faults() async -> [LastingFault]
 
     /// Returns the node's events from now on, in order, starting with its complete state. The stream ends if the reader
     /// is too slow, and when the node's process or cluster shuts down, but not when a command stops the node.
@@ -35,7 +35,9 @@ package struct ServedCall: Sendable {
     package let completion: @Sendable (ClientResult) -> Void
 
     package init(_ request: Request, once key: String?, completion: @escaping @Sendable (ClientResult) -> Void) {
-        (self.request, self.key, self.completion) = (request, key, completion)
+        self.request = request
+        self.key = key
+        self.completion = completion
     }
 }
 
@@ -48,7 +50,7 @@ extension ServedNode {
 }
 
 /// A fault that lasts until a command undoes it.
-package struct StandingFault: Hashable, Sendable {
+package struct LastingFault: Hashable, Sendable {
     /// The command that causes it, such as `pause 2`.
     package var command: String
     /// The command that undoes it.

@@ -70,7 +70,7 @@ extension SmallWorld {
     }
 
     /// The parts of a node that decide which messages still matter to it, and which moves it allows.
-    struct Standing: Sendable {
+    struct StateWord: Sendable {
         let term: Term
         let role: RoleName
         let isWriting: Bool
@@ -99,7 +99,7 @@ extension SmallWorld {
         }
 
         /// Whether `letter` can no longer affect the node.
-        func ignores(_ letter: Letter, from sender: Standing, canCrash: Bool, lastTerm: Term) -> Bool {
+        func ignores(_ letter: Letter, from sender: StateWord, canCrash: Bool, lastTerm: Term) -> Bool {
             // A crash may undo a term that isn't on disk, and then the message matters again. Some cases also need a
             // node that isn't writing: until its writes complete, it holds back responses, so these were not all sent
             // before.

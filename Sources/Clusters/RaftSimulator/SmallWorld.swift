@@ -33,7 +33,7 @@ package struct SmallWorld: Sendable {
     /// The properties of each message (`letters`) and each node (`standings`) that decide whether a message can still
     /// make a difference. The index is the number in ``messages`` or ``servers``.
     private(set) var letters: [Letter] = []
-    private(set) var standings: [Standing] = []
+    private(set) var standings: [StateWord] = []
     /// The nodes' reactions to inputs, by the numbers in ``stepNumbers``.
     var steps: [Step] = []
     var additions: [Past.Addition] = []
@@ -63,6 +63,8 @@ package struct SmallWorld: Sendable {
         package var diskTakesSteps = false
         /// Whether a new leader appends an empty entry (paper §8).
         package var hasNoops = false
+        /// Whether a leader goes back one entry for each rejection (paper, Figure 2).
+        package var backsUpByOne = false
         /// Whether states that differ only in the nodes' names count as one.
         package var isSymmetric = true
 
@@ -92,6 +94,7 @@ package struct SmallWorld: Sendable {
         settings.options.preVote = false
         settings.options.checkQuorum = false
         settings.options.noop = bounds.hasNoops
+        settings.options.backsUpByOne = bounds.backsUpByOne
         settings.limits.entriesPerAppendMax = 1
         settings.limits.inflightMessagesMax = 1
         for rule in rules { settings.rules[rule] = false }
@@ -115,7 +118,7 @@ package struct SmallWorld: Sendable {
 
     mutating func number(of server: SmallServer) -> UInt32 {
         let number = servers.number(of: server)
-        if Int(number) == standings.count { standings.append(Standing(server)) }
+        if Int(number) == standings.count { standings.append(StateWord(server)) }
         return number
     }
 

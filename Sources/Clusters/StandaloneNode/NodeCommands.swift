@@ -97,7 +97,7 @@ final class NodeCommands: Sendable {
             switch order {
             case .settings: break
             case .node(_, .changeMembers), .node(_, .transfer), .node(_, .setTimer), .node(_, .startTimer),
-                .node(_, .messages), .create,
+                .node(_, .messages), .node(_, .appendNoops), .create,
                 .clock, .step, .load, .call, .restart:
                 throw CommandError("a node process doesn't support this command")
             case .node(let node, _): if node != id { strangers.append(node) }

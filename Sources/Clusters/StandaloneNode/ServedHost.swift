@@ -45,8 +45,8 @@ package struct ServedHost: ServedNode {
 
     package func status() async -> ServedStatus? { try? await host.submit { $0.servedStatus }.get() }
 
-    package func faults() async -> [StandingFault] {
-        (try? await host.submit { $0.replica.standingFaults }.get()) ?? []
+    package func faults() async -> [LastingFault] {
+        (try? await host.submit { $0.replica.lastingFaults }.get()) ?? []
     }
 
     /// Returns the node's events, starting with its complete state. A standalone node first emits its settings and

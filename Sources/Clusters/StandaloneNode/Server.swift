@@ -156,7 +156,7 @@ package final class Server: Sendable {
         }
         clients.eventLoop.execute { [clients] in clients.value.isDraining = true }
         poll(for: .milliseconds(500)) {
-            (try? clients.eventLoop.submit { [clients] in clients.value.openRequests }.wait()) ?? 0 == 0
+            (try? clients.eventLoop.submit { [clients] in clients.value.openCalls }.wait()) ?? 0 == 0
         }
         return successor
     }

@@ -39,7 +39,7 @@ struct CallAttempts: Sendable {
         }.flatMapError { error in
             let trouble = error as? HTTPClientError ?? .broken("\(error)")
             if case .unreachable(let reason) = trouble {
-                let last = ClientResult.error("no node answers, \(address.authority): \(reason)")
+                let last = ClientResult.error("\(address.authority) doesn't answer: \(reason)")
                 return send(to: others, mayBeDone: mayBeDone, last: last)
             }
             // The node may have received the request. A write can be retried, because its idempotency key stays the

@@ -52,7 +52,7 @@ extension FaultLine {
             .members(adding: Array(added), removing: removed.map { .node($0) })
         case .link(let peer, let change):
             .links(change, [LinkReference(from: .node(node), to: .node(peer), isBothWays: false)])
-        case .unwipe, .salvage, .setTimer, .startTimer, .messages: throw impossible
+        case .unwipe, .salvage, .setTimer, .startTimer, .appendNoops, .messages: throw impossible
         }
     }
 

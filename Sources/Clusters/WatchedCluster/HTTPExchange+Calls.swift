@@ -14,7 +14,7 @@ extension HTTPRequest {
     init?(_ request: Request, once name: String) {
         switch request {
         case .get(let key, let mode): self.init(target: "/kv/\(key.percentEncoded)?read=\(mode.rawValue)")
-        case .keys(let prefix, let mode):
+        case .keys(let prefix, let mode, _):
             self.init(target: "/kv?prefix=\(prefix.percentEncoded)&read=\(mode.rawValue)")
         case .write(let operation):
             self.init(operation)

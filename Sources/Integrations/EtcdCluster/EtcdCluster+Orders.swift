@@ -102,7 +102,7 @@ extension EtcdCluster {
             onProxies { $0.handle(action, messages, from: node, to: peer) }
         case .holdTimer(let isHeld): holdTimer(of: node, isHeld)
         // Rejected as capabilities.
-        case .snapshot, .setTimer, .startTimer, .disk, .salvage: break
+        case .snapshot, .setTimer, .startTimer, .disk, .salvage, .appendNoops: break
         }
     }
 

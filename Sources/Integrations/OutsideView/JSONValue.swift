@@ -1,3 +1,5 @@
+import Basics
+
 /// A JSON value of any shape. Other programs' messages have fields that aren't known before, and come by the thousand:
 /// `JSONDecoder` takes thirty times as long for them.
 package enum JSONValue: Hashable, Sendable {
@@ -56,25 +58,11 @@ package enum JSONValue: Hashable, Sendable {
         switch self {
         case .null: "null"
         case .bool, .int, .number: plainText
-        case .text(let text): JSONValue.quoted(text)
+        case .text(let text): JSONEscape.quoted(text)
         case .list(let list): "[\(list.map(\.json).joined(separator: ","))]"
         case .object(let fields):
-            "{\(fields.map { "\(JSONValue.quoted($0.name)):\($0.value.json)" }.joined(separator: ","))}"
+            "{\(fields.map { "\(JSONEscape.quoted($0.name)):\($0.value.json)" }.joined(separator: ","))}"
         }
-    }
-
-    private static func quoted(_ text: String) -> String {
-        var quoted = "\""
-        for character in text.unicodeScalars {
-            switch character {
-            case "\"", "\\": quoted += "\\\(character)"
-            case "\n": quoted += "\\n"
-            case let character where character.value < 0x20:
-                quoted += "\\u00\(character.value < 16 ? "0" : "")\(String(character.value, radix: 16))"
-            default: quoted.unicodeScalars.append(character)
-            }
-        }
-        return quoted + "\""
     }
 
     /// The value as a short text, without names and brackets.

@@ -264,7 +264,8 @@ extension ProgramNetwork {
         case .unwipe: unwipe(node)
         case .campaign: phones == nil ? starve(node) : orderPhone(#""type":"timeout""#, of: node)
         // Rejected as capabilities.
-        case .snapshot, .changeMembers, .transfer, .holdTimer, .setTimer, .startTimer, .disk, .salvage: break
+        case .snapshot, .changeMembers, .transfer, .holdTimer, .setTimer, .startTimer, .disk, .salvage, .appendNoops:
+            break
         }
     }
 }

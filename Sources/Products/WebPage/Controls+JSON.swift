@@ -1,5 +1,7 @@
 import Canvas
+import ClusterControl
 import Dashboard
+import Homework
 import Lessons
 import Moment
 import WebPicture
@@ -11,7 +13,7 @@ extension Screen {
         let lessons = plan.parts.map { part in
             JSON(fields: [
                 "name": JSON(part.name), "title": JSON(part.title), "isFinished": JSON(plan.isFinished(part)),
-                "isOnPath": JSON(Lesson.path.contains(part.name)),
+                "chapter": JSON(part.chapter), "kind": JSON(part.kind),
             ])
         }
         let questions = listedQuestions.map { questions, chosen in
@@ -53,6 +55,11 @@ extension JSON {
                     "line": $0.line.map { JSON($0) }, "isEnabled": JSON($0.isEnabled), "isPrimary": JSON($0.isPrimary),
                 ])
             })
+    }
+
+    init(menu: Draft.Menu) {
+        let items = menu.items.map { JSON(strings: [$0.name, $0.command.description]) }
+        self.init(list: [JSON(menu.title), JSON(list: items)])
     }
 
     fileprivate init(_ ruler: Ruler) {

@@ -1,4 +1,5 @@
 import Dashboard
+import EffectRunner
 import Homework
 import Moment
 import PageLinks
@@ -27,6 +28,7 @@ struct Frames {
     mutating func note(_ message: DashboardMessage) {
         if case .events(let events, _) = message, events.isEmpty { return }
         if case .presenting = message { announced = -1 }
+        if case .beganTask = message { announced = -1 }
         isStale = true
     }
 
@@ -77,8 +79,9 @@ struct Frames {
     private mutating func state(of screen: Screen, at link: PageLink?, on bench: Workbench?) -> JSON {
         let events = screen.spokenEvents(after: announced)
         announced = events.last?.index ?? announced
+        let goals = screen.moment.activity.task?.goals.map { JSON(list: [JSON($0.text), JSON($0.isMet)]) }
         return JSON(fields: [
-            "isOpen": JSON(screen.isAnythingOpen), "wantsLink": JSON(wantsLink),
+            "goals": goals.map { JSON(list: $0) }, "isOpen": JSON(screen.isAnythingOpen), "wantsLink": JSON(wantsLink),
             "isLesson": JSON(screen.presentation != nil), "link": link.map { JSON($0.description) },
             "typed": screen.typedLine.map { JSON(fields: ["purpose": JSON($0.purpose), "text": JSON($0.text)]) },
             "events": JSON(strings: events.map { $0.text }), "notice": JSON(screen.moment.run.notice.text),

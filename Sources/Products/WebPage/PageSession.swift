@@ -20,9 +20,8 @@ final class PageSession: EffectRunner {
     var frames = Frames()
     /// The time of day, for the first line of saved scripts.
     var date = ""
-    /// The task that is being solved; `nil` without one. The cluster doesn't start while there is one.
-    private(set) var workbench: Workbench?
     var stage: Stage
+    var workbench: Workbench? { stage.workbench }
     /// The link that the session was opened with, and its script.
     private let origin: (link: PageLink, script: Script?)
 
@@ -39,10 +38,12 @@ final class PageSession: EffectRunner {
         origin = (link, script)
         resumed = play
         // A link to the user's own play is about its last moment. The timeline has the way there.
-        let linked = script.flatMap { $0.isSavedSession && $0.slideCount == 0 && !$0.isOnlyTask ? $0 : nil }
+        let linked = script.flatMap { $0.isSavedSession && $0.isSilent && !$0.isOnlyTask ? $0 : nil }
         let saved = play.flatMap { try? Script(parsing: $0, nodes: Script.defaultNodes) } ?? linked
         let cluster = PageSession.cluster(nodes: (saved ?? script)?.nodes, seed: link.seed, isLesson: saved != nil)
         stage = Stage(cluster)
+        // A link with a seed promises the same run in every version.
+        if link.seed != nil { stage.boardSetup = [] }
         model = Model(Setup(size: size, speed: 1))
         model.setup.limits = cluster.limits
         model.setup.slowsTo = Performance.defaultPace
@@ -54,34 +55,29 @@ final class PageSession: EffectRunner {
             var step: Bookmark?
             if case .lesson(let name) = link.content { step = Bookmark(lesson: name, number: link.step) }
             // Given logs that the user has worked with are the saved cluster itself.
-            if saved.boots == script?.boots, script?.slideCount == 0 { step = nil }
-            restore(saved, then: step)
+            if saved.boots == script?.boots, script?.isSilent == true { step = nil }
+            present(saved, Start(.restoring(saved, then: step, remark: nil)))
             return
         }
         switch link.content {
-        case .lesson(let name): try begin(Activity(named: name), from: link.step)
-        case .script where script?.isOnlyTask == false: try begin(.lesson(PageSession.linkedName), from: link.step)
+        case .lesson(let name): try begin(Start(Subject(named: name), step: link.step))
+        case .script where script?.isOnlyTask == false:
+            try begin(Start(.lesson(PageSession.linkedName), step: link.step))
         case .cluster: cluster.start()
-        case .task, .script:
-            workbench = script.map { Workbench($0) }
-            (model.setup.display.isWriting, model.setup.slowsTo) = (true, nil)
-            replaceWork(by: workbench?.draft.text ?? "")
+        case .task(let name): if let script { try begin(Start(.task(script, name: name))) }
+        case .script: if let script { try begin(Start(.task(script, name: "task"))) }
         }
     }
 
     /// The user's own cluster as a script; `nil` if there is none.
     var ownPlay: String? {
         guard model.run.activity.acceptsInput else { return resumed }
-        return workbench == nil ? ownCluster?.view.run.savedScript(savedAt: date) : nil
+        return stage.suspended[.questioned]?.workbench ?? workbench == nil
+            ? ownCluster?.view.run.savedScript(savedAt: date) : nil
     }
 
     /// True while the user waits for a moment, so that time should pass as fast as the device allows.
-    var isRushing: Bool { model.run.presentation?.isRestoring == true || stage.presenter?.isSkipping == true }
-
-    func replaceWork(by text: String) {
-        update(.done(""))
-        workbench?.replace(by: text, in: &model)
-    }
+    var isRushing: Bool { model.run.presentation?.isPreparing == true || stage.presenter?.isSkipping == true }
 
     /// Carries out the line of a button.
     func order(_ line: String) {
@@ -96,8 +92,10 @@ final class PageSession: EffectRunner {
         var options = SimulatedCluster.Options(seed: seed ?? timing.seed, latency: timing.latency)
         options.nodes = nodes ?? options.nodes
         // Free play always has the Raft that the lessons teach. A script begins with the defaults, as it does everywhere.
-        if !isLesson { options.settings = timing.applied(to: .paper) }
-        options.restoredSettings = freeTiming.applied(to: .paper)
+        var paper = Settings.paper
+        paper.options.backsUpByOne = seed == nil
+        if !isLesson { options.settings = timing.applied(to: paper) }
+        options.restoredSettings = freeTiming.applied(to: paper)
         options.restoredLatency = freeTiming.latency
         return PacedCluster(options)
     }
@@ -105,11 +103,14 @@ final class PageSession: EffectRunner {
     /// The link that opens what is on the screen: a lesson at its step, or else the task, the script or a cluster.
     var link: PageLink? {
         var content = origin.link.content
-        if workbench != nil { return try? PageLink(content, origin.link.variant) }
+        if let workbench = stage.suspended[.questioned]?.workbench ?? workbench {
+            let isLinked = workbench.draft.task == origin.script
+            return try? isLinked ? PageLink(content, origin.link.variant) : PageLink(.task(workbench.name))
+        }
         if case .script = content, origin.script?.isOnlyTask == false {} else { content = .cluster }
         guard model.run.activity.acceptsInput else { return origin.link }
         let presentation = (stage.suspended[.questioned]?.view.run ?? model.run).presentation
-        if let name = presentation?.activity.name, name != PageSession.linkedName { content = .lesson(name) }
+        if let name = presentation?.subject.name, name != PageSession.linkedName { content = .lesson(name) }
         return try? PageLink(content, step: presentation?.namedStep ?? 1, seed: origin.link.seed)
     }
 
@@ -168,26 +169,21 @@ final class PageSession: EffectRunner {
         return PageSession.cluster(nodes: nodes, seed: origin.link.seed, isLesson: isLesson)
     }
 
-    func adoptCluster(after former: any RunningCluster) {
-        guard workbench != nil else { return }
-        workbench = nil
-        model.setup.task = nil
-        model.setup.display.isWriting = false
-        model.setup.slowsTo = Performance.defaultPace
-    }
+    func adoptCluster(after former: any RunningCluster) {}
 
-    func addToTask(_ command: Command) throws(CommandError) -> Bool {
-        try workbench?.add(command, in: &model)
-        if let workbench, workbench.problem == nil { update(.done("")) }
-        return workbench != nil
-    }
+    /// The page keeps a task's script itself, and sends it when the task has opened.
+    func keptScript(ofTask name: String) -> String? { nil }
+    func keep(_ script: String, ofTask name: String) {}
 
     func carryOut(_ effect: SessionEffect) throws(CommandError) {
         switch effect {
         case .openSeats, .freeSeat: throw CommandError("phones as nodes need raft-tui in a terminal")
         case .quit: update(.done("close the tab to quit; r r starts the cluster again"))
-        case .rewrite(let text): replaceWork(by: text)
-        case .save(let name): download(script(named: name), as: name)
+        case .save(let name):
+            download(script(named: name), as: name)
+            if workbench == nil, let warning = model.run.chronicle.transcript.incompleteness {
+                update(.refused("\(name) is offered as a download, \(warning)"))
+            }
         case .screen(.copy(let text)): frames.copied = text
         case .screen(.redraw): frames.forget()
         case .screen(.screenshot(let name)): download(model.screen.screenshot(named: name), as: name)
@@ -196,7 +192,7 @@ final class PageSession: EffectRunner {
         case .screen(.audience(.open)):
             update(.action("close"))
             throw CommandError("a browser can't serve an audience: press L, and send them the link")
-        case .screen(.audience), .screen(.remember): break
+        case .screen(.audience), .screen(.remember), .screen(.noteFinished): break
         }
     }
 

@@ -112,9 +112,15 @@ struct Requests {
             let groups = session?.model.screen.allButtons ?? []
             return JSON(list: groups.map { JSON(list: [JSON($0.title), JSON(buttons: $0.buttons)]) })
         case .script: return session.map { JSON($0.script(named: text)) }
-        case .work: session?.replaceWork(by: text)
-        case .menus: return session.flatMap { $0.workbench?.menus(for: $0.model) }
-        case .check: return try session?.workbench?.check()
+        case .work: session?.rewriteTask(to: text)
+        case .menus:
+            guard let session, let menus = session.workbench?.draft.menus(for: session.model.present) else {
+                return nil
+            }
+            return JSON(list: menus.map(JSON.init(menu:)))
+        case .check:
+            guard let assessment = try session?.workbench?.assess() else { return nil }
+            return JSON(fields: ["isPassed": JSON(assessment.isPassed), "lines": JSON(strings: assessment.lines)])
         case .workLink:
             guard let link = session?.link, let work = session?.workbench?.draft.text else { return nil }
             return JSON(try PageLink(link.content, link.variant, work: work).description)
@@ -140,7 +146,7 @@ struct Requests {
         if case .script(let text) = link.content { own = text }
         guard let script, let name else { return JSON(fields: ["script": own.map { JSON($0) }]) }
         let task = JSON(fields: [
-            "name": JSON(name), "title": JSON(script.title ?? "A task"), "text": JSON(script.taskText(named: name)),
+            "name": JSON(name), "title": JSON(script.title ?? "A task"), "text": JSON(strings: script.instructions),
             "hints": JSON(strings: script.hints),
             "comment": link.variant.map { JSON(Draft.variantMark + $0.word + "\n") },
             "start": JSON(Draft(for: script).text),

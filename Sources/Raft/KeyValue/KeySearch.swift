@@ -5,13 +5,21 @@
 package final class KeySearch: Hashable, Sendable {
     private let store: Store
     private let prefix: Bytes
+    private let page: ListPage?
 
-    package init(of prefix: Bytes, in store: Store) { (self.store, self.prefix) = (store, prefix) }
+    package init(of prefix: Bytes, on page: ListPage?, in store: Store) {
+        self.store = store
+        self.prefix = prefix
+        self.page = page
+    }
 
-    fileprivate var result: ClientResult { store.keys(withPrefix: prefix).map { .keys($0) } ?? .refused(.tooMany) }
+    package var result: ClientResult {
+        if let page { return .keys(store.keys(withPrefix: prefix, on: page)) }
+        return store.keys(withPrefix: prefix).map { .keys($0) } ?? .refused(.tooMany)
+    }
 
     package static func == (one: KeySearch, other: KeySearch) -> Bool {
-        one.prefix == other.prefix && one.store == other.store
+        one.prefix == other.prefix && one.page == other.page && one.store == other.store
     }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(prefix) }

@@ -5,8 +5,8 @@ package enum Request: Hashable, Sendable {
     case write(Operation)
     /// A read of one key's value.
     case get(key: Bytes, ReadMode)
-    /// A list of the keys that start with a prefix.
-    case keys(prefix: Bytes, ReadMode)
+    /// A list of the keys that start with a prefix, or one page of it.
+    case keys(prefix: Bytes, ReadMode, page: ListPage? = nil)
 
     package var isRead: Bool { readMode != nil }
 
@@ -14,7 +14,7 @@ package enum Request: Hashable, Sendable {
     package var readMode: ReadMode? {
         switch self {
         case .write: nil
-        case .get(_, let mode), .keys(_, let mode): mode
+        case .get(_, let mode), .keys(_, let mode, _): mode
         }
     }
 }

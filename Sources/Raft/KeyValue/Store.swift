@@ -50,6 +50,22 @@ package struct Store: Hashable, Sendable {
         return found.sorted { $0.lexicographicallyPrecedes($1) }
     }
 
+    /// Returns a page of the keys that start with `prefix`, in ascending order. If more follow, the first of them is
+    /// included.
+    package func keys(withPrefix prefix: Bytes, on page: ListPage) -> [Bytes] {
+        var found: [Bytes] = []
+        // Once enough keys are known, the later ones needn't be kept.
+        var bound: Bytes?
+        for key in values.keys where key.starts(with: prefix) && page.after.lexicographicallyPrecedes(key.bytes) {
+            if bound?.lexicographicallyPrecedes(key.bytes) == true { continue }
+            found.append(key.bytes)
+            guard found.count > 2 * (page.limit + 1) else { continue }
+            found = page.cut(found)
+            bound = found.last
+        }
+        return page.cut(found)
+    }
+
     /// All keys with their values, in no particular order.
     package var pairs: some Sequence<(key: Bytes, value: Bytes)> {
         values.lazy.map { (key: $0.key.bytes, value: $0.value) }

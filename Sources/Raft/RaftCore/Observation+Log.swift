@@ -37,7 +37,8 @@ package struct ObservedEntry: Hashable, Sendable {
 package struct Truncated: Hashable, Sendable, Codable {
     /// The index of the first removed entry.
     package var first: LogIndex
-    /// The index of the last removed entry.
+    /// The index of the last removed entry. That is the end of the log, unless ``Rule/truncateWholeTail`` is off. The
+    /// next ``Appended`` then replaces this one entry, and the later ones stay.
     package var last: LogIndex
     /// The term of the first removed entry.
     package var had: Term

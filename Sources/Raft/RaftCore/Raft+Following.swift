@@ -142,13 +142,9 @@ extension Raft {
         guard enforces(.truncateWholeTail) || index == log.lastIndex else {
             skip(.truncateWholeTail, at: index)
             durability.change(from: index)
-            // Events can't replace a single entry, so they remove the tail and append it again.
-            let had = log[index].term
+            emit(.truncated(Truncated(first: index, last: index, had: log[index].term, wanted: entry.term)))
             log.overwrite(at: index, with: entry)
-            let rest = (0...index.distance(to: log.lastIndex)).map { log[index.advanced(by: $0)] }
-            let removal = Truncated(first: index, last: log.lastIndex, had: had, wanted: entry.term)
-            emit(.truncated(removal))
-            emit(.appended(Appended(first: index, entries: rest[...])))
+            emit(.appended(Appended(first: index, entries: [entry])))
             revertConfigurations(from: index)
             return true
         }

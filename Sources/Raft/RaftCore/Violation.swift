@@ -20,7 +20,8 @@ public enum Violation: Hashable, Sendable, Error, CustomStringConvertible {
     public var description: String {
         switch self {
         case .twoLeaders(let term, let one, let other):
-            "\(one) and \(other) both lead in term \(term) (Election Safety, §5.2)"
+            // Without ``Rule/stepDownOnLaterTerm``, a follower takes an earlier term's leader for that of its own term.
+            "\(one) and \(other) both count as the leader of term \(term) (Election Safety, §5.2)"
         // A message without entries removes one only if ``Rule/truncateOnlyOnConflict`` is off.
         case .committedEntryReplaced(let index, let own, .zero, let commit):
             "entry \(index) of term \(own) is committed (commit index \(commit)), but a message without entries would remove it (§5.3)"

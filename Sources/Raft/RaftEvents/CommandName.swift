@@ -3,7 +3,7 @@
 /// The help lists the commands in this order.
 package enum CommandName: String, Hashable, Sendable, CaseIterable {
     case set, get, del, incr, cas, keys, load
-    case kill, power, wipe, revive, pause, resume, timeout, transfer, add, remove, salvage, snapshot
+    case kill, power, wipe, revive, pause, resume, timeout, transfer, add, remove, salvage, snapshot, noop
     case holdTimer = "hold-timer"
     case freeTimer = "free-timer"
     case align, timer, disk
@@ -56,7 +56,8 @@ package enum CommandName: String, Hashable, Sendable, CaseIterable {
         case .freeTimer: [.repair, .decidesLeader]
         case .freeze, .thaw, .speed: [.changesClock]
         case .rule, .option: [.preparesNodes]
-        case .set, .get, .del, .incr, .cas, .keys, .load, .snapshot, .deliver, .drop, .duplicate, .step, .compact,
+        case .set, .get, .del, .incr, .cas, .keys, .load, .snapshot, .noop, .deliver, .drop, .duplicate, .step,
+            .compact,
             .defragment:
             []
         }

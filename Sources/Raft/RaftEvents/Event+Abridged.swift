@@ -111,14 +111,15 @@ extension Request {
         switch self {
         case .write(let operation): .write(operation.abridged)
         case .get(let key, let mode): .get(key: key.abridged, mode)
-        case .keys(let prefix, let mode): .keys(prefix: prefix.abridged, mode)
+        case .keys(let prefix, let mode, let page):
+            .keys(prefix: prefix.abridged, mode, page: page.map { ListPage(after: $0.after.abridged, limit: $0.limit) })
         }
     }
 
     fileprivate var weight: Int {
         switch self {
         case .write(let operation): operation.bytes
-        case .get(let key, _), .keys(let key, _): key.count
+        case .get(let key, _), .keys(let key, _, _): key.count
         }
     }
 }

@@ -166,6 +166,11 @@ package struct SettingsChanged: Hashable, Sendable, Codable {
     /// The name of the option for lease reads.
     private static let lease = "lease"
 
+    private static let backByOne = "back-by-one"
+
+    /// Whether leaders go back one entry for each rejection.
+    package var backsUpByOne: Bool { options.contains(SettingsChanged.backByOne) }
+
     /// Whether leaders answer lease reads.
     package var hasLeases: Bool { options.contains(SettingsChanged.lease) }
 
@@ -194,6 +199,7 @@ package struct SettingsChanged: Hashable, Sendable, Codable {
         self.options = [
             options.preVote ? "prevote" : nil, options.checkQuorum ? "checkquorum" : nil, options.noop ? "noop" : nil,
             options.lease ? SettingsChanged.lease : nil, options.staysCandidate ? "stay-candidate" : nil,
+            options.backsUpByOne ? SettingsChanged.backByOne : nil,
         ].compactMap { $0 }
         rulesOff = settings.rules.broken.map { $0.name }
         snapshotEvery = settings.compaction.every

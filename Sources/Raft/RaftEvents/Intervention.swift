@@ -17,6 +17,8 @@ package enum Intervention: Hashable, Sendable {
     /// Starts an election, as a TimeoutNow message does (thesis §3.10).
     case campaign
     case snapshot
+    /// Makes the node, a leader, append this many empty entries.
+    case appendNoops(Int)
     /// Makes the node, a leader, add and remove members.
     case changeMembers(adding: NodeSet, removing: NodeSet)
     /// Makes the node, a leader, transfer its leadership.

@@ -1,3 +1,5 @@
+import Basics
+
 /// Encodes events as JSON, with the same bytes as Foundation's `JSONEncoder` with sorted keys and unescaped slashes.
 ///
 /// That encoder builds a tree of dictionaries, and tests each value for special types, which takes most of its time. This
@@ -108,25 +110,12 @@ package final class JSONWriter {
             var start = 0
             for (index, byte) in text.enumerated() where byte < 0x20 || byte == 0x22 || byte == 0x5c {
                 bytes += UnsafeBufferPointer(rebasing: text[start..<index])
-                bytes += JSONWriter.escaped(byte).utf8
+                bytes += JSONEscape.text(for: byte).utf8
                 start = index + 1
             }
             bytes += UnsafeBufferPointer(rebasing: text[start...])
         }
         bytes.append(UInt8(ascii: "\""))
-    }
-
-    private static func escaped(_ byte: UInt8) -> String {
-        switch byte {
-        case 0x08: "\\b"
-        case 0x09: "\\t"
-        case 0x0a: "\\n"
-        case 0x0c: "\\f"
-        case 0x0d: "\\r"
-        case 0x22: "\\\""
-        case 0x5c: "\\\\"
-        default: (byte < 0x10 ? "\\u000" : "\\u00") + String(byte, radix: 16)
-        }
     }
 
     private func write(integer: some FixedWidthInteger) {

@@ -104,11 +104,7 @@ package struct LogState: Hashable, Sendable {
         // If entries before `first` are missing from the events, the next full state adds their terms.
         guard first == last.next else { return }
         for entry in entries {
-            if runs.last?.term == entry.term {
-                runs[runs.count - 1].count += 1
-            } else {
-                runs.append(TermRun(term: entry.term, count: 1))
-            }
+            extendRuns(by: entry.term)
             known.append(entry)
         }
         last = last.advanced(by: entries.count)
@@ -117,6 +113,24 @@ package struct LogState: Hashable, Sendable {
             addToArchive(known.prefix(excess), from: firstKnown)
             known.removeFirst(excess)
             firstKnown = firstKnown.advanced(by: excess)
+        }
+    }
+
+    /// Replaces one entry, and keeps the later ones.
+    mutating func replace(at index: LogIndex, with entry: ObservedEntry) {
+        guard index > base.index, index <= last else { return }
+        var terms = terms
+        terms[base.index.distance(to: index) - 1] = entry.term
+        runs = []
+        for term in terms { extendRuns(by: term) }
+        if index >= firstKnown { known[firstKnown.distance(to: index)] = entry }
+    }
+
+    private mutating func extendRuns(by term: Term) {
+        if runs.last?.term == term {
+            runs[runs.count - 1].count += 1
+        } else {
+            runs.append(TermRun(term: term, count: 1))
         }
     }
 

@@ -44,6 +44,8 @@ package struct NodeState: Hashable, Sendable {
     package private(set) var durable = LogIndex.zero
     /// The first of the entries that are removed from the log, but still on disk.
     private var replacedFrom: LogIndex?
+    /// True between the removal of an entry in the middle of the log and the arrival of its replacement.
+    private var keepsTail = false
     /// The last entry covered by the snapshot on its disk; `nil` if there is no snapshot.
     package private(set) var snapshot: LogPosition?
     /// The members according to its log; `nil` if they are unknown.
@@ -80,10 +82,10 @@ package struct NodeState: Hashable, Sendable {
     }
 
     /// The node's state in one word, as shown on the screen and used in conditions.
-    package var standing: Standing {
+    package var standing: StateWord {
         if !isRunning { return isStarting ? .starting : .down }
         if halted != nil { return .halted }
-        return role == .follower && members?.learners.contains(id) == true ? .learner : Standing(role)
+        return role == .follower && members?.learners.contains(id) == true ? .learner : StateWord(role)
     }
 
     /// Whether its disk was wiped and it hasn't started since. It has no term, vote or log.
@@ -93,6 +95,9 @@ package struct NodeState: Hashable, Sendable {
     package var isDiskUncertain: Bool {
         durable < max(replacedFrom ?? .zero, isRunning ? log.base.index : log.last)
     }
+
+    /// True if the disk may still have entries that the node has removed from its log.
+    package var isRemovalUnsynced: Bool { !isWiped && durable < replacedFrom ?? .zero }
 
     /// The term of the last entry that it knows to be committed; `nil` if that is unknown.
     package var commitTerm: Term? { commit == log.base.index ? log.base.term : log.term(at: commit) }
@@ -110,7 +115,9 @@ package struct NodeState: Hashable, Sendable {
         defer { if isUnseen { store = .unknown } }
         if !isForeign, changesStoreUnseen(event) { store = .unknown }
         switch event {
-        case .raft(let observation): apply(observation)
+        case .raft(let observation):
+            apply(observation)
+            if !isForeign { addNewPeers(after: observation) }
         case .started(let started):
             start(started)
             if !isForeign, snapshot != nil { store = .unknown }
@@ -200,11 +207,17 @@ package struct NodeState: Hashable, Sendable {
         case .voteCast(let cast): if cast.isGranted, !cast.isPreVote { vote = cast.candidate }
         case .voteCounted(let counted): votes = counted
         case .timerSet(let timer): self.timer = timer
-        case .appended(let appended): log.append(appended.entries, from: appended.first)
+        case .appended(let appended) where keepsTail && appended.entries.count == 1:
+            keepsTail = false
+            log.replace(at: appended.first, with: appended.entries[0])
+        case .appended(let appended):
+            keepsTail = false
+            log.append(appended.entries, from: appended.first)
         case .truncated(let truncated):
             if truncated.first <= durable { replacedFrom = truncated.first }
-            log.truncate(from: truncated.first)
-            durable = min(durable, log.last)
+            keepsTail = truncated.first == truncated.last && truncated.last < log.last && truncated.wanted != nil
+            if !keepsTail { log.truncate(from: truncated.first) }
+            durable = min(durable, truncated.first.previous)
         case .progressed(let progressed): peers[progressed.peer] = progressed
         case .committed(let committed): commit = committed.to
         case .persisted(let persisted): durable = persisted.index
@@ -221,6 +234,19 @@ package struct NodeState: Hashable, Sendable {
         case .lease(let step): lease = step.until == nil ? nil : step
         case .readRound(let step): readRound = step.isConfirmed ? nil : step
         case .appendRejected, .heldBack, .changeRejected, .diskHung, .diskLost, .skipped: break
+        }
+    }
+
+    /// A leader's nextIndex for a new follower is the index after its own last entry (paper, Figure 2). No event reports
+    /// the progress before it changes.
+    private mutating func addNewPeers(after observation: Observation) {
+        switch observation {
+        case .roleChanged where role == .leader, .configured where role == .leader:
+            for member in members?.members ?? [] where member.id != id && peers[member.id] == nil {
+                peers[member.id] = Progressed(
+                    peer: member.id, next: log.last.next, match: .zero, isProbing: true, isCounted: true)
+            }
+        default: break
         }
     }
 
@@ -276,7 +302,7 @@ package struct NodeState: Hashable, Sendable {
 }
 
 /// The state of a node in one word.
-package enum Standing: String, Hashable, Sendable, Codable, CaseIterable {
+package enum StateWord: String, Hashable, Sendable, Codable, CaseIterable {
     case follower
     /// It asks for pre-votes (thesis §9.6).
     case precandidate

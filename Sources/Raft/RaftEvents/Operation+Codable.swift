@@ -10,6 +10,9 @@ struct RequestForm: Codable {
     var value: String?
     var old: String?
     var read: ReadMode?
+    /// The bounds of a page of keys.
+    var after: String?
+    var limit: Int?
 }
 
 extension RequestForm {
@@ -17,7 +20,9 @@ extension RequestForm {
         switch request {
         case .write(let operation): self.init(operation)
         case .get(let key, let mode): self.init(op: "get", key: ByteText.text(of: key), read: mode)
-        case .keys(let prefix, let mode): self.init(op: "keys", key: ByteText.text(of: prefix), read: mode)
+        case .keys(let prefix, let mode, let page):
+            self.init(op: "keys", key: ByteText.text(of: prefix), read: mode)
+            (after, limit) = (page.map { ByteText.text(of: $0.after) }, page?.limit)
         }
     }
 
@@ -34,7 +39,10 @@ extension RequestForm {
 
     func request() throws -> Request {
         if op == "get" { return .get(key: try bytes(key, "key"), read ?? .readindex) }
-        if op == "keys" { return .keys(prefix: try bytes(key, "key"), read ?? .readindex) }
+        if op == "keys" {
+            let page = try limit.map { ListPage(after: try bytes(after, "after"), limit: $0) }
+            return .keys(prefix: try bytes(key, "key"), read ?? .readindex, page: page)
+        }
         return .write(try operation())
     }
 

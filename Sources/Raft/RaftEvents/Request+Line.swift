@@ -8,7 +8,8 @@ extension Request {
         return switch self {
         case .write(let operation): operation.description
         case .get(let key, let mode): "get \(Word.quoted(key))" + text(mode)
-        case .keys(let prefix, let mode): "keys" + (prefix.isEmpty ? "" : " \(Word.quoted(prefix))") + text(mode)
+        case .keys(let prefix, let mode, let page):
+            "keys" + (prefix.isEmpty ? "" : " \(Word.quoted(prefix))") + text(mode) + (page == nil ? "" : " (one page)")
         }
     }
 }

@@ -326,9 +326,9 @@ package struct Node: Sendable {
     private func reply(to read: Request, _ id: RequestID) -> Reply {
         switch read {
         case .get(let key, _): return Reply(id: id, result: machine.store[key].map { .value($0) } ?? .notFound)
-        case .keys(let prefix, _):
+        case .keys(let prefix, _, let page):
             var reply = Reply(id: id, result: .unknown)
-            reply.search = KeySearch(of: prefix, in: machine.store)
+            reply.search = KeySearch(of: prefix, on: page, in: machine.store)
             return reply
         case .write: return Reply(id: id, result: .error("expected a read, got a write"))
         }

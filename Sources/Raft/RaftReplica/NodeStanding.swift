@@ -57,12 +57,22 @@ package enum NodeStanding: Hashable, Sendable {
             return commit >= notice.index || cluster.number != notice.clusterID.number ? member : self
         case (.removed(let notice), .electionWon(let cluster)):
             return cluster.number != notice.clusterID.number ? member : self
+        // A removal outlasts the other cluster, whose end would otherwise make the node a member again.
+        case (.removed, .foreignLeader): return self
 
         case (_, .foreignLeader(let leader, let conflict)): return .excluded(by: leader, conflict)
         case (.excluded(let leader, _), .peerReturned(let peer)): return peer == leader ? member : self
         case (.excluded(_, .leaderless), .ownLeader), (.excluded(_, .leaderless), .electionWon): return member
         case (.excluded(_, .alone), .ownLeader), (.excluded(_, .alone), .clusterGrew): return member
-        default: return self
+
+        case (.removed, .vote), (.removed, .peerReturned), (.removed, .clusterGrew), (.excluded, .vote): return self
+        case (.excluded(_, .fewerFirstMembers), .ownLeader), (.excluded(_, .fewerFirstMembers), .electionWon),
+            (.excluded(_, .fewerFirstMembers), .clusterGrew), (.excluded(_, .leaderless), .clusterGrew),
+            (.excluded(_, .alone), .electionWon):
+            return self
+        case (.voter, .peerReturned), (.voter, .ownLeader), (.voter, .electionWon), (.voter, .clusterGrew),
+            (.nonVoter, .peerReturned), (.nonVoter, .ownLeader), (.nonVoter, .electionWon), (.nonVoter, .clusterGrew):
+            return self
         }
     }
 

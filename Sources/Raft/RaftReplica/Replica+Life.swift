@@ -130,6 +130,7 @@ extension Replica {
         case .messages(let action, let peer, let messages): handleMessages(to: peer, action, messages)
         case .campaign: handle(.raft(.campaign), at: now)
         case .snapshot: handle(.takeSnapshot, at: now)
+        case .appendNoops(let count): handle(.raft(.propose(Array(repeating: .noop, count: count))), at: now)
         case .changeMembers(let added, let removed):
             handle(.raft(.changeMembers(adding: added, removing: removed)), at: now)
         case .transfer(let target): handle(.raft(.transfer(to: target)), at: now)

@@ -135,7 +135,7 @@ package final class ClientHost {
     ///   sends it.
     package func request(_ request: Request, once key: String?, completion: @escaping (ClientResult) -> Void) {
         guard !isOver, !isDraining else { return completion(.error("the node is stopping: ask another node")) }
-        guard clientCount - idle.count < ClientHost.openCallsMax else {
+        guard openCalls < ClientHost.openCallsMax else {
             return completion(.error("too many requests at a time: retry later"))
         }
         let hosted = idle.popLast() ?? newIdleClient()
@@ -244,6 +244,10 @@ package final class ClientHost {
         let box = NIOLoopBound(self, eventLoop: loop)
         wake = (loop.scheduleTask(in: .nanoseconds(delay)) { box.value.wakeUp() }, moment)
     }
+
+    /// The number of calls of ``request(_:once:completion:)`` without a result. Between two attempts, such a call has no
+    /// open request.
+    package var openCalls: Int { clientCount - idle.count }
 
     /// The number of requests that wait for replies.
     package var openRequests: Int { owners.count }

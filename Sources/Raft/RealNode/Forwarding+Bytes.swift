@@ -36,7 +36,8 @@ extension ClientRequest.Kind: ByteCodable {
             writer.write(case: Code.get)
             writer.writeCounted(key)
             writer.write(mode)
-        case .read(.keys(let prefix, let mode)):
+        case .read(.keys(_, _, _?)): preconditionFailure("a page is cut by the node that is asked")
+        case .read(.keys(let prefix, let mode, nil)):
             writer.write(case: Code.keys)
             writer.writeCounted(prefix)
             writer.write(mode)

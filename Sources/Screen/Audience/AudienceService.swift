@@ -49,11 +49,13 @@ private struct PageResponder: Responder {
     let audience: Audience
     let guards: ServerGuards
 
+    func bodyMax(of head: HTTPRequestHead) -> Int { guards.limits.body }
+
     func handle(_ exchange: Exchange) {
         exchange.run {
             try await respond(to: exchange.request, on: exchange.channel)
         } completion: { result in
-            do { exchange.respond(try result.get()) } catch { exchange.fail(error) }
+            do { exchange.respond(try result.get()) } catch { exchange.fail() }
         }
     }
 
@@ -66,14 +68,14 @@ private struct PageResponder: Responder {
             case (.GET, "/events"): return events(request, isStage: path.last == "view=stage", on: channel)
             case (.POST, "/vote"):
                 let seat = try seat(of: request)
-                try audience.vote(try await body(of: request), from: seat)
+                try audience.vote(try body(of: request), from: seat)
                 return Response(status: .noContent)
             case (.POST, "/call"):
                 let seat = try seat(of: request)
-                return Response(json: ["result": try await audience.call(try await body(of: request), from: seat)])
+                return Response(json: ["result": try await audience.call(try body(of: request), from: seat)])
             case (.POST, "/lectern"):
                 let seat = try seat(of: request)
-                let form: [String: Bool] = try await body(of: request)
+                let form: [String: Bool] = try body(of: request)
                 return Response(json: ["code": try audience.useLectern(isForward: form["isForward"], from: seat)])
             case (.POST, "/seat"):
                 try audience.takeSeat(by: try seat(of: request))
@@ -81,7 +83,7 @@ private struct PageResponder: Responder {
             case (.POST, "/turn"):
                 let seat = try seat(of: request)
                 guard audience.seats.holders.contains(seat) else { throw SeatError.noSeat }
-                let result: TurnResult = try await body(of: request, bytesMax: TurnResult.bytesMax)
+                let result: TurnResult = try body(of: request, bytesMax: TurnResult.bytesMax)
                 let turn = try await audience.seats.turn(after: result, of: seat)
                 return turn.map { Response(json: $0) } ?? Response(status: .noContent)
             case (.GET, "/try"):
@@ -173,9 +175,8 @@ private struct PageResponder: Responder {
         return seat
     }
 
-    private func body<Form: Decodable>(of request: WebRequest, bytesMax: Int = 1_000) async throws -> Form {
-        let bytes = try await request.body.get()
-        guard bytes.readableBytes <= bytesMax else { throw Refusal("This is too long.") }
+    private func body<Form: Decodable>(of request: WebRequest, bytesMax: Int = 1_000) throws -> Form {
+        guard let bytes = request.body, bytes.readableBytes <= bytesMax else { throw Refusal("This is too long.") }
         do {
             return try JSONDecoder().decode(Form.self, from: Data(bytes.readableBytesView))
         } catch is DecodingError {

@@ -1,9 +1,11 @@
 import ClusterControl
 import Dashboard
 import Futures
+import KeyValue
 import Lessons
 import Moment
 import RaftEvents
+import RaftSimulator
 import Script
 
 // Replacing the cluster, setting it aside, and bringing it back.
@@ -11,7 +13,7 @@ import Script
 /// The use of a new cluster.
 package enum ClusterPurpose {
     /// An activity with a script. If the user's own cluster is set aside, it keeps its ports.
-    case script(Activity, isBesideOwn: Bool)
+    case script(Subject, isBesideOwn: Bool)
     /// Free use, with another number of nodes.
     case resize
     /// Free use in the place of the present cluster, which has vacated its data directory.
@@ -19,26 +21,39 @@ package enum ClusterPurpose {
 }
 
 extension EffectRunner {
-    /// Starts an activity at this step, on a new cluster.
-    package func begin(_ activity: Activity, from step: Int) throws(CommandError) {
-        let (script, isDemonstration) = (try script(of: activity), activity.isDemonstration)
+    /// Starts an activity on a new cluster.
+    package func begin(_ start: Start) throws(CommandError) {
+        let (script, isDemonstration) = (try script(of: start.subject), start.subject.isDemonstration)
+        if isDemonstration || start.subject.isTask, dashboard?.moment.canSetAside == false {
+            throw CommandError("stories and tasks need raft-tui's own nodes: start raft-tui without --trace and phones")
+        }
         if !isDemonstration { endDemonstration() }
-        var slot = dashboard?.slotDuringLesson(hasFixedPlace: stage.cluster.hasFixedPlace)
-        if isDemonstration, stage.suspended[.questioned] == nil { slot = .questioned }
+        let slot = isDemonstration && stage.suspended[.questioned] == nil ? .questioned : slotDuringLesson
         let isBesideOwn = isDemonstration || slot == .own || stage.suspended[.own] != nil
-        let purpose = ClusterPurpose.script(activity, isBesideOwn: isBesideOwn)
-        try replaceCluster(nodes: script.nodes, for: purpose, keepingIn: slot)
-        present(script, as: activity, from: min(step, max(1, script.slideCount)))
+        try replaceCluster(nodes: script.nodes, for: .script(start.subject, isBesideOwn: isBesideOwn), keepingIn: slot)
+        if case .task(_, let name) = start.subject { return open(script, named: name) }
+        var start = start
+        start.step = min(start.step, max(1, script.slideCount))
+        present(script, start)
     }
 
-    private func script(of activity: Activity) throws(CommandError) -> Script {
+    /// The slot for the present cluster while a lesson plays; `nil` if it isn't worth keeping.
+    private var slotDuringLesson: SuspensionSlot? {
+        guard let dashboard, dashboard.moment.canSetAside else { return nil }
+        let (run, hasFixedPlace) = (dashboard.run, stage.cluster.hasFixedPlace)
+        let isOwn =
+            run.isUsed || dashboard.setup.isServed || !stage.replaced.isEmpty || hasFixedPlace && run.ended == nil
+        if run.activity.isFreeUse, isOwn { return .own }
+        return dashboard.isAfterLetter && !hasFixedPlace ? .typing : nil
+    }
+
+    private func script(of subject: Subject) throws(CommandError) -> Script {
         let text: String
-        switch activity {
-        case .freeUse: return Script([])
+        switch subject {
         case .lesson(let name), .answer(let name): return try script(ofLesson: name)
-        case .replay(let script, _): return script
-        case .givenLogs(let board): return try Script(startingWith: board)
-        case .story(let story): text = story.text
+        case .task(let script, _), .savedSession(let script), .restoring(let script, _, _): return script
+        case .givenLogs(let board): text = board.script(after: stage.boardSetup.map { $0.description })
+        case .story(let story, _): text = story.text
         case .demonstration(let script): text = script
         }
         do { return try Script(parsing: text, nodes: nil) } catch { throw CommandError(error.message) }
@@ -52,7 +67,7 @@ extension EffectRunner {
     /// Starts a new cluster for free use. It keeps the options that the user has chosen.
     func resize(to nodes: Int) throws(CommandError) {
         endDemonstration()
-        let chosen = dashboard?.run.activity == .freeUse && !present.isForeign ? present.settings : nil
+        let chosen = dashboard?.run.activity.isFreeUse == true && !present.isForeign ? present.settings : nil
         try replaceCluster(nodes: nodes, for: .resize, keepingIn: dashboard?.slotAfterReplacement)
         stage.endLesson(given: present)
         update(.newCluster(limits: stage.cluster.limits))
@@ -62,13 +77,14 @@ extension EffectRunner {
 
     /// Carries out `reset` by starting a new cluster with the same settings, so that it can be undone. Returns false if
     /// the cluster must reset itself.
-    func resetByReplacing() -> Bool {
-        guard stage.presenter == nil, dashboard?.run.presentation == nil, let slot = dashboard?.slotAfterReplacement
+    func resetByReplacing() throws(CommandError) -> Bool {
+        guard stage.presenter == nil, dashboard?.run.activity.isScript == false,
+            let slot = dashboard?.slotAfterReplacement
         else {
             return false
         }
         let before = present
-        do { try replaceCluster(nodes: before.began?.nodes, for: .reset, keepingIn: slot) } catch { return false }
+        try replaceCluster(nodes: before.began?.nodes, for: .reset, keepingIn: slot)
         update(.newCluster(limits: stage.cluster.limits))
         adopt(before.settings)
         if before.rate == 0 { attempt([.freeze]) }
@@ -91,7 +107,11 @@ extension EffectRunner {
         do throws(CommandError) {
             if case .replaced = slot, stage.cluster.hasFixedPlace { try vacate() }
             readEvents()
-            fresh = try openCluster(nodes: nodes, for: purpose)
+            if case .script(.task, _) = purpose {
+                fresh = PacedCluster(SimulatedCluster.Options())
+            } else {
+                fresh = try openCluster(nodes: nodes, for: purpose)
+            }
         } catch {
             if let faults { try thaw(to: faults) }
             throw error
@@ -103,11 +123,12 @@ extension EffectRunner {
     private func suspend(_ cluster: any RunningCluster, with faults: Faults, in slot: SuspensionSlot) {
         guard let view = dashboard.map({ SuspendedRun($0.moment) }) else { return }
         stage.put(
-            Stage.SuspendedCluster(cluster: cluster, presenter: stage.presenter, faults: faults, view: view), in: slot)
+            Stage.SuspendedCluster(
+                cluster: cluster, presenter: stage.presenter, workbench: stage.workbench, faults: faults, view: view),
+            in: slot)
     }
 
     package func replaceCluster(by fresh: any RunningCluster) {
-        update(.replacing)
         let former = stage.cluster
         stage.replace(by: fresh)
         reportStage()
@@ -121,7 +142,7 @@ extension EffectRunner {
         guard let frozen = stage.take(from: slot) else { throw CommandError("the old cluster is gone after a write") }
         let former = stage.cluster
         stage.replace(by: frozen.cluster)
-        stage.presenter = frozen.presenter
+        (stage.presenter, stage.workbench) = (frozen.presenter, frozen.workbench)
         update(.broughtBack(frozen.view, from: slot))
         adoptCluster(after: former)
         try thaw(to: frozen.faults)
@@ -137,12 +158,11 @@ extension EffectRunner {
         }
         let copy = dashboard.isAfterLetter ? cluster.copy() : nil
         let call = try cluster.branch(
-            after: sequence, restoring: restores, then: command.withClient(timeout: Activity.freeUse.callTimeout),
+            after: sequence, restoring: restores, then: command.withClient(timeout: Client.callTimeout),
             given: dashboard.run.clusterState)
         if let copy {
             _ = try? copy.perform(.freeze, given: present)
             suspend(copy, with: Faults(present), in: .typing)
-            update(.replacing)
         }
         stage.presenter = nil
         update(.branched)
@@ -180,6 +200,7 @@ extension EffectRunner {
 
     /// Carries out commands that fail only if their effect is there already.
     private func attempt(_ commands: [Command]) {
+        guard stage.workbench == nil else { return }
         for command in commands { _ = try? stage.cluster.perform(command, given: present) }
     }
 }

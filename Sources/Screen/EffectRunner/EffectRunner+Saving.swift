@@ -28,16 +28,10 @@ extension EffectRunner {
         return used.last { $0.view.run.hasData } ?? used.last
     }
 
-    /// Repeats a saved session on the cluster, which must be new, and then continues at a lesson's step.
-    package func restore(_ script: Script, then step: Bookmark?) {
-        present(script, as: .replay(script, isRestoring: true), from: 1)
-        update(.continuing(at: step))
-    }
-
     /// Starts a script from the command line on the cluster, which must be new.
     package func present(_ script: Script, named name: String, from step: Int) {
         let isReplay =
-            script.isSavedSession && script.slideCount == 0 && dashboard?.classroom.plan.isChosen(name) == false
-        present(script, as: isReplay ? .replay(script, isRestoring: false) : Activity(named: name), from: step)
+            script.isSavedSession && script.isSilent && dashboard?.classroom.plan.isChosen(name) == false
+        present(script, Start(isReplay ? .savedSession(script) : Subject(named: name), step: step))
     }
 }

@@ -1,5 +1,6 @@
 import ClusterControl
 import Dashboard
+import KeyValue
 import Moment
 import RaftAudit
 import RaftCore
@@ -31,8 +32,9 @@ package protocol EffectRunner: AnyObject {
     func openCluster(nodes: Int?, for purpose: ClusterPurpose) throws(CommandError) -> any RunningCluster
     /// Connects the session to the cluster that is now on the stage: a new one, or one that has returned.
     func adoptCluster(after former: any RunningCluster)
-    /// Adds a command to a task's script instead of running it. Returns false if there is no task.
-    func addToTask(_ command: Command) throws(CommandError) -> Bool
+    /// Returns the script with which the student has left a built-in task; `nil` if there is none.
+    func keptScript(ofTask name: String) -> String?
+    func keep(_ script: String, ofTask name: String)
     func carryOut(_ effect: SessionEffect) throws(CommandError)
 }
 
@@ -54,7 +56,7 @@ extension EffectRunner {
         do throws(CommandError) {
             switch effect {
             case .perform(let command): try perform(command)
-            case .start(let activity, let step): try begin(activity, from: step)
+            case .start(let start): try begin(start)
             case .turnPage: stage.presenter?.turnPage()
             case .hurry: stage.presenter?.hurry()
             case .choose(let number): stage.presenter?.choose(number)
@@ -66,6 +68,9 @@ extension EffectRunner {
             case .discard(let slot): stage.put(nil, in: slot)
             case .branch(let sequence, let restores, let command):
                 try branch(after: sequence, restoring: restores, then: command)
+            case .rewrite(let text):
+                rewriteTask(to: text)
+                if let workbench = stage.workbench, workbench.isBuiltIn { keep(text, ofTask: workbench.name) }
             case .session(let effect): try carryOut(effect)
             }
         } catch {
@@ -74,13 +79,13 @@ extension EffectRunner {
     }
 
     private func perform(_ command: Command) throws(CommandError) {
-        if try addToTask(command) { return }
-        if command == .reset, resetByReplacing() { return }
-        if command == .undo, dashboard?.run.activity == .freeUse, let slot = stage.slotToUndo {
+        guard stage.workbench == nil else { return try addToTask(command) }
+        if command == .reset, try resetByReplacing() { return }
+        if command == .undo, dashboard?.run.activity.isFreeUse == true, let slot = stage.slotToUndo {
             return try bringBack(from: slot)
         }
         if case .speed(let rate) = command, stage.presenter?.play(at: rate) == true { return }
-        let timeout = (stage.presenter?.activity ?? .freeUse).callTimeout
+        let timeout = stage.presenter?.subject.callTimeout ?? Client.callTimeout
         if let call = try stage.cluster.perform(
             command.withClient(timeout: timeout, isPatient: dashboard != nil), given: present)
         {
@@ -89,15 +94,16 @@ extension EffectRunner {
     }
 
     /// Starts a script on the cluster, which must be new.
-    package func present(_ script: Script, as activity: Activity, from step: Int) {
-        update(.presenting(script, as: activity, step: step))
+    package func present(_ script: Script, _ start: Start) {
+        update(.presenting(script, start))
         // If the same lesson is presented again, the same nodes should win its elections.
-        let before = stage.presenter?.activity == activity ? stage.presenter : nil
-        var performance = Performance(pace: pace, slowsDown: hasSlowMotion, from: step, leaders: before?.leaders ?? [:])
+        let before = stage.presenter?.subject == start.subject ? stage.presenter : nil
+        var performance = Performance(
+            pace: pace, slowsDown: hasSlowMotion, from: start.step, leaders: before?.leaders ?? [:])
         performance.choices = before?.choices ?? [:]
-        performance.isHurried = !activity.acceptsInput
-        performance.callTimeout = activity.callTimeout
-        stage.presenter = Presenter(script, as: activity, performance)
+        performance.isHurried = start.subject.isRestoring
+        performance.callTimeout = start.subject.callTimeout
+        stage.presenter = Presenter(script, about: start.subject, performance)
     }
 
     /// Returns the cluster's new events, after passing them to the lesson.

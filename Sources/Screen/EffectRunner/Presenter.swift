@@ -9,7 +9,7 @@ import ScriptPlayer
 
 /// Plays a script for an audience, and reports its progress to the dashboard.
 package struct Presenter {
-    package let activity: Activity
+    package let subject: Subject
     private var player: Player
     private var reported = PresentationProgress(slides: [], work: nil, ending: nil)
     /// Whether the script has ended.
@@ -17,8 +17,8 @@ package struct Presenter {
     /// The cluster time at which the script continues even without an event.
     private var wake: Instant?
 
-    init(_ script: Script, as activity: Activity, _ performance: Performance) {
-        self.activity = activity
+    init(_ script: Script, about subject: Subject, _ performance: Performance) {
+        self.subject = subject
         player = Player(script, performance: performance)
     }
 
@@ -37,8 +37,11 @@ package struct Presenter {
     /// Whether the script waits until the presenter goes to the next step.
     package var isWaiting: Bool { !isOver && player.slide != nil && player.work == nil }
 
+    /// True while the nodes of a typed board aren't ready for the user's commands.
+    package var isSettingUp: Bool { if case .givenLogs = subject { !isOver } else { false } }
+
     /// True while a script without slides is skipped to its end.
-    package var isSkipping: Bool { !isOver && player.performance?.isHurried == true && player.script.slideCount == 0 }
+    package var isSkipping: Bool { !isOver && player.performance?.isHurried == true && player.script.isSilent }
 
     /// Nanoseconds of real time until the script can continue, at this rate of the clock; `nil` if only an event or the
     /// presenter can continue it.
@@ -76,7 +79,7 @@ package struct Presenter {
         guard !isOver else { return [] }
         let step = player.advance(on: cluster, given: auditedState)
         cluster.releaseWatched()
-        var messages = player.refusals.map { DashboardMessage.refused($0) }
+        var messages = (player.warnings + player.refusals).map { DashboardMessage.refused($0) }
         // The screen shows events in the place of the other lines.
         _ = player.takeLines()
         var ending: Notice?

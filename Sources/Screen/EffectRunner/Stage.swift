@@ -7,10 +7,14 @@ import RaftEvents
 package struct Stage {
     package private(set) var cluster: any RunningCluster
     package internal(set) var presenter: Presenter?
+    /// The task that is being solved; `nil` without one. The cluster never starts while there is one.
+    package internal(set) var workbench: Workbench?
     /// The clusters that are set aside.
     package private(set) var suspended: [SuspensionSlot: SuspendedCluster] = [:]
     /// True if the user has asked for the paper's Raft.
     package var isPaperMode: Bool = false
+    /// The commands that nodes with typed logs get before they start. With them, a repair can be watched step by step.
+    package var boardSetup: [Command] = Stage.boardSetup(setsLatency: true)
     /// The number by which slow motion divides the clock's rate.
     package var slowdown: Int = 1 {
         didSet { if slowdown != oldValue { cluster.slowDown(by: slowdown) } }
@@ -20,6 +24,7 @@ package struct Stage {
     package struct SuspendedCluster {
         package let cluster: any RunningCluster
         let presenter: Presenter?
+        package var workbench: Workbench?
         /// The state before it was frozen.
         package var faults: Faults
         package var view: SuspendedRun
@@ -27,14 +32,21 @@ package struct Stage {
 
     package init(_ cluster: any RunningCluster) { self.cluster = cluster }
 
+    /// - Parameter setsLatency: False if the user has chosen a latency.
+    package static func boardSetup(setsLatency: Bool) -> [Command] {
+        [.option(.backByOne(true))] + (setsLatency ? [.links(.latency(ClusterTiming.textbook.latency), [])] : [])
+    }
+
     /// Nanoseconds until the cluster or the lesson is due, at this rate of the clock; `nil` if neither will be.
     package func delay(at rate: Double) -> Int64? {
-        [cluster.delay, presenter?.delay(at: cluster.now, rate: rate / Double(slowdown))].compactMap { $0 }.min()
+        guard workbench == nil else { return nil }
+        return [cluster.delay, presenter?.delay(at: cluster.now, rate: rate / Double(slowdown))].compactMap { $0 }.min()
     }
 
     /// Continues with another cluster. The present one is closed unless it is in a slot.
     mutating func replace(by other: any RunningCluster) {
         slowdown = 1
+        workbench = nil
         if !suspended.values.contains(where: { $0.cluster === cluster }) { cluster.close() }
         cluster = other
     }
@@ -69,11 +81,14 @@ package struct Stage {
     }
 
     package mutating func endLesson(given present: ClusterState) {
+        let isRestored = presenter?.subject.isRestoring == true
         presenter = nil
         // For the lesson's `when` lines, nodes have paused after each step. These lines are gone now.
         cluster.isWatched = false
-        // A script runs without this option, and the settings of one without slides aren't restored after it.
+        // A script runs without these options, and the settings of one without slides aren't restored after it.
         guard isPaperMode, cluster.hasStarted, present.settings?.mode == .paper else { return }
         _ = try? cluster.perform(.option(.stayCandidate(true)), given: present)
+        // A saved run keeps its own way of repairing logs.
+        if !isRestored { _ = try? cluster.perform(.option(.backByOne(true)), given: present) }
     }
 }

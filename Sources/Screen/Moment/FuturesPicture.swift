@@ -23,6 +23,8 @@ package struct FuturesPicture: Sendable {
 
     package let board: Board
     package private(set) var rows: [Row]
+    /// The typed board's leader as an edited board keeps it, such as `leader=1 term=7`; `nil` if it has none.
+    package let leaderOptions: String?
     package let chosenEntry: LogPosition?
     /// The chosen node; `nil` while an entry is chosen.
     package let candidate: NodeID?
@@ -34,6 +36,8 @@ package struct FuturesPicture: Sendable {
         let outlook = impossible == nil ? try moment.outlook() : nil
         let board = outlook?.board ?? impossible?.given ?? Board([])
         self.board = board
+        let given = moment.presentation?.typed?.given
+        leaderOptions = given?.leader.map { "leader=\($0 + 1)" + (given?.leaderTerm.map { " term=\($0)" } ?? "") }
         rows = board.rows.enumerated().map { node, disk in
             let entries = disk.log.indices.map { board.entry(at: $0, of: disk.log) }
             return Row(
@@ -43,7 +47,7 @@ package struct FuturesPicture: Sendable {
         let selected = min(Int(moment.selected.rawValue), board.rows.count) - 1
         chosenEntry = moment.chosenEntry
         candidate = chosenEntry == nil && outlook != nil ? NodeID(selected + 1) : nil
-        answer = impossible?.sentence ?? ""
+        answer = impossible?.origin.explanation ?? ""
         guard let outlook else { return }
         if let chosenEntry {
             let isKnown = board.holders(of: chosenEntry).contains {

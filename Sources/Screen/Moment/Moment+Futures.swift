@@ -1,4 +1,5 @@
 import Futures
+import Picture
 import RaftAudit
 import RaftCore
 import ScriptPlayer
@@ -11,15 +12,23 @@ extension Moment {
         if typed?.given.brokenRule != nil { throw BoardError("these logs can't exist") }
         // The answers don't wait for the nodes to start.
         if let typed, presentation?.ending == nil { return Outlook(typed.board) }
-        var board = try Board(disksOf: clusterState)
-        for (node, row) in zip(board.rows.indices, typed?.given.rows ?? []) { board.rows[node].name = row.name }
+        var board = try Board(disksOf: clusterState, from: run.look?.first ?? 1)
+        for node in board.rows.indices { board.rows[node].name = run.names[NodeID(node + 1)] }
         if run.audit.safety.findings.contains(where: isShown) { throw BoardError("a safety property was broken") }
         board.omitted += omittedEntries
         return Outlook(board)
     }
 
     /// The number by which the indices on the user's board exceed those on the nodes.
-    package var omittedEntries: UInt64 { presentation?.typed?.board.omitted ?? 0 }
+    package var omittedEntries: UInt64 {
+        presentation?.typed.map { $0.given.hasRealIndices ? 0 : $0.given.omitted } ?? 0
+    }
+
+    /// The way in which the user starts an election; `nil` while a script does that.
+    package var electionInput: Picture.ElectionInput? {
+        guard !isStaged, presentation?.isWorking != true, !activity.isTrace else { return nil }
+        return hasConsole ? .console : display.hasButtons ? .tap : .key(selected: selected)
+    }
 
     /// The chosen entry; `nil` if a node is chosen, or the entry is gone.
     package var chosenEntry: LogPosition? {

@@ -35,6 +35,9 @@ extension Moment {
 
     /// Chooses the picture's sentence, and the messages that have words.
     func addStory(to context: inout Picture.Context) {
+        // A board with a leader opens as if a step had sent its requests.
+        let hasStepped = run.shownRecent.isStepping || run.prologueEnd > 0 && presentation?.isTouched == false
+        context.isStepping = run.past.map { $0.isAtEvent } ?? (isFrozen && hasStepped && !isStaged)
         if let subtitle {
             context.sentence = .subtitle(subtitle)
             context.heldLogs = run.pace.heldLogs
@@ -57,7 +60,8 @@ extension Moment {
 
     /// The running clock in the first line: `AUTO 1/60×`, `LIVE 1×`.
     package var rateText: String {
-        let source = paceControl == .none ? (isReplay ? "REPLAY" : "LIVE") : isReplay ? "REPLAY AUTO" : "AUTO"
+        let source =
+            paceControl == .none ? (activity.isTrace ? "REPLAY" : "LIVE") : activity.isTrace ? "REPLAY AUTO" : "AUTO"
         guard run.pace.slowdown > 1 else { return "\(source) \(RateText.text(of: actualRate))×" }
         let rounded = actualRate < 0.5 ? 1 / (1 / actualRate).rounded() : (actualRate * 10).rounded() / 10
         return run.pace.isWaiting ? "\(source) waits" : "\(source) \(RateText.text(of: rounded))×"
@@ -66,7 +70,7 @@ extension Moment {
     /// Whether the screen changes by itself as time passes: a timer drains, a message is on its way, or a card glides.
     package var isMoving: Bool {
         if run.glide.way != nil { return true }
-        guard run.past == nil, clusterState.rate > 0, !display.isWriting else { return false }
+        guard run.past == nil, clusterState.rate > 0, !activity.isTask else { return false }
         if clusterState.isForeign { return showsSilence || !clusterState.inFlight.isEmpty }
         let hasTimer = clusterState.nodes.contains { $0.isRunning && !$0.isPaused && $0.halted == nil }
         return hasTimer || !clusterState.inFlight.isEmpty

@@ -11,7 +11,7 @@ extension Moment {
     /// The question of the lesson's latest step, and whether its answer is shown; `nil` if that step has no question.
     /// The lecturer's screen may show an earlier step.
     package var latestPoll: (question: Question, isAnswered: Bool)? {
-        guard let presentation, presentation.ending == nil, !presentation.isRestoring,
+        guard let presentation, presentation.ending == nil, !presentation.isPreparing,
             case .question(let question, let isAnswered)? = presentation.slides.last?.slide,
             question.kind != .aloud || presentation.isVoteWanted || !plan.isChosen(presentation.name)
         else { return nil }
@@ -23,7 +23,7 @@ extension Moment {
 
     /// True if the audience may open clusters of its own: not before the lecture's last vote.
     package var isOwnClusterOffered: Bool {
-        latestPoll == nil && (plan.chosen.isEmpty ? presentation == nil : plan.isOver)
+        latestPoll == nil && (plan.chosen.isEmpty ? !activity.isScript : plan.isOver)
     }
 
     /// The votes for each choice of a question; empty if there are none.
@@ -64,15 +64,17 @@ extension Moment {
     }
 
     /// The lesson and the step that Page Down starts after a lesson has ended: the next lesson, or the same step again.
-    package var continuation: (name: String, step: Int, title: String)? {
+    package var continuation: (place: Bookmark, title: String)? {
         run.viewport.eventsBack == 0 && run.past == nil ? wayBack : nil
     }
 
     /// The same, also while Page Down has another meaning.
-    package var wayBack: (name: String, step: Int, title: String)? {
-        guard let ended = run.ended, presentation == nil else { return nil }
-        if let (name, step) = plan.origin { return (name, step, "step \(step) of \(name)") }
-        if ended.isFinished, let next = plan.part(after: ended.name) { return (next.name, 1, "lesson \(next.name)") }
-        return (ended.name, ended.step, "step \(ended.step) of \(ended.name)")
+    package var wayBack: (place: Bookmark, title: String)? {
+        guard let ended = run.ended, activity.isFreeUse else { return nil }
+        if plan.origin == nil, ended.isFinished, let next = plan.part(after: ended.name) {
+            return (Bookmark(lesson: next.name, number: 1), next.kind == "lesson" ? "lesson \(next.name)" : next.label)
+        }
+        let place = plan.origin ?? Bookmark(lesson: ended.name, number: ended.step)
+        return (place, "step \(place.number) of \(place.lesson)")
     }
 }

@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Futures
 import Picture
 import RaftAudit
 import RaftCore
@@ -40,7 +41,7 @@ package final class Moment: Sendable {
 
     package var size: Size { setup.size }
     package var display: DisplaySettings { setup.display }
-    package var isReplay: Bool { setup.isReplay }
+    package var activity: Activity { run.activity }
     package var presentation: Presentation? { run.presentation }
     package var plan: LecturePlan { classroom.plan }
     package var audience: AudienceStatus? { classroom.audience }
@@ -51,7 +52,7 @@ package final class Moment: Sendable {
     // MARK: - The cluster
 
     /// True if the screen shows the present of a cluster that can be changed, without a lesson.
-    package var isLive: Bool { !isPast && !isReplay && run.presentation == nil }
+    package var isLive: Bool { !isPast && activity.takesOwnCommands }
 
     /// True if the clock stands still in the present.
     package var isFrozen: Bool { run.present.rate == 0 }
@@ -60,7 +61,7 @@ package final class Moment: Sendable {
 
     /// Whether a leader without a majority steps down, and `M` can change that.
     package var canKeepTwoLeaders: Bool {
-        presentation == nil && setup.limits[.options] == nil
+        !activity.isScript && setup.limits[.options] == nil
             && run.present.settings?.options.contains("checkquorum") == true
     }
 
@@ -76,20 +77,26 @@ package final class Moment: Sendable {
 
     package var picture: Picture {
         var context = Picture.Context(now: run.now)
-        context.isStill = clusterState.rate == 0 || run.past != nil || display.isWriting
+        context.isStill = clusterState.rate == 0 || run.past != nil || activity.isTask
         context.keepsSecrets = isAsking
         context.findings = run.audit.findings.filter(isShown)
         context.staleReads = run.staleReads.map { $0.call }
         context.removalsSince = presentation.flatMap { $0.isSilent || $0.isDisturbed ? nil : $0.indexOfChanges }
         context.storyEnd = presentation?.indexBeforeQuestion ?? .max
+        context.storyStart = run.shownIndex < run.prologueEnd - 1 ? 0 : run.prologueEnd
         context.plannedSide = plannedSide
+        context.boardStart = run.boardStart
+        context.names = run.names
+        context.electionInput = isPast ? nil : electionInput
         addStory(to: &context)
         return Picture(clusterState, run.shownRecent, context)
     }
 
     package var timeDiagram: TimeDiagram? {
-        run.chronicle.history?.diagram(
+        var diagram = run.chronicle.history?.diagram(
             upTo: run.shownIndex, clusterState, now: run.now, staleReads: run.staleReads.map { $0.call })
+        diagram?.names = run.names
+        return diagram
     }
 
     package var viewpoint: Viewpoint? {

@@ -9,7 +9,9 @@ package struct BoxPainter {
     let padding: Int
 
     package init(height: Int, isASCII: Bool, padding: Int = 0) {
-        (self.height, self.isASCII, self.padding) = (height, isASCII, padding)
+        self.height = height
+        self.isASCII = isASCII
+        self.padding = padding
     }
 
     package enum Look {

@@ -122,7 +122,13 @@ struct CardPainter {
         texts.flatMap { [" \($0) ", $0] }.fitting(columns)
     }
 
-    private var titles: [String] { card.role.words.map { "\(card.id) \($0)" } }
+    /// The user's name for a node matters more than the word for its role, which the card's look also shows.
+    private var titles: [String] {
+        guard let name = card.name else { return card.role.words.map { "\(card.id) \($0)" } }
+        let sign = card.role == .leader || card.role.isFault ? " " + card.role.words[0].prefix(1) : ""
+        return card.role.words.map { "\(card.id) \(name) \($0)" }
+            + ["\(card.id) \(name)\(sign)", "\(card.id) \(name.cut(to: 5))\(sign)"]
+    }
 
     private func drawTitle(in columns: Range<Int>, on canvas: inout Canvas) {
         let title = padded(titles, in: columns.count) ?? (titles.last ?? "").cut(to: columns.count)

@@ -53,7 +53,7 @@ struct LogColumns {
     }
 
     /// Returns the same slots for later logs, followed by slots for their new entries; `nil` if these don't fit, or if
-    /// a slot is too narrow for a new command.
+    /// a slot is too narrow for a new command, or if a repair concerns a column that has no slot.
     func slots(continuedFor logs: Picture.Logs, in columns: Range<Int>) -> [Slot]? {
         var slots = slots.filter { $0.first <= logs.columns.last?.index ?? .zero }
         for (place, slot) in slots.enumerated() where slot.column != nil {
@@ -68,12 +68,19 @@ struct LogColumns {
             guard index == (slots.last?.first ?? .zero).next, start + width <= columns.upperBound else { return nil }
             slots.append(Slot(column: column, first: index, start: start, width: width, hasWords: true))
         }
-        return slots
+        let shown = Set(slots.compactMap { $0.column })
+        return logs.columns.indices.allSatisfy { !logs.columns[$0].isInRepair || shown.contains($0) } ? slots : nil
     }
 
     /// Returns the width that all columns need with their words.
     static func fullWidth(of logs: Picture.Logs) -> Int {
         logs.columns.indices.reduce(gapWidth) { $0 + widths(of: $1, in: logs).full }
+    }
+
+    /// Returns the width that all columns need with their terms only.
+    static func narrowWidth(of logs: Picture.Logs) -> Int {
+        let gap = logs.columns.first.map { $0.index > LogIndex(1) ? gapWidth : 0 } ?? 0
+        return logs.columns.indices.reduce(gap) { $0 + widths(of: $1, in: logs).narrow }
     }
 
     /// The widths of a column: with its words, with shortened words, and with terms only.
@@ -103,7 +110,7 @@ struct LogColumns {
             }
         }
         widths.narrow = max(term + 2, "\(logs.columns[column].index)".count + 1)
-        widths.full = max(widths.full, widths.narrow, term + 1 + words + 2)
+        widths.full = max(widths.full, widths.narrow, words == 0 ? 0 : term + 1 + words + 2)
         widths.cut = min(widths.full, max(widths.narrow + 1, term + 8))
         widths.needsWords = widths.needsWords || words == 0 || column == logs.columns.count - 1
         return widths

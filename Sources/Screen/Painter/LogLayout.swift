@@ -33,8 +33,8 @@ struct LogLayout {
         gap = width < 60 ? 1 : 2
         let commitWidth = width < 24 ? 0 : max(width < 50 ? 2 : 3, "\(logs.committed)".count + 1) + gap
         // The place for remarks is always there, so that boxes don't move when one appears. A new entry shares it.
-        let isRemoving = logs.rows.contains { if case .removed = $0.remark { true } else { false } }
-        let remarks =
+        let isRemoving = logs.rows.contains { if case .removed? = $0.remark { true } else { false } }
+        var remarks =
             switch width {
             case 100...: isRoomy ? 32 : 24
             case 60...: isRoomy ? 19 : 14
@@ -47,7 +47,13 @@ struct LogLayout {
         // So do stores that then fit whole, such as two accounts.
         let share = longest <= width / 4 ? longest : width / 5
         let wanted = min(longest, max(7, share, min(spare, width / 3)))
-        let storeWidth = width < 34 ? 0 : max(wanted, isRoomy ? width / 8 : 5)
+        var storeWidth = width < 34 ? 0 : max(wanted, isRoomy ? width / 8 : 5)
+        if logs.isBoard {
+            // The entries of a board come first, then a short remark, and then the stores.
+            let free = max(0, width - commitWidth - LogColumns.narrowWidth(of: logs))
+            if longest == 0 || free < storeWidth + min(remarks, 9) { storeWidth = 0 }
+            remarks = max(1, min(remarks, free - storeWidth))
+        }
         columns = LogColumns(logs, in: area.dropLast(storeWidth + commitWidth + remarks), namesMembers: isRoomy)
         slots = columns.slots
         // The commit indices and the stores follow the logs in large steps, so that they stay near and seldom move.

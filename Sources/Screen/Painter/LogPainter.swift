@@ -44,7 +44,8 @@ struct LogPainter {
 
     func draw(_ log: Picture.Row, at row: Int, on canvas: inout Canvas) {
         let own = layout.slots.filter { $0.first <= log.last }
-        let end = own.last?.columns.upperBound ?? layout.boxes.lowerBound
+        // The marks of a repair may be beyond the end of the log.
+        let end = (log.repair == nil ? own : layout.slots).last?.columns.upperBound ?? layout.boxes.lowerBound
         var compacted: Range<Int>?
         for slot in own {
             switch slot.column.map({ log.cells[$0] }) {
@@ -66,6 +67,7 @@ struct LogPainter {
             }
         }
         if let remark = log.remark { draw(remark, row: row, from: end, on: &canvas) }
+        RepairPainter(logs: logs, slots: layout.slots, height: box.height).draw(on: log, at: row, on: &canvas)
         if !layout.commits.isEmpty {
             canvas.writeRight(log.commitText, row: row, before: layout.commits.upperBound - layout.gap)
         }
@@ -88,9 +90,8 @@ struct LogPainter {
         guard let text = remark.words.flatMap({ [" \($0) ", " \($0)"] }).fitting(room) else { return }
         let style: Style =
             switch remark {
-            case .removed: .fault.reversed
-            case .receivesSnapshot, .copies: .plain.bold
-            case .progress: .faint
+            case .removed, .unsyncedRemoval: .fault
+            case .receivesSnapshot, .copies, .progress: .plain.bold
             }
         canvas.write(text, row: row, column: start, style: style)
     }

@@ -51,7 +51,7 @@ extension NetworkPainter {
             return nil
         }
         let count = message.count > 1 && message.mark != "✕" ? " ×\(message.count)" : ""
-        for words in forms.map({ $0.cut(to: NetworkPainter.wordsMax) }) {
+        for words in forms.map({ message.isLatest ? $0 : $0.cut(to: NetworkPainter.wordsMax) }) {
             for text in [path.direction.pointing(words + count, gap: " "), path.direction.pointing(words)] {
                 guard let rect = draw(text, of: message, on: path, isSign: false) else { continue }
                 for column in [rect.column - 1, rect.columns.upperBound] where room[rect.row, column] == .line {

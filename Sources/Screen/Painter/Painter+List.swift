@@ -36,8 +36,8 @@ extension Painter {
         var area = layout.logs
         guard area.size.rows > 1, !picture.cards.isEmpty else { return }
         let cards = area.takeLeft(1 + Painter.cardWidth)
-        let status = area.takeLeft(area.size.columns >= 55 ? 14 : 0)
-        let messages = area.takeLeft(area.size.columns >= 36 ? 10 : 7)
+        let status = area.takeLeft(area.size.columns >= (picture.logs.isBoard ? 90 : 55) ? 14 : 0)
+        let messages = area.takeLeft(area.size.columns >= (picture.logs.isBoard ? 70 : 36) ? 10 : 7)
         let table = LogPainter(picture.logs, held: picture.heldLogs?.logs, in: area, rowHeight: 1, options)
         table.drawHeading(row: area.row, on: &canvas)
         let rows = listRows

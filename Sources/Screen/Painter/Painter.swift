@@ -50,6 +50,11 @@ package struct Painter {
         return canvas
     }
 
+    /// Returns the width that the user's names for the nodes get, with a space; 0 if there are none.
+    static func width(ofNames names: some Sequence<String>, in columns: Int) -> Int {
+        names.map { min($0.width, columns < 60 ? 2 : columns / 13) + 1 }.max() ?? 0
+    }
+
     func drawSelection(of node: NodeID, row: Int, on canvas: inout Canvas) {
         if node == options.selected { canvas.write("›", row: row, column: 0, style: .faint) }
     }

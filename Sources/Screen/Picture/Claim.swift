@@ -22,6 +22,8 @@ extension Picture {
         case leaderPaused(NodeID, Term)
         case leaderDown(NodeID)
         case noLeader
+        /// Only the user can start an election, because the timers are held. The last one may have been lost.
+        case waitsForUser(Defeat?, ElectionInput)
         /// Some nodes don't reveal their state, and no other leads.
         case leaderUnknown
         case asksForVotes(NodeID, Term, votes: Int, needed: Int)
@@ -105,13 +107,14 @@ extension Picture.Claim {
         case .noJointMajority: "The old or the new members lack a majority."
         case .noNodeReachesMajority: "No node reaches a majority."
         case .noSideHasMajority: "No side has a majority."
+        case .waitsForUser(let defeat?, let input): defeat.text(input, isShort: true)
         case .asksForVotes(let node, let term, _, _): "\(node) asks for votes in term \(term)."
         case .compete(let nodes, let term, isSplit: true): "Split vote in term \(term): \(nodes.inWords) can't win."
         case .waitsForCopies(let write, let leader, let copies, _):
             "\(write) waits: \(leader) knows of \(copies.of("copy", "copies"))."
         case .removed(let nodes, let words): "\(nodes.inWords) removed \(words)."
         case .cutOneWay(let from, let to): "\(to) can't hear \(from)."
-        case .news(.overwritten(let entry, others: 0, let node)): "\(entry) was overwritten on \(node)."
+        case .news(.overwritten(let entries, _, let node)): "\(node) removed its \(entries.inWords)."
         case .steppedDown(let node, .laterTerm): "\(node) stepped down."
         default: text
         }
@@ -134,6 +137,7 @@ extension Picture.Claim {
         case .leaderDown(let node): return "The leader \(node) is down."
         case .preview: return "Preview of a partition: the network is not changed yet."
         case .noLeader: return "There is no leader."
+        case .waitsForUser(let defeat, let input): return defeat?.text(input, isShort: false) ?? input.waitingText
         case .leaderUnknown: return "The leader is unknown."
         case .asksForVotes(let node, let term, let votes, let needed):
             return "\(node) asks for votes in term \(term): it has \(votes), and needs \(needed)."

@@ -29,12 +29,39 @@ extension ClusterState {
     }
 
     /// Whether some working node can exchange messages with a majority.
-    package var hasMajority: Bool { workingNodes.contains(where: hasMajority(around:)) }
+    package var hasMajority: Bool { nodes.contains { isWorking($0) && hasMajority(around: $0.id) } }
 
-    /// Whether a node can exchange messages with a majority.
-    func hasMajority(around node: NodeID) -> Bool {
-        members.isMajority(NodeSet(workingNodes.filter { isOpen(between: node, and: $0) }))
+    /// Whether a node can exchange messages with a majority of the members that it knows.
+    func hasMajority(around id: NodeID) -> Bool {
+        guard let node = self[id] else { return false }
+        return quorum(of: node, among: NodeSet(nodes.map { $0.id }.filter { isOpen(between: id, and: $0) })).isMajority
     }
+
+    /// The members according to one node's log, and the voters among them on which that node can count.
+    struct Quorum {
+        let members: Configuration
+        let voters: NodeSet
+
+        var isMajority: Bool { members.isMajority(voters) }
+    }
+
+    /// Returns the quorum of the node that has the best chance to lead a side of a partition. Each node uses the latest
+    /// members in its own log (paper §6), so two sides may count differently.
+    func quorum(in side: NodeSet) -> Quorum {
+        let candidates = nodes.filter { side.contains($0.id) && isWorking($0) }.sorted { $0.log.end > $1.log.end }
+        let quorums = candidates.map { quorum(of: $0, among: side) }
+        return quorums.first { $0.isMajority } ?? quorums.first ?? Quorum(members: members, voters: [])
+    }
+
+    /// A node that knows other members from a newer log refuses its vote (paper §5.4.1).
+    private func quorum(of node: NodeState, among reached: NodeSet) -> Quorum {
+        let members = node.members ?? members
+        let refusing = nodes.filter { $0.members != node.members && $0.log.end > node.log.end && node.role != .leader }
+        let voters = workingNodes(among: members).intersection(reached).intersection(members.electorate)
+        return Quorum(members: members, voters: voters.subtracting(NodeSet(refusing.map { $0.id })))
+    }
+
+    private func isWorking(_ node: NodeState) -> Bool { node.isUnseen || node.isStarting || node.isAwake }
 
     private func isOpen(between one: NodeID, and other: NodeID) -> Bool {
         !link(from: one, to: other).isCut && !link(from: other, to: one).isCut

@@ -32,7 +32,7 @@ extension News {
     fileprivate var conversation: Focus.Conversation? {
         switch self {
         case .askedToWrite(let node, _), .sends(let node, _, _), .stored(_, _, leader: let node), .retried(let node, _),
-            .committed(let node, _, _, _, _), .rejected(let node, _, _), .sentMissing(_, to: let node),
+            .committed(let node, _, _, _, _), .repaired(let node, _, _),
             .overwritten(_, _, on: let node), .caughtUp(let node), .sentSnapshot(_, to: let node),
             .installedSnapshot(let node):
             (.entries, node)
@@ -42,7 +42,7 @@ extension News {
             .handedOver(let node, _):
             (.votes, node)
         case .answered, .askedForPreVotes, .splitVote, .steppedDown, .restarted, .healed, .clientOfOverwritten,
-            .tookSnapshot:
+            .alsoRepaired, .alsoRemoved, .tookSnapshot:
             nil
         }
     }

@@ -8,19 +8,27 @@ struct MessageWording {
     private let message: RecordedMessage
     private let sender: NodeState?
     private let receiver: NodeState?
+    /// True for the request with which a leader looks for the end of the entries that a follower shares.
+    var isInRepair = false
+    /// False if an empty entry is called by its index (``ClusterState/name(of:)``).
+    private var namesNoops = true
 
-    init(_ message: RecordedMessage, sender: NodeState? = nil, receiver: NodeState? = nil) {
+    /// Without a state, the words use only what the message itself says.
+    init(_ message: RecordedMessage, in state: ClusterState? = nil) {
         self.message = message
-        self.sender = sender
-        self.receiver = receiver
+        sender = state?[message.from]
+        receiver = state?[message.to]
+        namesNoops = state?.namesNoops ?? true
     }
 
     var content: Picture.Content {
         switch message.kind {
         case .voteRequest: .words([message.isPreVote == true ? "pre-vote?" : "vote?"])
         case .voteResponse: .words([message.isGranted.map { $0 ? "yes" : "no" } ?? "answer"])
+        case .append where isInRepair && !repairWords.isEmpty: .words(repairWords)
         case .append where !message.isHeartbeat: .words(entryWords)
         case .append: isForRead(at: sender) ? .words(MessageWording.readQuestion) : .heartbeat
+        case .appendResponse where isLateRefusal: .sign(.other)
         case .appendResponse: message.isRejection ? .words(["no"]) : acknowledgement
         case .snapshot: message.isHeartbeat ? .heartbeat : .words(["snapshot"])
         case .snapshotResponse: .acknowledgement
@@ -36,11 +44,14 @@ struct MessageWording {
     /// The words of any message, the longest first, for views in which no sign stands for a heartbeat.
     var diagramWords: [String] {
         if message.isAnswerToAppend, !message.isRejection, let match = message.match {
-            return probeWords ?? ["got \(sender?.log.entry(at: match)?.name ?? "\(match)")"]
+            return probeWords ?? [
+                "got \(sender?.log.entry(at: match).flatMap { isNamed($0) ? $0.name : nil } ?? "\(match)")"
+            ]
         }
         return switch content {
         case .heartbeat: ["heartbeat", "beat"]
-        case .acknowledgement, .sign: ["ok"]
+        case .acknowledgement: ["ok"]
+        case .sign: ["no"]
         case .words where message.isHeartbeat: ["heartbeat", "beat"]
         case .words(let words) where message.entries?.count != 1: words
         // The commands of labs are bare numbers.
@@ -63,13 +74,51 @@ struct MessageWording {
         }
     }
 
+    /// Returns the words with the previous entry of a request or the reason of a refusal; `nil` for other messages.
+    func steppingWords(refusal: String?) -> [String]? {
+        if let refusal {
+            return ["no: \(refusal)", refusal] + (message.rejected.map { ["no to \($0)"] } ?? []) + ["no"]
+        }
+        if message.kind == .appendResponse, content.isRoutine {
+            return message.match.map { ["ok up to \($0)", "ok"] }
+        }
+        guard message.kind == .append, let previous = message.previous else { return nil }
+        let load = message.isHeartbeat ? "heartbeat" : message.entries?.count == 1 ? entryWords[0].brief : entryWords[1]
+        return [
+            "\(load) after \(previous.inWords)", "after \(previous.inWords)",
+            "after \(previous.index), t\(previous.term)",
+        ]
+    }
+
+    /// True for the refusal of a request that the leader has given up. It would seem to answer the present one.
+    private var isLateRefusal: Bool {
+        guard let refused = message.rejected, let leader = receiver, leader.term == message.term else { return false }
+        return leader.peers[message.from].map { $0.isProbing && refused >= $0.next } ?? false
+    }
+
+    /// A request that will be refused only asks a question, whatever entries it has.
+    private var repairWords: [String] {
+        guard let previous = message.previous else { return [] }
+        guard receiver?.log.wouldChange(by: message) != true else {
+            return message.entries?.count == 1 ? entryWords : [message.entryRange.inWords, entryWords[1]]
+        }
+        guard previous.index > .zero else { return [] }
+        return [
+            "is entry \(previous.index) of term \(previous.term)?", "entry \(previous.index): term \(previous.term)?",
+            "entry \(previous.index)?",
+        ]
+    }
+
     private var entryWords: [String] {
         let entries = message.entries ?? []
         let count = entries.count.of("entry", "entries")
         guard let last = entries.last(where: { $0.isCommand }) ?? entries.last else { return [count] }
+        guard isNamed(last) else { return [message.entryRange.inWords, count] }
         guard entries.count > 1 else { return [last.words, count] }
         return ["\(last.words) +\(entries.count - 1) more", count]
     }
+
+    private func isNamed(_ entry: ObservedEntry) -> Bool { namesNoops || !entry.isNoop }
 
     /// The words of a heartbeat that confirms a read (thesis §6.4).
     static let readQuestion: [String] = ["do I still lead?", "lead?"]
@@ -95,8 +144,20 @@ struct MessageWording {
             match > leader.peers[message.from]?.match ?? .zero
         else { return isForRead(at: receiver) ? .words(["yes"]) : .acknowledgement }
         if let probeWords { return .words(probeWords) }
-        return .words(leader.log.entry(at: match).map { ["got \($0.words)", "got it"] } ?? ["got \(match)"])
+        if let progress = leader.peers[message.from], progress.isProbing, match > progress.next {
+            return .words(["got all up to \(match)", "got them"])
+        }
+        guard let entry = leader.log.entry(at: match) else { return .words(["got \(match)"]) }
+        return .words(["got \(isNamed(entry) ? entry.words : "entry \(match)")", "got it"])
     }
+}
+
+extension ClusterState {
+    /// False while new leaders append no empty entry. An entry without a command is then one of a board.
+    fileprivate var namesNoops: Bool { isForeign || settings?.options.contains("noop") != false }
+
+    /// Returns an entry's content in words; `nil` for an entry of a board, which has only its index and its term.
+    func name(of entry: ObservedEntry) -> String? { namesNoops || !entry.isNoop ? entry.words : nil }
 }
 
 extension LogPosition {

@@ -6,6 +6,8 @@ extension Picture {
     /// A node, as far as it knows itself.
     package struct Card: Hashable, Sendable {
         package let id: NodeID
+        /// The user's name for the node.
+        package let name: String?
         package let role: Role
         /// `nil` if the node has no term, or if its term is unknown.
         package let term: Term?
@@ -67,7 +69,8 @@ extension ClusterView {
         let latest = latestLedTerm
         let hasTerm = !node.isWiped && !node.isUnseen && !node.isStarting
         return Picture.Card(
-            id: node.id, role: role, term: hasTerm ? node.term : nil, timer: timer(of: node, role),
+            id: node.id, name: context.names[node.id], role: role, term: hasTerm ? node.term : nil,
+            timer: timer(of: node, role),
             timerLength: (role == .leader ? node.lease?.length : node.timer?.timeout) ?? .zero,
             condition: condition(of: node, role), fact: fact(of: node, role),
             missedTerm: node.standing == .leader && node.term < latest ? latest : nil)
@@ -125,9 +128,11 @@ extension ClusterView {
             if let round = node.readRound, !isReadAnswered {
                 return .confirmed(round.confirmedBy.count, of: round.voters)
             }
-            return heard(by: node.id).map { .heard($0.intersection(voters).count, of: voters.count) }
+            return heard(by: node).map { .heard($0.intersection(voters).count, of: voters.count) }
         case .candidate: return state.isOnlyAsked ? nil : .votes(node.votes?.votes ?? 0, of: voters.count)
-        case .preCandidate: return state.isOnlyAsked ? nil : .preVotes(node.votes?.votes ?? 1, of: voters.count)
+        case .preCandidate:
+            return state.isOnlyAsked
+                ? nil : .preVotes(node.votes?.votes ?? (voters.contains(node.id) ? 1 : 0), of: voters.count)
         case .follower where node.hasForgottenVotes && !state.workingNodes.contains(node.id): return .mayNotVote
         case .follower, .learner, .outsider: return allegiance(of: node)
         case .paused: return .pausedAs(node.role)
@@ -162,11 +167,23 @@ extension ClusterView {
         return state.isForeign || recent.traffic.senders(to: node.id, since: start).contains(leader)
     }
 
-    /// Returns the nodes from which a node has heard within two heartbeats, and itself; `nil` if that is unknown.
-    private func heard(by node: NodeID) -> NodeSet? {
+    /// Returns the nodes from which a leader has heard in its term and within two heartbeats, and itself; `nil` if that
+    /// is unknown.
+    private func heard(by leader: NodeState) -> NodeSet? {
         guard !state.isOnlyAsked else { return nil }
         let start = context.now - longestPause
-        let heard = recent.traffic.senders(to: node, since: start).with(node)
+        // The answers of some users' programs have no term.
+        let senders =
+            state.isDerived
+            ? recent.traffic.senders(to: leader.id, since: start)
+            : recent.traffic.senders(to: leader.id, since: start, from: leader.term)
+        // A node whose disk was wiped answers, but doesn't count.
+        let counted = senders.filter { sender in
+            let incarnation = recent.traffic.lastArrival(from: sender, to: leader.id)?.incarnation
+            let isWiped = incarnation.map { $0 != leader.members?.incarnation(of: sender) ?? $0 } ?? false
+            return leader.peers[sender]?.isCounted != false && (!isWiped || state.workingNodes.contains(sender))
+        }
+        let heard = NodeSet(counted).with(leader.id)
         return recent.traffic.isComplete(since: start) || heard.count == state.nodes.count ? heard : nil
     }
 }

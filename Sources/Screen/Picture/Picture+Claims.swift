@@ -12,6 +12,7 @@ extension ClusterView {
         let waiting = waitingCall
         // Without a majority, it is clear why a leader reaches none.
         guard shortage.isEmpty else { return alarms + shortage + waiting + leadership + elections }
+        if let heldTimers { return alarms + [heldTimers] + leadership + cuts + waiting + absence }
         return alarms + leadership + elections + repairs + cuts + waiting + absence
     }
 
@@ -23,7 +24,9 @@ extension ClusterView {
         if let finding = context.findings.min(by: { $0.sequence < $1.sequence }) {
             claims.append(.violation(finding.sentence))
         }
-        if let call = calls.last, case .stale = call.outcome { claims.append(.staleRead(call)) }
+        if let call = calls.last, case .stale = call.outcome, recent.calls.records.last?.isOutdated == false {
+            claims.append(.staleRead(call))
+        }
         return claims + state.nodes.filter { $0.standing == .halted }.map { .halted($0.id) }
     }
 
@@ -32,7 +35,7 @@ extension ClusterView {
         let members = state.members
         let working = state.workingNodes.intersection(members.electorate)
         if members.isMajority(working) {
-            let isWalled = !state.groups.contains { members.isMajority($0.intersection(working)) }
+            let isWalled = !state.groups.contains { state.quorum(in: $0).isMajority }
             return [isWalled ? .noSideHasMajority(isBinding: isBinding) : .noNodeReachesMajority(isBinding: isBinding)]
         }
         if members.isJoint { return [.noJointMajority(isBinding: isBinding)] }
@@ -125,28 +128,35 @@ extension ClusterView {
         let reached = state.nodes.filter { $0.id != leader.id && state.reaches($0, from: leader) }
         let receivers = reached.filter { leader.peers[$0.id]?.installing != nil }
         var claims: [Picture.Claim] = receivers.map { .sendsSnapshot(leader.id, to: $0.id) }
-        let behind = reached.filter { leader.peers[$0.id]?.installing == nil && needsRepair($0, by: leader) }
+        let behind = reached.filter { node in
+            guard let progress = leader.peers[node.id], progress.installing == nil else { return false }
+            // Without the consistency check, a follower acknowledges a conflict, and the leader never repairs it.
+            let isAcknowledged = node.log.firstConflict(with: leader.log).map { $0 <= progress.match } ?? false
+            return !isAcknowledged && needsRepair(node, by: leader)
+        }
         if !behind.isEmpty, state.load == nil {
             claims.append(.repairs(leader.id, followers: NodeSet(behind.map { $0.id })))
         }
-        return claims + removals + heldBack(by: leader)
+        return claims + removals(for: leader) + heldBack(by: leader)
     }
 
-    private var removals: [Picture.Claim] {
-        let all = state.nodes.compactMap { node in
-            recentRemoval(by: node.id).map { removal in
-                let words = removal.count == 1 ? removal.entry?.words : nil
-                return (node: node.id, words: words ?? removal.count.of("entry", "entries"))
-            }
+    private func removals(for leader: NodeState) -> [Picture.Claim] {
+        let all = state.nodes.compactMap { node -> (node: NodeID, words: String)? in
+            guard let removal = recentRemoval(by: node.id),
+                leader.log.term(at: removal.position.index) != removal.position.term
+            else { return nil }
+            let words = removal.count == 1 ? removal.entry.flatMap { state.name(of: $0) } : nil
+            return (node.id, words ?? removal.count.of("entry", "entries"))
         }
         guard let words = all.first?.words else { return [] }
         return [.removed(NodeSet(all.filter { $0.words == words }.map { $0.node }), words)]
     }
 
     private func heldBack(by leader: NodeState) -> [Picture.Claim] {
-        let index = leader.commit.next
-        guard isBinding, let term = leader.log.term(at: index), term < leader.term,
-            state.copies(of: index, knownTo: leader) >= members(accordingTo: leader).majority
+        let ends = (leader.peers.values.map { $0.match } + [leader.log.last]).filter { $0 > leader.commit }
+        let needed = members(accordingTo: leader).majority
+        guard isBinding, let index = ends.filter({ state.copies(of: $0, knownTo: leader) >= needed }).max(),
+            let term = leader.log.term(at: index), term < leader.term
         else { return [] }
         return [.holdsBack(leader.id, index, term)]
     }
@@ -168,10 +178,10 @@ extension ClusterView {
         let working = state.workingNodes.intersection(members.electorate)
         let groups = state.groups
         guard groups.count == 1 else {
-            let minority = groups.filter { !members.isMajority($0.intersection(working)) }
-            return [.cutOff(NodeSet(minority.flatMap { $0 }))]
+            let minority = groups.filter { !state.quorum(in: $0).isMajority }
+            return minority.isEmpty ? [] : [.cutOff(NodeSet(minority.flatMap { $0 }))]
         }
-        guard working != members.electorate else { return [] }
+        guard working != members.electorate, members.isMajority(working) else { return [] }
         let voters = members.electorate
         return [.absent(voters.subtracting(working), working: working.count, of: voters.count)]
     }

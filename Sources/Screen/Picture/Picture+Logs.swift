@@ -12,6 +12,8 @@ extension Picture {
         package let rows: [Row]
         /// The last entry that any node has known to be committed.
         package let committed: LogIndex
+        /// True for a typed board, whose entries matter more than the stores and the remarks.
+        package var isBoard: Bool = false
     }
 
     /// The logs from before the news that is being told. Painters keep their columns, so that nothing jumps meanwhile.
@@ -24,6 +26,8 @@ extension Picture {
     package struct Column: Hashable, Sendable {
         package let index: LogIndex
         package let importance: Importance
+        /// True from the last entry on which a log under repair agrees with its leader's.
+        package var isInRepair: Bool = false
     }
 
     /// How much a column deserves its room.
@@ -32,9 +36,9 @@ extension Picture {
         case low
         /// The logs differ here.
         case medium
-        /// The end of a log, of a snapshot, or of the committed entries.
+        /// The end of a log, of a snapshot, or of the committed entries; or a part of a repair.
         case high
-        /// The newest entry, the beginning of a conflict, or the entry of a broken property.
+        /// The newest entry, the beginning of a conflict, the present step of a repair, or the entry of a broken property.
         case highest
 
         package static func < (left: Importance, right: Importance) -> Bool { left.rawValue < right.rawValue }
@@ -55,6 +59,8 @@ extension Picture {
         /// True if the node doesn't reveal its state now. The cells are those that were seen last.
         package let isUnknown: Bool
         package let remark: Remark?
+        /// `nil` while the log agrees with its leader's.
+        package let repair: Repair?
 
         /// The commit index, or the sign for an unknown or a lost one.
         package var commitText: String { commit.map { "\($0)" } ?? (isUnknown ? "?" : "–") }
@@ -72,7 +78,7 @@ extension Picture {
 
     package struct Entry: Hashable, Sendable {
         package let term: Term
-        /// The content: `x←3`, `no-op`; `?` if it is unknown.
+        /// The content: `x←3`, `no-op`; `?` if it is unknown, and empty for an entry of a board.
         package let words: String
         package let kind: Kind
         /// True if this node knows that the entry is committed.
@@ -89,8 +95,10 @@ extension Picture {
 
     /// A remark after the end of a log.
     package enum Remark: Hashable, Sendable {
-        /// The node has just removed entries. The words name one of them.
-        case removed(String, term: Term, count: Int)
+        /// The node has just removed these entries. The name is that of the last command among them.
+        case removed(Range<LogIndex>, name: String?)
+        /// The node has stopped before its disk confirmed the removal of these entries.
+        case unsyncedRemoval(Range<LogIndex>)
         /// The share of a snapshot that has arrived, in per cent.
         case receivesSnapshot(Int)
         /// The voters that this leader knows to have its last entry, which isn't committed yet.
@@ -101,17 +109,34 @@ extension Picture {
         /// The remark in several lengths, the longest first.
         package var words: [String] {
             switch self {
-            case .removed(let words, _, 1): ["✕ \(words) removed", "✕ \(words)", "✕"]
-            case .removed(let words, _, let count):
-                ["✕ \(words) and \(count - 1) more", "✕ \(count) removed", "✕ \(count)"]
+            case .removed(let entries, let name): Remark.words(onRemoving: entries, name: name)
+            case .unsyncedRemoval(let entries):
+                [
+                    "its disk may still have \(entries.inWords)", "may still have \(entries.inWords)", "disk unknown",
+                    "?",
+                ]
             case .receivesSnapshot(let share): ["snapshot \(share) %", "\(share) %"]
             case .copies(let count, let all):
                 [
                     "knows of \(count)/\(all) copies", "knows of \(count)/\(all)", "knows \(count)/\(all)",
                     "\(count)/\(all)",
                 ]
-            case .progress(let next, let match): ["next \(next), match \(match)", "next \(next)"]
+            case .progress(let next, let match):
+                ["nextIndex \(next), matchIndex \(match)", "nextIndex \(next)", "next \(next)"]
             }
+        }
+
+        /// A remark stands where no removed entry was, so it names their indices.
+        private static func words(onRemoving entries: Range<LogIndex>, name: String?) -> [String] {
+            let (first, last) = (entries.lowerBound, entries.upperBound.previous)
+            guard first < last else {
+                let named = name.map {
+                    ["removed entry \(first): \($0)", "removed \(first): \($0)", "✕ \(first): \($0)"]
+                }
+                return (named ?? []) + ["removed entry \(first)", "removed \(first)", "✕ \(first)"]
+            }
+            let named = name.map { ["removed \(first) to \(last), including \($0)"] } ?? []
+            return named + ["removed \(first) to \(last)", "✕ \(first) to \(last)", "✕\(first)–\(last)"]
         }
     }
 }
@@ -121,11 +146,15 @@ extension ClusterView {
     private static let latestMax: UInt64 = 32
 
     var logs: Picture.Logs {
-        let columns = columns
+        let repairs = state.nodes.map { repair(of: $0) }
+        let columns = columns(showing: repairs.compactMap { $0 })
         let contents = contents(of: state.nodes, in: columns)
         let differing = state.differingKeys(limit: ClusterView.pairsMax)
-        let rows = state.nodes.map { row(of: $0, columns, contents, differing: differing, remark: remark(on: $0)) }
-        return Picture.Logs(columns: columns, rows: rows, committed: recent.committed(in: state))
+        let rows = zip(state.nodes, repairs).map { node, repair in
+            row(of: node, columns, contents, differing: differing, remark: remark(on: node, repair), repair: repair)
+        }
+        return Picture.Logs(
+            columns: columns, rows: rows, committed: recent.committed(in: state), isBoard: context.boardStart != nil)
     }
 
     /// Returns a table with one node's log, which depends on no other node.
@@ -136,7 +165,7 @@ extension ClusterView {
             let isCommit = raw == node.commit.rawValue
             return Picture.Column(index: LogIndex(raw), importance: raw == last ? .highest : isCommit ? .high : .low)
         }
-        let remark = node.standing == .leader ? remark(on: node) : nil
+        let remark = node.standing == .leader ? remark(on: node, nil) : nil
         let row = row(of: node, columns, contents(of: [node], in: columns), differing: [], remark: remark)
         return Picture.Logs(columns: columns, rows: [row], committed: node.commit)
     }
@@ -152,7 +181,9 @@ extension ClusterView {
                 guard let entry = node.log.entry(at: column.index) else { continue }
                 let position = LogPosition(term: entry.term, index: column.index)
                 guard contents[position] == nil else { continue }
-                contents[position] = (recent.retries.contains(position) ? "retry: skipped" : entry.words, entry.kind)
+                contents[position] = (
+                    recent.retries.contains(position) ? "retry: skipped" : state.name(of: entry) ?? "", entry.kind
+                )
             }
         }
         return contents
@@ -160,31 +191,41 @@ extension ClusterView {
 
     private func row(
         of node: NodeState, _ columns: [Picture.Column], _ contents: Contents, differing: [Bytes],
-        remark: Picture.Remark?
+        remark: Picture.Remark?, repair: Picture.Repair? = nil
     ) -> Picture.Row {
         Picture.Row(
             node: node.id, cells: columns.map { cell(of: node, at: $0.index, contents) }, last: node.log.last,
             snapshot: node.snapshot?.index, commit: node.isRunning ? node.commit : nil,
             store: store(of: node, differing: differing),
-            isUnknown: node.isUnseen, remark: remark)
+            isUnknown: node.isUnseen, remark: remark, repair: repair)
     }
 
-    private var columns: [Picture.Column] {
+    private func columns(showing repairs: [Picture.Repair]) -> [Picture.Column] {
         guard let longest = state.nodes.max(by: { $0.log.last < $1.log.last })?.log, longest.last > .zero else {
             return []
         }
         let reference = state.leaders.first?.log ?? longest
         let conflicts = state.nodes.compactMap { $0.log.firstConflict(with: reference) }
-        let peaks = Set(context.findings.compactMap { $0.entry } + conflicts + [longest.last])
+        let peaks = Set(
+            context.findings.compactMap { $0.entry } + conflicts + [longest.last] + repairs.flatMap { $0.focus })
+        let agreed = repairs.map { $0.agreed }.min()
         let landmarks = peaks.union(state.nodes.map { $0.log.last } + [recent.committed(in: state)])
         let first = longest.last.rawValue - min(longest.last.rawValue, ClusterView.latestMax) + 1
         let latest = (first...longest.last.rawValue).map { LogIndex($0) }
         // One column stands for each snapshot, unless it is long past.
         let bases = state.nodes.map { $0.log.base.index }.filter { base in landmarks.contains { $0 <= base } }
-        return landmarks.union(latest).union(bases).filter { $0 > .zero && $0 <= longest.last }.sorted().map { index in
-            if peaks.contains(index) { return Picture.Column(index: index, importance: .highest) }
-            if landmarks.contains(index) || bases.contains(index) {
-                return Picture.Column(index: index, importance: .high)
+        // The entries before a board's first one stay out of sight, unless a log ends among them or differs there.
+        let start =
+            (peaks.union(state.nodes.map { $0.log.last }).filter { $0 > .zero } + [context.boardStart ?? LogIndex(1)])
+            .min()
+        return landmarks.union(latest).union(bases).filter { $0 >= start ?? .zero && $0 <= longest.last }.sorted().map {
+            index in
+            let isInRepair = agreed.map { index >= $0 } ?? false
+            if peaks.contains(index) {
+                return Picture.Column(index: index, importance: .highest, isInRepair: isInRepair)
+            }
+            if isInRepair || context.boardStart != nil || landmarks.contains(index) || bases.contains(index) {
+                return Picture.Column(index: index, importance: .high, isInRepair: isInRepair)
             }
             let terms = Set(state.nodes.filter { $0.log.base.index < index }.map { $0.log.term(at: index) })
             return Picture.Column(index: index, importance: terms.count > 1 ? .medium : .low)
@@ -196,7 +237,7 @@ extension ClusterView {
         guard let term = node.log.term(at: index) else { return node.snapshot == nil ? .unknown : .compacted }
         var content = contents[LogPosition(term: term, index: index)]
         // With a broken property, two entries at the same position may differ.
-        if !context.findings.isEmpty { content = node.log.entry(at: index).map { ($0.words, $0.kind) } }
+        if !context.findings.isEmpty { content = node.log.entry(at: index).map { (state.name(of: $0) ?? "", $0.kind) } }
         return .entry(
             Picture.Entry(
                 term: term, words: content?.words ?? "?", kind: content?.kind ?? .blank,
@@ -204,9 +245,12 @@ extension ClusterView {
                 isAtFault: context.findings.contains { $0.entry == index && $0.nodes.contains(node.id) }))
     }
 
-    private func remark(on node: NodeState) -> Picture.Remark? {
+    private func remark(on node: NodeState, _ repair: Picture.Repair?) -> Picture.Remark? {
+        if !node.isRunning, let removal = recent.removals[node.id], node.isRemovalUnsynced {
+            return .unsyncedRemoval(removal.entries)
+        }
         if let removal = recentRemoval(by: node.id) {
-            return .removed(removal.entry?.words ?? "1 entry", term: removal.position.term, count: removal.count)
+            return .removed(removal.entries, name: removal.entry.flatMap { $0.isCommand ? $0.words : nil })
         }
         if let incoming = node.incoming {
             return .receivesSnapshot(Int(Int64(incoming.received) * 100 / Int64(max(1, incoming.size))))
@@ -218,8 +262,7 @@ extension ClusterView {
             // The leader's own copy counts once it is on disk, an instant after its box has appeared.
             return copies > 0 || node.commit < node.log.last && node.disk != .ok ? .copies(copies, of: voters) : nil
         }
-        guard let leader = state.leader, let progress = leader.peers[node.id], !state.isForeign else { return nil }
-        return needsRepair(node, by: leader) ? .progress(next: progress.next, match: progress.match) : nil
+        return repair.map { .progress(next: $0.next, match: $0.match) }
     }
 
     /// Returns the entries that a node has just removed.
@@ -228,35 +271,8 @@ extension ClusterView {
         guard let since = context.removalsSince else { return context.now - removal.at < heartbeat * 8 ? removal : nil }
         return removal.index > since && context.now - removal.at < heartbeat * 16 ? removal : nil
     }
-
-    /// Whether a leader reaches a follower that has entries to be replaced, or lacks more than those on their way.
-    func needsRepair(_ node: NodeState, by leader: NodeState) -> Bool {
-        guard state.reaches(node, from: leader), let progress = leader.peers[node.id] else { return false }
-        if node.log.firstConflict(with: leader.log) != nil { return true }
-        let isTooShort = node.log.last.next < min(progress.next, leader.log.last.next)
-        return progress.isProbing ? isTooShort || node.log.last < leader.commit : node.log.last.next < leader.commit
-    }
 }
 
 extension ObservedEntry {
     fileprivate var kind: Picture.Entry.Kind { isCommand ? .command : isNoop ? .blank : .members }
-}
-
-extension LogState {
-    /// Returns the first index at which both logs have entries, of different terms. By Log Matching, all later ones
-    /// differ too (paper §5.3).
-    func firstConflict(with other: LogState) -> LogIndex? {
-        var low = max(base.index, other.base.index).rawValue + 1
-        var high = min(last, other.last).rawValue
-        guard low <= high, term(at: LogIndex(high)) != other.term(at: LogIndex(high)) else { return nil }
-        while low < high {
-            let middle = low + (high - low) / 2
-            if term(at: LogIndex(middle)) == other.term(at: LogIndex(middle)) {
-                low = middle + 1
-            } else {
-                high = middle
-            }
-        }
-        return LogIndex(low)
-    }
 }

@@ -13,6 +13,8 @@ extension Picture {
         package let content: Content
         /// What else the message says, or why it refuses; `nil` while time passes.
         package let detail: String?
+        /// True if the user's last step has sent it. Its words come before all others.
+        package let isLatest: Bool
         package let progress: Progress
         /// The time for the whole way of its progress; zero if it doesn't move.
         package let travelTime: Interval
@@ -64,16 +66,20 @@ extension ClusterView {
     /// - Parameter focus: The messages that have words; `nil` for all.
     func messages(in focus: Focus?) -> [Picture.Message] {
         var byLink: [ClusterState.LinkID: [Picture.Message]] = [:]
+        let latest = context.isStepping ? state.inFlight.all.map { $0.at }.max() : nil
         func add(_ flight: ClusterState.InFlight, _ progress: Picture.Progress) {
             let recorded = flight.sent.message
             let id = ClusterState.LinkID(from: recorded.from, to: recorded.to)
             let shown = byLink[id] ?? []
             let isFull = shown.count { $0.content.hasWords } >= ClusterView.wordsOnLinkMax
-            if isFull, !recorded.isRoutine { return }
-            let message = message(flight, progress, focus)
+            let isLatest = flight.at == latest && state.inFlight[flight.sent.number] != nil
+            if isFull, !recorded.isRoutine, !isLatest { return }
+            let message = message(flight, progress, focus, isLatest: isLatest)
             if let index = shown.firstIndex(where: { $0.content == message.content && $0.term == message.term }) {
-                // A follower repeats its answer with each heartbeat.
-                if !recorded.isAnswerToAppend { byLink[id]?[index].count += 1 }
+                // Each heartbeat repeats the leader's question, and the follower's answer.
+                if !recorded.isAnswerToAppend, !recorded.isHeartbeat || !message.content.hasWords {
+                    byLink[id]?[index].count += 1
+                }
             } else {
                 byLink[id, default: []].append(message)
             }
@@ -91,7 +97,7 @@ extension ClusterView {
         return byLink.values.flatMap { $0 }.sorted { ($0.rank, $0.number) < ($1.rank, $1.number) }
     }
 
-    private func message(_ flight: ClusterState.InFlight, _ progress: Picture.Progress, _ focus: Focus?)
+    private func message(_ flight: ClusterState.InFlight, _ progress: Picture.Progress, _ focus: Focus?, isLatest: Bool)
         -> Picture.Message
     {
         let message = flight.sent.message
@@ -102,23 +108,37 @@ extension ClusterView {
             case .blocked: timeToWall(on: state.link(from: message.from, to: message.to))
             case .held, .undeliverable, .dropped: .zero
             }
-        let wording = MessageWording(message, sender: state[message.from], receiver: state[message.to])
+        let wording = wording(of: message)
         var content = wording.content
         // A held message keeps its words, because the user decides what happens to it.
         if content.hasWords, progress != .held {
             if message.isPreVote == true, focus != nil || !context.isStill {
                 content = .sign(message.isGranted.map { $0 ? .preVoteGranted : .preVoteRefused } ?? .preVote)
-            } else if let focus, !focus.includes(message) || isFutile(message) {
+            } else if context.isStepping || focus.map({ !$0.includes(message) || isFutile(message) }) == true {
                 content = message.isHeartbeat ? .heartbeat : message.isRoutine ? .acknowledgement : .sign(.other)
             }
         }
         let isRetold = if case .recalled = context.sentence { focus != nil } else { false }
-        let hasDetail = context.isStill && content.hasWords && !isRetold
+        let refusal = recent.traffic.refusals[number]
+        let ownWords = isLatest ? wording.steppingWords(refusal: refusal) : nil
+        if isLatest { content = ownWords.map { .words($0) } ?? wording.content }
+        let hasDetail = isLatest ? ownWords == nil : context.isStill && content.hasWords && !isRetold
         return Picture.Message(
             number: number, from: message.from, to: message.to, term: message.term, content: content,
-            detail: hasDetail ? recent.traffic.refusals[number] ?? wording.detail : nil,
-            progress: progress,
+            detail: hasDetail ? refusal ?? wording.detail : nil, isLatest: isLatest, progress: progress,
             travelTime: travelTime)
+    }
+
+    func wording(of message: RecordedMessage) -> MessageWording {
+        let (sender, receiver) = (state[message.from], state[message.to])
+        var wording = MessageWording(message, in: state)
+        // A heartbeat that repeats an earlier question is only a heartbeat.
+        if message.kind == .append, let sender, let receiver, let progress = sender.peers[receiver.id],
+            sender.term == message.term, progress.isProbing, message.previous?.index == progress.next.previous
+        {
+            wording.isInRepair = !state.isForeign && needsRepair(receiver, by: sender)
+        }
+        return wording
     }
 
     /// Whether a message goes to a node that is down, or answers a leader that has stepped down. Its words would seem
@@ -165,6 +185,7 @@ extension Picture.Message {
     /// The message's place in the order of importance.
     fileprivate var rank: Int {
         switch content {
+        case .words where isLatest: -1
         case .words: if case .blocked = progress { 1 } else { 0 }
         case .sign: 2
         case .heartbeat: 3

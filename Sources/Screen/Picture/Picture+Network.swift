@@ -7,7 +7,7 @@ extension Picture {
         package let nodes: NodeSet
         /// The number of voters on this side that can answer.
         package let working: Int
-        /// The number of voters in the cluster.
+        /// The number of voters in the cluster, according to this side's logs.
         package let voters: Int
         /// `nil` while the picture keeps it secret.
         package let hasMajority: Bool?
@@ -43,11 +43,10 @@ extension Picture {
 
 extension ClusterView {
     func side(of group: NodeSet) -> Picture.Side {
-        let members = state.members
-        let working = group.intersection(state.workingNodes).intersection(members.electorate)
+        let quorum = state.quorum(in: group)
         return Picture.Side(
-            nodes: group, working: working.count, voters: members.electorate.count,
-            hasMajority: context.keepsSecrets ? nil : members.isMajority(working))
+            nodes: group, working: quorum.voters.count, voters: quorum.members.electorate.count,
+            hasMajority: context.keepsSecrets ? nil : quorum.isMajority)
     }
 
     func links(within groups: [NodeSet]) -> [Picture.Link] {

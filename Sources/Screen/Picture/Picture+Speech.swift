@@ -22,17 +22,19 @@ extension Picture {
         let parts = [
             card.role.words.first, card.term.map { "term \($0)" }, card.condition?.words.first, card.fact?.words.first,
         ]
-        return "\(card.id) " + parts.compactMap { $0 }.joined(separator: ", ")
+        return "\(card.id) " + (card.name.map { "(\($0)) " } ?? "") + parts.compactMap { $0 }.joined(separator: ", ")
     }
 
     private func spoken(_ row: Row) -> String {
         let entries = zip(logs.columns, row.cells).compactMap { column, cell -> String? in
             guard case .entry(let entry) = cell else { return nil }
-            return "\(column.index): \(entry.words) of term \(entry.term)" + (entry.isCommitted ? ", committed" : "")
+            return "\(column.index): \(entry.words.isEmpty ? "an entry" : entry.words) of term \(entry.term)"
+                + (entry.isCommitted ? ", committed" : "")
         }
         let parts = (row.snapshot.map { ["snapshot up to \($0)"] } ?? []) + entries.suffix(8)
         let store = row.store?.words.first.map { $0.isEmpty ? "" : ". Store: " + $0 } ?? ""
-        return "Log of \(row.node): " + (parts.isEmpty ? "empty" : parts.joined(separator: "; ")) + store
+        let repair = row.repair.map { ". The nextIndex of \($0.leader) for it is \($0.next)" } ?? ""
+        return "Log of \(row.node): " + (parts.isEmpty ? "empty" : parts.joined(separator: "; ")) + repair + store
     }
 
     private func spoken(_ call: Call) -> String {

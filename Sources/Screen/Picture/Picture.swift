@@ -47,6 +47,14 @@ package struct Picture: Sendable {
         package var removalsSince: Int?
         /// The timeline index at which the story ends.
         package var storyEnd = Int.max
+        /// The timeline index at which the story begins.
+        package var storyStart: Int = 0
+        /// The first index of a typed board; `nil` for other clusters. A board's entries are all in sight.
+        package var boardStart: LogIndex?
+        /// The user's names for the nodes.
+        package var names: [NodeID: String] = [:]
+        /// `nil` if the user isn't expected to start elections.
+        package var electionInput: ElectionInput?
         /// The nodes that a planned partition cuts off.
         package var plannedSide: NodeSet?
         package var sentence: Sentence = .wholeMoment
@@ -54,6 +62,8 @@ package struct Picture: Sendable {
         package var news: [News] = []
         /// True if only the messages that the sentence and ``news`` are about have words.
         package var isFocused: Bool = false
+        /// True if the user goes through the events one by one. The messages that were sent last then say all they do.
+        package var isStepping: Bool = false
         package var heldLogs: HeldLogs?
 
         package init(now: Instant) { self.now = now }
@@ -83,7 +93,7 @@ package struct Picture: Sendable {
         calls = view.calls
         clients = view.clients
         heldLogs = context.heldLogs
-        story = recent.story.lines.filter { $0.index <= context.storyEnd }
+        story = recent.story.lines.filter { $0.index >= context.storyStart && $0.index <= context.storyEnd }
     }
 }
 

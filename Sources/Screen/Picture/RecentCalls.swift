@@ -55,7 +55,7 @@ struct RecentCalls: Sendable {
             let open = records.filter { $0.result == nil }.map { $0.call.request }
             let overlapped = open.last { !$0.isRead } ?? open.last
             records.append(Record(call: call, node: call.via, at: event.at, overlapped: overlapped))
-        case .command(let command) where command.isFault || command.has(.repair): outdateResults()
+        case .command(let command) where command.changesCluster: outdateResults()
         case .attempted(let attempt):
             guard let index = records.lastIndex(where: { $0.call.call == attempt.call }) else { return }
             records[index].note(attempt, in: state)

@@ -5,7 +5,7 @@ import RaftEvents
 package struct RecentEvents: Sendable {
     /// Entries that a node has removed from its log, because the leader has others there (paper §5.3).
     struct Removal: Sendable {
-        let count: Int
+        let entries: Range<LogIndex>
         /// The last removed entry with a command, or else the last one; `nil` if its content is unknown.
         let entry: ObservedEntry?
         /// The position of that entry.
@@ -13,6 +13,8 @@ package struct RecentEvents: Sendable {
         let at: Instant
         /// The timeline index of the event.
         let index: Int
+
+        var count: Int { entries.lowerBound.distance(to: entries.upperBound) }
     }
 
     /// A leader that has become a follower.
@@ -24,6 +26,14 @@ package struct RecentEvents: Sendable {
         let at: Instant
     }
 
+    /// An election that no node has won so far.
+    struct Campaign: Sendable {
+        let node: NodeID
+        let term: Term
+        let at: Instant
+        var refusals: [NodeID: VoteCast.Rejection] = [:]
+    }
+
     private(set) var traffic = Traffic()
     private(set) var calls = RecentCalls()
     private(set) var retries = Retries()
@@ -32,10 +42,13 @@ package struct RecentEvents: Sendable {
     /// The latest removal of each node.
     private(set) var removals: [NodeID: Removal] = [:]
     private(set) var stepDown: StepDown?
+    private(set) var campaign: Campaign?
     /// The node that was elected last, and its term.
     private(set) var lastLeader: (node: NodeID, term: Term)?
     /// The candidate that each node has refused last, and the term that it asked about.
     private(set) var refusedVotes: [NodeID: (candidate: NodeID, term: Term)] = [:]
+    /// True from a step of the frozen clock until the clock runs again.
+    package private(set) var isStepping: Bool = false
     /// The highest commit index that a node had when it stopped.
     private var forgottenCommit = LogIndex.zero
 
@@ -52,6 +65,8 @@ package struct RecentEvents: Sendable {
     /// Applies the event at a timeline index. `state` doesn't include it yet.
     package mutating func apply(_ event: Event, index: Int, before state: ClusterState) {
         if case .began = event.kind { self = RecentEvents() }
+        if case .stepped = event.kind { isStepping = true }
+        if case .clock(let rate) = event.kind, rate > 0 { isStepping = false }
         traffic.apply(event, index: index, before: state)
         rules.apply(event, index: index)
         calls.apply(event, before: state)
@@ -66,13 +81,18 @@ package struct RecentEvents: Sendable {
             let log = state[id]?.log ?? LogState()
             let position = truncated.mostTelling(in: log)
             removals[id] = Removal(
-                count: truncated.count, entry: log.entry(at: position.index), position: position, at: event.at,
+                entries: truncated.range, entry: log.entry(at: position.index), position: position, at: event.at,
                 index: index)
         case .raft(.skipped(let skipped)) where rules.firstSkips[skipped.rule]?.index == index:
             story.add(skipped, of: id, index: index)
-        case .raft(.roleChanged(let change)) where change.role == .leader: lastLeader = (id, term)
+        case .raft(.roleChanged(let change)) where change.role == .leader:
+            lastLeader = (id, term)
+            campaign = nil
+        case .raft(.roleChanged(let change)) where change.role == .candidate:
+            campaign = Campaign(node: id, term: term, at: event.at)
         case .raft(.voteCast(let cast)) where !cast.isGranted && !cast.isPreVote:
             refusedVotes[id] = (cast.candidate, cast.forTerm)
+            if campaign?.node == cast.candidate, campaign?.term == cast.forTerm { campaign?.refusals[id] = cast.reason }
         case .raft(.roleChanged(let change)) where change.role == .follower && state[id]?.role == .leader:
             stepDown = StepDown(node: id, change: change, term: term, at: event.at)
         default: break

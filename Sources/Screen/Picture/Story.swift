@@ -78,7 +78,10 @@ struct Story: Sendable {
             return ("\(node) steps down", section(of: change.reason), .plain)
         case .raft(.truncated(let truncated)):
             let entry = truncated.count == 1 ? state[node]?.log.entry(at: truncated.last) : nil
-            return ("\(node) removes \(entry?.words ?? truncated.count.of("entry", "entries"))", "§5.3", .plain)
+            return (
+                "\(node) removes \(entry.flatMap { state.name(of: $0) } ?? truncated.count.of("entry", "entries"))",
+                "§5.3", .plain
+            )
         case .raft(.snapshotInstalled): return ("\(node) installs a snapshot", "§7", .plain)
         case .raft(.halted): return ("\(node) halts", nil, .fault)
         case .failed: return ("\(node) fails", nil, .fault)

@@ -17,6 +17,11 @@ struct Traffic: Sendable {
         let at: Instant
         /// The timeline index of the message's delivery.
         let index: Int
+        /// The latest term of the messages on this link, and the last time that one had it. Pre-votes don't count,
+        /// because their term hasn't begun.
+        var newest: (term: Term, at: Instant)?
+        /// The incarnation of the sender's disk; `nil` if it is unknown.
+        var incarnation: Incarnation?
     }
 
     /// For each direction of a link, the latest routine message that was lost, and the latest other one.
@@ -26,8 +31,8 @@ struct Traffic: Sendable {
     /// The refusals that nodes have decided on. Their messages leave once the term is on disk.
     private var unsent: [(link: ClusterState.LinkID, kind: RecordedMessage.Kind, reason: String)] = []
     private var arrivals: [ClusterState.LinkID: Arrival] = [:]
-    /// The timeline index of the last message on each link that waits for a paused node.
-    private var unread: [ClusterState.LinkID: Int] = [:]
+    /// The last message on each link that waits for a paused node.
+    private var unread: [ClusterState.LinkID: Arrival] = [:]
     /// When events were last missing; `nil` if none ever were.
     private var gap: Instant?
 
@@ -36,6 +41,12 @@ struct Traffic: Sendable {
     /// Returns the nodes from which a message has reached `node` since a moment.
     func senders(to node: NodeID, since start: Instant) -> NodeSet {
         NodeSet(arrivals.lazy.filter { $0.key.to == node && $0.value.at >= start }.map { $0.key.from })
+    }
+
+    /// The same for messages of this term or a later one.
+    func senders(to node: NodeID, since start: Instant, from term: Term) -> NodeSet {
+        let recent = arrivals.lazy.filter { $0.value.newest.map { $0.at >= start && $0.term >= term } ?? false }
+        return NodeSet(recent.filter { $0.key.to == node }.map { $0.key.from })
     }
 
     /// Returns the last message from one node that another has read since it started.
@@ -51,11 +62,12 @@ struct Traffic: Sendable {
         case .sent(let sent): if !unsent.isEmpty { noteRefusal(in: sent) }
         case .delivered(let delivered):
             let link = ClusterState.LinkID(from: delivered.from, to: delivered.to)
-            if state[delivered.to]?.isPaused == true {
-                unread[link] = index
-            } else {
-                arrivals[link] = Arrival(at: event.at, index: index)
+            var arrival = Arrival(at: event.at, index: index, newest: arrivals[link]?.newest)
+            arrival.incarnation = state.inFlight[delivered.number]?.sent.message.incarnation
+            if let term = state.inFlight[delivered.number]?.sent.begunTerm, term >= arrival.newest?.term ?? .zero {
+                arrival.newest = (term, event.at)
             }
+            if state[delivered.to]?.isPaused == true { unread[link] = arrival } else { arrivals[link] = arrival }
             if !refusals.isEmpty { refusals[delivered.number] = nil }
         case .lost(let lost): note(lost, at: event.at, state)
         case .dropped(_, reason: nil):
@@ -73,7 +85,10 @@ struct Traffic: Sendable {
         case .raft(.appendRejected(let rejected)):
             expect(.appendResponse, from: node, to: rejected.leader, rejected.reasonInWords(of: node, in: term))
         case .resumed:
-            for (link, index) in unread where link.to == node { arrivals[link] = Arrival(at: moment, index: index) }
+            for (link, arrival) in unread where link.to == node {
+                arrivals[link] = Arrival(
+                    at: moment, index: arrival.index, newest: arrival.newest.map { ($0.term, moment) })
+            }
             unread = unread.filter { $0.key.to != node }
         case .started(let started):
             arrivals = arrivals.filter { $0.key.to != node }
@@ -108,6 +123,18 @@ struct Traffic: Sendable {
         }
         refusals[losses[index].flight.sent.number] = nil
         losses[index] = loss
+    }
+}
+
+extension MessageSent {
+    /// The message's term; `nil` for a pre-vote. It doesn't decode the entries, because it is needed for each message.
+    fileprivate var begunTerm: Term? {
+        switch original?.body {
+        case nil: message.isPreVote == true ? nil : message.term
+        case .voteRequest(let request)? where request.poll == .preVote: nil
+        case .voteResponse(let response)? where response.poll == .preVote: nil
+        default: original?.term
+        }
     }
 }
 

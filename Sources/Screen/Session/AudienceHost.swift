@@ -112,7 +112,7 @@ final class AudienceHost {
         audience.followSeats()
         let poll = moment.latestPoll
         let nodes =
-            moment.presentation == nil && status.canPlay ? moment.run.present.nodes.map { Int($0.id.rawValue) } : []
+            !moment.activity.isScript && status.canPlay ? moment.run.present.nodes.map { Int($0.id.rawValue) } : []
         let now = "\(poll?.question.sentence ?? "") \(poll?.isAnswered ?? false) \(nodes) \(moment.isOwnClusterOffered)"
         guard now != question else { return }
         question = now

@@ -20,10 +20,17 @@ package final class HTTPServers {
         package init(firstPort: Int, isShared: Bool) { (self.firstPort, self.isShared) = (firstPort, isShared) }
     }
 
+    /// The state of a node's HTTP port.
+    private enum Use {
+        case closed
+        case serving(ServedHost)
+        /// The node is set aside. A write to the nodes on the screen would vanish with them.
+        case refusing
+    }
+
     private let options: Options
     private var cluster: LiveCluster?
-    /// Opens the port of each node for the given host; `nil` closes it.
-    private var changes: [NodeID: AsyncStream<ServedHost?>.Continuation] = [:]
+    private var changes: [NodeID: AsyncStream<Use>.Continuation] = [:]
     /// Why a port can't be opened.
     private let errors = Inbox<String>()
 
@@ -43,22 +50,34 @@ package final class HTTPServers {
 
     /// Closes all ports. From now on, serves the nodes of `cluster` that run or start.
     func adopt(_ cluster: LiveCluster?, running: [NodeID] = []) {
-        for port in changes.values { port.yield(nil) }
+        for port in changes.values { port.yield(.closed) }
         self.cluster = cluster
         // Set each address before the node starts, so that the nodes can announce them to each other.
         let host = options.host
         for node in cluster?.members ?? [] {
             cluster?.servedNode(of: node)?.setHTTPAddress("\(host):\(port(of: node))")
         }
-        for node in running { portChanges(of: node).yield(cluster?.servedNode(of: node)) }
+        running.forEach(serve)
+    }
+
+    /// Answers all requests with 503 until the next ``adopt(_:running:)``.
+    func refuseRequests() {
+        guard cluster != nil else { return }
+        cluster = nil
+        for port in changes.values { port.yield(.refusing) }
+    }
+
+    private func serve(_ node: NodeID) {
+        if let served = cluster?.servedNode(of: node) { portChanges(of: node).yield(.serving(served)) }
     }
 
     /// Opens and closes ports as nodes start and stop.
     func handle(_ events: [Event]) {
+        guard cluster != nil else { return }
         for case .node(let node, _, let event) in events.map(\.kind) {
             switch event {
-            case .started: if let served = cluster?.servedNode(of: node) { portChanges(of: node).yield(served) }
-            case .stopped, .failed: changes[node]?.yield(nil)
+            case .started: serve(node)
+            case .stopped, .failed: changes[node]?.yield(.closed)
             default: break
             }
         }
@@ -66,40 +85,48 @@ package final class HTTPServers {
 
     func close() {
         for port in changes.values {
-            port.yield(nil)
+            port.yield(.closed)
             port.finish()
         }
     }
 
-    private func portChanges(of node: NodeID) -> AsyncStream<ServedHost?>.Continuation {
+    private func portChanges(of node: NodeID) -> AsyncStream<Use>.Continuation {
         if let known = changes[node] { return known }
-        let (stream, continuation) = AsyncStream.makeStream(of: ServedHost?.self)
+        let (stream, continuation) = AsyncStream.makeStream(of: Use.self)
         changes[node] = continuation
         let service = ServiceOptions(besideDashboard: port(of: node), isShared: options.isShared)
         let host = options.host
-        Task.detached { [errors] in await HTTPServers.serve(stream, service, at: host, errors) }
+        Task.detached { [errors] in await HTTPServers.run(stream, of: node, service, at: host, errors) }
         return continuation
     }
 
     /// Opens and closes the port of one node, in the order of `changes`.
-    private nonisolated static func serve(
-        _ changes: AsyncStream<ServedHost?>, _ options: ServiceOptions, at host: String, _ errors: Inbox<String>
+    private nonisolated static func run(
+        _ changes: AsyncStream<Use>, of id: NodeID, _ options: ServiceOptions, at host: String, _ errors: Inbox<String>
     ) async {
         var serving: Task<Void, Never>?
-        for await node in changes {
+        for await use in changes {
             serving?.cancel()
             await serving?.value
-            serving = nil
-            guard let node else { continue }
             serving = Task {
                 do {
-                    try await KeyValueService(node: node, options: options).run { node.setHTTPAddress("\(host):\($0)") }
+                    switch use {
+                    case .closed: break
+                    case .serving(let node):
+                        try await KeyValueService(node: node, options: options).run {
+                            node.setHTTPAddress("\(host):\($0)")
+                        }
+                    case .refusing: try await AbsentService(because: absence, options: options).run()
+                    }
                 } catch {
-                    errors.put("\(node.id) \(error)")
+                    errors.put("\(id) \(error)")
                 }
             }
         }
     }
+
+    private nonisolated static let absence =
+        "the dashboard shows a lesson, and this cluster waits: retry when the user has returned to it with q q"
 }
 
 extension HTTPServers.Options {

@@ -1,5 +1,6 @@
 import ClusterControl
 import Essentials
+import Futures
 import Moment
 import Platform
 import RaftCore
@@ -23,6 +24,7 @@ package struct LastRun: Codable {
         /// The faults of real nodes in their order. This field and the next are `nil` in a file of version 0.2.0.
         var undoStack: [CommandPlanner.Fault]?
         var hasOwnWrite: Bool?
+        var look: BoardLook?
         /// The arguments of the run that this cluster is from, if a later run has added its lesson.
         var arguments: [String]?
     }

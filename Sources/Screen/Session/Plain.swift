@@ -20,6 +20,9 @@ package struct Plain: Sendable {
     private var reportedFindings = 0
     private var preVoteRepeats = PreVoteRepeats()
     private var slide: Slide?
+    private var look: BoardLook? { transcript.origin.look }
+    /// The script that elects the leader of a typed board, while it plays.
+    private var prologue: Script?
     /// The clock's rate while it isn't frozen.
     private var speed = 1.0
     /// Whether a lesson has ended but its faults still stand. The next command undoes them first, unless it is
@@ -69,7 +72,11 @@ package struct Plain: Sendable {
     /// Discards the state of the previous cluster, because a script starts on a fresh one. Returns the lines to print.
     package mutating func begin(_ script: Script, named name: String) -> [String] {
         restart()
-        return ["\(script.title ?? name): send an empty line to continue"]
+        transcript.origin = Transcript.Origin(script)
+        let board = Board(line: name).map { StagedBoard($0) }
+        if board?.isLed == true { prologue = script }
+        let introduction = board.map { [$0.introduction] } ?? []
+        return ["\(script.title ?? name): send an empty line to continue"] + introduction
     }
 
     /// Discards the state of the previous cluster.
@@ -82,6 +89,7 @@ package struct Plain: Sendable {
             slide = progress.slides.last
             lines += slide.map(Plain.lines) ?? []
         }
+        if progress.ending?.isTrouble == false, let script = prologue.take() { transcript.endPrologue(script) }
         isLessonOver = progress.ending != nil && slide != nil
         if let ending = progress.ending { lines.append(ending.isTrouble ? Plain.error(ending.text) : ending.text) }
         return lines
@@ -99,13 +107,19 @@ package struct Plain: Sendable {
     /// Returns the line to print for an error.
     package static func error(_ sentence: String) -> String { "! \(sentence)" }
 
+    /// Whether a line reports an error, or an expectation that doesn't hold.
+    static func isProblem(_ line: String) -> Bool { line.hasPrefix("! ") || line.hasPrefix("no: ") }
+
     // MARK: - Input
 
     /// Handles a line of input. An empty line continues the lesson. Returns the lines to print and the actions to carry
     /// out.
     package mutating func enter(_ text: String) -> (lines: [String], effects: [Effect]) {
         do throws(ScriptError) {
-            guard let line = try PromptLine(parsing: text, nodes: clusterState.highestNodeNumber) else {
+            guard
+                let line = try PromptLine(
+                    parsing: text, nodes: clusterState.highestNodeNumber, names: look?.nodeNames ?? [:])
+            else {
                 return ([], text.contains("#") ? [] : [.turnPage])
             }
             return carryOut(line)
@@ -127,7 +141,7 @@ package struct Plain: Sendable {
         case .lesson(let name?): ([], [.lesson(name, step: Lesson.firstStep(of: name))])
         case .lesson(nil): (lessons.map { "\($0.name)  \($0.title)" }, [])
         case .faq(let words): (FrequentQuestion.matching(words).map { "lesson \($0.answer.name)  \($0.text)" }, [])
-        case .futures(let board): ([], [.lesson(board.line, step: 1)])
+        case .futures(let board): ([], [.lesson(board.lineWithNames, step: 1)])
         case .display(.futures): (futures, [])
         case .next: ([], [.turnPage])
         case .save(let path): ([], [.session(.save(path))])
@@ -142,7 +156,7 @@ package struct Plain: Sendable {
         guard auditedState.audit.safety.findings.isEmpty else {
             return [Plain.error("no verdict: a safety property was broken")]
         }
-        do { return Outlook(try Board(disksOf: clusterState)).lines } catch {
+        do { return Outlook(try Board(disksOf: clusterState, from: look?.first ?? 1)).lines } catch {
             return [Plain.error("no verdict: \(error)")]
         }
     }

@@ -34,11 +34,21 @@ final class PlainInterface: UserInterface {
     /// Whether the last ``takeInput(_:in:)`` did something, after which it may be able to continue.
     private var mayContinue = false
 
+    /// The user's calls that have no result yet.
+    private var ownCalls: Set<UInt64> = []
+    /// The number of lines that begin with `!`, and of the user's calls and expectations that have failed.
+    private var problemCount = 0
+    /// Whether the last line has that number. Other scripts rely on their last answer being the last line.
+    private let endsWithCount: Bool
+    /// The line that was answered with a question, and runs if it is entered again.
+    private var unconfirmed: String?
+
     /// While the lesson is this many steps behind, no input is read. Each empty line requests a step.
     private static let requestedStepsMax = 1_000
     private static let changeWaitMaxNanoseconds: Int64 = 10_000_000_000
 
-    init(for cluster: any RunningCluster, _ signals: SignalPipe) {
+    init(for cluster: any RunningCluster, _ signals: SignalPipe, endsWithCount: Bool) {
+        self.endsWithCount = endsWithCount
         plain = Plain(lessons: Engine(of: cluster).lessons)
         self.signals = signals
     }
@@ -55,6 +65,13 @@ final class PlainInterface: UserInterface {
     var descriptors: [Int32] { [isReading ? STDIN_FILENO : -1, signals.descriptor] }
     var delay: Int64? { mayContinue ? 0 : openChange.map { max(0, $0.deadline - RealTime.now) } }
 
+    func finish() -> Bool {
+        if endsWithCount, problemCount > 0 {
+            Console.print("ended with \(problemCount.of("refusal or problem", "refusals or problems"))")
+        }
+        return problemCount > 0
+    }
+
     func close() {}
 
     // MARK: - Output
@@ -62,23 +79,33 @@ final class PlainInterface: UserInterface {
     func update(_ message: DashboardMessage) -> [Effect] {
         switch message {
         case .events(let events, _):
-            Console.print(plain.apply(events))
+            print(plain.apply(events))
+            for case .returned(let answer) in events.lazy.map(\.kind) where ownCalls.remove(answer.call) != nil {
+                if !answer.result.isAnswer { problemCount += 1 }
+            }
             if hasResponse(in: events) { openCall = nil }
         case .refused(let reason):
-            Console.print(Plain.error(reason))
+            print([Plain.error(reason)])
             openChange = nil
         case .done(let sentence): Console.print(sentence)
-        case .called(let call, _): openCall = awaitsCall ? call : nil
-        case .presenting(let script, let activity, _):
+        case .called(let call, _):
+            ownCalls.insert(call)
+            openCall = awaitsCall ? call : nil
+        case .presenting(let script, let start):
             requestedSteps = 0
-            Console.print(plain.begin(script, named: activity.name ?? ""))
-        case .progress(let progress): Console.print(plain.apply(progress))
+            Console.print(plain.begin(script, named: start.subject.name ?? ""))
+        case .progress(let progress): print(plain.apply(progress))
         case .newCluster: plain.restart()
         case .key, .action, .pointed, .typed, .silence, .resized, .branched, .restarted, .phones, .audience, .planned,
-            .replacing, .stage, .continuing, .broughtBack, .resumed, .ignoredLesson:
+            .stage, .beganTask, .broughtBack, .resumed:
             break
         }
         return []
+    }
+
+    private func print(_ lines: [String]) {
+        problemCount += lines.count(where: Plain.isProblem)
+        Console.print(lines)
     }
 
     private func hasResponse(in events: [Event]) -> Bool {
@@ -107,6 +134,9 @@ final class PlainInterface: UserInterface {
         var effects: [Effect] = []
         mayContinue = true
         if let openChange, hasChanged(from: openChange.before) || RealTime.now >= openChange.deadline {
+            if !hasChanged(from: openChange.before) {
+                print([Plain.error("the change of members hasn't finished in 10 s: check it with raft-tui status")])
+            }
             self.openChange = nil
         }
         if requestedSteps > 0, situation.presenter?.isWaiting == true {
@@ -114,8 +144,8 @@ final class PlainInterface: UserInterface {
             effects = [.turnPage]
         } else if isDone(situation) {
             effects = [.quit]
-        } else if openCall == nil, openChange == nil, !lines.isEmpty {
-            effects = enter(lines.removeFirst())
+        } else if openCall == nil, openChange == nil, !lines.isEmpty, situation.presenter?.isSettingUp != true {
+            effects = enter(lines.removeFirst(), isInLesson: situation.presenter != nil)
             // Where scripts work, they have `wait` for this.
             if waitsForResponses, situation.cluster.refusal(of: .armedCommands) != nil { awaitChange(in: effects) }
         } else {
@@ -128,13 +158,21 @@ final class PlainInterface: UserInterface {
         return effects.map(UserInput.effect)
     }
 
-    private func enter(_ line: String?) -> [Effect] {
+    private func enter(_ line: String?, isInLesson: Bool) -> [Effect] {
         guard let line else {
-            Console.print(Plain.error("this line is longer than 4 MiB, or isn't valid UTF-8"))
+            print([Plain.error("this line is longer than 4 MiB, or isn't valid UTF-8")])
             return []
         }
         let (answers, effects) = plain.enter(line)
-        Console.print(answers)
+        print(answers)
+        // A script can't answer a question.
+        if unconfirmed.take() != line, !waitsForResponses, !isInLesson, clusterState.hasData,
+            effects.contains(where: \.discardsCluster)
+        {
+            unconfirmed = line
+            Console.print("? That deletes your cluster's data for good. To go on, enter the line again.")
+            return []
+        }
         requestedSteps += effects.count { $0 == .turnPage }
         for case .perform(.client(let client)) in effects { awaitsCall = waitsForResponses && !client.isBackground }
         return effects.filter { $0 != .turnPage }
@@ -164,4 +202,8 @@ final class PlainInterface: UserInterface {
         let isAnswered = clusterState.openCalls.allSatisfy { Load.number(of: $0.client) != nil }
         return clusterState.rate == 0 || isAnswered && !isPlaying
     }
+}
+
+extension Effect {
+    fileprivate var discardsCluster: Bool { if case .start = self { true } else { self == .perform(.reset) } }
 }

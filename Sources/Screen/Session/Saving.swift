@@ -1,5 +1,5 @@
 import ClusterControl
-import Moment
+import EffectRunner
 import Platform
 import ProgramCluster
 import RaftAudit
@@ -12,19 +12,24 @@ enum Saving {
     /// Writes the script. Returns a message for the user.
     ///
     /// - Throws: ``Failure`` if the file can't be written, or exists and isn't a saved script.
-    static func save(
-        _ transcript: Transcript, of engine: Engine, in state: AuditedState, at moment: Moment?, to path: String
-    ) throws -> String {
-        try Files.requireReplaceable(path, beginningWith: Script.savedMark, "a script that save wrote")
-        let time = LocalTime.now("%Y-%m-%d %H:%M:%S %z")
-        try Files.write(
-            moment?.run.savedScript(for: path, savedAt: time)
-                ?? transcript.text(for: path, savedAt: time, endingIn: state),
-            to: path)
-        if transcript.hadDisks, moment?.run.boots.isEmpty == true {
-            return "saved to \(path), without the entries that were on the disks at the start"
-        }
+    static func save(_ transcript: Transcript, of engine: Engine, in state: AuditedState, to path: String) throws
+        -> String
+    {
+        try write(to: path) { transcript.text(for: path, savedAt: $0, endingIn: state) }
+        if let warning = transcript.incompleteness { return "saved to \(path), \(warning)" }
         let option = if case .program(let command) = engine { command.quoted } else { "\(engine)" }
         return "saved to \(path). Replay it with raft-tui run \(path)\(engine == .raft ? "" : " --on \(option)")"
+    }
+
+    /// Writes the script of a task. Returns a message for the user.
+    static func save(_ workbench: Workbench, to path: String) throws -> String {
+        try write(to: path, workbench.file(savedAt:))
+        return "saved to \(path). Check it with raft-tui grade \(workbench.name) \(path)"
+    }
+
+    /// - Parameter text: Returns the script, given the time of day.
+    private static func write(to path: String, _ text: (String) -> String) throws {
+        try Files.requireReplaceable(path, beginningWith: Script.savedMark, "a script that save wrote")
+        try Files.write(text(LocalTime.now("%Y-%m-%d %H:%M:%S %z")), to: path)
     }
 }

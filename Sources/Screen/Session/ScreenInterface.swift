@@ -51,7 +51,7 @@ final class ScreenInterface: UserInterface {
         savesHistory = !(cluster is RunningEtcd)
         seats = options.seats
         var display = options.display
-        terminal = try Terminal(theme: display.theme)
+        terminal = try Terminal(theme: display.theme, measuresSymbols: !options.isASCII && asciiReason == nil)
         display.mouse = terminal.hasMouse ? .on : .none
         display.background = terminal.background
         if !options.isASCII { display.asciiReason = asciiReason }
@@ -59,20 +59,22 @@ final class ScreenInterface: UserInterface {
         setup.isASCII = options.isASCII || asciiReason != nil
         setup.display = display
         setup.history = history.lines
-        setup.isReplay = cluster is Replay
         setup.limits = cluster.limits
         setup.isTraced = options.tracePath != nil
+        setup.isServed = options.http != nil
         setup.sizeLimit = options.dataDirectory.map(ClusterRequest.sizeLimit)
         setup.frameBytes = { $0.frame(number: $1) }
         setup.slowsTo = options.slowsTo
         setup.hasAutomaticPace = options.hasAutomaticPace
-        model = Model(setup)
+        model = Model(setup, activity: cluster is Replay ? .trace : .freeUse)
     }
 
     var auditedState: AuditedState { model.auditedState }
     var transcript: Transcript { model.run.chronicle.transcript }
     var pace: Double? { model.setup.speed }
     var dashboard: Model? { model }
+
+    func finish() -> Bool { false }
 
     func close() {
         terminal.close()
@@ -142,6 +144,12 @@ final class ScreenInterface: UserInterface {
             isStale = true
             nextDrawing = 0
         }
+        if terminal.hasWideSymbols, !model.setup.isASCII {
+            model.setup.isASCII = true
+            terminal.forget()
+            inputs.append(.message(.done("this terminal draws symbols two cells wide: using --ascii")))
+            nextDrawing = 0
+        }
         // Show the result at once, with the events that have arrived by then.
         if !keys.isEmpty { nextDrawing = 0 }
         return inputs + keys.map { .message($0) }
@@ -203,6 +211,7 @@ final class ScreenInterface: UserInterface {
     func carryOut(_ effect: ScreenEffect) throws {
         switch effect {
         case .remember(let line): if savesHistory { history.add(line) }
+        case .noteFinished(let name): ProgressFiles.noteFinished(name)
         case .screenshot(let path): try writing { try saveScreen(to: Files.expanded(path)) }
         case .summary(let path): try writing { try saveSummary(to: Files.expanded(path)) }
         case .copy(let text): terminal.copy(text)

@@ -48,6 +48,10 @@ extension Session {
         package var open: ClusterSource
         /// True for lines of text instead of a screen.
         package var isPlain = false
+        /// Whether a refusal or a problem in those lines makes the exit status 1.
+        package var isStrict = false
+        /// Whether their last line counts the refusals and problems.
+        package var countsProblems = false
         package var isASCII = false
         package var display = DisplaySettings()
         /// The files for the screen's recording, and for the events.
@@ -69,6 +73,8 @@ extension Session {
         package var dataDirectory: String?
         /// True if the user has asked for the paper's Raft.
         package var isPaperMode = false
+        /// The commands that nodes with typed logs get before they start.
+        package var boardSetup: [Command] = []
         /// A sentence to show at the start.
         package var warning: String?
         /// The nodes' HTTP servers.

@@ -59,15 +59,18 @@ extension Session.Options {
 
 extension Session {
     /// Starts the nodes with their faults, and then the lesson at its step.
-    func resume(_ run: LastRun) throws {
+    func resume(_ run: LastRun, ignoring lesson: String?) throws {
+        let remark = lesson.map { "--resume continues the last run: leave it out to start \($0)" }
+        defer { if let remark, dashboard?.run.activity.acceptsInput != false { update(.done(remark)) } }
         guard let saved = run.cluster, engine == .raft else {
-            if let step = run.step { try begin(Activity(named: step.lesson), from: step.number) }
+            if let step = run.step { try begin(Start(Subject(named: step.lesson), step: step.number)) }
             return
         }
         let message = DashboardMessage.resumed(
-            ConsoleLog(saved.console), ended: saved.ended, hasOwnWrite: saved.hasOwnWrite != false)
+            ConsoleLog(saved.console), ended: saved.ended, hasOwnWrite: saved.hasOwnWrite != false, look: saved.look)
         if case .script(let text) = saved.contents {
-            restore(try Script(parsing: text, nodes: saved.nodes), then: run.step)
+            let script = try Script(parsing: text, nodes: saved.nodes)
+            present(script, Start(.restoring(script, then: run.step, remark: remark)))
             return update(message)
         }
         // No timer may expire before the faults are in place.
@@ -78,7 +81,7 @@ extension Session {
         if let failure = present.nodes.compactMap(\.failure).first { throw Failure(failure) }
         if let undoStack = saved.undoStack { (stage.cluster as? LiveCluster)?.undoStack = undoStack }
         update(message)
-        if let step = run.step { execute(.lesson(step.lesson, step: step.number)) }
+        if let step = run.step { execute(.lesson(step)) }
     }
 
     /// Saves the run if it has done something, and prints how to resume it. The nodes can't be used afterwards.
@@ -103,9 +106,9 @@ extension Session {
                 run.step = nil
             }
             try run.write()
-            if case .givenLogs = model.run.activity, model.run.isUsed, model.moment.hasOwnCluster {
+            if model.run.presentation?.typed != nil, model.run.isUsed, model.moment.hasOwnCluster {
                 Console.report(
-                    "only your own cluster is saved, so the given logs will start again without your changes")
+                    "only your own cluster is saved, so the typed logs will start again without your changes")
             }
             if isEarlierKept { Console.report("this run wrote nothing, so the earlier run's cluster is kept") }
             Console.writeError(advice)
@@ -116,14 +119,14 @@ extension Session {
 
     /// Returns the step to continue at; `nil` if the class hasn't got beyond the first one.
     private func step(at moment: Moment) -> Bookmark? {
-        if case .givenLogs(let board) = moment.run.activity, moment.plan.origin == nil {
-            return moment.run.isUsed || moment.hasOwnCluster ? Bookmark(lesson: board.line, number: 1) : nil
+        if let item = moment.activity.task?.item { return Bookmark(lesson: item, number: 1) }
+        if let board = moment.presentation?.typed?.given, moment.plan.origin == nil {
+            return moment.run.isUsed || moment.hasOwnCluster ? Bookmark(lesson: board.lineWithNames, number: 1) : nil
         }
-        let shown = moment.presentation.flatMap { $0.isSilent ? nil : ($0.name, $0.namedStep) }
-        guard let (name, number) = moment.plan.origin ?? shown ?? moment.wayBack.map({ ($0.name, $0.step) }),
-            !Activity(named: name).isAnswer, number > 1 || moment.plan.part(before: name) != nil
-        else { return nil }
-        return Bookmark(lesson: name, number: number)
+        let shown = moment.presentation.flatMap { $0.isSilent ? nil : Bookmark(lesson: $0.name, number: $0.namedStep) }
+        guard let step = moment.plan.origin ?? shown ?? moment.wayBack?.place else { return nil }
+        let hasBegun = step.number > 1 || moment.plan.part(before: step.lesson) != nil
+        return hasBegun && !FrequentQuestion.isAnswer(step.lesson) ? step : nil
     }
 
     private func savedCluster() throws -> LastRun.Cluster? {
@@ -145,7 +148,7 @@ extension Session {
         return LastRun.Cluster(
             nodes: run.present.began?.nodes ?? run.present.nodes.count, contents: contents, faults: own.faults,
             console: run.console.entries, ended: run.ended, committed: run.lastCommitted, undoStack: live?.undoStack,
-            hasOwnWrite: run.hasOwnWrite)
+            hasOwnWrite: run.hasOwnWrite, look: run.look)
     }
 
     private static func contents(of cluster: LiveCluster, wiped: [NodeID]) throws -> LastRun.Contents {

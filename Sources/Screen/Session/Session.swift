@@ -12,6 +12,7 @@ import RaftCore
 import RaftEvents
 import RealNode
 import Script
+import ScriptPlayer
 import Shell
 import Terminal
 import TraceFiles
@@ -42,6 +43,8 @@ package final class Session: @MainActor EffectRunner {
     /// Whether the first nodes are still starting.
     private var isStarting = true
     private var isOver = false
+    /// True once a notice has reported that a task's script can't be saved.
+    private var hasLostProgress = false
     /// Until then, events are read in batches, because many have arrived.
     private var busyUntil = ContinuousClock.now
 
@@ -67,7 +70,7 @@ package final class Session: @MainActor EffectRunner {
             let signals = options.isPlain ? SignalPipe() : nil
             let cluster = try options.open(options.firstRequest())
             let interface: any UserInterface =
-                if let signals { PlainInterface(for: cluster, signals) } else {
+                if let signals { PlainInterface(for: cluster, signals, endsWithCount: options.countsProblems) } else {
                     try ScreenInterface(for: cluster, options, lettering?.reason)
                 }
             try Session(options, cluster, interface, trace).run(options)
@@ -81,6 +84,7 @@ package final class Session: @MainActor EffectRunner {
         self.interface = interface
         self.trace = trace
         stage.isPaperMode = options.isPaperMode
+        stage.boardSetup = options.boardSetup
         (open, engine, seats, wantsPhones) = (options.open, Engine(of: cluster), options.seats, options.wantsPhones)
         scripts = Dictionary(options.lecture.map { ($0.name, $0.script) }) { first, _ in first }
         httpServers = options.http.map { HTTPServers($0, of: cluster as? LiveCluster) }
@@ -105,9 +109,13 @@ package final class Session: @MainActor EffectRunner {
             if isOver { break }
             standardInput = wait()
         }
+        let hasProblems = interface.finish()
         try interface.show()
         try trace?.close()
-        guard let error = traceError ?? saveError ?? interface.writeError else { return }
+        guard let error = traceError ?? saveError ?? interface.writeError else {
+            if hasProblems, options.isStrict { throw ReportedFailure(status: 1) }
+            return
+        }
         // An error on the screen disappears with it, and is repeated.
         throw options.isPlain ? ReportedFailure() : error
     }
@@ -115,15 +123,17 @@ package final class Session: @MainActor EffectRunner {
     /// Starts the cluster or the lecture, and what else the options ask for.
     private func begin(_ options: Options) throws {
         let parts = options.lecture.map { LecturePlan.Part(name: $0.name, title: $0.script.title ?? $0.name) }
-        update(.planned(LecturePlan(options.isPlan ? parts : [], among: engine.lessons, encores: options.encores)))
+        let plan = LecturePlan(
+            options.isPlan ? parts : [], among: engine.lessons, encores: options.encores,
+            finished: engine == .raft && !options.isPlain ? ProgressFiles.finished : [], hasExercises: trace == nil)
+        update(.planned(plan))
         if let launch = options.launch, launch.resumed == nil, !options.isPlain, LastRun.isRecent {
-            update(.done("for the run that has just ended, press q, and start with --resume"))
+            update(.done("to continue your previous run, press q, and start with --resume"))
         }
         if let warning = options.warning { update(.refused(warning)) }
         if let http = options.http { update(.done(http.sentence(nodes: cluster.members.count))) }
         if let run = options.launch?.resumed {
-            try resume(run)
-            if let name = options.launch?.ignoredLesson { update(.ignoredLesson(name)) }
+            try resume(run, ignoring: options.launch?.ignoredLesson)
         } else if let first = options.lecture.first {
             present(first.script, named: first.name, from: options.firstStep)
         } else {
@@ -135,7 +145,7 @@ package final class Session: @MainActor EffectRunner {
     }
 
     private var hasPhones: Bool { (cluster as? ProgramCluster)?.hasPhones == true }
-    private var isAboutPhones: Bool { stage.presenter?.activity == .lesson(Lesson.onPhones.name) }
+    private var isAboutPhones: Bool { stage.presenter?.subject == .lesson(Lesson.onPhones.name) }
 
     // MARK: - Events
 
@@ -154,6 +164,7 @@ package final class Session: @MainActor EffectRunner {
     }
 
     package func settle() {
+        guard stage.workbench == nil else { return }
         let deadline = ContinuousClock.now + .seconds(2)
         readEvents()
         while !cluster.isSettled, .now < deadline {
@@ -163,6 +174,7 @@ package final class Session: @MainActor EffectRunner {
     }
 
     package func readEvents() {
+        guard stage.workbench == nil else { return }
         let events = takeEvents()
         if events.count >= Session.busyCount { busyUntil = .now + .seconds(1) }
         httpServers?.handle(events)
@@ -177,7 +189,7 @@ package final class Session: @MainActor EffectRunner {
 
     private func handleEvents() throws {
         readEvents()
-        guard isStarting, cluster.isSettled else { return }
+        guard isStarting, cluster.isSettled || stage.workbench != nil else { return }
         isStarting = false
         // If a node can't start with the cluster, end the program.
         if let failure = present.nodes.compactMap(\.failure).first { throw Failure(failure) }
@@ -194,10 +206,11 @@ package final class Session: @MainActor EffectRunner {
     }
 
     private func save(to path: String) throws {
-        let (transcript, state) = (interface.transcript, interface.auditedState)
         do {
-            update(.done(try Saving.save(transcript, of: engine, in: state, at: dashboard?.moment, to: path)))
             saveError = nil
+            if let workbench = stage.workbench { return update(.done(try Saving.save(workbench, to: path))) }
+            let sentence = try Saving.save(interface.transcript, of: engine, in: auditedState, to: path)
+            update(interface.transcript.incompleteness == nil ? .done(sentence) : .refused(sentence))
         } catch let error as WriteError {
             saveError = error
             throw error
@@ -238,16 +251,28 @@ package final class Session: @MainActor EffectRunner {
             guard seats.free(node) else { throw CommandError("the seat of \(node) is free: select another node") }
             update(.done("another phone can take the seat of \(node), with its log"))
         case .quit: isOver = true
-        case .rewrite: break
         case .screen(let effect): try refusing { try interface.carryOut(effect) }
         }
     }
 
-    package func addToTask(_ command: Command) -> Bool { false }
+    package func keptScript(ofTask name: String) -> String? { ProgressFiles.script(ofTask: name) }
+
+    package func keep(_ script: String, ofTask name: String) {
+        do { try ProgressFiles.keep(script, ofTask: name) } catch {
+            if !hasLostProgress { update(.refused("your steps won't be kept when you leave, so use save: \(error)")) }
+            hasLostProgress = true
+        }
+    }
 
     package func script(ofLesson name: String) throws(CommandError) -> Script {
         try refusing {
-            try isOnPhones(name) ? Lesson.onPhones.script() : scripts[name] ?? Lesson.read(name, on: engine)
+            if isOnPhones(name) { return try Lesson.onPhones.script() }
+            if let script = scripts[name] { return script }
+            // Without a lecture or an audience, the lesson speaks to one student, as in a browser.
+            guard engine == .raft, let moment = dashboard?.moment, moment.plan.chosen.isEmpty, moment.audience == nil,
+                let lesson = Lesson(named: name)
+            else { return try Lesson.read(name, on: engine) }
+            return try Script(parsing: lesson.textForStudent, nodes: nil)
         }
     }
 
@@ -265,7 +290,11 @@ package final class Session: @MainActor EffectRunner {
 
     package func adoptCluster(after former: any RunningCluster) {
         let running = cluster.hasStarted ? present.nodes.filter(\.isRunning).map(\.id) : []
-        httpServers?.adopt(cluster as? LiveCluster, running: running)
+        if stage.suspended[.own] != nil || stage.suspended[.questioned] != nil {
+            httpServers?.refuseRequests()
+        } else {
+            httpServers?.adopt(cluster as? LiveCluster, running: running)
+        }
         let hadPhones = (former as? ProgramCluster)?.hasPhones == true
         if !cluster.hasStarted, hadPhones || hasPhones { update(.phones(hasPhones, limits: cluster.limits)) }
     }

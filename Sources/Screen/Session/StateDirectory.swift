@@ -1,4 +1,5 @@
 import Platform
+import Shell
 
 /// The directory for what outlasts a session: `raft-tui` in the XDG state directory.
 enum StateDirectory {
@@ -9,6 +10,16 @@ enum StateDirectory {
             getenv("XDG_STATE_HOME").map { String(cString: $0) }.flatMap { $0.hasPrefix("/") ? $0 : nil }
             ?? home.map { $0 + "/.local/state" }
         return state.map { $0 + "/raft-tui" }
+    }
+
+    /// Adds a line to a file in the directory, if that is possible.
+    static func append(line: String, to name: String) {
+        guard let path, !line.contains("\n") else { return }
+        create()
+        let file = open("\(path)/\(name)", O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC | O_NONBLOCK, 0o600)
+        guard file >= 0 else { return }
+        try? Files.append(lines: Array((line + "\n").utf8), to: file)
+        close(file)
     }
 
     /// Creates the directory and its parents, for this user only.

@@ -37,6 +37,8 @@ protocol UserInterface: AnyObject {
     func takeInput(_ standardInput: Int16, in situation: InputContext) throws -> [UserInput]
     /// Carries out an action that concerns only the screen.
     func carryOut(_ effect: ScreenEffect) throws
+    /// Ends the output. Returns true if it has reported a problem that a script should notice.
+    func finish() -> Bool
     func close()
 }
 

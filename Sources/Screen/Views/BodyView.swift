@@ -34,7 +34,7 @@ package struct BodyView: View {
     package init(_ moment: Moment) {
         self.moment = moment
         var area = Rect(row: 1, column: 0, size: moment.body)
-        _ = area.takeTop(LessonText(moment).rows)
+        _ = area.takeTop(LessonText(moment).rows + GoalsView(moment).rows)
         self.area = area
     }
 
@@ -43,6 +43,7 @@ package struct BodyView: View {
 
     package func draw(on canvas: inout Canvas) {
         canvas.draw(LessonText(moment).draw(Size(rows: area.row - 1, columns: area.size.columns)), row: 1, column: 0)
+        GoalsView(moment).draw(on: &canvas)
         if let lens = moment.lens { return draw(lens, on: &canvas) }
         moment.display.showsDetails ? details.draw(on: &canvas) : picture.draw(on: &canvas)
     }

@@ -53,7 +53,7 @@ package struct ConsoleView: View {
             canvas.write(row, row: titleRow + height - offset, column: 0, limit: columns)
         }
         var keys = ["Esc: leave"]
-        if upper.count < rows.count { keys.append("Page Down: later") }
+        if upper.count < rows.count { keys.append("Ctrl-V: later") }
         if moment.setup.limits[.clock] == nil { keys.append(moment.isFrozen ? "Ctrl-S: run" : "Ctrl-S: freeze") }
         keys.append(moment.isPast ? "Shift-Right: forward" : "Shift-Left: back")
         if upper.count > height { keys.append("Page Up: more") }

@@ -46,7 +46,7 @@ package struct PictureView: View {
             presentation.map { $0.isSilent || !hasCounter && ($0.hasCalls || $0.promises != nil) } ?? true
         options.callsNote = hasCounter ? "" : moment.promiseLine ?? moment.loadNote
         if moment.consoleRows > 0, moment.promiseLine == nil || hasCounter { options.hasCalls = false }
-        options.expectsEntries = !moment.isStaged && presentation?.typed == nil
+        options.expectsEntries = !moment.isStaged && moment.run.look == nil
         options.glide = moment.run.glide.way.map { ($0.from, $0.share * $0.share * (3 - 2 * $0.share)) }
         return Painter(moment.picture, size: size, options: options)
     }

@@ -12,6 +12,7 @@ package protocol View {
 extension View {
     package var clusterState: ClusterState { moment.clusterState }
     package var presentation: Presentation? { moment.run.presentation }
+    package var isScript: Bool { moment.activity.isScript }
     package var symbols: Symbols { moment.symbols }
     package var timeline: Timeline { moment.run.chronicle.timeline }
     var viewport: Viewport { moment.run.viewport }
@@ -43,7 +44,7 @@ extension Moment {
     /// In a low window, the console and its prompt take only the four rows of the calls, the timeline and the keys.
     package var consoleRows: Int {
         guard hasConsole, !display.hasButtons else { return 0 }
-        return isLow ? 3 : size.rows / (presentation == nil ? 5 : 6)
+        return isLow ? 3 : size.rows / (!activity.isScript ? 5 : 6)
     }
 
     /// False if the prompt is in the last row, and its hints are in the console's title.
@@ -54,7 +55,7 @@ extension Moment {
     /// Whether the timeline bar has a row of its own. Otherwise it shares the prompt's row.
     package var hasTimelineBar: Bool {
         guard size.columns >= Moment.fullSize.columns, consoleRows == 0 else { return false }
-        let isSpare = size.rows >= Moment.fullSize.rows && clusterState.nodes.count <= 5 && presentation == nil
+        let isSpare = size.rows >= Moment.fullSize.rows && clusterState.nodes.count <= 5 && !activity.isScript
         return size.rows >= 28 || isSpare && !display.showsDetails && !display.hasButtons
     }
 

@@ -21,7 +21,8 @@ extension JSON {
         }
         self.init(fields: [
             "rows": JSON(list: rows), "first": JSON("\(picture.board.omitted + 1)"), "answer": JSON(picture.answer),
-            "candidate": picture.candidate.map { JSON($0) },
+            "leader": picture.leaderOptions.map { JSON($0) }, "candidate": picture.candidate.map { JSON($0) },
+            "nodesMax": JSON(Board.nodesMax), "entriesMax": JSON(Board.entriesMax),
         ])
     }
 }

@@ -1,3 +1,5 @@
+import Basics
+
 /// The text of a JSON value, for the browser. Embedded Swift has no encoder.
 package struct JSON: Sendable {
     package let text: String
@@ -13,17 +15,7 @@ package struct JSON: Sendable {
     /// Returns `nil` for false, which leaves a field out.
     package init?(ifTrue flag: Bool) { if flag { self.init(flag) } else { return nil } }
 
-    package init(_ string: String) {
-        var bytes = [UInt8(ascii: "\"")]
-        for byte in string.utf8 {
-            guard byte < 0x20 || byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\") else {
-                bytes.append(byte)
-                continue
-            }
-            bytes += "\\u00\(String(byte >> 4, radix: 16))\(String(byte & 15, radix: 16))".utf8
-        }
-        text = String(decoding: bytes, as: UTF8.self) + "\""
-    }
+    package init(_ string: String) { text = JSONEscape.quoted(string) }
 
     package init(list: [JSON]) { text = "[" + list.map { $0.text }.joined(separator: ",") + "]" }
 

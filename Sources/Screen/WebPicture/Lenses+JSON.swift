@@ -29,7 +29,8 @@ extension JSON {
                 JSON(phase, start: column(phase.start), end: end)
             }
             return JSON(fields: [
-                "name": JSON(lane.node), "phases": JSON(list: phases), "labels": labels(on: .node(lane.node)),
+                "name": JSON(lane.node), "alias": diagram.names[lane.node].map { JSON($0) },
+                "phases": JSON(list: phases), "labels": labels(on: .node(lane.node)),
             ])
         }
         let calls = diagram.calls.filter { column($0.end) >= 0 }

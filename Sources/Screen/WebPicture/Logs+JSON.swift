@@ -10,21 +10,36 @@ extension JSON {
     /// - Parameter cards: The card of each row.
     init(_ logs: Picture.Logs, _ cards: [Picture.Card], held: Picture.HeldLogs? = nil) {
         let columns = logs.columns.map { column in
-            JSON(fields: ["index": JSON("\(column.index)"), "importance": JSON(column.importance.rawValue)])
+            JSON(fields: [
+                "index": JSON("\(column.index)"), "importance": JSON(column.importance.rawValue),
+                "isInRepair": JSON(ifTrue: column.isInRepair),
+            ])
         }
         let rows = zip(logs.rows, cards).map { row, card in
             JSON(fields: [
-                "node": JSON(row.node), "isLeader": JSON(card.role == .leader), "isFaulty": JSON(card.role.isFault),
+                "node": JSON(row.node), "alias": card.name.map { JSON($0) }, "isLeader": JSON(card.role == .leader),
+                "isFaulty": JSON(card.role.isFault),
                 "isDown": JSON(card.role == .down && card.fact != .wiped), "isUnknown": JSON(row.isUnknown),
                 "cells": JSON(list: row.cells.map { JSON($0) }),
+                "marks": JSON(marksOf: row, in: logs), "next": row.repair.map { JSON("\($0.next)") },
                 "remark": row.remark.map { JSON(strings: $0.words) },
                 "store": row.store.map { JSON(strings: $0.words) },
                 "commit": JSON(row.commitText),
             ])
         }
         self.init(fields: [
-            "columns": JSON(list: columns), "rows": JSON(list: rows), "hold": held.map { JSON("\($0.since)") },
+            "columns": JSON(list: columns), "rows": JSON(list: rows), "isBoard": JSON(ifTrue: logs.isBoard),
+            "hold": held.map { JSON("\($0.since)") },
         ])
+    }
+
+    /// The class in `scene.css` of each cell that a repair concerns, by its index; `nil` if there is none.
+    private init?(marksOf row: Picture.Row, in logs: Picture.Logs) {
+        let marks = logs.columns.compactMap { column in
+            logs.mark(at: column.index, in: row).map { JSON(strings: ["\(column.index)", $0.rawValue]) }
+        }
+        guard !marks.isEmpty else { return nil }
+        self.init(list: marks)
     }
 
     /// A cell is `null` after the log's end, a word for an entry that can't be shown, or the entry.

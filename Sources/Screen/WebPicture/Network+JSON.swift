@@ -40,7 +40,8 @@ extension JSON {
             case .outsider, .starting, .removed, .unknown: "absent"
             }
         self.init(fields: [
-            "name": JSON(card.id), "look": JSON(look), "role": JSON(strings: card.role.words),
+            "name": JSON(card.id), "alias": card.name.map { JSON($0) }, "look": JSON(look),
+            "role": JSON(strings: card.role.words),
             "term": card.term.map { JSON("\($0)") }, "ink": JSON(inkOf: card.term ?? .zero),
             "fact": card.fact.map { JSON(strings: $0.words) }, "isFactFault": JSON(card.fact?.isFault ?? false),
             "condition": card.condition.map { JSON($0.words[0]) }, "missedTerm": card.missedTerm.map { JSON("\($0)") },

@@ -70,8 +70,9 @@ extension ExamRun {
         defer { cluster.close() }
         if pace.speed > 1, cluster.refusal(of: .clock) != nil { pace.keep() }
         // Nodes with their own clock run in real time anyway, and a script with that line would be refused.
-        let played = cluster.refusal(of: .clock) == nil ? text : text.replacing("\nspeed 1\n", with: "\n\n")
-        var (player, trace) = (Player(try Script(parsing: played, nodes: nil)), [Event]())
+        let hasClock = cluster.refusal(of: .clock) == nil
+        let played = hasClock ? script : script.without(.command(.speed(1)))
+        var (player, trace) = (Player(played), [Event]())
         let speed = max(1, pace.speed / slowdown)
         var isHurried = speed == 1
         outcome = try cluster.run(until: signals) { events in

@@ -23,7 +23,7 @@ package struct Examination {
     private var noVotes: String?
 
     private static let electionsFirst =
-        "its nodes ask for no votes: write elections first (§5.2), with timers that need no message"
+        "its nodes ask for no votes: write elections first (§5.2), and start them with a timer"
     /// A correct node may miss the situation that a scenario is about, above all on a busy machine.
     private static let attemptsMax = 3
 

@@ -28,6 +28,8 @@ package struct Assessment: Sendable {
             // A script that stops early has no points left to lose.
             if next.verdicts.isEmpty { break }
         }
+        // Some expectations are true of any cluster that is left alone.
+        if !isPassed, student.isIdle { points = points.map { _ in false } }
     }
 
     private mutating func add(_ next: Grade, of seed: UInt64) {
@@ -57,5 +59,17 @@ package struct Assessment: Sendable {
         let nodes = ["", "The nodes at the end of the script:"] + grade.nodes
         return grade.errors.map { "error   \($0)" } + results + grade.hints.map { "hint    \($0)" } + nodes
             + ["", "Not passed, with seed \(failedSeed)."]
+    }
+}
+
+extension Script {
+    /// True if the script only lets time pass: it has no command, and waits for no condition.
+    fileprivate var isIdle: Bool {
+        statements.allSatisfy { statement in
+            switch statement.kind {
+            case .boot, .command, .shorthand, .when, .wait: false
+            default: true
+            }
+        }
     }
 }

@@ -43,10 +43,12 @@ package struct Draft: Sendable {
         if command == .undo { return try removeLast() }
         if command == .reset { return self = Draft(for: task) }
         guard command == .thaw || ![.clock, .steps].contains(command.capability) else {
-            throw CommandError("the clock stands at the end of your script: wait lets a second pass")
+            throw CommandError("the clock stands at the end of your script: Space lets a second pass")
         }
         let kind = command == .thaw ? Statement.Kind.sleep(.seconds(1)) : .command(command)
-        guard isAllowed(kind) else { throw CommandError("this task forbids \(kind)") }
+        if let rule = task.forbidden.first(where: { $0.matches(kind) }) {
+            throw CommandError("this task forbids \(rule.form): reach its goals without that")
+        }
         add([kind] + (command != .thaw && isAllowed(Draft.pause) ? [Draft.pause] : []))
     }
 

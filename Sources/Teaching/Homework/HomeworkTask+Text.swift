@@ -4,6 +4,16 @@ import Script
 // A task as its students read it.
 
 extension Script {
+    private static func prohibition(of forms: [String]) -> [String] {
+        forms.isEmpty ? [] : ["These commands are forbidden: \(forms.joined(separator: ", "))."]
+    }
+
+    /// The paragraphs of the task's text for a ``Draft``, without the goals. There, `undo` only removes a line.
+    package var instructions: [String] {
+        statements.compactMap { if case .say(let text) = $0.kind { text } else { nil } }
+            + Script.prohibition(of: forbidden.map { $0.form }.filter { $0 != "undo" })
+    }
+
     /// The task's text.
     ///
     /// - Parameter name: The heading of a task without a title.
@@ -21,9 +31,7 @@ extension Script {
             page.add("At its end, this must be true:")
             page.addList(expectations.map { $0.sentence }, after: "- ")
         }
-        if !forbidden.isEmpty {
-            page.add("These commands are forbidden: \(forbidden.map { $0.form }.joined(separator: ", ")).", after: "")
-        }
+        for sentence in Script.prohibition(of: forbidden.map { $0.form }) { page.add(sentence, after: "") }
         for hint in hints where showsHints { page.add(hint, after: "Hint: ", indent: 0) }
         return page.text
     }

@@ -52,6 +52,9 @@ extension Script {
         statements.flatMap { if case .forbid(let commands) = $0.kind { commands } else { [] as [ForbiddenCommand] } }
     }
 
+    /// Whether a command is forbidden, whatever its arguments are.
+    package func forbids(_ command: String) -> Bool { forbidden.contains { $0.form == command } }
+
     /// The lines that are played after a student's script.
     var checks: Script {
         Script(

@@ -130,6 +130,7 @@ struct Renaming {
         case .members(let added, let removed): return .members(adding: added.map(node), removing: self(removed))
         case .transfer(let id): return .transfer(self(id))
         case .defragment(let id): return .defragment(self(id))
+        case .noop(let node, let count): return .noop(self([node])[0], count: count)
         case .timer(let node, let delay): return .timer(self([node])[0], delay)
         case .align(let nodes): return .align(self(nodes))
         case .disk(let id, let condition): return .disk(self(id), condition)

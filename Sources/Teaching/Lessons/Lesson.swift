@@ -1,3 +1,4 @@
+import RaftCore
 import Script
 
 /// A built-in script for an audience, with questions.
@@ -60,12 +61,8 @@ package struct Lesson: BuiltInScript {
     ]
     package static let encores = ["phones", "figure-8"]
 
-    /// The names of the lessons that teach Raft to a student alone. The first one assumes nothing.
-    package static let path = ["basics"] + plan.dropFirst()
-
-    /// The lessons for a student alone: the path, and then the others that need no room.
-    package static let forStudents =
-        path.compactMap { Lesson(named: $0) } + all.filter { !path.contains($0.name) && $0.name != "phones" }
+    /// The lessons that need no room.
+    package static let forStudents = all.filter { $0.name != "phones" }
 
     /// The text for a student alone. A comment `# alone: LINE` replaces the line before it, which speaks to a room.
     package var textForStudent: String {
@@ -94,7 +91,7 @@ package struct Lesson: BuiltInScript {
 
 extension PromptLine {
     /// Parses a line that may name a built-in lesson; `nil` if it is empty or a comment.
-    package init?(parsing line: String, nodes: Int) throws(ScriptError) {
-        try self.init(parsing: line, nodes: nodes) { Lesson(named: $0) == nil ? Lesson.unknown($0) : nil }
+    package init?(parsing line: String, nodes: Int, names: [NodeID: String] = [:]) throws(ScriptError) {
+        try self.init(parsing: line, nodes: nodes, names: names) { Lesson(named: $0) == nil ? Lesson.unknown($0) : nil }
     }
 }

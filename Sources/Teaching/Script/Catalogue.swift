@@ -124,7 +124,11 @@ extension CommandName {
                     "Write to 1,000 keys at this rate, from 16 clients or as many as given, up to 256.",
                 "load off": "Stop the load.",
             ]
-        case .kill: ["kill N…": "Kill a node's process. Its disk stays. N is a number, leader or all."]
+        case .kill:
+            [
+                "kill N…":
+                    "Crash a node. It loses what it has in memory, and keeps its disk. N is a number, leader or all."
+            ]
         case .power: ["power N…": "Cut a node's power. Writes that were not synced are lost."]
         case .wipe:
             [
@@ -132,7 +136,7 @@ extension CommandName {
                     "Kill a node and take its disk away. undo brings the disk back. Revived without it, the node has no vote until you remove and add it."
             ]
         case .revive: ["revive N…": "Start a node from its disk."]
-        case .pause: ["pause N…": "Suspend a node's process."]
+        case .pause: ["pause N…": "Suspend a node. It keeps its memory, but does nothing until it is resumed."]
         case .resume: ["resume N…": "Resume a paused node."]
         case .timeout: ["timeout N": "Start an election at a node now."]
         case .transfer: ["transfer N": "Transfer leadership to a node, after its log has caught up."]
@@ -151,6 +155,7 @@ extension CommandName {
         case .holdTimer: ["hold-timer N…": "Hold election timers, so that these nodes start no election."]
         case .freeTimer: ["free-timer [N…]": "Release held election timers. Without a node: all."]
         case .align: ["align N N…": "Let election timers run out at the same moment."]
+        case .noop: ["noop N [COUNT]": "Let the leader N append entries without a command, one by default."]
         case .timer:
             [
                 "timer N 170ms":
@@ -195,6 +200,8 @@ extension CommandName {
                     "Switch an extension of the protocol. All are on, except lease.",
                 "option stay-candidate on|off":
                     "Keep a refused candidate a candidate, as in the paper's Figure 4. Off by default.",
+                "option back-by-one on|off":
+                    "Let a leader go back one entry for each refusal, as in the paper's Figure 2. Off by default.",
                 "option election-timeout 150ms..300ms":
                     "Set how long a node waits for its leader before it starts an election.",
                 "option heartbeat 50ms": "Set how often a leader sends heartbeats.",
@@ -268,7 +275,7 @@ extension ScriptName {
                 "boot N term=TERM [vote=N] [log=1,1:x=5,2]":
                     "Set what a node's disk holds at the start: the terms of its entries, with a key and value or without."
             ]
-        case .say: ["say \"TEXT\"": "Show a sentence. In a presentation, wait for Page Down."]
+        case .say: ["say \"TEXT\"": "Show a sentence. In a presentation, wait for n or Page Down."]
         case .display:
             [
                 "display time": "Show the time diagram. In a script, display applies to the next step only.",
@@ -280,7 +287,7 @@ extension ScriptName {
         case .ask:
             [
                 "ask \"TEXT\" \"CHOICE\" \"CHOICE\" answer 2 [aloud]":
-                    "Ask the audience, and show the answer after Page Down. With aloud, a lecture opens no vote."
+                    "Ask the audience, and show the answer after n or Page Down. With aloud, a lecture opens no vote."
             ]
         case .elect:
             [
@@ -317,7 +324,7 @@ extension ConditionName {
         switch self {
         case .leader: ["leader [N]": "A running node, or node N, leads in the latest term."]
         case .no: ["no leader": "No running node leads in the latest term."]
-        case .role: ["role N \(forms(Standing.self))": "Node N has this role."]
+        case .role: ["role N \(forms(StateWord.self))": "Node N has this role."]
         case .term: ["term N >= COUNT": "The node's term. Comparisons are = != < <= > >=."]
         case .commit: ["commit N = COUNT": "The index of the last entry that the node knows to be committed."]
         case .applied: ["applied N = COUNT": "The index of the last entry in the node's store."]

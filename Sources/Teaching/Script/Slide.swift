@@ -18,4 +18,14 @@ extension Script {
     }
 
     package var slideCount: Int { slides.count }
+
+    /// True if the script has no sentence and no question. A player asks this at every event, so it builds no list.
+    package var isSilent: Bool {
+        !statements.contains { statement in
+            switch statement.kind {
+            case .say, .ask: true
+            default: false
+            }
+        }
+    }
 }

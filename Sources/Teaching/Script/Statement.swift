@@ -73,6 +73,8 @@ package struct Script: Hashable, Sendable {
 
     /// The comments in which `save` has recorded the final state, without their ``outcomeMark``.
     package private(set) var savedOutcome: [String] = []
+    /// The look of the typed board that the script starts with.
+    package private(set) var look: BoardLook?
     package static let outcomeMark: String = "# At the end, "
 
     package struct Note: Hashable, Sendable {
@@ -84,6 +86,9 @@ package struct Script: Hashable, Sendable {
     package static let defaultNodes = 5
 
     package init(_ statements: [Statement]) { self.statements = statements }
+
+    /// Returns the script without the lines of this kind. The other lines keep their numbers.
+    package func without(_ kind: Statement.Kind) -> Script { Script(statements.filter { $0.kind != kind }) }
 
     /// Parses a script.
     ///
@@ -110,18 +115,19 @@ package struct Script: Hashable, Sendable {
             if line.starts(with: "#:".unicodeScalars) {
                 notes.append(Note(step: slideCount + 1, text: Script.trimmed(line.dropFirst(2))))
             }
+            if line.first == "#", look == nil { look = BoardLook(comment: String(line)) }
             if isSavedSession, line.starts(with: Script.outcomeMark.unicodeScalars) {
                 savedOutcome.append(Script.trimmed(line.dropFirst(Script.outcomeMark.count)))
             }
             do throws(ScriptError) {
                 if let board = try Board(command: String(line)) {
-                    try begin(with: board, line: number)
+                    try begin(with: board.lines(inPlaceOf: String(line.prefix { $0 != "#" })), line: number)
                     (nodes, hasBoard) = (board.rows.count, true)
                     continue
                 }
                 guard let kind = try Statement.Kind(parsing: String(line), nodes: nodes) else { continue }
                 try checkPlace(of: kind)
-                // A sentence or a question about given logs needs the nodes, which only a line such as `sleep` starts.
+                // A sentence or a question about typed logs needs the nodes, which only a line such as `sleep` starts.
                 if hasBoard, kind.isSlide, statements.allSatisfy({ $0.kind.isPrologue }) {
                     statements.append(Statement(line: number, kind: .sleep(.milliseconds(1))))
                 }
@@ -140,11 +146,11 @@ package struct Script: Hashable, Sendable {
 
     private static let linesMax = 100_000
 
-    private mutating func begin(with board: Board, line: Int) throws(ScriptError) {
+    private mutating func begin(with prologue: String, line: Int) throws(ScriptError) {
         guard statements.allSatisfy({ $0.kind.isHeading }) else {
             throw ScriptError("'futures' replaces 'cluster', and must come first, after title and source", column: 1)
         }
-        statements += try Script(parsing: Origin(board).prologue, nodes: nil).statements.map {
+        statements += try Script(parsing: prologue, nodes: nil).statements.map {
             Statement(line: line, kind: $0.kind)
         }
     }

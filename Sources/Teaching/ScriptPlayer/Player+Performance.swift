@@ -69,11 +69,11 @@ extension Player {
 
     private var rate: Double? {
         if case .presenting = state { return performance?.pace == nil ? nil : 0 }
-        return performance?.rate(isSilent: script.slideCount == 0)
+        return performance?.rate(isSilent: script.isSilent)
     }
 
     /// False while the script or the presenter decides the clock's rate alone.
-    package var allowsSlowMotion: Bool { performance?.allowsSlowMotion(isSilent: script.slideCount == 0) ?? false }
+    package var allowsSlowMotion: Bool { performance?.allowsSlowMotion(isSilent: script.isSilent) ?? false }
 
     // MARK: - Elections
 

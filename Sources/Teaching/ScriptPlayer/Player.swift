@@ -65,8 +65,12 @@ package struct Player {
     package private(set) var auditedState = AuditedState()
     /// The output lines since the last ``takeLines()``.
     private var lines: [String] = []
-    /// Those of them that report a rejected command, or impossible disks.
+    /// Those of them that report a rejected command.
     package private(set) var refusals: [String] = []
+    /// Those of them that report impossible disks.
+    package private(set) var warnings: [String] = []
+    /// The number of calls for which the script has waited, and that got an error or no answer.
+    package private(set) var failedCalls: Int = 0
     package let script: Script
     var index = 0
     private var expectations = 0
@@ -100,7 +104,7 @@ package struct Player {
 
     private var isPresented: Bool { performance != nil }
     /// True if a dashboard plays the commands that its user has saved.
-    var repeatsUser: Bool { isPresented && script.isSavedSession && script.slideCount == 0 }
+    var repeatsUser: Bool { isPresented && script.isSavedSession && script.isSilent }
 
     /// The condition or client's response that the script waits for, in words; empty if it waits for neither. `nil`
     /// before the first line, and while the script waits for the presenter.
@@ -163,7 +167,7 @@ package struct Player {
 
     /// Returns the output lines since the last call.
     package mutating func takeLines() -> [String] {
-        defer { (lines, refusals) = ([], []) }
+        defer { (lines, refusals, warnings) = ([], [], []) }
         return lines
     }
 
@@ -250,7 +254,7 @@ package struct Player {
         if !cluster.hasStarted, !mayStartLater || clusterState.rate == 0 {
             if let warning = script.bootWarning(nodes: clusterState.nodes.count) {
                 lines.append(warning)
-                refusals.append(warning)
+                warnings.append(warning)
             }
             cluster.start()
             state = .starting
@@ -406,6 +410,7 @@ package struct Player {
         }
         guard case .returned(let answer) = event.kind, answer.call == call else { return }
         lines.append("\(text) → \(answer.result)")
+        if !answer.result.isAnswer { failedCalls += 1 }
         state = .ready
     }
 

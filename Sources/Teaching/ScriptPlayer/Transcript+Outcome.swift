@@ -17,7 +17,7 @@ extension Transcript {
             FNV1a.hash(ArraySlice(key + [0] + (store?[key] ?? []) + [0]), seed: sum)
         }
         return [
-            "faults: " + Transcript.list(Faults(state).standingFaults),
+            "faults: " + Transcript.list(Faults(state).lastingFaults),
             "options: " + Transcript.list(state.settings?.commands(changing: SettingsChanged(Settings())) ?? []),
             "members: \(newest?.members?.description ?? "unknown")",
             "acknowledged writes: \(state.acknowledgedWrites)",

@@ -1,4 +1,5 @@
 import ClusterControl
+import Futures
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -20,14 +21,15 @@ import Script
 
 extension Transcript {
     /// Returns the script for a file. It has the file's name as its title, and tolerates the audit's findings.
-    package func text(for path: String, savedAt time: String, endingIn state: AuditedState, boots: [Boot] = [])
-        -> String
-    {
+    ///
+    /// `save`, `--resume`, links and reloads all use it.
+    package func text(for path: String, savedAt time: String, endingIn state: AuditedState) -> String {
+        if let whole = origin.wholeScript { return "\(Script.savedMark), \(time).\n" + whole }
         let name = path.split { $0 == "/" }.last.map { String($0) } ?? path
         let broken = Set(state.audit.findings.map { $0.property }).sorted { $0.rawValue < $1.rawValue }
-        return text(
-            titled: name.hasSuffix(".raft") ? String(name.dropLast(5)) : name, savedAt: time, breaking: broken,
-            boots: boots) + outcome(in: state.clusterState).map { Script.outcomeMark + $0 + "\n" }.joined()
+        return text(titled: name.hasSuffix(".raft") ? String(name.dropLast(5)) : name, savedAt: time, breaking: broken)
+            + outcome(in: state.clusterState).map { Script.outcomeMark + $0 + "\n" }.joined()
+            + (origin.look.map { $0.comment + "\n" } ?? "")
     }
 
     /// Returns the script.
@@ -36,12 +38,8 @@ extension Transcript {
     ///   - title: The script's title.
     ///   - time: The time of saving, for the first line.
     ///   - broken: The properties that were broken. The script tolerates them, because it may break them again.
-    ///   - boots: The disks at the start, if they weren't empty and are known.
-    package func text(titled title: String, savedAt time: String, breaking broken: [Property] = [], boots: [Boot] = [])
-        -> String
-    {
-        var writer = TranscriptWriter(self)
-        if hadDisks { writer.boots = boots }
+    package func text(titled title: String, savedAt time: String, breaking broken: [Property] = []) -> String {
+        var writer = TranscriptWriter(origin.prologue.map(dropping) ?? self)
         writer.write(titled: title, savedAt: time, breaking: broken)
         return writer.lines.map { $0 + "\n" }.joined()
     }
@@ -50,7 +48,7 @@ extension Transcript {
 /// Writes a transcript line by line.
 private struct TranscriptWriter {
     private(set) var lines: [String] = []
-    var boots: [Boot] = []
+    private var boots: [Boot] { transcript.hadDisks ? transcript.origin.boots : [] }
     private let transcript: Transcript
     private let steps: [Transcript.Step]
     /// Elections that must have the same winner, by the index of the step before them; -1 for the beginning.
@@ -80,7 +78,12 @@ private struct TranscriptWriter {
             lines.append("# The disks were not empty at the start. In this script they are.")
         }
         write(.title(title))
-        if let began = transcript.began { writeBeginning(began) }
+        if let prologue = transcript.origin.prologue {
+            for statement in prologue.script.statements { write(statement.kind) }
+            freeze = prologue.freeze
+        } else if let began = transcript.began {
+            writeBeginning(began)
+        }
         for property in broken { write(.tolerate(property)) }
         if elections.values.contains(where: { !$0.held.isEmpty }) {
             lines.append("# Held timers make the same node win each election.")

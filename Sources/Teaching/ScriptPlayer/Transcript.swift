@@ -1,4 +1,5 @@
 import ClusterControl
+import Futures
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -32,10 +33,40 @@ package struct Transcript: Sendable {
         var index = 1
     }
 
+    /// A script that has played up to some point of a transcript. Its waits repeat that part more exactly than the
+    /// transcript's pauses would.
+    package struct Prologue: Sendable {
+        let script: Script
+        let steps: Int
+        let end: Instant
+        let freeze: Int?
+    }
+
+    /// The facts about the cluster's start that no event records. A reset discards them.
+    package struct Origin: Sendable {
+        /// The disks with which a script has started the nodes.
+        package var boots: [Boot] = []
+        /// The look of the typed board with which the nodes have started.
+        package var look: BoardLook?
+        /// The script that has elected the leader of such a board.
+        package var prologue: Prologue?
+        /// The text of a demonstration, which is saved as it is.
+        package var wholeScript: String?
+
+        package init() {}
+
+        package init(_ script: Script) { (boots, look) = (script.boots, script.look) }
+    }
+
+    package var origin: Origin = Origin()
     /// The commands in order.
     private(set) var steps: [Step] = []
     /// Number of commands dropped because of `stepsMax`.
     private(set) var omitted = 0
+    /// The indices of the clients' commands whose calls haven't begun yet.
+    private var uncalled: [Int] = []
+    /// Number of writes without a command, such as those over HTTP.
+    private var foreignWrites = 0
     /// How the cluster began.
     private(set) var began: ClusterBegan?
     /// The initial latency of all links.
@@ -61,13 +92,38 @@ package struct Transcript: Sendable {
 
     package init() {}
 
+    /// Makes a script that has just ended the prologue.
+    package mutating func endPrologue(_ script: Script) {
+        origin.prologue = Prologue(script: script, steps: steps.count, end: now, freeze: frozen)
+    }
+
+    /// The script's missing part, as the end of a sentence; `nil` if it is complete.
+    package var incompleteness: String? {
+        let gaps = [
+            hadDisks && origin.boots.isEmpty ? "the entries that were on the disks at the start" : nil,
+            omitted > 0 ? "the last \(omitted.of("command", "commands")), because it has 10,000 already" : nil,
+            foreignWrites > 0 ? "\(foreignWrites.of("write", "writes")) of other clients" : nil,
+        ].compactMap { $0 }
+        return gaps.isEmpty || origin.wholeScript != nil
+            ? nil : "but without " + gaps.joined(separator: ", and without ")
+    }
+
+    /// Returns the part after a prologue.
+    func dropping(_ prologue: Prologue) -> Transcript {
+        var rest = self
+        rest.steps = Array(steps.dropFirst(prologue.steps))
+        (rest.start, rest.firstElection) = (prologue.end, prologue.end)
+        return rest
+    }
+
     /// Processes an event. Events must come in order.
     ///
     /// - Parameter clusterState: The cluster's state after the event.
     package mutating func apply(_ event: Event, given clusterState: ClusterState) {
         if case .began(let began) = event.kind {
-            let isFrozen = frozen != nil
+            let (isFrozen, origin) = (frozen != nil, origin)
             self = Transcript()
+            self.origin = origin
             self.began = began
             if isFrozen { (freezes, frozen) = (1, 1) }
         }
@@ -90,7 +146,8 @@ package struct Transcript: Sendable {
         guard case .command(let command)? = try? Statement.Kind(parsing: done.text, nodes: nil) else { return }
         switch command {
         // The speed is chosen when the script is played.
-        case .speed, .reset: return
+        case .speed: return
+        case .reset: return origin = Origin()
         case .freeze:
             freezes += 1
             frozen = freezes
@@ -119,17 +176,22 @@ package struct Transcript: Sendable {
                 $0.sent.message.from == message.from && $0.sent.message.to == message.to && $0.sent.number <= number
             }
         }
+        if case .client = command { uncalled.append(steps.count) }
         steps.append(step)
     }
 
     /// Adds a call's number to the command that made the call. Clients call in the order of their commands.
     private mutating func note(_ call: ClientCall) {
         guard Load.number(of: call.client) == nil else { return }
-        let step = steps.firstIndex { step in
-            guard case .client(let command) = step.command, step.call == nil else { return false }
+        let place = uncalled.firstIndex { index in
+            guard case .client(let command) = steps[index].command else { return false }
             return command.client == call.client && command.request == call.request && command.isRetry == call.isRetry
         }
-        if let step { steps[step].call = call.call }
+        if let place {
+            steps[uncalled.remove(at: place)].call = call.call
+        } else if !call.request.isRead, omitted == 0 {
+            foreignWrites += 1
+        }
     }
 
     private mutating func apply(_ change: NodeEvent, given clusterState: ClusterState) {

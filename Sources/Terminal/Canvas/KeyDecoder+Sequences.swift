@@ -12,6 +12,8 @@ extension KeyDecoder {
         case key(Key)
         case pasteBegins
         case deviceAttributes
+        /// The cursor's position, counted from 1.
+        case cursor(column: Int)
         case skipped(Skip)
         case nothing
 
@@ -107,6 +109,8 @@ extension KeyDecoder {
             let mouse = Mouse(button: report.number(0), column: report.number(1) - 1, row: report.number(2) - 1)
             return (Meaning(mouse.map { .mouse($0) }), end + 1)
         case UInt8(ascii: "c") where body.first == "?": return (.deviceAttributes, end + 1)
+        case UInt8(ascii: "R") where body.contains(";"):
+            return (.cursor(column: Report(body, final: text[end])?.number(1) ?? 0), end + 1)
         case UInt8(ascii: "~") where body == "200": return (.pasteBegins, end + 1)
         default: return (Meaning(Report(body, final: text[end]).flatMap { Key($0) }), end + 1)
         }

@@ -13,6 +13,8 @@ package struct KeyDecoder: Sendable {
     private var answer: [UInt8] = []
     /// The terminal's background, once it has answered ``Background/query``.
     package private(set) var background: Background?
+    /// True if the terminal has answered ``widthQuery`` with two cells.
+    package private(set) var hasWideSymbols = false
     /// When the terminal was asked for its background; `nil` if no answer is outstanding.
     package private(set) var askedAt: Int64?
     /// When Esc was pressed last. The rest of a sequence may come after its delay, over a slow connection.
@@ -47,6 +49,10 @@ package struct KeyDecoder: Sendable {
     package init(codes: [[UInt8]: Key] = [:], escapeDelay: Int64 = 25_000_000) {
         (self.codes, self.escapeDelay) = (codes, escapeDelay)
     }
+
+    /// Draws a symbol of ambiguous width (Unicode, UAX #11), asks for the cursor's position, and erases the symbol. Send it
+    /// before the question for the background, whose answer then comes last.
+    package static let widthQuery: String = "\r\u{2605}\u{1b}[6n\r\u{1b}[K"
 
     /// Returns the question for the background, which the caller sends to the terminal.
     package mutating func askForBackground(at now: Int64) -> String {
@@ -88,6 +94,7 @@ package struct KeyDecoder: Sendable {
             let (key, length) = next(in: pending[start...])
             guard length > 0 else { break }
             if case .pasteBegins = key { (paste, deadline) = (Paste(), nil) }
+            if case .cursor(column: 3) = key, askedAt != nil { hasWideSymbols = true }
             if case .deviceAttributes = key { askedAt = nil }
             if case .skipped(let rest) = key {
                 skip = rest

@@ -1,7 +1,12 @@
 import Platform
 
 /// An error whose sentence was printed already. The program exits with status 2.
-package struct ReportedFailure: Error { package init() {} }
+package struct ReportedFailure: Error {
+    /// The program's exit status.
+    package let status: Int32
+
+    package init(status: Int32 = 2) { self.status = status }
+}
 
 /// An error that ends the program with one sentence on standard error and exit status 2.
 package struct Failure: Error, CustomStringConvertible {

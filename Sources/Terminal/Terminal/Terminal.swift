@@ -49,7 +49,7 @@ package final class Terminal {
     /// Opens the screen.
     ///
     /// - Throws: ``Failure`` if standard input or output isn't a terminal, or if `TERM` is unknown.
-    package init(theme: Theme) throws(Failure) {
+    package init(theme: Theme, measuresSymbols: Bool) throws(Failure) {
         try Terminal.require()
         self.theme = theme
         tcgetattr(STDIN_FILENO, &modesBefore)
@@ -82,9 +82,13 @@ package final class Terminal {
         enterModes()
         // The first screen doesn't wait for the answer. Consoles and serial terminals may print the request.
         if !name.hasPrefix("linux"), !name.hasPrefix("vt") {
-            Terminal.write(decoder.askForBackground(at: RealTime.now))
+            let measurement = measuresSymbols ? KeyDecoder.widthQuery : ""
+            Terminal.write(measurement + decoder.askForBackground(at: RealTime.now))
         }
     }
+
+    /// True once the terminal has answered that it draws symbols of ambiguous width in two cells.
+    package var hasWideSymbols: Bool { decoder.hasWideSymbols }
 
     /// Whether the terminal supports mouse events.
     package let hasMouse: Bool

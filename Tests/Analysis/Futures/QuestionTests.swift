@@ -61,7 +61,7 @@ struct QuestionTests {
             "[1, 1, 2], [], [1] down=n3", "Server 0: [1 1 2]; Server 1: -; Server 2: 1 down",
             "'1 1 2' '' \"1\" down=3", "- Alice: 1 1 2\n- Bob:\n- Carol: 1\ndown=carol", "• (1, 1, 2)\n• -\n• 1 down",
             "a 1 1 2\nb\nc 1\ndown=c", "S0: 1 1 2 S1: S2: 1 down=S2", "1. {1 1 2}\n2. {}\n3. {1} down",
-            "| n1 | 1 | 1 | 2 | n2 n3\t1 down", "S1 (leader): 1 1 2\nS2 (Follower):\nS3 (crashed): 1",
+            "| n1 | 1 | 1 | 2 | n2 n3\t1 down", "S1 (candidate): 1 1 2\nS2 (Follower):\nS3 (crashed): 1",
             "A = [1,1,2]\nB = []\nC = [1]\ndown=C",
         ])
     func forms(text: String) throws { #expect(try Board(parsing: text).line == "futures 1,1,2 - 1 down=3") }

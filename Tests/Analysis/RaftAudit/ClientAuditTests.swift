@@ -172,6 +172,17 @@ struct ClientAuditTests {
         #expect(history.isLinearizable == (listed == ["x"]) && history.audit.unchecked == 0)
     }
 
+    @Test(
+        "a page must have the keys between its bounds, and says nothing about others",
+        arguments: [(["b", "c"], true), (["b", "d"], false), (["c", "d"], false), (["b"], false)])
+    func page(listed: [String], isRight: Bool) {
+        var history = History()
+        for (number, key) in zip(1..., ["a", "b", "c", "d"]) { history.perform(UInt64(number), set("1", key), .ok) }
+        let request = Request.keys(prefix: [], .readindex, page: ListPage(after: bytes("a"), limit: 1))
+        history.perform(5, request, .keys(listed.map(bytes)))
+        #expect(history.isLinearizable == isRight && history.audit.unchecked == 0)
+    }
+
     @Test("the value that a key had on older disks may be any, but only one")
     func olderDisks() {
         let increment = Request.write(.increment(key: bytes("x"), by: 2))

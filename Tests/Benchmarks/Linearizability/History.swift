@@ -136,7 +136,7 @@ extension Request {
     fileprivate var key: Bytes {
         switch self {
         case .write(let operation): operation.key
-        case .get(let key, _), .keys(let key, _): key
+        case .get(let key, _), .keys(let key, _, _): key
         }
     }
 }

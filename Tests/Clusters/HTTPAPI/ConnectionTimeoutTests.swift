@@ -1,6 +1,4 @@
 import NIOCore
-import NIOEmbedded
-import NIOHTTP1
 import Testing
 
 @testable import HTTP
@@ -17,73 +15,52 @@ struct ConnectionTimeoutTests {
             "PUT /kv/x HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\n123",
         ], [true, false])
     func slowRequest(_ start: String, isFirst: Bool) throws {
-        let connection = try GuardedConnection()
+        let connection = try EmbeddedConnection()
         if !isFirst {
-            try connection.receive(question)
-            try connection.respond()
+            connection.send(question)
+            connection.respond()
+            connection.read()
             connection.pass(.seconds(7))
         }
-        try connection.receive(start)
+        connection.send(start)
         #expect(connection.closes(after: limits.request))
         #expect(connection.complaints == [.slowRequest])
     }
 
     @Test("a client that waits for the node doesn't time out, and is idle only from the response on")
     func waiting() throws {
-        let connection = try GuardedConnection()
-        try connection.receive(question)
+        let connection = try EmbeddedConnection()
+        connection.send(question)
         connection.pass(.seconds(3_600))
-        try connection.respond()
+        connection.respond()
+        connection.read()
         #expect(connection.closes(after: limits.idle))
         #expect(connection.complaints.isEmpty)
     }
 
-    @Test("an event stream doesn't count as idle")
-    func stream() throws {
-        let connection = try GuardedConnection()
-        try connection.receive(question)
-        try connection.beginResponse(["Content-Type": ServerSentEvents.contentType])
-        connection.pass(.seconds(3_600))
-        #expect(connection.isOpen)
-    }
-}
-
-/// A server's end of a connection, without a socket.
-private struct GuardedConnection {
-    private let channel = EmbeddedChannel()
-    private let guards = ServerGuards(ServiceOptions())
-
-    init() throws {
-        let decoder = RequestDecoder()
-        try channel.pipeline.syncOperations.addHandlers(
-            ByteToMessageHandler(decoder),
-            ConnectionGuard(guards, dates: DateLine(), idleness: Idleness(), decoder: decoder))
-        try channel.connect(to: SocketAddress(ipAddress: "127.0.0.1", port: 80)).wait()
+    @Test("a client that has closed its side is released, even if the node never answers")
+    func gone() throws {
+        let connection = try EmbeddedConnection()
+        connection.send(question + question)
+        connection.closeOwnSide()
+        connection.pass(limits.abandoned)
+        connection.respond()
+        connection.read()
+        let text = String(buffer: connection.received)
+        #expect(text.hasPrefix("HTTP/1.1 504") && !text.contains("HTTP/1.1 200"))
+        #expect(!connection.isOpen)
     }
 
-    var isOpen: Bool { channel.isActive }
-
-    var complaints: [Complaint] { guards.clientErrors.counts.filter { $0.count > 0 }.map(\.complaint) }
-
-    func receive(_ text: String) throws { try channel.writeInbound(ByteBuffer(string: text)) }
-
-    func beginResponse(_ headers: HTTPHeaders = [:]) throws {
-        let head = HTTPResponseHead(version: .http1_1, status: .ok, headers: headers)
-        try channel.writeOutbound(HTTPServerResponsePart.head(head))
-    }
-
-    func respond() throws {
-        try beginResponse()
-        try channel.writeOutbound(HTTPServerResponsePart.end(nil))
-    }
-
-    func pass(_ time: Duration) { channel.embeddedEventLoop.advanceTime(by: TimeAmount(time)) }
-
-    /// Lets time pass. Returns whether the connection has closed in its last millisecond.
-    func closes(after time: Duration) -> Bool {
-        pass(time - .milliseconds(1))
-        let wasOpen = isOpen
-        pass(.milliseconds(1))
-        return wasOpen && !isOpen
+    @Test("a client has its time again whenever it has read something")
+    func steadyReader() throws {
+        let connection = try EmbeddedConnection()
+        connection.send(question)
+        connection.respond { _ in Response(body: ByteBuffer(repeating: 0, count: 1 << 20)) }
+        for _ in 1...10 {
+            connection.pass(limits.answer - .seconds(1))
+            connection.read(20_000)
+        }
+        #expect(connection.closes(after: limits.answer))
+        #expect(connection.complaints == [.slowReader])
     }
 }

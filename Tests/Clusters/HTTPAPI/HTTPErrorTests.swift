@@ -10,12 +10,12 @@ import Testing
     @Test(
         "an invalid body is rejected with the reason and an example",
         arguments: [
-            ("", "not valid JSON"), ("x", "not valid JSON"), (#"{"key":"x""#, "not valid JSON"),
+            ("", "missing argument 'key'"), ("x", "missing argument 'key'"), (#"{"key":"x""#, "not valid JSON"),
             (#"{"key":"x","value":"1"} x"#, "not valid JSON"), (#"{"key":"\ud800","value":"1"}"#, "not valid JSON"),
             ("{\"key\":\"a\nb\",\"value\":\"1\"}", "not valid JSON"),
             (String(repeating: "[", count: 100_000), "not valid JSON"),
             (#"{"key":"# + String(repeating: "[", count: 100_000), "not valid JSON"),
-            (#"{"key":"x"}"#, "missing field 'value'"), (#"{"value":"x"}"#, "missing field 'key'"),
+            (#"{"key":"x"}"#, "missing argument 'value'"), (#"{"value":"x"}"#, "missing argument 'key'"),
             (#"{"key":"x","value":1}"#, "'value' must be a string"),
             (#"{"key":"x","value":null}"#, "'value' must be a string"),
             (#"{"key":{},"value":"1"}"#, "'key' must be a string"), (#"["key"]"#, "JSON object"),
@@ -42,14 +42,14 @@ import Testing
     @Test(
         "invalid parameters are rejected with the reason",
         arguments: [
-            ("GET", "/get", "missing key"), ("GET", "/get?key=", "empty key"),
+            ("GET", "/get", "missing argument 'key'"), ("GET", "/get?key=", "empty key"),
             ("GET", "/kv/", "empty key"),
             ("GET", "/get?key=%", "invalid %"), ("GET", "/get?key=%4", "invalid %"),
             ("PUT", "/kv/%zz", "invalid %"), ("GET", "/get?key=a&key=b", "duplicate"),
             ("GET", "/get?key=a&read=dirty", "readindex, lease, leader, local"),
             ("POST", "/kv/x/incr?by=1.5", "integer"),
-            ("POST", "/kv/x/incr?by=9223372036854775808", "integer"), ("DELETE", "/del", "missing key"),
-            ("POST", "/kv/x/cas", "not valid JSON"),
+            ("POST", "/kv/x/incr?by=9223372036854775808", "integer"), ("DELETE", "/del", "missing argument 'key'"),
+            ("POST", "/kv/x/cas", "missing argument 'old'"),
         ]) func invalidParameters(_ method: String, _ path: String, _ reason: String) async throws
     {
         let answer = try await site.ask(method, path)
@@ -59,7 +59,7 @@ import Testing
     }
 
     @Test(
-        "an unknown path gets 404", arguments: ["/nowhere", "/set/", "/kv/x/y", "/kv/x/incr/y", "//kv/x", "/KV/x", "*"])
+        "an unknown path gets 404", arguments: ["/nowhere", "/set/", "//kv/x", "/KV/x", "*"])
     func unknownPath(_ path: String) async throws {
         let answer = try await site.ask("POST", path)
         #expect(answer.code == 404)

@@ -95,18 +95,10 @@ private let host = "Host: localhost\r\n"
             let wire = try await site.open("\(route) HTTP/1.1\r\n\(host)Transfer-Encoding: chunked\r\n\r\n")
             let chunk = Bytes("400\r\n".utf8) + Bytes(repeating: 1, count: 1_024) + Bytes("\r\n".utf8)
             for _ in 1...1_000 { wire.push(chunk) }
-            #expect(try await wire.answer().code == (route == "GET /kv" ? 200 : 413))
+            #expect(try await wire.answer().code == 413)
             #expect(await wire.rest() == "")
         }
         #expect(!site.node.calls.contains { !$0.request.isRead })
-    }
-
-    @Test("a body that becomes too large after its response ends the connection", .serving { $0.limits.body = 1_000 })
-    func tooLargeAfterResponse() async throws {
-        let wire = try await site.open("GET /kv HTTP/1.1\r\n\(host)Transfer-Encoding: chunked\r\n\r\n")
-        #expect(try await wire.answer().code == 200)
-        wire.push(Bytes("400\r\n".utf8) + Bytes(repeating: 1, count: 1_024) + Bytes("\r\n".utf8))
-        #expect(await wire.rest() == "")
     }
 
     @Test("a client that expects 100 Continue gets it")
@@ -162,11 +154,11 @@ private let host = "Host: localhost\r\n"
         #expect(!site.node.calls.contains { !$0.request.isRead })
     }
 
-    @Test("a rejected request gets no second response if its body is cut off")
-    func rejectedAndCutOff() async throws {
+    @Test("a request whose body is cut off gets one response")
+    func cutOff() async throws {
         let wire = try await site.open("PUT /no HTTP/1.1\r\n\(host)Content-Length: 3\r\n\r\na")
-        #expect(try await wire.answer().code == 404)
         try await wire.finish()
+        #expect(try await wire.answer().code == 400)
         #expect(await wire.rest() == "")
     }
 

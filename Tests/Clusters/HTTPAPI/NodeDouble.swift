@@ -100,8 +100,7 @@ final class NodeDouble: ServedNode {
         state.withLock { state in
             switch request {
             case .get(let key, _): state.machine.store[key].map { .value($0) } ?? .notFound
-            case .keys(let prefix, _):
-                state.machine.store.keys(withPrefix: prefix).map { .keys($0) } ?? .refused(.tooMany)
+            case .keys(let prefix, _, let page): KeySearch(of: prefix, on: page, in: state.machine.store).result
             case .write(let operation):
                 ClientResult(
                     state.machine.apply(
@@ -132,11 +131,11 @@ final class NodeDouble: ServedNode {
         }
     }
 
-    func faults() async -> [StandingFault] {
+    func faults() async -> [LastingFault] {
         let isDown = state.withLock { if case .isDown = $0.mood { true } else { false } }
         return isDown
-            ? [StandingFault(command: "kill 1", undo: "revive 1")]
-            : [StandingFault(command: "cut 1>2", undo: "heal 1>2")]
+            ? [LastingFault(command: "kill 1", undo: "revive 1")]
+            : [LastingFault(command: "cut 1>2", undo: "heal 1>2")]
     }
 
     func eventStream() -> AsyncStream<[EventBatch]> {

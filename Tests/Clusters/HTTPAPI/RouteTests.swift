@@ -186,7 +186,7 @@ import Testing
         }
         let answer = try await site.ask("GET", "/kv?prefix=k")
         #expect(answer.code == 400)
-        #expect(answer.text.contains("10000 keys") && answer.text.contains("longer prefix"))
+        #expect(answer.text.contains("10000 keys") && answer.text.contains("limit="))
         #expect(try await site.ask("GET", "/kv?prefix=k99").text.hasPrefix("{\"keys\":[\"k99\",\"k990\""))
     }
 

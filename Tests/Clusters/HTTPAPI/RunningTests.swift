@@ -53,18 +53,21 @@ import Testing
         _ = await reader.rest()
     }
 
-    @Test("a server ends while a request is incomplete")
+    @Test("a server that ends refuses an incomplete request")
     func endWithSilentClient() async throws {
-        let silent = try await Site.run { (site) async throws in
-            try await site.open("PUT /kv/x HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\n1")
+        let silent = try await Site.run({ $0.limits.ending = .seconds(30) }) { (site) async throws in
+            let wire = try await site.open(
+                "PUT /kv/x HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\nExpect: 100-continue\r\n\r\n")
+            #expect(try await wire.answer().code == 100)
+            return wire
         }
-        _ = await silent.rest()
+        #expect(try await silent.answer().code == 503)
     }
 
     @Test("connections that arrive while a server ends do no harm")
     func connectAtEnd() async throws {
         for _ in 1...50 {
-            let wires = try await Site.run { (site) async throws in
+            let wires = try await Site.run({ $0.limits.farewell = .zero }) { (site) async throws in
                 try await withThrowingTaskGroup(of: Wire.self) { group in
                     for _ in 1...8 { group.addTask { try await Wire.connect(site.port) } }
                     return try await group.reduce(into: [Wire]()) { $0.append($1) }

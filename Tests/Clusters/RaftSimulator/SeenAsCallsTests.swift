@@ -81,7 +81,7 @@ struct SeenAsCallsTests {
         ])
     func guilty(rule: Rule) {
         // Few worlds show a vote or an entry that was forgotten, so that search begins at one of them.
-        let first: UInt64 = rule == .persistBeforeReply ? 575 : 1
+        let first: UInt64 = rule == .persistBeforeReply ? 1_359 : 1
         let found = (first..<first + 600).contains { seed in
             findings(seed: seed, without: [rule]).contains { $0.rules.contains(rule) }
         }

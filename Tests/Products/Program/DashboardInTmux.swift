@@ -38,7 +38,8 @@ struct DashboardInTmux {
         try tmux.type(":speed auto\n", until: "AUTO 1/")
         try tmux.type(":save ~/a.raft\n", until: "saved")
         let saved = try Program.command(["cat", "\(tmux.homePath)/a.raft"]).output
-        #expect(saved.contains("option stay-candidate on\n") && !saved.contains("speed"), "\(saved)")
+        #expect(
+            saved.contains("option stay-candidate on\noption back-by-one on\n") && !saved.contains("speed"), "\(saved)")
     }
 
     @Test("a session elects, writes, kills the leader, reads, cuts and heals, and restores the terminal")

@@ -60,7 +60,7 @@ struct LessonsInTmux {
         let steps = try present(tmux)
         #expect(steps >= (try lesson.script()).slideCount)
         try tmux.type("qq")
-        try tmux.wait("the cluster alone") { !$0.contains("play freely") && $0.contains("q quit") }
+        try tmux.wait("the cluster alone") { !$0.contains("q q end") && $0.contains("q quit") }
         try tmux.type("q")
         try tmux.wait("the shell") { !$0.contains("? help") }
     }
@@ -76,7 +76,7 @@ struct LessonsInTmux {
         try tmux.press("End")
         try tmux.wait("now") { $0.contains("leader n") && waits($0) }
         try tmux.type("qq")
-        try tmux.wait("free play") { !$0.contains("play freely") && $0.contains("LIVE") }
+        try tmux.wait("free play") { !$0.contains("q q end") && $0.contains("LIVE") }
         try tmux.press("PageDown")
         try tmux.wait("the same step") { $0.contains("7 of ") && $0.contains("leader n") && waits($0) }
     }

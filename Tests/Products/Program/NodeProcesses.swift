@@ -8,7 +8,7 @@ final class NodeProcesses {
     let directory: TemporaryDirectory
     private let ports = (0..<6).map { _ in FreePort.any() }
     private var processes: [Int: pid_t] = [:]
-    private let token = "72e1fa6eb3edae89076f2103770ba10a350c06c7e86d939e8f71bbd1f5a0825d"
+    private static let token = "72e1fa6eb3edae89076f2103770ba10a350c06c7e86d939e8f71bbd1f5a0825d"
 
     init() throws {
         directory = try TemporaryDirectory()
@@ -68,7 +68,13 @@ final class NodeProcesses {
 
     /// Sends a request. The status is 0 if the node doesn't answer.
     func ask(_ node: Int, _ request: String, _ body: String = "") -> (status: Int, body: String) {
-        guard let socket = try? TestSocket(to: ports[node + 2]) else { return (0, "") }
+        NodeProcesses.ask(port: httpPort(of: node), request, body)
+    }
+
+    func httpPort(of node: Int) -> Int { ports[node + 2] }
+
+    static func ask(port: Int, _ request: String, _ body: String = "") -> (status: Int, body: String) {
+        guard let socket = try? TestSocket(to: port) else { return (0, "") }
         let fields = "Host: localhost\r\nAuthorization: Bearer \(token)\r\nContent-Length: \(body.utf8.count)"
         try? socket.write("\(request) HTTP/1.1\r\n\(fields)\r\n\r\n\(body)")
         guard let head = try? socket.readHead() else { return (0, "") }

@@ -1,6 +1,25 @@
 import Foundation
+import Synchronization
 import TestSupport
 import Testing
+
+/// Four clients that write until their node is gone.
+private final class Writers: Sendable {
+    let statuses = Mutex<[Int]>([])
+    let group = DispatchGroup()
+
+    init(to port: Int) {
+        for _ in 1...4 { DispatchQueue.global().async(group: group) { self.write(to: port) } }
+    }
+
+    private func write(to port: Int) {
+        while true {
+            let status = NodeProcesses.ask(port: port, "POST /kv/n/incr").status
+            if status == 0 { return }
+            statuses.withLock { $0.append(status) }
+        }
+    }
+}
 
 /// Node processes that are started in the wrong way, and what `status`, `/health` and their logs say.
 @Suite(.serialized, .timeLimit(.minutes(10)))
@@ -103,6 +122,42 @@ struct OperatorTests {
         #expect(output.contains("yes") && !output.contains("error"), "\(output)")
         nodes.kill(leader, with: SIGTERM)
         #expect(try nodes.log(of: leader).contains("leadership handed over"))
+    }
+
+    @Test("the clients of a leader that gets SIGTERM are never told that the result is unknown")
+    func plannedStop() throws {
+        try nodes.start(1, 2, 3, options: ["--election-timeout", "1s"])
+        var acknowledged = 0
+        for _ in 1...5 {
+            for node in 1...3 { try nodes.set("x", "1", at: node) }
+            let leader = try #require(
+                (1...3).first { nodes.ask($0, "GET /metrics").body.contains("\nraft_is_leader 1") })
+            let writers = Writers(to: nodes.httpPort(of: leader))
+            try nodes.wait("some writes") { writers.statuses.withLock { $0.count } > 20 }
+            nodes.kill(leader, with: SIGTERM)
+            writers.group.wait()
+            let statuses = writers.statuses.withLock { $0 }
+            #expect(Set(statuses).isSubset(of: [200, 503]))
+            try nodes.start(leader, options: ["--election-timeout", "1s"])
+            // The system resets a connection that the node hasn't accepted yet. Such a request must have no effect.
+            acknowledged += statuses.count { $0 == 200 }
+            #expect(try nodes.get("n", at: leader) == "\(acknowledged)")
+        }
+    }
+
+    @Test("with --strict, status and watch fail while a node is down, or a command is refused")
+    func strict() throws {
+        try nodes.start(1, 2, 3)
+        try nodes.wait("a healthy cluster") {
+            try Program.run(["status", "--strict", nodes.addresses], status: nil).status == 0
+        }
+        nodes.kill(3)
+        try nodes.wait("a majority") { try Program.run(["status", nodes.addresses], status: nil).status == 0 }
+        #expect(
+            try Program.run(["status", "--strict", nodes.addresses], status: 1).errors.contains("not in order: n3"))
+        let output = try Program.run(["watch", "--plain", nodes.addresses], input: "remove 3\n").output
+        #expect(output.hasSuffix("ended with 1 refusal or problem\n"), "\(output)")
+        try Program.run(["watch", "--plain", "--strict", nodes.addresses], input: "remove 3\n", status: 1)
     }
 
     @Test("the salvage of a cluster's only member is a new beginning, also after damage")

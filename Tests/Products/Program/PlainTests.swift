@@ -25,6 +25,34 @@ struct PlainTests {
         #expect(try FileManager.default.contentsOfDirectory(atPath: directory.path).isEmpty)
     }
 
+    @Test("the last line counts refusals, and with --strict they make the exit status 1")
+    func strict() throws {
+        let commands: [[String]] = [["--plain", "--simulated", "-n", "3"], ["run", "--simulated", "-"]]
+        for command in commands {
+            try Program.run(command, input: "kill 1\nkill 1\n")
+            let output = try Program.run(command + ["--strict"], input: "kill 1\nkill 1\nkill 1\n", status: 1).output
+            #expect(output.split(separator: "\n").last?.contains("2 refusals") == true, "\(output)")
+            try Program.run(command + ["--strict"], input: "kill 1\nset x 1\n")
+        }
+    }
+
+    @Test("a saved script has the typed logs, and the way to their leader", arguments: ["", " leader=1"])
+    func savedLogs(leader: String) throws {
+        let file = try TemporaryDirectory()
+        let path = file.path + "/b.raft"
+        try Program.run(["--plain", "--simulated"], input: "futures 1,2 1,2 1\(leader)\nstatus\nsave \(path)\n")
+        #expect(try String(contentsOfFile: path, encoding: .utf8).contains("\nboot 1 "))
+        #expect(try FileManager.default.contentsOfDirectory(atPath: file.path) == ["b.raft"])
+    }
+
+    @Test("save says so if the script lacks commands")
+    func incompleteScript() throws {
+        let directory = try TemporaryDirectory()
+        let input = String(repeating: "latency 1ms\n", count: 10_002) + "save \(directory.path)/a.raft\n"
+        let output = try Program.run(["--plain", "--simulated", "-n", "2"], input: input).output
+        #expect(output.contains("but without the last 2 commands"), "\(output.suffix(300))")
+    }
+
     @Test("quit ends the program and ignores the remaining input")
     func quit() throws {
         let ending = try Program.run(["--plain", "--nodes", "1"], input: "quit\nfrobnicate\n")

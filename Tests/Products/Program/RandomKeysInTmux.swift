@@ -53,7 +53,7 @@ struct RandomKeysInTmux {
             ($0.contains(" log ") || $0.contains("Nodes")) && $0.contains("? help")
         }
         // A lesson that the keys have started would move the clock by itself.
-        if closed.contains("play freely") { try tmux.type("qq", until: "q quit") }
+        if closed.contains("q q end") { try tmux.type("qq", until: "q quit") }
         try tmux.type(":freeze\n")
         let screen = try tmux.wait(for: "FROZEN")
         #expect(screen.contains("raft-tui") || screen.contains("leader"))

@@ -16,6 +16,23 @@ struct SlipsInTmux {
         try tmux.type(":set mine 7\n", until: "mine=7")
     }
 
+    @Test("a task's file passes grade, and its tick outlasts the run, also beside a damaged line")
+    func progress() throws {
+        try tmux.shell(
+            "mkdir -p ~/state/raft-tui; printf '\\377\\0x\\nbasics\\n' > ~/state/raft-tui/progress; \(Program.path)",
+            until: "leader n")
+        try tmux.type("s", until: "1 of 10 finished")
+        try tmux.press("Tab", "Up", "Up", "Enter", until: "kill n4 and n5")
+        try tmux.press("Enter", until: "of 7 goals")
+        try tmux.type(":timeout 1\n:kill 4 5\n=", until: "Solved!")
+        try tmux.type(":save ~/mine.raft\n", until: "saved to")
+        try tmux.type(":quit\n", until: "To continue where you were")
+        try Program.run(["grade", "two-down", tmux.homePath + "/mine.raft"])
+        try tmux.shell("clear; \(Program.path) --resume", until: "Task: A commit")
+        try tmux.press("Enter", until: "Solved!")
+        try tmux.type("s", until: "2 of 10 finished")
+    }
+
     @Test("Ctrl-C drops a line, closes the console, and quits only after another key")
     func interrupt() throws {
         try startAndWrite("")
@@ -83,6 +100,9 @@ struct SlipsInTmux {
         let http = FreePort.any()
         try startAndWrite("-n 1 --port \(FreePort.any()) --http \(http) --data-dir ~/d")
         try tmux.type(":faq 4\n", until: "Page Down")
+        try tmux.wait("the refusal") { _ in
+            try Program.command(["curl", "-siXPUT", "127.0.0.1:\(http)/kv/lost"]).output.contains("503")
+        }
         try tmux.type("qq", until: "mine=7")
         try tmux.type("rr")
         try tmux.wait { $0.contains("brings the old one back") && $0.contains("leader n1") && !$0.contains("mine=7") }
@@ -95,12 +115,14 @@ struct SlipsInTmux {
         }
     }
 
-    @Test("a run that a released version has saved resumes with its settings", arguments: ["live", "simulated"])
-    func releasedRun(kind: String) throws {
-        let file = "\(Released.fifth.directory)/last-run-\(kind).json.gz"
+    @Test(
+        "a run that a released version has saved resumes with its settings", arguments: ["live", "simulated"],
+        [(Released.fifth, "150ms..300ms"), (.sixth, "150ms..900ms")])
+    func releasedRun(kind: String, saved: (version: Released, timeouts: String)) throws {
+        let file = "\(saved.version.directory)/last-run-\(kind).json.gz"
         try tmux.shell("mkdir -p ~/state/raft-tui; gzip -dc '\(file)' > \(lastRun); \(Program.path) --resume")
         try tmux.wait { screen in ["x=2", "n2 ✕ down", "> console"].allSatisfy(screen.contains) }
-        try tmux.type("o", until: "150ms..300ms")
+        try tmux.type("o", until: saved.timeouts)
     }
 
     @Test("a write that a node rejects doesn't replace the saved data")

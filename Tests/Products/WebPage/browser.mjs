@@ -95,23 +95,23 @@ await on(laptop, '', 'a mouse alone begins, writes, kills, revives, partitions, 
 
 await on(laptop, '', 'Learn Raft leads through a lesson by clicks, and the browser keeps the progress', async tab => {
   await tab.tapButton('Learn Raft')
-  await tab.sees(/Lesson 1 of 7[^]*three servers/)
+  await tab.sees(/1\/10 Elections[^]*three servers/)
   assert.doesNotMatch(await tab.evaluate('document.querySelector("main").innerText'), /term|log|follower|heartbeat|commit/)
-  for (let step = {}; step.text !== 'The end.';) {
+  for (let step = { text: '' }; !step.text.startsWith('The end.');) {
     const before = JSON.stringify(step)
     step = await tab.until(`JSON.stringify(scene.parts.step) !== ${JSON.stringify(before)} && scene.parts.step`)
     if (step.takesGuess) {
       await tab.tapButton('1')
       await tab.sees(/Not quite/)
-    } else if (step.text !== 'The end.') await tab.tap(await tab.placeOf("$('buttons').lastChild"))
+    } else if (!step.text.startsWith('The end.')) await tab.tap(await tab.placeOf("$('buttons').lastChild"))
   }
   await tab.evaluate('window.isOld = true')
   await tab.call('Page.navigate', { url: pageAddress })
   await tab.until('!window.isOld')
   await tab.tapButton('Learn Raft')
-  await tab.sees(/1 of 7 finished/)
+  await tab.sees(/1 of 10 finished/)
   await tab.tapButton('Start')
-  await tab.sees(/Lesson 2 of 7/)
+  await tab.sees(/2\/10 Elections/)
   await tab.evaluate('localStorage.clear()')
 })
 
@@ -140,11 +140,19 @@ await on(phone, '#v1&futures=1+1+1+1+1', 'taps enter the logs of Figure 8 (c), a
   await tab.sees(/Entry 2 of term 2, on 3 of 5 disks, is open/)
 })
 
-await on(laptop, '#v1&futures=1,3+2,3+1', "a link to logs that can't exist shows them with the reason", async tab => {
-  await tab.sees(/These logs can't exist: n1 and n2 share entry 2/)
+await on(phone, '#v1&futures=1,2,2+1,2,2+1,1,1,1', 'a repair shows nextIndex, the compared entries and those that must go', async tab => {
+  await tab.sees(/These logs can exist/)
+  await tab.press('t')
+  await tab.until("['compared', 'different', 'pointed'].every(mark => document.querySelector(`.logs .${mark}`))")
+  await tab.until("document.querySelector('.logs .same') && document.querySelectorAll('.logs .crossedOut').length === 3")
+  await tab.until("!document.querySelector('.logs .marked, .logs .pointed')")
 })
 
-await on(laptop, '#v1&futures=1,2+1,2+1', 'given logs, a timeout and faults come back after a reload and by a link', async tab => {
+await on(laptop, '#v1&futures=1,3+2,3+1', "a link to logs that can't exist shows them with the reason", async tab => {
+  await tab.sees(/These logs can't exist in a cluster of 3 nodes, or in a larger one: n1 and n2 share entry 2/)
+})
+
+await on(laptop, '#v1&futures=1,2+1,2+1', 'typed logs, a timeout and faults come back after a reload and by a link', async tab => {
   await tab.sees(/These logs can exist/)
   await tab.tapButton('Play freely')
   await tab.sees(/★ LEADER/)
@@ -243,7 +251,7 @@ await on(laptop, '#v1', 'Back closes the help, and returns from a lesson', async
   await tab.until("state.link === 'v1'")
 })
 
-await on(laptop, '#v1', "after a reload in given logs, Back leads to the user's cluster", async tab => {
+await on(laptop, '#v1', "after a reload in typed logs, Back leads to the user's cluster", async tab => {
   await tab.sees(/★ LEADER/)
   await tab.press(...':set mine 7', 'Enter')
   await tab.until("sessionStorage.getItem(ownPlay.key)?.includes('acknowledged writes: 1')")
@@ -334,7 +342,7 @@ for (const [task, lines] of Object.entries(solutions)) {
     await tab.until("$('task').open")
     await tab.tapButton('Check')
     await tab.until("$('verdict').textContent.startsWith('Not passed')")
-    await tab.tapButton('Cluster')
+    await tab.tapButton('Solve it')
     await tab.tapButton('Kill n1')
     await tab.sees(/n1 ✕ down/)
     await tab.tapButton('Undo')
@@ -356,10 +364,32 @@ for (const [task, lines] of Object.entries(solutions)) {
   })
 }
 
+await on(phone, '#v1', 'the course leads to a task, ticks its goals, and leads on when it is solved', async tab => {
+  await tab.sees(/★ LEADER/)
+  await tab.evaluate('localStorage.clear(), self.isOld = true, location.reload()')
+  await tab.until('!self.isOld && document.body?.innerText.includes("★ LEADER")')
+  await tab.tapButton('Lessons')
+  await tab.until("document.querySelectorAll('#lessons button').length > 9")
+  await tab.evaluate("[...document.querySelectorAll('#lessons button')].find(button => button.innerText.includes('two of five')).click()")
+  await tab.until("$('task').open && location.hash === '#v1&task=two-down' && $('goals').innerText.includes('n4 stays down')")
+  await tab.tapButton('Solve it')
+  for (const line of solutions['two-down']) {
+    await tab.tapButton('Add a line')
+    await tab.tapButton(line)
+    await tab.until(`$('lastLines').textContent.endsWith(${JSON.stringify(line)})`)
+  }
+  await tab.sees(/Solved!/)
+  assert.equal(await tab.evaluate("document.querySelectorAll('#goals .met').length"), 7)
+  assert.match(await tab.evaluate("localStorage.getItem('raft-tui lessons')"), /task two-down/)
+  await tab.tapButton('Next')
+  await tab.until("$('task').open && $('taskTitle').textContent.startsWith('Two leaders') && !$('workText').value.includes('kill')")
+  await tab.evaluate('localStorage.clear()')
+})
+
 await on(laptop, execFileSync(process.argv[2], ['link', 'two-down', '--variant', 'a', '--page', ''], { encoding: 'utf8' }).trim(),
   'a variant stands beside its cluster, hints come on request, and a link has the typed script', async tab => {
     await tab.until("!$('side').hidden && /x\\d\\d = 1\\d\\d/.test($('side').innerText) && !$('side').innerText.includes('Useful')")
-    await tab.evaluate("$('showHint').click(), $('workText').focus(), $('workText').select()")
+    await tab.evaluate("$('showHint').click(), $('showHint').click(), $('workText').focus(), $('workText').select()")
     await tab.until("$('hints').textContent.includes('Useful')")
     await tab.call('Input.insertText', { text: 'kill 2' })
     await tab.sees(/n2 ✕ down/)

@@ -76,6 +76,8 @@ await test('a reloaded page, a revived node and another phone in a seat have the
 await test("the lecturer's phone gets notes and Page Down after its code is typed, and others get neither", async () => {
   const [own, other] = tabs
   room.command('lesson who-may-lead')
+  await room.sees(/deletes your cluster's data for good/)
+  room.press('y')
   // The lesson changes the height of all that stands above the button, and a finger would miss it meanwhile.
   await own.until("$('seat').hidden && $('takeSeat').hidden && /1 of 8[^]*set x owl at n1 → ok/.test($('scene').textContent) && document.querySelectorAll('.disc').length === 5")
   await own.tapButton('I am the lecturer')

@@ -18,7 +18,9 @@ for (const file of [...scripts, ...lessons]) {
   await test(`${file} prints what the native program prints`, () => {
     for (const seed of process.env.THOROUGH ? ['1', '2'] : ['1']) {
       const lines = program.ask(`run ${seed}`, readFileSync(file, 'utf8'))
-      assert.equal(`${lines.error ?? lines.join('\n')}\n`, native('run', '--simulated', '--seed', seed, file))
+      // The subcommand adds the number of refusals to the player's last line.
+      const expected = native('run', '--simulated', '--seed', seed, file).replace(/(\npassed.*), with .*\n$/, '$1\n')
+      assert.equal(`${lines.error ?? lines.join('\n')}\n`, expected)
     }
   })
 }
@@ -76,13 +78,14 @@ await test('a write has the automatic pace, with its client and its subtitle', a
 })
 
 await test("every way into free play has the paper's Raft", async () => {
-  for (const [link, keys] of [['v1', ''], ['v1', '#3'], ['v1&lesson=basics', 'qq'], ['v1&lesson=copies', 'qq']]) {
+  for (const [link, keys] of [['v1', ''], ['v1', '#3'], ['v1&seed=3', ''], ['v1&lesson=basics', 'qq'], ['v1&lesson=copies', 'qq']]) {
     const dashboard = await openDashboard(link)
     for (const key of keys + 'o') {
       dashboard.program.pass(1000)
       dashboard.press(key)
     }
     assert.match(dashboard.look(), /prevote +off[^]*checkquorum +off[^]*stay-candidate +on/, link + keys)
+    assert.match(dashboard.look(), link.includes('seed=') ? /back-by-one +off/ : /back-by-one +on/, link + keys)
   }
 })
 

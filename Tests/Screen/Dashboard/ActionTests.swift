@@ -9,8 +9,14 @@ import Testing
 struct ActionTests {
     private static let moments: [Moment] = {
         var replay = Stage(3).model
-        replay.setup.isReplay = true
-        return View.allCases.map { $0.stage(rows: 24, columns: 80).model.moment } + [replay.moment]
+        replay.run.activity = .trace
+        let tasks = [false, true].map { isSolved in
+            var (model, task) = (Stage(3).model, TaskState())
+            task.isSolved = isSolved
+            model.run.activity = .task(task)
+            return model.moment
+        }
+        return View.allCases.map { $0.stage(rows: 24, columns: 80).model.moment } + [replay.moment] + tasks
     }()
 
     @Test("a surface lists exactly the actions that have a label for it", arguments: Surface.allCases)

@@ -67,7 +67,9 @@ struct FirstMinuteTests {
         }
         #expect(stage.screen.contains("CheckQuorum made n1 step down. For two leaders: press M"))
         #expect(
-            commands(stage.type("M")) == ["option prevote off", "option checkquorum off", "option stay-candidate on"])
+            commands(stage.type("M")) == [
+                "option prevote off", "option checkquorum off", "option stay-candidate on", "option back-by-one on",
+            ])
     }
 
     @Test("= writes the next value at the leader, and @ at the selected node")
@@ -141,7 +143,7 @@ struct FirstMinuteTests {
         var model = Stage(3).model
         model.setup.sizeLimit = "the nodes belong to disks"
         _ = model.update(
-            .presenting(Script([Statement(line: 1, kind: .say("Hello."))]), as: Activity(named: "hello"), step: 1))
+            .presenting(Script([Statement(line: 1, kind: .say("Hello."))]), Start(Subject(named: "hello"), step: 1)))
         for letter in "qq#" { _ = model.update(.key(.character(letter))) }
         #expect(model.run.notice == Notice("the nodes belong to disks", isTrouble: true))
     }
@@ -171,7 +173,7 @@ struct FirstMinuteTests {
     func next() throws {
         var stage = stage()
         let script = try Script(parsing: "say \"one\"\nwait leader\nsay \"two\"", nodes: 5)
-        stage.update(.presenting(script, as: Activity(named: "mine"), step: 1))
+        stage.update(.presenting(script, Start(Subject(named: "mine"), step: 1)))
         stage.emit(.clock(rate: 0))
         stage.update(.progress(PresentationProgress(slides: [.sentence("one")], work: nil, ending: nil)))
         #expect(try click(on: "n next", &stage) == [.turnPage])

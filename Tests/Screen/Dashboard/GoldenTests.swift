@@ -33,6 +33,15 @@ struct GoldenTests {
         try GoldenTests.check(view.stage(rows: size.rows, columns: size.columns).model, view.rawValue)
     }
 
+    @Test("the manual's picture shows a write on its way, after a follower was killed")
+    func manual() throws {
+        var film = Film()
+        film.type("=", andWait: 8)
+        film.type("\(film.leader % 5 + 1)x", andWait: 5)
+        film.type("=", andWait: 0.6)
+        try GoldenTests.check(film.model, "manual")
+    }
+
     /// Each step is a key, or a click on a text of the key bar.
     private static let walks: [String: [String]] = [
         "choices": ["|", "1", "click apply", "c", "2", "click done", "#", "click three"],

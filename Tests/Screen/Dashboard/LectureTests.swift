@@ -25,7 +25,7 @@ struct LectureTests {
 
     func stage(canBranch: Bool = false) -> Stage {
         var stage = Stage(3, canBranch: canBranch)
-        stage.update(.presenting(Self.script, as: Activity(named: "test"), step: 1))
+        stage.update(.presenting(Self.script, Start(Subject(named: "test"), step: 1)))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         stage.act { $0.elect(NodeID(1)) }
         emit(.sentence("One."), &stage)
@@ -61,7 +61,7 @@ struct LectureTests {
     func silent() {
         let script = Script([Statement(line: 1, kind: .title("Saved")), Statement(line: 2, kind: .command(.freeze))])
         var stage = Stage(3, rows: 24, columns: 80)
-        stage.update(.presenting(script, as: Activity(named: "saved"), step: 1))
+        stage.update(.presenting(script, Start(Subject(named: "saved"), step: 1)))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         #expect(stage.screen.contains(" Saved ─") && !stage.screen.contains("of 0"))
         #expect(stage.screen.contains("plays by itself"))
@@ -77,7 +77,7 @@ struct LectureTests {
             let script = try lesson.script()
             for case .ask(let question) in script.statements.map(\.kind) {
                 var stage = Stage(script.nodes ?? 5)
-                stage.update(.presenting(script, as: Activity(named: lesson.name), step: 1))
+                stage.update(.presenting(script, Start(Subject(named: lesson.name), step: 1)))
                 stage.update(.events(stage.bench.events, now: stage.bench.now))
                 emit(.question(question, isAnswered: true), &stage)
                 for number in 1...question.choices.count {
@@ -170,7 +170,8 @@ struct LectureTests {
         #expect(stage.screen.contains("You changed"))
         #expect(stage.press(.pageDown) == [.turnPage])
         emit(.question(Self.question, isAnswered: true), &stage)
-        #expect(stage.type("n") == [.lesson("test", step: 2)], "n does what Page Down does")
+        #expect(
+            stage.type("n") == [.start(Start(.lesson("test"), step: 2, then: .turns(2)))], "n does what Page Down does")
     }
 
     @Test("neither the clock's keys nor rejected commands count as changes to the cluster")
@@ -185,7 +186,7 @@ struct LectureTests {
     @Test("a step that is being repeated is shown as in preparation, and the earlier steps stay available")
     func retakes() {
         var stage = stage()
-        stage.update(.presenting(Self.script, as: Activity(named: "test"), step: 3))
+        stage.update(.presenting(Self.script, Start(Subject(named: "test"), step: 3)))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         #expect(stage.screen.contains("3 of 3") && stage.screen.contains("preparing step 3"))
         let slides = [Slide.sentence("One."), .question(Self.question, isAnswered: true)]
@@ -245,14 +246,14 @@ struct LectureTests {
     @Test("the list of lessons marks the finished ones, and Enter starts the selected one")
     func lists() {
         var stage = stage()
-        let lessons = Lesson.all.map(\.name)
+        let lessons = stage.model.classroom.plan.parts.map(\.name)
         stage.type("s")
         #expect(stage.press(.down, .enter) == [.lesson(lessons[1], step: 1)])
-        stage.update(.presenting(Self.script, as: Activity(named: lessons[1]), step: 1))
+        stage.update(.presenting(Self.script, Start(Subject(named: lessons[1]), step: 1)))
         emit(.sentence("One."), ending: .init("The end.", isTrouble: false), &stage)
         stage.type("s")
         #expect(stage.screen.contains("✓ \(lessons[1])") && !stage.screen.contains("✓ \(lessons[0])"))
-        #expect(stage.press(.enter) == [.lesson(lessons[2], step: 1)], "the next one is chosen")
+        #expect(stage.press(.enter) == [.lesson(lessons[0], step: 1)], "the first unfinished one is chosen")
         #expect(stage.type(":lesson \(lessons[0])\n").contains(.lesson(lessons[0], step: 1)))
         stage.type(":lesson nonesuch\n")
         #expect(stage.model.run.notice.text.contains("'nonesuch'"))
@@ -267,7 +268,7 @@ struct LectureTests {
             #expect(stage.screen.contains(lesson.name) == Lesson.onEtcd.contains { $0.name == lesson.name })
         }
         stage.press(.escape)
-        stage.update(.presenting(Self.script, as: Activity(named: Lesson.onEtcd[0].name), step: 1))
+        stage.update(.presenting(Self.script, Start(Subject(named: Lesson.onEtcd[0].name), step: 1)))
         emit(.sentence("One."), ending: .init("The end.", isTrouble: false), &stage)
         #expect(stage.press(.pageDown) == [.lesson(Lesson.onEtcd[1].name, step: 1)])
     }
@@ -284,8 +285,8 @@ struct LectureTests {
         #expect(stage.press(.pageDown) == [] && stage.screen.contains("lesson second"))
         #expect(stage.press(.pageDown) == [.lesson("second", step: 1)])
         // A lesson outside the plan, after the second one, leads on to the third.
-        stage.update(.presenting(Self.script, as: Activity(named: "second"), step: 1))
-        stage.update(.presenting(Self.script, as: Activity(named: "another"), step: 1))
+        stage.update(.presenting(Self.script, Start(Subject(named: "second"), step: 1)))
+        stage.update(.presenting(Self.script, Start(Subject(named: "another"), step: 1)))
         emit(.sentence("One."), ending: Notice("The end."), &stage)
         #expect(stage.press(.pageDown) == [.lesson("third", step: 1)])
     }

@@ -88,7 +88,7 @@ struct PaceTests {
         #expect(film.sentence == "x←1 waits: n\(old) knows of 2 copies, and needs 3.")
         for _ in 1...laterWrites { film.type("=", andWait: 20) }
         film.type("H")
-        film.wait { $0.sentence.hasPrefix("x←1 was overwritten") }
+        film.wait { $0.sentence.hasPrefix("n\(old) removed its entry 2, x←1") }
         #expect(film.wait { $0.sentence.contains("client") } > 3)
         #expect(film.sentence == "The client never got ok for the overwritten x←1.")
         #expect(film.model.moment.picture.clients.contains { $0.request == "set x 1" && $0.words[0] == "→ no answer" })
@@ -119,7 +119,7 @@ struct PaceTests {
         var film = Film()
         for keys in ["M||", "\(film.leader)@", "@", "=", ":snapshot leader\n"] { film.type(keys, andWait: 20) }
         let shown = film.type("H", andWait: 30)
-        #expect(shown.contains { $0.hasPrefix("x←2 and 1 more were overwritten") }, "\(shown)")
+        #expect(shown.contains { $0.contains("removed its entries 2 to 3, including x←2") }, "\(shown)")
     }
 
     @Test(

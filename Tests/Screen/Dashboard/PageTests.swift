@@ -186,7 +186,7 @@ struct PageTests {
         stage.type("o")
         #expect(stage.press(.enter) == [.perform(.option(.preVote(false)))])
         #expect(stage.press(.down, .enter) == [.perform(.option(.checkQuorum(false)))])
-        #expect(stage.press(.down, .down, .down, .down, .enter) == [])
+        #expect(stage.press(.down, .down, .down, .down, .down, .enter) == [])
         #expect(stage.screen.contains(":option election-timeout"))
     }
 

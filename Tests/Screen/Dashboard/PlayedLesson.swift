@@ -25,11 +25,11 @@ struct PlayedLesson {
         player = Player(script, performance: Performance(pace: Performance.defaultPace))
         player.performance?.choices = choices
         model = Model(Setup(size: Size(rows: rows, columns: columns), speed: Performance.defaultPace))
-        _ = model.update(.presenting(script, as: Activity(named: lesson.name), step: 1))
+        _ = model.update(.presenting(script, Start(Subject(named: lesson.name), step: 1)))
     }
 
     /// The lines that the cluster has refused.
-    var refusals: [String] { player.refusals }
+    var refusals: [String] { player.warnings + player.refusals }
 
     /// Carries out a command of the presenter, and lets a moment pass.
     mutating func perform(_ command: Command) throws {

@@ -81,6 +81,8 @@ struct Stage {
     /// Shows the moment after the event at this index of the timeline.
     mutating func showMoment(after index: Int) { model.run.showMoment(after: index) }
 
+    mutating func start(_ activity: Activity) { model.run.activity = activity }
+
     mutating func resize(rows: Int, columns: Int) { update(.resized(Size(rows: rows, columns: columns))) }
 
     var screen: String { model.view().text }

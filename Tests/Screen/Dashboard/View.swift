@@ -70,7 +70,7 @@ enum View: String, CaseIterable {
         case .options: ["prevote", "election-timeout"]
         case .rules: ["votes once per term"]
         case .why: ["because"]
-        case .past: ["PAST", "End: now"]
+        case .past: ["PAST", "Esc: now"]
         case .frozen: ["FROZEN"]
         case .time: ["kill 5", "down", "no-op"]
         case .viewpoint: ["n3 believes that it leads term 2.", "n5"]
@@ -161,7 +161,7 @@ enum View: String, CaseIterable {
             Statement(line: 3, kind: .ask(question)),
         ])
         var stage = Stage(5, rows: rows, columns: columns, isASCII: isASCII)
-        stage.update(.presenting(script, as: Activity(named: "elections"), step: 1))
+        stage.update(.presenting(script, Start(Subject(named: "elections"), step: 1)))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         if self == .pictureSentence || self == .pictureQuestion { stage.type("b") }
         stage.update(.progress(PresentationProgress(slides: [.sentence(sentence)], work: nil, ending: nil)))

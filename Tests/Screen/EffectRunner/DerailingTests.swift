@@ -19,7 +19,7 @@ struct DerailingTests {
     func anyKeys(name: String) throws {
         var random = Generator(seed: name.utf8.reduce(0) { $0 &* 31 &+ UInt64($1) })
         let session = SimulatedSession(seed: 3)
-        try session.begin(Activity(named: name), from: Lesson.firstStep(of: name))
+        try session.begin(Start(Subject(named: name), step: Lesson.firstStep(of: name)))
         session.awaitStep()
         while session.presentation?.ending == nil {
             let keys = (0..<Int.random(in: 0...3, using: &random)).compactMap { _ in
@@ -27,7 +27,7 @@ struct DerailingTests {
             }
             for key in keys + [.escape, .escape] { session.press(key, andWait: .random(in: 0...0.5, using: &random)) }
             // A fault in the past returns to the step of that moment.
-            session.wait { session.presentation?.isRestoring == false && session.model.classroom.whatIf == nil }
+            session.wait { session.presentation?.isPreparing == false && session.presentation?.start.sequel == nil }
             let (step, wasAsking) = (try #require(session.presentation?.step), session.model.moment.isAsking)
             session.press(.pageDown)
             if wasAsking {
@@ -45,7 +45,7 @@ struct DerailingTests {
     private func session(playing text: String) throws -> SimulatedSession {
         let session = SimulatedSession()
         session.scripts["own"] = try Script(parsing: "sleep 1ms\n" + text, nodes: 5)
-        try session.begin(Activity(named: "own"), from: 1)
+        try session.begin(Start(Subject(named: "own"), step: 1))
         session.awaitStep()
         session.press(.pageDown)
         return session

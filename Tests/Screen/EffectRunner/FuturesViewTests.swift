@@ -18,9 +18,9 @@ struct FuturesViewTests {
     /// Plays a demonstration to its end. Returns its last screen.
     private func watch(_ key: String) throws -> String {
         session.type(key, every: 3)
-        try #require(session.presentation?.activity.isDemonstration == true)
+        try #require(session.presentation?.subject.isDemonstration == true)
         var screen = ""
-        for _ in 1...30 where session.presentation?.activity.isDemonstration == true {
+        for _ in 1...30 where session.presentation?.subject.isDemonstration == true {
             session.awaitStep()
             screen = session.screen
             session.press(.pageDown, andWait: 0.5)
@@ -34,7 +34,7 @@ struct FuturesViewTests {
         session.command("set x 1")
         let own = logs
         session.command("futures 1,2 1,2 1,2 1 1,3")
-        #expect(!session.screen.contains("t2 open") && session.screen.contains("Terms chosen"))
+        #expect(!session.screen.contains("t2 open") && session.screen.contains("All nodes are in term 4."))
         session.type("O", every: 3)
         session.press(.tab)
         for (key, ending) in [("\n", "has replaced entry 2"), ("+", "has committed"), ("B", "logs on the board")] {
@@ -58,12 +58,12 @@ struct FuturesViewTests {
         session.command("kill 3")
         session.wait(5)
         #expect(logs == [[1, 1, 2], [1, 1], [1]] && session.present.leader == nil)
-        #expect(session.model.run.savedScript(savedAt: "").contains("log=1:x=1,1:x=1,2:x=2"))
+        #expect(session.model.run.savedScript(savedAt: "").contains("log=1,1,2\n"))
     }
 
     @Test("Figure 8's entry is open and then safe, and a demonstration returns to the step")
     func lesson() throws {
-        try session.begin(Activity(named: "figure-8"), from: 10)
+        try session.begin(Start(Subject(named: "figure-8"), step: 10))
         session.awaitStep()
         #expect(session.screen.contains("t2 open"), "\(session.screen)")
         _ = try watch("\n")

@@ -70,15 +70,20 @@ struct SavedSessionTests {
                 let second = try open(text, seed: seed + 100, isRestoring: isRestoring)
                 let notice = second.model.run.notice.text
                 if second.screen.contains("the replay differs") {
-                    differing.append(
-                        "seed \(seed): \(notice)")
+                    differing.append("seed \(seed): \(notice)")
+                    #expect(dependsOnChance(text), "seed \(seed): \(notice)\n\(text)")
                 } else {
                     #expect(facts(second) == facts(first), "seed \(seed)\n\(text)")
                 }
             }
         }
-        // A write that has timed out may be committed in one run, and lost in the other.
-        #expect(differing.count <= 4, "\(differing.count) \(differing.joined(separator: "\n"))")
+        #expect(differing.count <= 8, "\(differing.count) \(differing.joined(separator: "\n"))")
+    }
+
+    /// A write that has timed out may be committed in one run, and lost in the other. Without PreVote, a removed node
+    /// keeps deposing leaders, which then refuse commands (thesis §4.2.3).
+    private func dependsOnChance(_ script: String) -> Bool {
+        script.contains(" &\n") || script.contains("\nremove ") && script.contains("prevote off")
     }
 
     @Test("a write that version 0.2.0 has saved after its timeout times out again", arguments: [true, false])

@@ -20,6 +20,7 @@ final class SimulatedSession: EffectRunner {
     /// The reasons of all lessons' failures that the screen has shown.
     private(set) var failures: [String] = []
     private(set) var hasQuit: Bool = false
+    var keptScripts: [String: String] = [:]
     var scripts: [String: Script] = [:]
     /// Runs after each change of the cluster or the screen.
     var onLook: (SimulatedSession) -> Void = { _ in }
@@ -53,7 +54,8 @@ final class SimulatedSession: EffectRunner {
             SteppedCluster(.init(nodes: script.nodes ?? 5, seed: seed, latency: ClusterTiming.standard.latency)))
         model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
         model.setup.limits = stage.cluster.limits
-        if isRestoring { restore(script, then: nil) } else { present(script, named: "saved.raft", from: 1) }
+        let start = Start(.restoring(script, then: nil, remark: nil))
+        if isRestoring { present(script, start) } else { present(script, named: "saved.raft", from: 1) }
     }
 
     var screen: String { model.view().text }
@@ -86,6 +88,11 @@ final class SimulatedSession: EffectRunner {
     func wait(atMost seconds: Double = 600, until isDone: () -> Bool) -> Bool {
         let end = time + Int64(seconds * 1e9)
         while !isDone(), time < end {
+            guard stage.workbench == nil else {
+                time += SimulatedSession.frame
+                if let deadline = model.keyDeadline, time >= deadline { update(.silence) }
+                continue
+            }
             let (cluster, rate) = (stage.cluster, present.rate / Double(model.slowdown))
             let before = cluster.now
             let step = max(1_000, min(SimulatedSession.frame, end - time, stage.delay(at: rate) ?? .max))
@@ -121,10 +128,11 @@ final class SimulatedSession: EffectRunner {
     var hasSlowMotion: Bool { true }
 
     func show(_ message: DashboardMessage) -> [Effect] { model.update(message) }
-    func readEvents() { update(.events(takeEvents(), now: stage.cluster.now)) }
+    func readEvents() { if stage.workbench == nil { update(.events(takeEvents(), now: stage.cluster.now)) } }
     func settle() { readEvents() }
     func adoptCluster(after former: any RunningCluster) {}
-    func addToTask(_ command: Command) -> Bool { false }
+    func keptScript(ofTask name: String) -> String? { keptScripts[name] }
+    func keep(_ script: String, ofTask name: String) { keptScripts[name] = script }
     func carryOut(_ effect: SessionEffect) { hasQuit = hasQuit || effect == .quit }
 
     func script(ofLesson name: String) throws(CommandError) -> Script {

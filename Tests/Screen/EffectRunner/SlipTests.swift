@@ -94,7 +94,7 @@ struct SlipTests {
         [false, true])
     func inLesson(word: String, hasFault: Bool) throws {
         let session = SimulatedSession()
-        try session.begin(Activity(named: "leader-crash"), from: 3)
+        try session.begin(Start(Subject(named: "leader-crash"), step: 3))
         session.awaitStep()
         if hasFault { session.command("kill 2") }
         let before = facts(session)

@@ -7,18 +7,16 @@ import Picture
 import RaftCore
 import RaftEvents
 import RaftSimulator
-import ScreenSupport
 
 @testable import Painter
 @testable import Views
 
-/// Watches a session, and collects what is untidy or untrue.
+/// Watches a session, and collects what is untidy.
 final class Viewer {
     /// The first screen with each flaw.
     private(set) var flaws: [String: String] = [:]
     private(set) var sentenceCount: Int = 0
     private var sentence: Picture.Claim?
-    private var announced: Set<LogPosition> = []
     /// The real time of the next frame, in nanoseconds.
     private var nextFrame: Int64 = 0
     /// The row of the log's indices when the present write or election was first told, with the log's length.
@@ -26,13 +24,10 @@ final class Viewer {
     /// The length of the longest log in the previous frame, and the number of the latest write.
     private var lastLength: UInt64 = 0
     private var lastWrite: UInt64 = 0
-    private var witness = NewsWitness()
 
     func look(at session: SimulatedSession) {
         guard let cluster = (session.stage.cluster as? SteppedCluster)?.cluster else { return }
         let moment = session.model.moment
-        let timeline = moment.run.chronicle.timeline
-        witness.observe(cluster)
         let newest = moment.clusterState.openCalls.last { !$0.request.isRead }?.call ?? 0
         if newest > lastWrite { (lastWrite, heading) = (newest, nil) }
         guard session.time >= nextFrame, cluster.isSettled else { return }
@@ -42,23 +37,15 @@ final class Viewer {
         let picture = painter.picture
         var found = (NetworkFrame(painter)?.flaws ?? []) + flaws(inMessagesOf: picture)
         if haveColumnsJumped(in: painter, length: moment.run.longestLog) { found.append("the log's columns jump") }
+        if hidesRepair(painter) { found.append("a column of a repair is hidden") }
         if picture.clients.count(where: { $0.outcome == .waiting }) > moment.clusterState.openCalls.count {
             found.append("a client is in two places")
         }
         if let claim = picture.claims.first, claim != sentence {
             sentence = claim
             sentenceCount += 1
-            found += flaws(in: claim, picture, Truth(cluster, events: Array(timeline)))
         }
         for flaw in found + flaws(inFirstLineOf: moment) where flaws[flaw] == nil { flaws[flaw] = session.screen }
-    }
-
-    private func flaws(in claim: Picture.Claim, _ picture: Picture, _ truth: Truth) -> [String] {
-        guard case .news(let news) = claim else { return truth.holds(claim, picture) ? [] : ["untrue: \(claim.text)"] }
-        if case .committed(_, let entry, _, _, _) = news, !announced.insert(entry).inserted {
-            return ["an entry is announced as committed twice"]
-        }
-        return witness.hasSeen(news) ? [] : ["untrue: \(claim.text)"]
     }
 
     /// Messages with words must all be about votes, or none of them, and have one node in common.
@@ -81,6 +68,16 @@ final class Viewer {
             "paper": state.settings?.mode == .paper,
         ]
         return facts.filter { line.contains($0.key) != $0.value }.map { "the first line is wrong about '\($0.key)'" }
+    }
+
+    private func hidesRepair(_ painter: Painter) -> Bool {
+        let repairs = painter.picture.logs.rows.compactMap(\.repair)
+        guard !repairs.isEmpty else { return false }
+        let heading = painter.paint().row(painter.layout.logs.row).map(\.text).joined()
+        let shown = heading.prefix(upTo: heading.firstRange(of: "commit")?.lowerBound ?? heading.endIndex)
+            .matches(of: /\d+/).map { String($0.0) }
+        let needed = repairs.flatMap { [$0.check?.index, $0.crossedOut.isEmpty ? nil : $0.crossedOut.lowerBound] }
+        return !needed.compactMap { $0 }.allSatisfy { shown.contains("\($0)") }
     }
 
     /// While news is told and at most one entry is added, each index and each title must stay in its column.

@@ -75,7 +75,8 @@ struct PainterTests {
     func roles(isASCII: Bool, rows: Int) {
         let looks = Picture.Role.allCases.map { role in
             let card = Picture.Card(
-                id: NodeID(1), role: role, term: Term(1), timer: nil, condition: nil, fact: nil, missedTerm: nil)
+                id: NodeID(1), name: nil, role: role, term: Term(1), timer: nil, condition: nil, fact: nil,
+                missedTerm: nil)
             return CardPainter(card: card, isSelected: false, isASCII: isASCII).paint(Size(rows: rows, columns: 23))
                 .text
         }

@@ -89,7 +89,7 @@ struct PictureTests {
     func overwritten() throws {
         var session = try twoLeaders()
         try session.run("heal")
-        #expect(session.picture.logs.rows[0].remark == .removed("x←2", term: Term(1), count: 1))
+        #expect(session.picture.logs.rows[0].remark == .removed(LogIndex(3)..<LogIndex(4), name: "x←2"))
         #expect(session.sentence.contains("n1 stepped down: it heard of term 2."))
         session.pass(.milliseconds(500))
         #expect(session.picture.logs.rows[0].remark == nil)

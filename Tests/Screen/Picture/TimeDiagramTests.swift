@@ -11,11 +11,30 @@ struct TimeDiagramTests {
     @Test("idle time adds nothing but one mark")
     func idle() throws {
         var session = try Session.led()
+        session.pass(.milliseconds(100))
         let before = session.diagram()
         session.pass(.seconds(5))
         let after = session.diagram()
-        #expect(after.arrows == before.arrows && after.arrows.count == 24)
+        #expect(after.arrows == before.arrows && after.arrows.count == 32)
         #expect(TimeColumns(after, slant: 4).end == TimeColumns(before, slant: 4).end)
+    }
+
+    @Test("the heartbeat that brings a commit to a follower is shown, with the follower's commit")
+    func followerCommit() throws {
+        var session = try Session.led(nodes: 3)
+        session.pass(.milliseconds(100))
+        let diagram = session.diagram()
+        let arrow = try #require(diagram.arrows.last { $0.to == NodeID(2) })
+        let mark = try #require(diagram.marks.last { $0.node == NodeID(2) })
+        #expect(arrow.words.last == "commit 2" && mark.words.last == "✓2" && arrow.end?.at == mark.moment.at)
+    }
+
+    @Test("a removal names its first and last entry in each wording")
+    func removal() throws {
+        var session = try Session.led(nodes: 3)
+        try session.run("isolate 1", "set a 1 via 1 as c2", "set b 1 via 1 as c3", "timeout 2", "heal")
+        let mark = try #require(session.diagram().marks.first { $0.words[0].hasPrefix("removes") })
+        #expect(mark.words == ["removes entries 3 to 4", "removes 3 to 4"])
     }
 
     @Test("only the first of many lost heartbeats is shown, and the heartbeat that deposes a leader is")

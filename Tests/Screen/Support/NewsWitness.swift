@@ -37,12 +37,20 @@ package struct NewsWitness {
         case .won(let node, let term, let voters):
             return after[node]?.role.name == .leader
                 && voters.compactMap { after[$0] }.allSatisfy { $0.currentTerm != term || $0.votedFor == node }
-        case .sentMissing(let leader, let node): return log(leader)?.last != log(node)?.last
-        case .rejected(let node, let index, let isMissing): return isMissing == (log(node)?.term(at: index) == nil)
+        case .repaired(let node, let leader, let step):
+            guard let follower = after[node], let leader = after[leader] else { return false }
+            return holds(step, of: follower, by: leader)
         case .caughtUp(let node):
             return after.values.contains { $0.role.name == .leader && $0.log.last == log(node)?.last }
-        case .overwritten(let name, _, let node):
-            return name.hasPrefix("Entry") || names(in: before[node]).contains(name)
+        case .overwritten(let entries, let name, let node):
+            return name.map(names(in: before[node]).contains) != false
+                && hasRemoved(entries, before: before[node], after: after[node])
+        case .alsoRemoved(let node, let entries): return hasRemoved(entries, before: before[node], after: after[node])
+        case .alsoRepaired(let nodes, _):
+            let leaders = after.values.filter { $0.role.name == .leader }
+            return nodes.allSatisfy { node in
+                leaders.contains { log(node).map { $0.last }.map($0.log.contains) == true }
+            }
         case .askedForPreVotes(let node): return after[node]?.role.name != .follower
         case .askedForVotes(let node, let term, _):
             return after[node]?.currentTerm == term && after[node]?.votedFor == node
@@ -50,6 +58,35 @@ package struct NewsWitness {
         case .askedToWrite(let node, _), .checkedLeadership(let node), .confirmedLeader(let node, _, _):
             return after[node]?.role.name == .leader
         default: return nil
+        }
+    }
+
+    private static func hasRemoved(_ entries: Range<LogIndex>, before: Raft?, after: Raft?) -> Bool {
+        guard let before, let after, entries.upperBound <= before.log.lastIndex.next else { return false }
+        return (entries.lowerBound.rawValue..<entries.upperBound.rawValue).map { LogIndex($0) }.allSatisfy {
+            before.log.term(at: $0) != after.log.term(at: $0) || !after.settings.rules[.logMatching]
+        }
+    }
+
+    private static func holds(_ step: RepairStep, of follower: Raft, by leader: Raft) -> Bool {
+        guard case .leader(let leadership) = leader.role else { return false }
+        let next = leadership.peers.first { $0.peer == follower.id }?.next
+        func agree(at index: LogIndex) -> Bool {
+            index <= follower.log.base.index || follower.log.term(at: index) == leader.log.term(at: index)
+        }
+        switch step {
+        case .refused(let position, let own):
+            return follower.log.term(at: position.index) == own && own != position.term
+                && (leader.log.contains(position) || position.index < leader.log.base.index)
+        case .wentBack(let index, _): return next == index
+        case .refusedAgain(let index, let isMissing, _):
+            return next == index && !agree(at: index) && isMissing == (follower.log.lastIndex < index)
+        case .sendsMissing(let entries):
+            return follower.log.lastIndex.next == entries.lowerBound && agree(at: follower.log.lastIndex)
+                && entries.upperBound <= leader.log.lastIndex.next
+        case .findsConflict(let entries, let previous):
+            return agree(at: previous) && !agree(at: entries.lowerBound)
+                && entries.upperBound <= follower.log.lastIndex.next
         }
     }
 }

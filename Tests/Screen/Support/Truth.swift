@@ -33,7 +33,8 @@ package struct Truth {
 
     /// The latest term in which a node was elected.
     private var latestLedTerm: Term {
-        events.reduce(.zero) { latest, event in
+        // Without `stepDownOnLaterTerm`, a node also leads terms in which it wasn't elected.
+        events.reduce(leaders.map(\.currentTerm).max() ?? .zero) { latest, event in
             guard case .node(_, let term, .raft(.roleChanged(let change))) = event.kind, change.role == .leader else {
                 return latest
             }
@@ -41,7 +42,9 @@ package struct Truth {
         }
     }
 
-    private var leaders: [Raft] { replicas.keys.compactMap(raft).filter { $0.role.name == .leader } }
+    private var leaders: [Raft] {
+        replicas.keys.compactMap(raft).filter { $0.role.name == .leader && $0.violation == nil }
+    }
 
     /// The configurations that running nodes have. An observer must use one of them.
     private var configurations: [Configuration] {
@@ -54,7 +57,11 @@ package struct Truth {
     }
 
     private func working(_ members: Configuration) -> NodeSet {
-        NodeSet(members.electorate.filter { isAwake($0) && raft($0)?.incarnation == members.incarnation(of: $0) })
+        let working = members.electorate.filter { node in
+            guard let raft = raft(node), isAwake(node), raft.violation == nil else { return false }
+            return raft.incarnation == members.incarnation(of: node) || !raft.settings.rules[.rememberIdentity]
+        }
+        return NodeSet(working)
     }
 
     private func reachesMajority(_ node: NodeID) -> Bool {
@@ -92,7 +99,9 @@ package struct Truth {
         let commits = events.map { event -> LogIndex in
             if case .node(_, _, .raft(.committed(let committed))) = event.kind { committed.to } else { .zero }
         }
-        if picture.logs.committed != commits.max() { wrong.append("committed up to \(picture.logs.committed)") }
+        if picture.logs.committed != commits.max() ?? .zero {
+            wrong.append("committed up to \(picture.logs.committed)")
+        }
         return wrong
     }
 
@@ -125,12 +134,19 @@ package struct Truth {
         switch fact {
         case .heard(let count, let all):
             // A node that was paused reads its messages when it resumes.
-            let recent = events.reversed().prefix { now - $0.at <= .milliseconds(100) }
+            let recent = events.reversed().prefix { event in
+                if case .node(raft.id, _, .started) = event.kind { false } else { now - event.at <= .milliseconds(100) }
+            }
             guard !recent.contains(where: { $0.kind == .node(raft.id, raft.currentTerm, .resumed) }) else {
                 return true
             }
+            // A message of an earlier term says nothing about this leader's contact with its sender.
             let senders = recent.compactMap { event -> NodeID? in
-                if case .delivered(let delivered) = event.kind, delivered.to == raft.id { delivered.from } else { nil }
+                guard case .delivered(let delivered) = event.kind, delivered.to == raft.id,
+                    let message = message(numbered: delivered.number)
+                else { return nil }
+                let isCounted = raft.isCounted(message.from, message.incarnation)
+                return message.term >= raft.currentTerm && message.isPreVote != true && isCounted ? delivered.from : nil
             }
             return count == NodeSet(senders).with(raft.id).intersection(voters).count && all == voters.count
         case .votes(let count, let all), .preVotes(let count, let all):
@@ -172,7 +188,8 @@ package struct Truth {
                 guard raft.log.term(at: column.index) == shown.term,
                     let entry = raft.log.entries(from: column.index, maxCount: 1).first
                 else { return false }
-                let write = ObservedEntry(entry).command
+                // A write without a session can't be a retry.
+                let write = ObservedEntry(entry).command.flatMap { $0.client.isEmpty ? nil : $0 }
                 let first = raft.log.entries(from: raft.log.firstIndex).firstIndex {
                     ObservedEntry($0).command.map { $0.client == write?.client && $0.sequence == write?.sequence }
                         ?? false
@@ -180,16 +197,31 @@ package struct Truth {
                 let isRetry = first.map { raft.log.firstIndex.advanced(by: $0) < column.index } ?? false
                 // The first entry of a write may be in the snapshot.
                 let mayBeRetry = isRetry || write != nil && raft.log.firstIndex > LogIndex(1)
-                return
-                    (shown.words == "retry: skipped"
-                    ? mayBeRetry : !isRetry && shown.words == ObservedEntry(entry).words)
+                let words = entry.payload == .noop && !raft.settings.options.noop ? "" : ObservedEntry(entry).words
+                let isNamed = shown.words == words && (!isRetry || !areAllRulesKept)
+                return (shown.words == "retry: skipped" ? mayBeRetry : isNamed)
                     && shown.isCommitted == (column.index <= raft.commitIndex)
             }
         }
         let store = node.machine.store
         let pairs = (store.keys() ?? []).map { "\(Word.shown($0))=\(Word.shown(store[$0] ?? []))" }
         return areCellsTrue && row.commit == raft.commitIndex && row.store?.pairs == pairs
-            && row.remark.map { holds($0, of: raft) } ?? true
+            && row.remark.map { holds($0, of: raft) } ?? true && row.repair.map { holds($0, of: raft) } ?? true
+    }
+
+    private func holds(_ repair: Picture.Repair, of follower: Raft) -> Bool {
+        guard let leader = raft(repair.leader), case .leader(let leadership) = leader.role,
+            leadership.peers.contains(where: { $0.peer == follower.id && $0.next == repair.next })
+        else { return false }
+        let isCheckTrue = repair.check.map { check in
+            let own = follower.log.term(at: check.index)
+            return check.outcome
+                == (own == nil ? .missing : own == leader.log.term(at: check.index) ? .same : .different)
+        }
+        let first = repair.crossedOut.lowerBound
+        let isConflict = follower.log.term(at: first).map { $0 != leader.log.term(at: first) } ?? false
+        return isCheckTrue != false && (repair.crossedOut.isEmpty || isConflict)
+            && (follower.log.last != leader.log.last || !areAllRulesKept)
     }
 
     private func holds(_ remark: Picture.Remark, of raft: Raft) -> Bool {
@@ -203,7 +235,13 @@ package struct Truth {
                 return leadership.peers.contains { $0.peer == raft.id && $0.next == next && $0.match == match }
             }
         case .receivesSnapshot: raft.incoming != nil
-        case .removed: hasTruncated(raft.id)
+        case .unsyncedRemoval: false
+        case .removed(let entries, _):
+            // ``EventWitness`` compares the event with the log.
+            events.contains { event in
+                guard case .node(raft.id, _, .raft(.truncated(let truncated))) = event.kind else { return false }
+                return entries == truncated.first..<truncated.last.next
+            }
         }
     }
 
@@ -233,13 +271,16 @@ package struct Truth {
         return link.there == passage(link.one, link.other) && link.back == passage(link.other, link.one)
     }
 
-    private func holds(_ message: Picture.Message) -> Bool {
-        let sent = events.reversed().lazy.compactMap { event -> RecordedMessage? in
-            if case .sent(let sent) = event.kind, sent.number == message.number { sent.message } else { nil }
+    private func message(numbered number: UInt64) -> RecordedMessage? {
+        events.reversed().lazy.compactMap { event -> RecordedMessage? in
+            if case .sent(let sent) = event.kind, sent.number == number { sent.message } else { nil }
         }.first
-        guard let sent, (sent.from, sent.to, sent.term) == (message.from, message.to, message.term) else {
-            return false
-        }
+    }
+
+    private func holds(_ message: Picture.Message) -> Bool {
+        guard let sent = self.message(numbered: message.number),
+            (sent.from, sent.to, sent.term) == (message.from, message.to, message.term)
+        else { return false }
         if case .words(let words) = message.content {
             if words == ["yes"], sent.isGranted != true, sent.round == nil || sent.isRejection { return false }
             if words == ["no"], !sent.isRejection, sent.kind != .readIndexResponse { return false }
@@ -258,7 +299,11 @@ package struct Truth {
 
     package func holds(_ claim: Picture.Claim, _ picture: Picture) -> Bool {
         switch claim {
-        case .violation, .staleRead, .leaderUnknown, .preview, .news: return false
+        case .leaderUnknown, .preview: return false
+        // News and findings have their own witnesses.
+        case .news: return true
+        case .violation: return !areAllRulesKept
+        case .staleRead: return !hasFaultFollowedLastAnswer
         case .halted(let node): return raft(node)?.violation != nil
         case .noJointMajority: return configurations.contains(where: \.isJoint) && !isAnyCommitPossible
         case .noNodeReachesMajority: return picture.links.contains(where: \.isFaulty) && !isAnyCommitPossible
@@ -276,6 +321,9 @@ package struct Truth {
         case .leaderPaused(let node, let term): return leads(node, term) && !isAwake(node)
         case .leaderDown(let node): return raft(node) == nil && leaders.isEmpty
         case .noLeader, .waitsForLeader: return leaders.isEmpty
+        case .waitsForUser(let defeat, _):
+            return !isAnyCommitPossible && replicas.values.contains(where: \.isTimerHeld)
+                && defeat.map { !leads($0.candidate, $0.term) } ?? true
         case .asksForVotes(let node, let term, let votes, let needed):
             return raft(node)?.role.name == .candidate && raft(node)?.currentTerm == term
                 && ballot(of: node)?.granted.count == votes && raft(node)?.configuration.majority == needed
@@ -322,6 +370,16 @@ package struct Truth {
                     && (count, all) == (working(members).count, members.electorate.count)
             }
         }
+    }
+
+    /// False if a rule is off, or was off before.
+    private var areAllRulesKept: Bool {
+        !events.contains { if case .settings(let settings) = $0.kind { !settings.rulesOff.isEmpty } else { false } }
+    }
+
+    private var hasFaultFollowedLastAnswer: Bool {
+        let later = events.reversed().prefix { if case .returned = $0.kind { false } else { true } }
+        return later.contains { if case .command(let command) = $0.kind { command.isFault } else { false } }
     }
 
     private var isAnyCommitPossible: Bool { leaders.contains { isAwake($0.id) && reachesMajority($0.id) } }

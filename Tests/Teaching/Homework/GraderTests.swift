@@ -26,6 +26,13 @@ struct GraderTests {
         }
     }
 
+    @Test("a script that only sleeps earns no points", arguments: HomeworkTask.names)
+    func idle(name: String) throws {
+        let task = try #require(HomeworkTask(named: name)).script()
+        let student = try Script(parsing: "sleep 1s\nsleep 1ms", nodes: nil)
+        #expect(try !Assessment(of: student, by: task, on: SimulatedCluster.forHomework).points.contains(true))
+    }
+
     @Test("a wrong solution fails, with the actual state in the reason", arguments: Solution.all)
     func wrongSolutions(solution: Solution) throws {
         let task = try #require(HomeworkTask(named: solution.task)).script()

@@ -32,6 +32,14 @@ struct BackgroundTests {
         }
     }
 
+    @Test("the cursor's position shows whether symbols are wide, and presses no key", arguments: [2, 3])
+    func symbolWidth(column: Int) {
+        var decoder = KeyDecoder()
+        _ = decoder.askForBackground(at: 0)
+        #expect(decoder.decode(Array("\u{1b}[12;\(column)R=".utf8), at: 1) == [.character("=")])
+        #expect(decoder.hasWideSymbols == (column == 3))
+    }
+
     @Test(
         "keys work if the answer is missing or cut short",
         arguments: ["", "\u{1b}]11;", "\u{1b}]11;rgb:ff", "\u{1b}]11;rgb:f/f/f\u{1b}"])

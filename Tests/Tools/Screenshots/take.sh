@@ -8,8 +8,6 @@ program="$PWD/.build/release/raft-tui"
 session="raft-tui-screenshots-$$"
 trap 'tmux kill-session -t "$session" 2>/dev/null || true' EXIT
 
-rm -f assets/*.svg
-
 wait_for() {
     for _ in $(seq 600); do
         if tmux capture-pane -p -t "$session" | grep -q -- "$1"; then return; fi
@@ -33,7 +31,7 @@ type_line() {
     tmux send-keys -t "$session" : && tmux send-keys -t "$session" -l "$1" && tmux send-keys -t "$session" Enter
 }
 
-# The animation: a write, a partition, a new leader, and the repair.
+# The animation: a write, a partition, a new leader, and the repair of the conflicting entries.
 recording=$(mktemp)
 open_dashboard 80 24 --paper
 wait_for 'n1 leads term'

@@ -3,12 +3,13 @@ import Synchronization
 
 /// The open connections of an HTTP server. At the limit, idle ones are closed to make room for new ones.
 final class Connections: Sendable {
-    private struct Connection {
+    private struct Entry {
         let channel: any Channel
         let idleness: Idleness
     }
 
-    private let open = Mutex<(connections: [ObjectIdentifier: Connection], isEnding: Bool)>(([:], false))
+    private let open = Mutex<[ObjectIdentifier: Entry]>([:])
+    private let hasEnded = Atomic(false)
     private let isFull = Atomic(false)
     private let willRetry = Atomic(false)
     /// Minimum idle time before a connection is closed to make room for another.
@@ -16,17 +17,17 @@ final class Connections: Sendable {
 
     init(grace: Duration) { self.grace = TimeAmount(grace) }
 
-    var count: Int { open.withLock { $0.connections.count } }
+    var count: Int { open.withLock { $0.count } }
+
+    /// True once the server stops.
+    var isEnding: Bool { hasEnded.load(ordering: .sequentiallyConsistent) }
 
     /// Adds a connection, and removes it when it closes. Returns its idle state.
     func add(_ channel: any Channel) -> Idleness {
         let id = ObjectIdentifier(channel)
         let idleness = Idleness()
-        let isEnding = open.withLock { open in
-            open.connections[id] = Connection(channel: channel, idleness: idleness)
-            return open.isEnding
-        }
-        channel.closeFuture.whenComplete { _ in self.open.withLock { $0.connections[id] = nil } }
+        open.withLock { $0[id] = Entry(channel: channel, idleness: idleness) }
+        channel.closeFuture.whenComplete { _ in self.open.withLock { $0[id] = nil } }
         if isEnding { channel.close(promise: nil) }
         return idleness
     }
@@ -37,9 +38,10 @@ final class Connections: Sendable {
     /// At the connection limit, closes the connection that has been idle longest, so that idle clients can't lock out
     /// new ones.
     func makeRoom() {
-        guard isFull.load(ordering: .relaxed) else { return }
+        // Until the retry, no connection has been idle long enough. So a response doesn't cost a search.
+        guard isFull.load(ordering: .relaxed), !willRetry.load(ordering: .relaxed) else { return }
         let longest = open.withLock { open in
-            open.connections.values.compactMap { one in one.idleness.since.map { (since: $0, connection: one) } }
+            open.values.compactMap { one in one.idleness.since.map { (since: $0, connection: one) } }
                 .min { $0.since < $1.since }
         }
         // If all connections are busy, the next one that becomes idle calls this method again.
@@ -57,19 +59,16 @@ final class Connections: Sendable {
         }
     }
 
-    /// Rejects new connections, and asks the open ones to close after their current response. Returns when all are
-    /// closed.
+    /// Rejects new connections, and asks the open ones to close after their next response. Returns when all are closed.
     func end() async throws {
-        let channels = open.withLock { open in
-            open.isEnding = true
-            return open.connections.values.map(\.channel)
-        }
+        hasEnded.store(true, ordering: .sequentiallyConsistent)
+        let channels = open.withLock { $0.values.map(\.channel) }
         for channel in channels { channel.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent()) }
         for channel in channels { try await channel.closeFuture.get() }
     }
 
     func closeAll() {
-        for connection in open.withLock({ Array($0.connections.values) }) { connection.channel.close(promise: nil) }
+        for connection in open.withLock({ Array($0.values) }) { connection.channel.close(promise: nil) }
     }
 }
 

@@ -1,6 +1,7 @@
 import NIOCore
 import NIOHTTP1
 import NIOPosix
+import Platform
 
 /// The limits and checks of an HTTP server, and its open connections.
 package struct ServerGuards: Sendable {
@@ -8,6 +9,7 @@ package struct ServerGuards: Sendable {
     package let hosts: HostCheck
     package let clientErrors: ClientErrorLog
     let connections: Connections
+    let dates = DateLine()
 
     package var connectionCount: Int { connections.count }
 
@@ -23,6 +25,9 @@ package struct ServerGuards: Sendable {
 package protocol Responder: Sendable {
     var guards: ServerGuards { get }
 
+    /// Returns the size of the largest body that a request with this head may have.
+    func bodyMax(of head: HTTPRequestHead) -> Int
+
     /// Begins to answer a request, on its connection's event loop.
     func handle(_ exchange: Exchange)
 
@@ -30,11 +35,11 @@ package protocol Responder: Sendable {
     func endStreams()
 }
 
-/// An HTTP server with a `ConnectionGuard` in each connection.
+/// An HTTP server that enforces ``ServiceLimits``.
 package struct GuardedServer: Sendable {
     /// The event loops of all servers. They leave half of the cores to the nodes and their disks. With fewer loops, each
     /// turn also handles more requests.
-    package static let loops: MultiThreadedEventLoopGroup = .init(numberOfThreads: max(1, System.coreCount / 2))
+    package static let loops: MultiThreadedEventLoopGroup = .init(numberOfThreads: max(1, NIOCore.System.coreCount / 2))
 
     private let responder: any Responder
     private let options: ServiceOptions
@@ -75,7 +80,7 @@ package struct GuardedServer: Sendable {
     }
 
     private var bootstrap: ServerBootstrap {
-        let (responder, guards, dates) = (responder, responder.guards, DateLine())
+        let (responder, guards) = (responder, responder.guards)
         return ServerBootstrap(group: GuardedServer.loops)
             .serverChannelOption(.backlog, value: 1_024)
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
@@ -87,16 +92,12 @@ package struct GuardedServer: Sendable {
             .childChannelOption(.allowRemoteHalfClosure, value: true)
             .childChannelInitializer { channel in
                 let idleness = guards.connections.add(channel)
-                // Serve the connection even if this option can't be set.
+                // Serve the connection even if these options can't be set.
                 channel.setOption(.tcpOption(.tcp_nodelay), value: 1).whenComplete { _ in }
+                // A full send buffer can have megabytes, which would hide a slow reader's progress for minutes.
+                channel.setOption(.tcpOption(.init(rawValue: TCP_NOTSENT_LOWAT)), value: 64 << 10).whenComplete { _ in }
                 return channel.eventLoop.makeCompletedFuture {
-                    let decoder = RequestDecoder()
-                    let pipeline = channel.pipeline.syncOperations
-                    try pipeline.addHandler(HTTPResponseEncoder())
-                    try pipeline.addHandler(ByteToMessageHandler(decoder))
-                    let connectionGuard = ConnectionGuard(guards, dates: dates, idleness: idleness, decoder: decoder)
-                    try pipeline.addHandler(connectionGuard)
-                    try pipeline.addHandler(RequestHandler(responder, behind: connectionGuard))
+                    try Connection.serve(channel, with: responder, idleness: idleness)
                 }
             }
     }

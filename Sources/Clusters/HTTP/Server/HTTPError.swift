@@ -27,6 +27,13 @@ package struct HTTPError: Error, Sendable {
 
     static let malformedRequest = HTTPError(.badRequest, "malformed HTTP request: use HTTP/1.1")
 
+    static let incompleteRequest = HTTPError(.badRequest, "incomplete HTTP request: send all of it before you close")
+
+    static let abandonedRequest = HTTPError(
+        .gatewayTimeout,
+        "the request timed out, and a write may still be applied: keep the connection open to wait longer"
+    )
+
     static let headTooLarge = HTTPError(
         .badRequest, "the address and the headers are too long: together they have at most 80 KiB")
 

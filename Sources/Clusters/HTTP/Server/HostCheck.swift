@@ -13,7 +13,7 @@ package struct HostCheck: Sendable {
     init(host: String, names: [String], advice: String) {
         self.advice = advice
         self.names = Set(
-            (["localhost", "127.0.0.1", "[::1]", HostCheck.bracketed(host)] + names).map { $0.lowercased() })
+            (["localhost", "127.0.0.1", "[::1]", HostCheck.bracketed(host)] + names).map(HostCheck.normalized))
         acceptsAddresses = ["0.0.0.0", "::", "[::]"].contains(host)
     }
 
@@ -26,7 +26,7 @@ package struct HostCheck: Sendable {
         }
         let name = HostCheck.withoutDot(HostCheck.name(of: authority))
         if names.contains(name) || acceptsAddresses && HostCheck.isAddress(name) { return }
-        if names.contains(name.lowercased()) || names.contains(authority.lowercased()) {
+        if names.contains(name.lowercased()) || names.contains(HostCheck.normalized(authority)) {
             return
         }
         throw HTTPError(
@@ -63,6 +63,12 @@ package struct HostCheck: Sendable {
         let port = utf8[utf8.index(after: colon)...]
         guard port.allSatisfy({ (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }) else { return authority }
         return String(decoding: utf8[..<colon], as: UTF8.self)
+    }
+
+    /// A host with or without a port, in lowercase and without a trailing dot.
+    private static func normalized(_ authority: String) -> String {
+        let name = name(of: authority)
+        return (withoutDot(name) + authority.dropFirst(name.count)).lowercased()
     }
 
     /// A host name without the trailing dot of a fully qualified name.

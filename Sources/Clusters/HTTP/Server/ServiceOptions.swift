@@ -44,7 +44,7 @@ extension ServiceOptions {
 
 /// Limits per client and in total, so that no client can use up the resources that all need.
 package struct ServiceLimits: Sendable {
-    /// Maximum size of a request body in bytes.
+    /// Maximum size of a request body in bytes, without the encoding as JSON or as a form.
     package var body = 1 << 20
     /// Maximum length of a fault command in bytes.
     package var faultLine = 1_024
@@ -68,7 +68,12 @@ package struct ServiceLimits: Sendable {
     /// Maximum idle time between two requests.
     package var idle: Duration = .seconds(75)
     /// Maximum time to wait for the client to close a connection after the last response.
-    package var linger: Duration = .seconds(2)
+    package var linger: Duration = .seconds(30)
+    /// Maximum time to wait for the node after the client has closed its side. The client has usually gone.
+    package var abandoned: Duration = .seconds(10)
+    /// Time for which a stopping server waits for the next request of a client that has just got a response. That
+    /// request is refused, where a closed connection would leave the client in doubt.
+    package var farewell: Duration = .milliseconds(250)
     /// Time that running requests have to finish when the server stops.
     package var ending: Duration = .seconds(1)
     /// Interval of keep-alives in an event stream.

@@ -4,7 +4,8 @@ import NIOHTTP1
 /// An HTTP request. A ``RaftEvents/Request`` is a request to the store.
 package final class WebRequest: Sendable {
     package let head: HTTPRequestHead
-    package let body: Body
+    /// The whole body; `nil` if it is larger than the responder allows.
+    package let body: ByteBuffer?
     /// The host name and port in the request. Those of an absolute target count before the header (RFC 9112, 3.2.2).
     let host: String?
     let hostHeaderCount: Int
@@ -13,20 +14,7 @@ package final class WebRequest: Sendable {
     /// A bit for the length of each header's name. Most headers that a route looks for are missing, and need no search.
     private let nameLengths: UInt64
 
-    package enum Body: Sendable {
-        case complete(ByteBuffer)
-        /// It fails if the client's message is malformed or incomplete.
-        case arriving(EventLoopFuture<ByteBuffer>)
-
-        package func get() async throws -> ByteBuffer {
-            switch self {
-            case .complete(let bytes): bytes
-            case .arriving(let future): try await future.get()
-            }
-        }
-    }
-
-    init(head: HTTPRequestHead, body: Body) {
+    init(head: HTTPRequestHead, body: ByteBuffer?) {
         (self.head, self.body) = (head, body)
         var (lengths, hostCount): (UInt64, Int) = (0, 0)
         var host: String?

@@ -106,6 +106,15 @@ package struct StatusTable: Hashable, Sendable {
         return all.reduce(into: []) { if !$0.contains($1.text) { $0.append($1.text) } }
     }
 
+    /// The nodes, or else their addresses, that are down or without a vote or a leader, or report a fault or a problem.
+    package var unwellNodes: [String] {
+        rows.filter { row in
+            guard let status = row.finding.status else { return true }
+            return !status.isVoter || status.leader == nil || !status.faults.isEmpty || status.diskHangSeconds != nil
+                || status.problems?.contains { problems.contains($0.text) } == true
+        }.map { row in row.node.map { "\($0)" } ?? row.address.authority }
+    }
+
     /// Whether the nodes with the latest term follow a leader whose address isn't in the table.
     private var hasUnlistedLeader: Bool {
         let latest = statuses.max { $0.term < $1.term }

@@ -3,21 +3,24 @@ import KeyValue
 import NIOCore
 import NIOHTTP1
 
-/// A request to the HTTP API, and the key and the query in its target.
-final class APIRequest: Sendable {
+/// A request to the HTTP API, with its route and its arguments.
+struct APIRequest: Sendable {
     let exchange: Exchange
     let start: NIODeadline = .now()
     /// The request's route; `nil` if the path is unknown or doesn't support the method.
     let route: Route?
-    /// The path and the query, as received.
+    /// The path, as received.
     private let encodedPath: ArraySlice<UInt8>
-    private let query: ArraySlice<UInt8>
+    private var arguments: Arguments
+    /// The names of the arguments that have no effect.
+    private(set) var ignored: [String] = []
 
     init(_ exchange: Exchange) {
         self.exchange = exchange
         let (target, method) = (Bytes(exchange.request.target.utf8), exchange.request.head.method)
         let path = target.prefix { $0 != UInt8(ascii: "?") }
-        (encodedPath, query) = (path, target[path.endIndex...].dropFirst())
+        encodedPath = path
+        arguments = Arguments(query: target[path.endIndex...].dropFirst())
         route = Route.all.first { $0.matches(path) && $0.methods.contains(method) }
     }
 
@@ -37,57 +40,85 @@ final class APIRequest: Sendable {
             return HTTPError(.notFound, "unknown path \(Bytes(target.utf8).quoted): GET / lists all paths")
         }
         let methods = routes.flatMap(\.methods).map(\.rawValue).joined(separator: ", ")
+        let otherwise = path.hasPrefix("/kv/{key}/") ? ", or write the key's last slash as %2F" : ""
         return HTTPError(
-            .methodNotAllowed, "\(path) doesn't support \(http.head.method.rawValue): use \(methods)",
+            .methodNotAllowed, "\(path) doesn't support \(http.head.method.rawValue): use \(methods)\(otherwise)",
             headers: ["Allow": methods])
     }
 
-    /// The key in the path, or the query parameter `key`.
-    func key() throws(HTTPError) -> Bytes {
-        if let encodedKey = route?.key(in: encodedPath) {
-            return try APIRequest.checked(try decoded(encodedKey, "the key in the path"))
+    // MARK: - Arguments
+
+    /// Adds the arguments in the body, and checks all against the route's table.
+    mutating func readArguments(for route: Route, limits: ServiceLimits) throws(HTTPError) {
+        if route.arguments.readsBody, http.body?.readableBytes != 0 {
+            let body = try body(limits: limits)
+            do { try arguments.add(body: body, type: http.header("Content-Type")) } catch {
+                throw invalid(error.reason)
+            }
         }
-        guard let key = try parameter("key") else {
-            throw HTTPError(.badRequest, "missing key: use \(path ?? "")?key=NAME")
-        }
-        return try APIRequest.checked(key)
+        guard !arguments.all.isEmpty else { return }
+        ignored = try route.arguments.ignoredNames(in: arguments, hasKeyInPath: route.key(in: encodedPath) != nil)
     }
 
-    /// Returns `key`, or throws if it is empty.
-    static func checked(_ key: Bytes) throws(HTTPError) -> Bytes {
+    /// Returns whether the client wants a redirect to the leader. A value without a meaning counts as ignored.
+    mutating func takeRedirect() throws(HTTPError) -> Bool {
+        guard let value = try text("redirect") else { return false }
+        if !["1", "true", "0", "false"].contains(value) { ignored.append("redirect") }
+        return value == "1" || value == "true"
+    }
+
+    /// The key in the path, or the argument `key`.
+    func key() throws(HTTPError) -> Bytes {
+        let key: Bytes? =
+            if let encoded = route?.key(in: encodedPath) { Bytes(percentEncoded: encoded) } else { try required("key") }
+        guard let key else {
+            throw HTTPError(.badRequest, "invalid % in the key in the path: write %25 for a percent sign")
+        }
         guard !key.isEmpty else { throw HTTPError(.badRequest, "empty key: use at least one byte") }
         return key
     }
 
-    /// The value of a query parameter; `nil` if it is missing.
-    func parameter(_ name: String) throws(HTTPError) -> Bytes? {
-        guard !query.isEmpty else { return nil }
-        let pairs = query.split(separator: UInt8(ascii: "&")).filter {
-            $0.prefix { $0 != UInt8(ascii: "=") }.elementsEqual(name.utf8)
-        }
-        guard pairs.count <= 1 else { throw HTTPError(.badRequest, "duplicate parameter '\(name)': send it once") }
-        guard let pair = pairs.first else { return nil }
-        // In a query, a plus sign stands for a space.
-        let value = pair.dropFirst(name.utf8.count + 1).map { $0 == UInt8(ascii: "+") ? UInt8(ascii: " ") : $0 }
-        return try decoded(value, "'\(name)'")
+    func required(_ name: String) throws(HTTPError) -> Bytes {
+        guard let value = try bytes(name) else { throw invalid("missing argument '\(name)'") }
+        return value
     }
 
-    /// The names of the query's parameters, decoded and in lowercase.
-    var parameterNames: [String] {
-        query.split(separator: UInt8(ascii: "&"))
-            .compactMap { Bytes(percentEncoded: $0.prefix { $0 != UInt8(ascii: "=") }) }
-            .map { String(decoding: $0, as: UTF8.self).lowercased() }
+    /// An argument that is a string; `nil` if it is missing.
+    func bytes(_ name: String) throws(HTTPError) -> Bytes? {
+        do { return try arguments.bytes(name) } catch { throw invalid(error.reason) }
     }
 
-    /// The value of a query parameter as text.
+    /// An argument that is a word or a number; `nil` if it is missing.
     func text(_ name: String) throws(HTTPError) -> String? {
-        try parameter(name).map { String(decoding: $0, as: UTF8.self) }
+        do { return try arguments.text(name) } catch { throw invalid(error.reason) }
     }
 
-    private func decoded(_ text: some Sequence<UInt8>, _ name: String) throws(HTTPError) -> Bytes {
-        guard let bytes = Bytes(percentEncoded: text) else {
-            throw HTTPError(.badRequest, "invalid % in \(name): write %25 for a percent sign")
+    private func invalid(_ reason: String) -> HTTPError {
+        let example = route?.example ?? ""
+        return HTTPError(
+            .badRequest, "\(reason): send" + (example.hasPrefix(" ") ? example : " \(path ?? "")\(example)"))
+    }
+
+    // MARK: - The body
+
+    func body(limits: ServiceLimits) throws(HTTPError) -> Bytes {
+        try requirePlainBody()
+        guard let body = http.body else {
+            throw HTTPError.tooLarge("the request body is too large: key and value have at most \(limits.body) bytes")
         }
-        return bytes
+        return body.withUnsafeReadableBytes { Bytes($0) }
+    }
+
+    /// Rejects a body that is compressed or only a part, because its bytes aren't the value (RFC 9110, 8.4 and 14.5).
+    private func requirePlainBody() throws(HTTPError) {
+        for (header, plain) in [("Content-Encoding", "identity"), ("Transfer-Encoding", "chunked")] {
+            guard let coding = http.header(header), ![plain, ""].contains(coding.lowercased()) else { continue }
+            throw HTTPError(
+                .unsupportedMediaType, "unsupported \(header) \(Bytes(coding.utf8).quoted): send the body uncompressed",
+                headers: ["Accept-Encoding": "identity"])
+        }
+        guard http.header("Content-Range") == nil else {
+            throw HTTPError(.badRequest, "unsupported Content-Range header: send the whole value")
+        }
     }
 }

@@ -1,4 +1,3 @@
-import Essentials
 import HTTP
 import KeyValue
 import NIOCore
@@ -29,9 +28,15 @@ final class HTTPHandler: Responder {
         droppedLogLines = options.droppedLogLines
     }
 
+    /// JSON needs up to six bytes for each byte of a string. The limit on key and values is checked after decoding.
+    func bodyMax(of head: HTTPRequestHead) -> Int {
+        head.method == .POST ? 6 * guards.limits.body + 1_024 : guards.limits.body
+    }
+
     func handle(_ exchange: Exchange) {
-        let request = APIRequest(exchange)
-        proceed(with: request) { try check(request) }
+        var request = APIRequest(exchange)
+        let step = Result { try begin(&request) }
+        proceed(with: request) { try step.get() }
     }
 
     /// Carries out a step of a request, and then the following ones.
@@ -54,7 +59,7 @@ final class HTTPHandler: Responder {
             if let complaint = error.complaint { guards.clientErrors.note(complaint) }
             finish(request, with: error.response)
         } catch {
-            request.exchange.fail(error)
+            request.exchange.fail()
         }
     }
 
@@ -62,10 +67,15 @@ final class HTTPHandler: Responder {
         metrics.count(
             request.path ?? "other", response.status,
             took: .nanoseconds((NIODeadline.now() - request.start).nanoseconds))
+        var response = response
+        if !request.ignored.isEmpty {
+            let names = request.ignored.prefix(20).map { Bytes($0.utf8.prefix(40)).percentEncoded }
+            response.headers.add(name: "Ignored-Arguments", value: names.joined(separator: ", "))
+        }
         request.exchange.respond(response)
     }
 
-    private func check(_ request: APIRequest) throws -> Route.Step {
+    private func begin(_ request: inout APIRequest) throws -> Route.Step {
         try guards.hosts.check(request.http)
         if let expectation = request.http.header("Expect"), expectation.lowercased() != "100-continue" {
             throw HTTPError(
@@ -74,8 +84,11 @@ final class HTTPHandler: Responder {
         }
         guard let route = request.route else { throw request.routeError }
         if route.changesState { try guards.hosts.checkOrigin(of: request.http) }
-        guard try request.text("redirect") == "1" else { return try route.handler(self, request) }
-        return .wait { try await self.redirect(request).map { .respond($0) } ?? route.handler(self, request) }
+        try request.readArguments(for: route, limits: guards.limits)
+        guard try request.takeRedirect() else { return try route.handler(self, request) }
+        return .wait { [request] in
+            try await self.redirect(request).map { .respond($0) } ?? route.handler(self, request)
+        }
     }
 
     /// Returns a redirect to the leader, if this node isn't the leader, and the leader's address is known.
@@ -86,61 +99,6 @@ final class HTTPHandler: Responder {
         return Response(
             json: ["leader": leader], status: .temporaryRedirect,
             headers: ["Location": "http://\(address)\(request.target)"])
-    }
-
-    /// Continues with the whole request body, at once if it has arrived.
-    func withBody(of request: APIRequest, _ next: @escaping @Sendable (APIRequest, Bytes) throws -> Route.Step) throws
-        -> Route.Step
-    {
-        try requirePlainBody(of: request.http)
-        try requireBodySize(request.http.header("Content-Length").flatMap { Int($0) } ?? 0)
-        if case .complete(let body) = request.http.body { return try next(request, bytes(of: body)) }
-        return .wait { try next(request, self.bytes(of: await request.http.body.get())) }
-    }
-
-    private func bytes(of body: ByteBuffer) throws(HTTPError) -> Bytes {
-        try requireBodySize(body.readableBytes)
-        return body.withUnsafeReadableBytes { Bytes($0) }
-    }
-
-    private func requireBodySize(_ size: Int) throws(HTTPError) {
-        guard size > guards.limits.body else { return }
-        throw HTTPError.tooLarge("the request body is too large: the limit is \(guards.limits.body) bytes")
-    }
-
-    /// Rejects a body that is compressed or only a part, because its bytes aren't the value (RFC 9110, 8.4 and 14.5).
-    private func requirePlainBody(of request: WebRequest) throws(HTTPError) {
-        for (header, plain) in [("Content-Encoding", "identity"), ("Transfer-Encoding", "chunked")] {
-            guard let coding = request.header(header), ![plain, ""].contains(coding.lowercased()) else { continue }
-            throw HTTPError(
-                .unsupportedMediaType, "unsupported \(header) \(Bytes(coding.utf8).quoted): send the body uncompressed",
-                headers: ["Accept-Encoding": "identity"])
-        }
-        guard request.header("Content-Range") == nil else {
-            throw HTTPError(.badRequest, "unsupported Content-Range header: send the whole value")
-        }
-    }
-
-    /// Decodes the JSON body of a request.
-    func json<Body: Decodable>(_ type: Body.Type, from body: Bytes, of request: APIRequest) throws -> Body {
-        var example: String { "send\(request.route?.arguments ?? "")" }
-        guard body.isText else {
-            throw HTTPError(
-                .badRequest, "the body is not valid UTF-8: \(example), or use PUT /kv/{key} for other bytes")
-        }
-        do {
-            return try JSONDecoder().decode(type, from: Data(body))
-        } catch let error as DecodingError {
-            let reason =
-                switch error {
-                case .keyNotFound(let field, _): "missing field '\(field.stringValue)'"
-                case .typeMismatch(_, let context), .valueNotFound(_, let context):
-                    context.codingPath.last.map { "'\($0.stringValue)' must be a string" }
-                        ?? "the body must be a JSON object"
-                default: "the body is not valid JSON"
-                }
-            throw HTTPError(.badRequest, "\(reason): \(example)")
-        }
     }
 
     package func endStreams() { readers.end() }

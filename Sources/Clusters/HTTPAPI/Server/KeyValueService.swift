@@ -2,7 +2,7 @@ import HTTP
 import NodeForHTTP
 
 /// A node's HTTP server, for curl, browsers and Prometheus. ``Route`` lists the paths, and the `Routes+….swift` files
-/// handle them. A `ConnectionGuard` enforces the limits of each connection.
+/// handle them.
 package struct KeyValueService: Sendable {
     private let node: any ServedNode
     private let options: ServiceOptions

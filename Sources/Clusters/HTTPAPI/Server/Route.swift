@@ -10,7 +10,8 @@ final class Route: Sendable {
     /// The path, with `{key}` in place of a key.
     let path: String
     /// The rest of the example in that list: a query, or a space and a body.
-    let arguments: String
+    let example: String
+    let arguments: ArgumentTable
     let help: String
     let handler: Handler
     /// Whether a request may change the store or the node. `GET /del` does, although GET is meant for reading.
@@ -28,25 +29,29 @@ final class Route: Sendable {
     }
 
     static let all: [Route] = [
-        Route([.GET, .HEAD], "/", "", "list all requests") { .respond($0.index($1)) },
-        Route([.POST], "/set", #" {"key": "x", "value": "1"}"#, "write a key") { try $0.set($1) },
-        Route([.GET, .HEAD], "/get", "?key=x", "read a key") { try $0.get($1) },
-        Route([.DELETE, .GET], "/del", "?key=x", "delete a key (GET works, too)") { try $0.delete($1) },
-        Route([.GET, .HEAD], "/kv", "?prefix=x", "list keys with a prefix") { try $0.keys($1) },
-        Route([.GET, .HEAD], "/kv/{key}", "", "read a key, with the value as the response body") { try $0.get($1) },
-        Route([.PUT], "/kv/{key}", "", "write a key, with the value as the request body") { try $0.put($1) },
-        Route([.DELETE], "/kv/{key}", "", "delete a key") { try $0.delete($1) },
-        Route([.POST], "/kv/{key}/incr", "?by=1", "add to an integer") { try $0.increment($1) },
+        Route([.GET, .HEAD], "/", "", .none, "list all requests") { .respond($0.index($1)) },
+        Route([.POST], "/set", #" {"key": "x", "value": "1"}"#, .set, "write a key") { try $0.set($1) },
+        Route([.GET, .HEAD], "/get", "?key=x", .get, "read a key") { try $0.get($1) },
+        Route([.DELETE, .GET], "/del", "?key=x", .delete, "delete a key (GET works, too)") { try $0.delete($1) },
+        Route([.GET, .HEAD], "/kv", "?prefix=x", .list, "list keys with a prefix") { try $0.keys($1) },
         Route(
-            [.POST], "/kv/{key}/cas", #" {"old": "1", "new": "2"}"#, #"write "new" if the value is "old""#
+            [.GET, .HEAD], "/kv/{key}", "", .get, "read a key, with the value as the response body"
+        ) { try $0.get($1) },
+        Route([.PUT], "/kv/{key}", "", .put, "write a key, with the value as the request body") { try $0.put($1) },
+        Route([.DELETE], "/kv/{key}", "", .delete, "delete a key") { try $0.delete($1) },
+        Route([.POST], "/kv/{key}/incr", "?by=1", .increment, "add to an integer") { try $0.increment($1) },
+        Route(
+            [.POST], "/kv/{key}/cas", #" {"old": "1", "new": "2"}"#, .compareAndSet,
+            #"write "new" if the value is "old""#
         ) { try $0.compareAndSet($1) },
-        Route([.GET, .HEAD], "/status", "", "status", waiting(for: HTTPHandler.status)),
+        Route([.GET, .HEAD], "/status", "", .none, "status", waiting(for: HTTPHandler.status)),
         Route(
-            [.GET, .HEAD], "/health", "", "200 if the node can serve, or else 503", waiting(for: HTTPHandler.health)),
-        Route([.GET, .HEAD], "/metrics", "", "Prometheus metrics", waiting(for: HTTPHandler.metricsText)),
-        Route([.GET, .HEAD], "/events", "", "event stream") { .respond(try $0.events($1)) },
+            [.GET, .HEAD], "/health", "", .none, "200 if the node can serve, or else 503",
+            waiting(for: HTTPHandler.health)),
+        Route([.GET, .HEAD], "/metrics", "", .none, "Prometheus metrics", waiting(for: HTTPHandler.metricsText)),
+        Route([.GET, .HEAD], "/events", "", .none, "event stream") { .respond(try $0.events($1)) },
         Route(
-            [.POST], "/fault", " cut 1-2", "inject a fault, with Authorization: Bearer TOKEN"
+            [.POST], "/fault", " cut 1-2", .fault, "inject a fault, with Authorization: Bearer TOKEN"
         ) { try $0.fault($1) },
     ]
 
@@ -55,10 +60,15 @@ final class Route: Sendable {
     private let suffix: Bytes?
 
     private init(
-        _ methods: [HTTPMethod], _ path: String, _ arguments: String, _ help: String,
+        _ methods: [HTTPMethod], _ path: String, _ example: String, _ arguments: ArgumentTable, _ help: String,
         _ handler: @escaping Handler
     ) {
-        (self.methods, self.path, self.arguments, self.help, self.handler) = (methods, path, arguments, help, handler)
+        self.methods = methods
+        self.path = path
+        self.example = example
+        self.arguments = arguments
+        self.help = help
+        self.handler = handler
         changesState = methods.contains { $0 != .GET && $0 != .HEAD }
         let parts = path.split(separator: "{key}", omittingEmptySubsequences: false).map { Bytes($0.utf8) }
         (prefix, suffix) = (parts[0], parts.dropFirst().first)
@@ -77,7 +87,11 @@ final class Route: Sendable {
     /// Returns the key in a path, still percent-encoded; `nil` if the route has none, or the path isn't its own.
     func key(in path: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
         guard let suffix, path.starts(with: prefix) else { return nil }
-        let key = path.dropFirst(prefix.count).prefix { $0 != UInt8(ascii: "/") }
-        return path[key.endIndex...].elementsEqual(suffix) ? key : nil
+        let rest = path.dropFirst(prefix.count)
+        // A key may have slashes. But `PUT /kv/x/cas` is a mistake, not a write of the key `x/cas`.
+        let operation = Route.operations.first { rest.suffix($0.count).elementsEqual($0) } ?? []
+        return operation == suffix ? rest.dropLast(suffix.count) : nil
     }
+
+    private static let operations: [Bytes] = all.compactMap(\.suffix).filter { !$0.isEmpty }
 }

@@ -16,11 +16,12 @@ extension HTTPHandler {
         }
         let routes = Route.all.map { route in
             let method = route.methods[0].rawValue
-            let path = route.path.replacing("{key}", with: "x") + route.arguments
+            let path = route.path.replacing("{key}", with: "x") + route.example
             return line(method + String(repeating: " ", count: 7 - method.count) + path, route.help)
         }
         let options = [
             line("?read=" + ReadMode.allCases.map(\.rawValue).joined(separator: "|"), "consistency of a read"),
+            line("?limit=100&after=x", "one page of a list"),
             line("?redirect=1", "redirect to the leader"),
             line("Idempotency-Key: NAME", "apply a write once, however often it is retried"),
         ]
@@ -108,7 +109,8 @@ extension HTTPHandler {
 
     func fault(_ request: APIRequest) throws -> Route.Step {
         try checkToken(request.http.header("Authorization"))
-        return try withBody(of: request) { _, body in .wait { .respond(try await self.inject(body)) } }
+        let body = try request.body(limits: guards.limits)
+        return .wait { .respond(try await self.inject(body)) }
     }
 
     private func inject(_ body: Bytes) async throws -> Response {
@@ -156,7 +158,7 @@ extension ClusterID {
 }
 
 extension NodeKeyframe {
-    fileprivate var standing: Standing { halted == nil ? Standing(role) : .halted }
+    fileprivate var standing: StateWord { halted == nil ? StateWord(role) : .halted }
 
     /// Index of the last log entry.
     fileprivate var last: LogIndex {

@@ -8,18 +8,12 @@ import NodeForHTTP
 // keys and values may be any bytes.
 
 extension HTTPHandler {
-    /// The content type of the JSON body is ignored, because curl labels every body as a form.
     func set(_ request: APIRequest) throws -> Route.Step {
-        try withBody(of: request) { [self] request, bytes in
-            let body = try json(SetBody.self, from: bytes, of: request)
-            let key = try APIRequest.checked(Bytes(body.key.utf8))
-            return try write(.set(key: key, value: Bytes(body.value.utf8)), request)
-        }
+        try write(.set(key: request.key(), value: request.required("value")), request)
     }
 
     func put(_ request: APIRequest) throws -> Route.Step {
-        let key = try request.key()
-        return try withBody(of: request) { try self.write(.set(key: key, value: $1), $0) }
+        try write(.set(key: request.key(), value: request.body(limits: guards.limits)), request)
     }
 
     func delete(_ request: APIRequest) throws -> Route.Step {
@@ -36,11 +30,8 @@ extension HTTPHandler {
     }
 
     func compareAndSet(_ request: APIRequest) throws -> Route.Step {
-        try withBody(of: request) { [self] request, bytes in
-            let body = try json(CompareAndSetBody.self, from: bytes, of: request)
-            let (old, new) = (Bytes(body.old.utf8), Bytes(body.new.utf8))
-            return try write(.compareAndSet(key: try request.key(), old: old, new: new), request)
-        }
+        try write(
+            .compareAndSet(key: request.key(), old: request.required("old"), new: request.required("new")), request)
     }
 
     func get(_ request: APIRequest) throws -> Route.Step {
@@ -48,7 +39,22 @@ extension HTTPHandler {
     }
 
     func keys(_ request: APIRequest) throws -> Route.Step {
-        .call(.keys(prefix: try request.parameter("prefix") ?? [], try readMode(request)), once: nil)
+        let (mode, page) = (try readMode(request), try page(request))
+        // Such a read goes to the leader, which may have a version without pages.
+        guard page == nil || mode != .leader else {
+            throw HTTPError(.badRequest, "a page can't be read with read=leader: leave that out, or use read=local")
+        }
+        return .call(.keys(prefix: try request.bytes("prefix") ?? [], mode, page: page), once: nil)
+    }
+
+    private func page(_ request: APIRequest) throws(HTTPError) -> ListPage? {
+        let (text, after) = (try request.text("limit"), try request.bytes("after"))
+        // As in etcd, 0 means no limit.
+        guard let limit = Int(text ?? "0"), limit >= 0 else {
+            throw HTTPError(
+                .badRequest, "'limit' must be a number of keys, not \(Bytes((text ?? "").utf8).quoted): use limit=100")
+        }
+        return limit == 0 && after == nil ? nil : ListPage(after: after ?? [], limit: limit == 0 ? .max : limit)
     }
 
     /// Returns the response for the result of a call. `/get` adds a newline to its value, for terminals.
@@ -59,6 +65,8 @@ extension HTTPHandler {
         case (.write, .ok): .done
         case (.write, .value(let sum)): Response(json: WriteBody(value: Int64(String(decoding: sum, as: UTF8.self))))
         case (.get, .value(let value)): Response(value: request.path == "/get" ? value + [UInt8(ascii: "\n")] : value)
+        case (.keys(let prefix, let mode, let page?), .keys(let keys)) where page.isOverfull(with: keys):
+            Response(json: KeysBody(keys.dropLast(), beginning: page, prefix: prefix, mode))
         case (.keys, .keys(let keys)): Response(json: KeysBody(keys))
         default: throw HTTPError(of: result, to: call, isOnce: isOnce)
         }
@@ -81,13 +89,10 @@ extension HTTPHandler {
         return .call(.write(operation), once: try idempotencyKey(request))
     }
 
-    /// Rejects a write with a condition of HTTP, Consul or etcd, and one that a browser sends ahead of its user.
+    /// Rejects a write with a condition in a header, and one that a browser sends ahead of its user.
     private func requireUnconditional(_ request: APIRequest) throws {
-        let header = ["If-Match", "If-None-Match", "If-Unmodified-Since"].first { request.http.header($0) != nil }
-        let parameter = request.parameterNames.lazy.compactMap { name in
-            ["cas", "prevExist", "prevValue", "prevIndex", "acquire"].first { $0.lowercased() == name }
-        }.first
-        if let condition = header ?? parameter.map({ "?" + $0 }) {
+        let conditions = ["If-Match", "If-None-Match", "If-Unmodified-Since"]
+        if let condition = conditions.first(where: { request.http.header($0) != nil }) {
             throw HTTPError(
                 .badRequest, "\(condition) isn't supported, and nothing was changed: use POST /kv/{key}/cas")
         }
@@ -138,7 +143,7 @@ extension HTTPError {
     init(of result: ClientResult, to request: KeyValue.Request, isOnce: Bool = false) {
         let key =
             switch request {
-            case .get(let key, _), .keys(let key, _): key.quoted
+            case .get(let key, _), .keys(let key, _, _): key.quoted
             case .write(let operation): operation.key.quoted
             }
         switch (result, request) {
@@ -167,7 +172,7 @@ extension HTTPError {
             let (keys, bytes) = Store.listedMax
             self.init(
                 .badRequest,
-                "too many keys start with \(key) (limit \(keys) keys, \(bytes) bytes): use a longer prefix"
+                "too many keys start with \(key) (limit \(keys) keys, \(bytes) bytes): ask for pages with ?limit=1000"
             )
         case (.refused(.full), _):
             let reason = "the store is full (\(Store.bytesMax) bytes): delete keys"

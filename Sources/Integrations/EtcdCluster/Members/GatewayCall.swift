@@ -21,7 +21,7 @@ extension GatewayCall {
     init(_ request: Request) {
         switch request {
         case .get(let key, let mode): self = .get(key, mode)
-        case .keys(let prefix, let mode): self = KeyPage(prefix: prefix).call(mode, limit: Store.listedMax.keys + 1)
+        case .keys(let prefix, let mode, _): self = KeyPage(prefix: prefix).call(mode, limit: Store.listedMax.keys + 1)
         case .write(.set(let key, let value)):
             self.init(path: "kv/put", body: "{\(GatewayCall.pair(key, value))}")
         case .write(.delete(let key)):

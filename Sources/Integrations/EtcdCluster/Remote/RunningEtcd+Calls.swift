@@ -24,7 +24,7 @@ extension RunningEtcd {
     /// Returns the page of keys to request: the next one if the same prefix is listed again, otherwise the first. `nil`
     /// if the request doesn't list keys.
     private func page(for request: Request) -> KeyPage? {
-        guard case .keys(let prefix, _) = request else { return nil }
+        guard case .keys(let prefix, _, _) = request else { return nil }
         defer { nextPage = nil }
         return nextPage.flatMap { $0.prefix == prefix ? $0 : nil } ?? KeyPage(prefix: prefix)
     }

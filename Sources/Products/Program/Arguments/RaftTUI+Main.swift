@@ -48,9 +48,9 @@ extension RaftTUI {
             if let dashboard = command as? any DashboardCommand { command = try dashboard.launched(with: arguments) }
             try command.run()
             try Console.flush()
-        } catch is ReportedFailure {
+        } catch let failure as ReportedFailure {
             try Console.flush()
-            throw ExitCode(2)
+            throw ExitCode(failure.status)
         } catch let status as ExitCode {
             try Console.flush()
             throw status

@@ -41,6 +41,9 @@ struct Explore: ParsableCommand {
     @Flag(help: "A new leader appends an empty entry, as live ones do.")
     var noop = false
 
+    @Flag(help: "A leader goes back one entry for each refusal, as in the paper's Figure 2.")
+    var backByOne = false
+
     @Option(help: "Switch a safety rule off, to see what breaks. raft-tui rules lists them.")
     var without: [Rule] = []
 
@@ -103,6 +106,7 @@ struct Explore: ParsableCommand {
         bounds.changes = changes
         bounds.diskTakesSteps = diskSteps
         bounds.hasNoops = noop
+        bounds.backsUpByOne = backByOne
         return bounds
     }
 

@@ -71,6 +71,7 @@ struct DashboardOptions: ParsableArguments {
         (options.lecture, options.firstStep) = (lecture, step)
         options.dataDirectory = clusterOptions.dataDir
         options.isPaperMode = clusterOptions.paper
+        options.boardSetup = boardSetup
         if on == .raft {
             // Without `--speed`, the clock starts at full speed, and slows down once a leader is elected.
             options.speed = clusterOptions.speed?.rate ?? 1
@@ -84,6 +85,8 @@ struct DashboardOptions: ParsableArguments {
         if let run = launch?.resumed { options.adopt(run) }
         try Session.run(options)
     }
+
+    var boardSetup: [Command] { Stage.boardSetup(setsLatency: clusterOptions.latency == nil) }
 
     /// False with `--http`, because its clients wait in real time.
     private var hasAutomaticPace: Bool { clusterOptions.speed?.rate == nil && http == nil }

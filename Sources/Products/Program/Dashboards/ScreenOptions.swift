@@ -22,7 +22,11 @@ struct ScreenOptions: ParsableArguments {
     @Flag(help: "Run without a screen: print a line for each event, and read commands from standard input.")
     var plain = false
 
+    @Flag(help: "With --plain: exit with 1 if a command was refused or has failed, or a problem was printed.")
+    var strict = false
+
     func validate() throws {
+        if strict, !plain { throw ValidationError("--strict is for scripts: add --plain.") }
         if plain, record != nil { throw ValidationError("--plain has no screen to record: leave out --record.") }
     }
 
@@ -30,6 +34,7 @@ struct ScreenOptions: ParsableArguments {
     func session(on source: @escaping ClusterSource, trace: TraceOption? = nil) -> Session.Options {
         var options = Session.Options(open: source)
         options.isPlain = plain
+        (options.isStrict, options.countsProblems) = (strict, strict)
         options.isASCII = ascii
         options.recordingPath = record
         options.tracePath = trace?.path

@@ -8,7 +8,8 @@ struct Watch: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Open the dashboard on nodes that run as processes.",
         discussion: """
-            It reads the nodes' events and sends commands over HTTP. Faults need the cluster's secret. Exit status: 2 if no \
+            It reads the nodes' events and sends commands over HTTP. Faults need the cluster's secret. Exit status: 1 after \
+            a refusal with --plain --strict, 2 if no \
             node answers, 64 usage.
             """)
 
@@ -38,6 +39,8 @@ struct Watch: ParsableCommand {
             }
             return try WatchedCluster(addresses, token: token)
         }
-        try Session.run(screen.session(on: source, trace: trace))
+        var options = screen.session(on: source, trace: trace)
+        options.countsProblems = true
+        try Session.run(options)
     }
 }

@@ -130,6 +130,8 @@ struct NodeProcess: ParsableCommand {
         // node can tell its peers its HTTP address.
         var options = ServiceOptions(host: http.host, port: http.port)
         (options.names, options.token, options.warn) = (names, secret?.token, journal.warnOfClients)
+        // A client that reads a large response gets this long to finish it.
+        options.limits.ending = .seconds(10)
         options.droppedLogLines = { journal.droppedLineCount }
         let service = try ServiceTask(server.servedNode, options: options)
         server.servedNode.setHTTPAddress(httpAddress(port: service.port))

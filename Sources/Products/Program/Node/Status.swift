@@ -8,10 +8,14 @@ struct Status: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Print the state of nodes that run as processes.",
         discussion: """
-            Exit status: 0 if a majority of the members answers and there is a leader, 1 if not or if there are two clusters, 64 usage.
+            Exit status: 0 if a majority of the members answers and there is a leader, 1 if not or if there are two clusters, 64 usage. \
+            With --strict, any other problem gives 1, too.
             """)
 
     @OptionGroup var nodes: NodeAddresses
+
+    @Flag(help: "Exit with 1 also if a node is down, has halted, has no vote, or reports a fault or a problem.")
+    var strict = false
 
     func run() throws {
         let addresses = try nodes.list
@@ -19,9 +23,11 @@ struct Status: ParsableCommand {
         Console.print(table.lines)
         try Console.flush()
         table.problems.forEach(Console.report)
-        guard let trouble = table.trouble else { return Console.report(table.stoppingAdvice) }
-        Console.report(trouble)
-        throw ExitCode(1)
+        if strict, !table.unwellNodes.isEmpty {
+            Console.report("not in order: \(table.unwellNodes.joined(separator: ", "))")
+        }
+        Console.report(table.trouble ?? table.stoppingAdvice)
+        if table.trouble != nil || strict && !table.unwellNodes.isEmpty { throw ExitCode(1) }
     }
 }
 

@@ -31,11 +31,21 @@ struct FuturesReport: Encodable {
         let commitScript: String?
     }
 
+    private struct Leader: Encodable {
+        let node: Int
+        let term: UInt64
+        let canLead: String
+        let reason: String
+    }
+
     /// The logs as they were read, and the user's names for their nodes.
     private let logs: [[UInt64]]
     private let names: [String?]
     private let canExist: String
     private let reason: String
+    /// The logs of a larger cluster in which impossible logs can exist.
+    private let canExistAmong: [[UInt64]]?
+    private let leader: Leader?
     private var history: [String]?
     private var historyScript: String?
     private var termsAreChosen: Bool?
@@ -48,6 +58,11 @@ struct FuturesReport: Encodable {
         reason = origin.sentence
         logs = origin.given.logs.map { $0.map(\.rawValue) }
         names = origin.given.rows.map(\.name)
+        canExistAmong = origin.largerBoard?.logs.map { $0.map(\.rawValue) }
+        leader = GivenLeader(origin.given).map {
+            Leader(
+                node: Int($0.node.rawValue), term: $0.term.rawValue, canLead: $0.verdict.rawValue, reason: $0.sentence)
+        }
         guard origin.given.brokenRule == nil else { return }
         let (board, outlook) = (origin.board, Outlook(origin.board))
         history = origin.verdict == .yes ? origin.story : nil

@@ -72,9 +72,13 @@ struct GradeScript: ParsableCommand {
             lines[lines.count - 1] +=
                 " To see each command's result: raft-tui run --simulated --seed \(seed) \(size)\(file.shellWord)"
         }
+        if !assessment.isPassed, !student.savedOutcome.isEmpty { lines.insert(GradeScript.advice, at: lines.count - 1) }
         Console.print(lines)
         if !assessment.isPassed { throw ExitCode(1) }
     }
+
+    private static let advice =
+        "This script was saved from free use. To play the task instead, start raft-tui, press s, and choose it: there, save writes the file to hand in."
 
     private func gradeClass(with task: ChosenTask) throws {
         let name = URL(filePath: file).standardizedFileURL.lastPathComponent

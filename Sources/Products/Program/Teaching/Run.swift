@@ -7,6 +7,7 @@ import Platform
 import ProgramCluster
 import RaftAudit
 import RaftCore
+import RaftEvents
 import RaftSimulator
 import Script
 import ScriptPlayer
@@ -21,7 +22,7 @@ struct Run: ParsableCommand {
         discussion: """
             It prints each command with its result, and at the end whether all expectations held. raft-tui help scripts, \
             help commands and help conditions list the lines that a script can have. Exit status: 0 passed, 1 an expectation \
-            failed or a property was broken, 2 the script can't be read or the cluster can't start, 64 usage, 130 interrupted.
+            failed or a property was broken (with --strict, also after a refusal), 2 the script can't be read or the cluster can't start, 64 usage, 130 interrupted.
             """)
 
     @Argument(help: "The script; - for standard input.", completion: .file(extensions: ["raft"]))
@@ -32,6 +33,9 @@ struct Run: ParsableCommand {
 
     @Flag(help: "Use simulated nodes, or with --on simulated time. The same --seed gives the same events.")
     var simulated = false
+
+    @Flag(help: "Exit with 1 also if a command was refused, or a call without & got an error or no answer.")
+    var strict = false
 
     @OptionGroup var engine: EngineOption
 
@@ -50,9 +54,10 @@ struct Run: ParsableCommand {
         let signals = SignalPipe()
         let cluster = try openCluster(for: script)
         defer { (cluster as? any RunningCluster)?.close() }
-        let outcome = try play(script, on: cluster, writer, signals)
+        let (outcome, hasProblems) = try play(script, on: cluster, writer, signals)
         try writer?.close()
         if case .failed = outcome { throw ExitCode(1) }
+        if strict, hasProblems { throw ExitCode(1) }
     }
 
     private func openCluster(for script: Script) throws -> any Cluster {
@@ -79,21 +84,32 @@ struct Run: ParsableCommand {
 
     private func play(
         _ script: Script, on cluster: any Cluster, _ writer: TraceWriter?, _ signals: SignalPipe
-    ) throws -> Player.Outcome {
+    ) throws -> (Player.Outcome, hasProblems: Bool) {
         var player = Player(script)
+        var (refusalCount, warningCount) = (0, 0)
         let outcome = try cluster.run(until: signals) { events in
             player.handle(events)
             try writer?.write(events, player.auditedState.audit)
             let step = player.advance(on: cluster)
+            warningCount += player.warnings.count
+            refusalCount += player.refusals.count
             Console.print(player.takeLines())
             // Some commands fail only after they have begun.
             let refusals = (cluster as? any RunningCluster)?.takeRefusals() ?? []
             Console.print(refusals.map { "refused: \($0)" })
+            refusalCount += refusals.count
             try Console.flush()
             return step
         }
         if case .unstartable(let reason) = outcome { throw Failure(reason) }
-        Console.print(player.report(of: outcome))
-        return outcome
+        var report = player.report(of: outcome)
+        let counts = [
+            refusalCount > 0 ? refusalCount.of("refusal", "refusals") : nil,
+            warningCount > 0 ? warningCount.of("warning", "warnings") : nil,
+            strict && player.failedCalls > 0 ? player.failedCalls.of("failed call", "failed calls") : nil,
+        ].compactMap { $0 }
+        if case .passed = outcome, !counts.isEmpty { report[0] += ", with " + counts.joined(separator: " and ") }
+        Console.print(report)
+        return (outcome, !counts.isEmpty)
     }
 }

@@ -7,7 +7,7 @@ import Script
 import Session
 import Shell
 
-/// `raft-tui futures`: opens nodes with given logs, or prints the answers about them.
+/// `raft-tui futures`: opens nodes with typed logs, or prints the answers about them.
 struct ShowFutures: DashboardCommand {
     static let configuration = CommandConfiguration(
         commandName: "futures",
@@ -20,7 +20,7 @@ struct ShowFutures: DashboardCommand {
     @Argument(
         help: """
             For each node, the terms of its entries, or - for none; or rows such as S1: 1 1 2, also on standard input. \
-            down=1,2, terms=3,3,2 and first=10 may follow.
+            leader=1, down=1,2, terms=3,3,2 and first=10 may follow.
             """)
     var logs: [String] = []
 
@@ -36,7 +36,7 @@ struct ShowFutures: DashboardCommand {
         if text, json { throw ValidationError("Use only one of --text and --json.") }
         if dashboard.clusterOptions.nodes != nil { throw ValidationError("Each log is a node: leave out --nodes.") }
         if dashboard.on != .raft {
-            throw ValidationError("Only raft-tui's own nodes start with given logs: leave out --on.")
+            throw ValidationError("Only raft-tui's own nodes start with typed logs: leave out --on.")
         }
     }
 
@@ -47,9 +47,9 @@ struct ShowFutures: DashboardCommand {
         do { board = try Board(arguments: input) } catch { throw Failure(error.description) }
         let hasScreen = dashboard.screen.plain || !isPiped && isatty(STDOUT_FILENO) == 1
         if hasScreen, !text, !json, board.rows.count > 1, board.brokenRule == nil {
-            return try dashboard.open([(board.lineWithNames, Script(startingWith: board))])
+            return try dashboard.open([(board.lineWithNames, Script(startingWith: board, after: dashboard.boardSetup))])
         }
-        let origin = Origin(board)
+        let origin = Origin(board, endsWithLeader: !json)
         try Console.print(
             page: (json ? FuturesReport(origin).json() : lines(about: origin).joined(separator: "\n")) + "\n")
         if origin.verdict == .no { throw ExitCode(1) }
@@ -57,9 +57,12 @@ struct ShowFutures: DashboardCommand {
 
     private func lines(about origin: Origin) -> [String] {
         let logs = ["The logs:"] + origin.given.rowLines.map { "    " + $0 } + [""]
-        guard origin.verdict != .no else { return logs + [origin.sentence] }
-        let history = ([origin.board.renumbering] + origin.story).filter { !$0.isEmpty }.map { "    " + $0 }
-        return logs + ([origin.sentence] + history + [origin.choice]).filter { !$0.isEmpty } + [""]
+        guard origin.verdict != .no else { return logs + [origin.explanation] }
+        let leader = GivenLeader(origin.given)?.sentence ?? ""
+        let history = ([origin.board.renumbering(in: "In this history")] + origin.story).filter { !$0.isEmpty }.map {
+            "    " + $0
+        }
+        return logs + ([origin.sentence] + history + [origin.choice, leader]).filter { !$0.isEmpty } + [""]
             + Outlook(origin.board).lines
     }
 }

@@ -27,9 +27,10 @@ const ownPlay = {
   saveSoon() {
     this.timer ??= setTimeout(async () => {
       this.timer = null
-      const { link } = state, script = await engine.ask('ownPlay')
-      if (!script && state.isLesson) return
-      if (!state.isLesson) this.freeLink = link
+      // A lesson may end while the program answers, so both fields are read first.
+      const { link, isLesson } = state, script = await engine.ask('ownPlay')
+      if (!script && isLesson) return
+      if (!isLesson) this.freeLink = link
       try { sessionStorage.setItem(this.key, JSON.stringify({ link, script, freeLink: this.freeLink })) } catch {}
     }, this.pause)
   },

@@ -18,7 +18,7 @@ const kept = {
 async function openTask() {
   const { title, text, hints, work } = opened.task, earlier = kept.read(), started = engine
   $('taskTitle').textContent = title
-  $('taskText').textContent = text.trim().split('\n\n').slice(1).map(lines => lines.replace(/\n(?!- ) */g, ' ')).join('\n\n')
+  $('taskText').textContent = text.join('\n\n')
   $('hints').replaceChildren()
   $('showHint').hidden = !hints.length
   $('verdict').textContent = $('workMessage').textContent = ''
@@ -31,9 +31,23 @@ async function openTask() {
   if (engine === started && !wide.matches) showDialog('task')
 }
 
+/** Follows the dashboard into a task that was chosen in the course, and out of one. */
+async function followTask() {
+  const { link } = state, started = engine
+  if (link === opened.task?.link) return
+  opened.task = undefined
+  if (!link?.includes('&task=')) return
+  const { task } = await engine.ask('inspect', link)
+  if (engine !== started || state.link !== link) return
+  opened = { task }
+  showBanner(link)
+  openTask()
+  if (kept.read() === null) showWork({}, true)
+}
+
 /** Follows the dashboard. The field stays as it is while the student types. */
 function showWork(before, isLatest) {
-  const isTask = state.work !== undefined
+  const isTask = state.work !== undefined && !!opened.task
   $('strip').hidden = !isTask
   $('side').hidden = !isTask || !wide.matches
   document.body.classList.toggle('inTask', isTask)
@@ -42,6 +56,8 @@ function showWork(before, isLatest) {
   const place = wide.matches ? $('side') : $('task')
   if ($('work').parentNode !== place) place.append($('work'))
   if (!isTask || !isLatest) return
+  $('goals').replaceChildren(...state.goals.map(([text, isMet]) => htmlOf('li', isMet ? 'met' : '',
+    htmlOf('b', '', isMet ? '✓' : '○'), ' ', text, isMet && htmlOf('span', 'unseen', ' (met)'))))
   $('workProblem').textContent = state.workProblem ?? ''
   if (typingTimer || $('workText').value === state.work && before.work !== undefined) return keepWork()
   $('workText').value = state.work

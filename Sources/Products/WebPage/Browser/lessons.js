@@ -1,6 +1,6 @@
-// The path through the lessons, and a student's progress on it.
+// The course, and a student's progress on it.
 
-/** The names of the lessons that were played to their end in this browser. Private windows and some frames have no storage. */
+/** The names of the items that were finished in this browser. Private windows and some frames have no storage. */
 const finishedLessons = {
   key: 'raft-tui lessons',
   names: new Set(),
@@ -17,7 +17,7 @@ const finishedLessons = {
   },
 }
 
-const pathLessons = () => controls.lessons.filter(lesson => lesson.isOnPath)
+const itemsOf = chapter => controls.lessons.filter(item => item.chapter === chapter)
 
 /** Starts the first lesson. A student who has finished some sees the list, where the next one is chosen. */
 function learn() {
@@ -52,15 +52,17 @@ function questionList({ list, chosen }) {
 
 function lessonList(lessons, chosenLesson) {
   const item = lesson => {
-    const { name, title, isFinished } = lesson, index = lessons.indexOf(lesson)
+    const { name, title, kind, isFinished } = lesson, index = lessons.indexOf(lesson)
     return startingLesson(name, htmlOf('button', classesOf('', { chosen: index === chosenLesson, finished: isFinished }),
-      htmlOf('b', '', isFinished ? '✓' : index + 1), ' ', title, isFinished && htmlOf('span', 'unseen', ' (finished)')))
+      htmlOf('b', '', isFinished ? '✓' : index + 1), ' ', kind === 'lesson' ? title : `${kind === 'task' ? 'Task' : 'Story'}: ${title}`,
+      isFinished && htmlOf('span', 'unseen', ' (finished)')))
   }
   const group = (title, own) => [
     make('h2', title, ' ', make('small', `${own.filter(lesson => lesson.isFinished).length} of ${own.length} finished`)), make('div', ...own.map(item)),
   ]
   const ask = Object.assign(make('button', make('b', '?'), ' Questions that learners ask, with short answers'), { onclick: showQuestions })
-  return [...group('Learn Raft', pathLessons()), make('h2', 'Ask'), make('div', ask), ...group('Go deeper', lessons.filter(lesson => !lesson.isOnPath))]
+  const chapters = [...new Set(lessons.map(lesson => lesson.chapter))]
+  return [...chapters.flatMap(chapter => group(chapter, itemsOf(chapter))), make('h2', 'Ask'), make('div', ask)]
 }
 
 function showQuestions() {
@@ -69,10 +71,15 @@ function showQuestions() {
 }
 $('showQuestions').onclick = showQuestions
 
-/** Names the place on the path. */
+/** Names the place in the course. */
 function showPlace() {
-  const path = pathLessons(), number = path.findIndex(({ name }) => name === state.link?.match(/&lesson=([\w-]+)/)?.[1]) + 1
-  setText($('place'), number ? `Lesson ${number} of ${path.length}` : 'Raft')
+  const [, kind, name] = state.link?.match(/&(lesson|task)=([\w-]+)/) ?? []
+  // While a story plays, the link still names the lesson that waits for it.
+  const { step } = scene.parts, shown = step?.name ?? (kind === 'task' ? `task ${name}` : name)
+  const isShown = item => item.kind === 'story' ? step?.title.endsWith(`: ${item.title}`) : item.name === shown
+  const item = controls.lessons.find(isShown), items = item && itemsOf(item.chapter)
+  // The numbers come first, because a phone cuts off the end.
+  setText($('place'), item ? `${items.indexOf(item) + 1}/${items.length} ${item.chapter.split(' ')[0]}` : 'Raft')
 }
 
 $('showLessons').onclick = () => {

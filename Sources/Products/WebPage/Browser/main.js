@@ -50,6 +50,7 @@ function showFrame(frame, isLatest) {
   document.body.classList.toggle('beginner', !!scene.parts.step?.unexplained && !showsCells() && !scene.parts.lens)
   document.body.classList.toggle('open', state.isOpen)
   document.body.classList.toggle('inLens', !!scene.parts.lens)
+  showPlace()
   showWork(before, isLatest)
   if (isLatest) showField()
   if (isLatest || state.link !== before.link) followState(before)
@@ -72,8 +73,8 @@ function showCells(isOn) {
 
 /** Shows everything that depends on the link. */
 function followLink() {
+  followTask()
   showBanner(state.link ?? '')
-  showPlace()
   Object.assign($('ownTab'), { hidden: !isFramed, href: addressOf(state.link ?? 'v1') })
 }
 

@@ -12,8 +12,8 @@ extension Action {
 
     private static let faults: [Action] = [
         onNode("kill", key: "x", does: "Kill the node, or revive it.") { $0.killOrRevive }
-            .label(.bar) { $0.isLive ? "\($0.killOrRevive.rawValue) \($0.selected)" : nil }
-            .label(.task) { "\($0.killOrRevive.rawValue) \($0.selected)" }
+            .label(.bar) { $0.isLive ? $0.killOrReviveLabel : nil }
+            .label(.task) { $0.killOrReviveLabel }
             .label(.help) { "\($0.killOrRevive.rawValue.asTitle) \($0.selected)" }
             .label(.nodeBar) { $0.killOrRevive.rawValue }
             .button(.nodeMenu) { $0.menuItem($0.killOrRevive.rawValue) },
@@ -39,13 +39,15 @@ extension Action {
             .button(.nodeMenu) { $0.selectedNode?.isRunning == true ? $0.menuItem($0.pauseOrResume.rawValue) : nil },
         onNode("elect", key: "t", does: "Start an election at the node now.") { _ in .timeout }
             .label(.task) { "elect \($0.selected)" }
+            .label(.bar) { $0.isLive && $0.canCampaign ? "elect \($0.selected)" : nil }
+            .label(.help) { "Start an election at \($0.selected)" }
             .label(.nodeBar) { $0.canCampaign ? "election" : nil }
             .button(.nodeMenu) { $0.canCampaign ? $0.menuItem("timeout", as: "start an election") : nil },
         Action("resize", keys: "#", shownAs: "# 1-9", does: "Start a new cluster of this many nodes.") {
             $0.resize(to: nil)
         }
-        .label(.bar) { $0.isLive && $0.setup.resizeRefusal == nil && !$0.clusterState.hasFaults ? "3 or 5 nodes" : nil }
-        .label(.help) { $0.setup.resizeRefusal == nil ? "Start a new cluster of 3 or 5 nodes" : nil },
+        .label(.bar) { $0.isLive && $0.resizeRefusal == nil && !$0.clusterState.hasFaults ? "3 or 5 nodes" : nil }
+        .label(.help) { $0.resizeRefusal == nil ? "Start a new cluster of 3 or 5 nodes" : nil },
     ]
 
     static let links: [Action] = [
@@ -134,6 +136,11 @@ extension Moment {
     fileprivate var isNodeAwake: Bool { selectedNode.map { $0.isRunning && !$0.isPaused } ?? false }
     fileprivate var canCampaign: Bool { isNodeAwake && selectedNode?.role != .leader }
 
+    /// `kill n2` or `revive n2`; `nil` if the task forbids the revival.
+    fileprivate var killOrReviveLabel: String? {
+        killOrRevive == .revive && activity.task?.allowsRevival == false ? nil : "\(killOrRevive.rawValue) \(selected)"
+    }
+
     /// Returns the button of a command for the selected node.
     fileprivate func menuItem(_ command: String, as label: String? = nil) -> Button {
         Button(label ?? command, line: "\(command) \(selected.rawValue)")
@@ -157,7 +164,7 @@ extension Moment {
             Button("\($0.effect) its link", line: $0.line)
         }
         // A lesson repeats an earlier step with other numbers.
-        guard clusterState.inFlight[number] != nil, presentation == nil || !isPast else { return link }
+        guard clusterState.inFlight[number] != nil, !activity.isScript || !isPast else { return link }
         return ["drop", "deliver", "duplicate"].map { Button("\($0) it", line: "\($0) #\(number)") } + link
     }
 
@@ -168,7 +175,7 @@ extension Moment {
         let accepted = run.shownCalls.operations.filter {
             $0.answer.map { $0.result.isOK || $0.result == .unknown } ?? true
         }
-        let wanted = setup.task?.writes ?? []
+        let wanted = activity.task?.writes ?? []
         let open = wanted.first { write in
             !accepted.contains { $0.call.request == .write(.set(key: write.key, value: write.value)) }
         }

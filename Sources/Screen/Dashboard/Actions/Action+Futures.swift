@@ -59,7 +59,7 @@ extension Action {
 }
 
 extension Moment {
-    fileprivate var historyLabel: String? { presentation?.typed?.verdict == .yes ? "how they arose" : nil }
+    fileprivate var historyLabel: String? { presentation?.typed?.origin.verdict == .yes ? "how they arose" : nil }
 
     fileprivate var chosenFate: Outlook.Fate? { chosenEntry.flatMap { try? outlook().fate(of: $0) } }
 }

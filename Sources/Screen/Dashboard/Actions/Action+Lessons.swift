@@ -1,5 +1,6 @@
 import ClusterControl
 import Moment
+import Script
 
 // The actions of a lesson, and of its audience.
 
@@ -7,11 +8,14 @@ extension Action {
     static let lessons: [Action] = steps + guesses + room
 
     private static let steps: [Action] = [
-        opening("lessons", key: "s", does: "List the lessons.") {
+        opening("lessons", key: "s", does: "List the course: its lessons, the stories of Raft's rules, and its tasks.")
+        {
             $0.moment.hasLessons ? $0.overlays.show(LessonList(at: $0.moment)) : $0.reject("there are no lessons here")
         }
         .label(.bar) { $0.isLive && $0.hasLessons ? "lessons" : nil }
-        .label(.help) { $0.presentation == nil && $0.hasLessons ? "Take a lesson" : nil }
+        .label(.help) {
+            !$0.activity.isScript && $0.hasLessons ? "Take a lesson, watch a rule's story, or solve a task" : nil
+        }
         .button(.lesson) { $0.wayOn == .lessons ? Button("all lessons", isPrimary: true) : nil },
         opening(
             "questions", key: "F",
@@ -27,29 +31,46 @@ extension Action {
                 return moment.continuation.map { "press the same key again for \($0.title), on a fresh cluster" }
             }
         ) {
-            let isAtEndOfReplay = $0.setup.isReplay && $0.run.viewport.eventsBack == 0 && !$0.moment.isPast
+            let isAtEndOfReplay = $0.run.activity.isTrace && $0.run.viewport.eventsBack == 0 && !$0.moment.isPast
             isAtEndOfReplay ? $0.perform(.step(1_000)) : $0.turnForward()
         }
+        .button(.task) { _ in Button("next", isPrimary: true) }
         .label(.bar) {
-            guard let presentation = $0.presentation else { return $0.isReplay && !$0.isPast ? "1,000 events on" : nil }
+            if let task = $0.activity.task { return task.isSolved ? "next" : nil }
+            guard let presentation = $0.presentation else {
+                return $0.activity.isTrace && !$0.isPast ? "1,000 events on" : nil
+            }
+            if $0.isAsking, presentation.guess != nil, $0.chosenCommand == nil { return "show the answer" }
             return presentation.typed != nil ? nil : presentation.isWorking ? "hurry" : "next"
         }
         .label(.statusLine) { $0.isFrozen && $0.presentation?.isPresenting == true ? "next" : nil }
         .label(.help) { $0.presentation?.isWorking == true ? "Hurry to the end of this step" : "Go to the next step" }
         .button(.lesson) { $0.wayOn == .step ? Button($0.effectOfNext, name: "Page Down", isPrimary: true) : nil },
+        Action(
+            "hint", keys: "h", does: "In a task: show its text, with the next hint.", while: { $0.activity.isTask }
+        ) { $0.showHint() }
+        .label(.bar, text: "hint").label(.help, text: "Show the task, with its next hint"),
+        Action("answer") { _ in }.button(.bar) { moment in
+            guard case .question(let question, isAnswered: false)? = moment.presentation?.slide, question.isPrediction,
+                moment.plan.chosen.isEmpty
+            else { return nil }
+            return Button("answer", name: "1-\(question.choices.count)")
+        },
         Action("continue-lesson", shownAs: "n") {
-            if let way = $0.moment.wayBack { $0.effects.append(.lesson(way.name, step: way.step)) }
+            if let way = $0.moment.wayBack { $0.effects.append(.lesson(way.place)) }
         }
-        .label(.browser) { $0.wayBack.map { $0.step > 1 ? "back to step \($0.step)" : "continue learning" } },
+        .label(.browser) {
+            $0.wayBack.map { $0.place.number > 1 ? "back to step \($0.place.number)" : "continue learning" }
+        },
         Action("back", keys: "Page Up", "p", does: "Go back one step, and restore the cluster as it was then.") {
-            $0.run.presentation == nil && $0.classroom.plan.origin == nil ? $0.scrollEvents(by: 10) : $0.turnBack()
+            !$0.run.activity.isScript && $0.classroom.plan.origin == nil ? $0.scrollEvents(by: 10) : $0.turnBack()
         }
-        .label(.bar) { $0.presentation == nil || $0.presentation?.typed != nil ? nil : "back" }
+        .label(.bar) { !$0.activity.isScript || $0.presentation?.typed != nil ? nil : "back" }
         .label(.help, text: "Go back by a step")
         .button(.lesson) {
             guard let presentation = $0.presentation, !presentation.isSilent else { return nil }
             return Button(
-                "back", name: "Page Up", isEnabled: presentation.place.number > 1 && !presentation.isRestoring)
+                "back", name: "Page Up", isEnabled: presentation.place.number > 1 && !presentation.isPreparing)
         },
     ]
 
@@ -73,7 +94,7 @@ extension Action {
         ) {
             let isOpen = $0.classroom.audience != nil
             if !isOpen { $0.openAudience() }
-            if $0.setup.isReplay { return }
+            if $0.run.activity.isTrace { return }
             $0.effects.append(.session($0.setup.hasPhones && isOpen ? .freeSeat($0.run.viewport.selected) : .openSeats))
         },
         Action(
@@ -82,15 +103,17 @@ extension Action {
         ) { $0.advanceVote() },
         Action(
             "repeat", keys: "r r", does: "Replay the current step on a fresh cluster.",
-            while: { $0.presentation != nil },
+            while: { $0.activity.isScript },
             warning: { _ in "press r again to take this step again, on a fresh cluster" }
         ) { $0.repeatStep() }
         .label(.help, text: "Take this step again"),
         Action(
             "end-lesson", keys: "q q",
-            does: "End the lesson, and use your cluster again, or else the lesson's. n returns to the lesson.",
+            does:
+                "Leave the lesson for your own cluster. If you have none, keep the lesson's. n returns to the lesson.",
             while: { $0.exit != .quit },
             warning: {
+                if $0.exit == .newCluster { return "press q again to leave the task; s returns to it" }
                 if $0.exit != .freeUse { return "press q again to return to \($0.destination)" }
                 if $0.presentation?.typed != nil { return "press q again to use these nodes freely" }
                 return $0.plan.origin == nil
@@ -98,8 +121,11 @@ extension Action {
                     : "press q again to leave this detour; n then returns to the lecture"
             }
         ) { $0.leaveActivity() }
-        .label(.barEnd) { $0.wayOut }
-        .label(.help) { $0.exit == .freeUse ? "End the lesson" : "Return to \($0.destination)" }
+        .label(.barEnd) { $0.exit == .freeUse ? "end" : $0.wayOut }
+        .label(.help) {
+            $0.exit == .freeUse
+                ? "End the lesson" : $0.exit == .newCluster ? "Leave the task" : "Return to \($0.destination)"
+        }
         .label(.lesson) { $0.wayOut },
     ]
 }
@@ -112,7 +138,7 @@ extension Moment {
         switch exit {
         case .lesson: "the lesson"
         case .suspended(.questioned):
-            if case .story = run.activity {
+            if case .story = presentation?.subject {
                 classroom.stage.suspended[.questioned]?.bookmark == nil ? "your cluster" : "the lesson"
             } else {
                 "the futures"
@@ -122,10 +148,9 @@ extension Moment {
     }
 
     fileprivate var wayOut: String {
-        exit == .freeUse ? "play freely" : exit == .suspended(.own) ? destination : "to \(destination)"
+        activity.isTask
+            ? "leave" : exit == .freeUse ? "play freely" : exit == .suspended(.own) ? destination : "to \(destination)"
     }
-
-    fileprivate var hasLessons: Bool { !isReplay && setup.limits[.clock] == nil }
 
     /// The destination of a lesson's primary button; `nil` after a script that plays by itself.
     fileprivate var wayOn: WayOn? {
@@ -133,14 +158,14 @@ extension Moment {
             return nil
         }
         guard presentation.isAtLatest, presentation.ending?.isTrouble == false else { return .step }
-        return presentation.activity.isAnswer
-            ? .questions : plan.part(after: presentation.name) == nil ? .lessons : .step
+        return presentation.subject.isAnswer
+            ? .questions : nextItem == nil ? .lessons : .step
     }
 
     fileprivate var effectOfNext: String {
         guard let presentation, presentation.isAtLatest, !isPast else { return "next" }
         if presentation.ending?.isTrouble == true { return "repeat the step" }
-        if presentation.ending != nil { return "next lesson" }
+        if presentation.ending != nil { return "next \(nextItem?.kind ?? "lesson")" }
         if presentation.isWorking { return isFrozen ? "continue" : "skip ahead" }
         return isAsking && chosenCommand == nil ? "show the answer" : "next"
     }

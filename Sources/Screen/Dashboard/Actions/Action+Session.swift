@@ -28,23 +28,25 @@ extension Action {
         ) {
             $0.order(.undo)
         }
-        .label(.bar) { $0.isLive && ($0.clusterState.hasFaults || $0.display.isWriting) ? "undo" : nil }
+        .label(.bar) { $0.isLive && ($0.clusterState.hasFaults || $0.activity.isTask) ? "undo" : nil }
+        .label(.help, text: "Take the last step back")
         .label(.task, text: "undo"),
         Action("old-cluster", shownAs: "u u") { $0.order(.undo) }.label(.browser) {
             $0.canUndoReplacement ? "undo" : nil
         },
         Action(
             "reset", keys: "r r", needs: .reset, does: "Reset: start the same cluster again, with empty disks.",
-            while: { $0.presentation == nil },
+            while: { !$0.activity.isScript },
             warning: {
                 if $0.isPast { return nil }
-                if $0.isReplay { return "press r again to return to the start of the trace" }
+                if $0.activity.isTrace { return "press r again to return to the start of the trace" }
+                if $0.activity.isTask { return "press r again to take back all your steps, for good" }
                 let advice = $0.killOrRevive == .revive ? "; x revives \($0.selected)" : ""
                 return "press r again to delete all data and restart the cluster" + advice
             }
         ) { $0.moment.isPast ? $0.reject(Run.pastNotice) : $0.perform(.reset) }
-        .label(.bar) { $0.isReplay && !$0.isPast ? "to the beginning" : nil }
-        .label(.help, text: "Go to its beginning"),
+        .label(.bar) { $0.activity.isTrace && !$0.isPast ? "to the beginning" : nil }
+        .label(.help) { $0.activity.isTask ? "Take all steps back" : "Go to its beginning" },
         opening("help", key: "?", does: "Show what you can do now. Tab then shows the whole help.") {
             $0.overlays.show(ActionList())
         }
@@ -53,12 +55,12 @@ extension Action {
             "quit", keys: "q", does: "Quit. raft-tui --resume continues where you were.", while: { $0.exit == .quit },
             warning: {
                 // Nodes in separate processes keep running after this program ends.
-                guard $0.run.audit.isMidway, !$0.isReplay, $0.run.present.hasFaults else { return nil }
+                guard $0.run.audit.isMidway, !$0.activity.isTrace, $0.run.present.hasFaults else { return nil }
                 return "the nodes keep their faults: press q again to quit, or undo them with raft-tui heal"
             }
         ) { $0.effects.append(.quit) }
         .label(.barEnd, text: "quit")
-        .label(.lesson) { $0.presentation == nil ? nil : "stop the replay" }
+        .label(.lesson) { !$0.activity.isScript ? nil : "stop the replay" }
         .label(.help, text: "Quit"),
     ]
 }

@@ -9,17 +9,19 @@ extension Action {
         Action(
             "freeze", keys: "Space", ".", needs: .clock, in: .pages(areClosed: false),
             does: "Freeze the clock, or start it again."
-        ) { $0.order($0.moment.isFrozen || $0.setup.display.isWriting ? .thaw : .freeze) }
-        .label(.bar) { $0.isPast ? nil : $0.display.isWriting ? "wait" : $0.isFrozen ? "continue" : "freeze" }
+        ) { $0.order($0.moment.isFrozen || $0.run.activity.isTask ? .thaw : .freeze) }
+        .label(.bar) { $0.isPast ? nil : $0.activity.isTask ? "wait 1 s" : $0.isFrozen ? "continue" : "freeze" }
         .label(.statusLine) { $0.isFrozen ? "continue" : nil }
-        .label(.help) { $0.isFrozen ? "Let the clock run" : "Freeze the clock" }
+        .label(.help) {
+            $0.activity.isTask ? "Let a second pass" : $0.isFrozen ? "Let the clock run" : "Freeze the clock"
+        }
         .label(.task, text: "wait 1 s")
-        .button(.clock) { Button($0.isFrozen ? "run" : "freeze", isEnabled: !$0.display.isWriting) },
+        .button(.clock) { Button($0.isFrozen ? "run" : "freeze", isEnabled: !$0.activity.isTask) },
         Action(
             "freeze-in-console", keys: "Ctrl-S", needs: .clock, in: .everywhere,
             does: "In the console: freeze the clock, or start it again.", while: { $0.hasConsole }
         ) {
-            if !$0.setup.display.isWriting { $0.perform($0.moment.isFrozen ? .thaw : .freeze) }
+            if !$0.run.activity.isTask { $0.perform($0.moment.isFrozen ? .thaw : .freeze) }
         },
         speed("slower", key: "[", does: "Slow the clock down.", .slower)
             .label(.help, text: "Slow the clock down; ] speeds it up"),
@@ -28,8 +30,8 @@ extension Action {
             if $0.moment.lens?.isChecks == true { return $0.run.goToEarlierDecision() }
             $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: 1) : $0.goBack(by: 1)
         }
-        .label(.bar) { $0.isPast || $0.lens != nil ? "back" : $0.presentation == nil ? "back in time" : nil }
-        .label(.help) { $0.isPast || $0.isReplay ? "Go back by one event" : "Go back in time" }
+        .label(.bar) { $0.isPast || $0.lens != nil ? "back" : !$0.activity.isScript ? "back in time" : nil }
+        .label(.help) { $0.isPast || $0.activity.isTrace ? "Go back by one event" : "Go back in time" }
         .label(.clock, text: "earlier"),
         Action(
             "later", keys: "Right",
@@ -39,7 +41,7 @@ extension Action {
             if !$0.moment.isPast, $0.moment.isFrozen { return $0.perform(.step(1)) }
             $0.moment.lens?.isChecks == true ? $0.run.goToLaterDecision() : $0.run.goForward(by: 1)
         }
-        .label(.bar) { $0.isPast ? "forward" : $0.isReplay ? "next event" : nil }
+        .label(.bar) { $0.isPast ? "forward" : $0.activity.isTrace ? "next event" : nil }
         .label(.help) { $0.isPast ? "Go forward by one event" : "Go to the next event" }
         .button(.clock) { Button("later", isEnabled: $0.isPast || $0.isFrozen) },
         Action(
@@ -60,13 +62,13 @@ extension Action {
         .label(.bar) { $0.isPast ? "first" : nil }
         .label(.help, text: "Go to the first event"),
         Action("now", keys: "End", does: "Return to the present. In a replay, go to its end.") {
-            if $0.setup.isReplay, !$0.moment.isPast { return $0.perform(.step(.max)) }
+            if $0.run.activity.isTrace, !$0.moment.isPast { return $0.perform(.step(.max)) }
             $0.run.viewport.entriesBack = 0
             $0.run.returnToPresent()
         }
-        .label(.bar) { $0.isPast ? "now" : $0.isReplay ? "to the end" : nil }
+        .button(.bar) { $0.isPast ? Button("now", name: "Esc") : $0.activity.isTrace ? Button("to the end") : nil }
         .label(.statusLine) { $0.isPast ? "now" : nil }
-        .label(.help) { $0.isPast ? "Return to the present" : "Go to the end of the trace" }
+        .label(.help) { $0.isPast ? "Return to the present; so does Esc" : "Go to the end of the trace" }
         .button(.clock) { Button("now", isEnabled: $0.isPast) },
     ]
 
@@ -76,7 +78,7 @@ extension Action {
             // The first line shows the speed, so only a refusal needs a notice.
             $0.say($0.run.notice.isTrouble ? $0.run.notice.text : "")
         }
-        .label(.bar) { $0.isPast || $0.display.isWriting ? nil : word }
-        .button(.clock) { Button(word, isEnabled: !$0.display.isWriting) }
+        .label(.bar) { $0.isPast || $0.activity.isTask ? nil : word }
+        .button(.clock) { Button(word, isEnabled: !$0.activity.isTask) }
     }
 }

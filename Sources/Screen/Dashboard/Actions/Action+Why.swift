@@ -88,8 +88,9 @@ extension Action {
         let advice =
             model.present.groups.count > 1 ? ": a new partition leaves two leaders" : ": a cut-off leader stays leader"
         model.say("PreVote and CheckQuorum are " + (isOn ? "on" : "off" + advice))
-        // Watched processes may be of version 2b6967e, which rejects that option.
-        let changes = OptionChange.paperMode(!isOn).filter { !model.run.audit.isMidway || $0 != .stayCandidate(!isOn) }
+        // Watched processes may be of an earlier version, which rejects the other options.
+        let changes: [OptionChange] =
+            model.run.audit.isMidway ? [.preVote(isOn), .checkQuorum(isOn)] : OptionChange.paperMode(!isOn)
         for change in changes { model.perform(.option(change)) }
     }
 }

@@ -31,6 +31,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         return switch self {
         case .bar where moment.lens == .futures:
             ["next"] + Surface.futuresBar + ["picture"]
+        case .bar where moment.activity.isTask && moment.lens == nil: Surface.taskBar
         case .bar: moment.lens == nil ? Surface.usualBar : Surface.lensBar
         case .barEnd: ["help", "end-lesson", "quit"]
         case .upperBar: ["next-node"]
@@ -43,7 +44,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
                 "continue-lesson",
             ]
         case .futures: ["futures"] + Surface.futuresBar
-        case .task: ["kill", "elect", "freeze", "undo"]
+        case .task: moment.activity.task?.isSolved == true ? ["undo", "next"] : ["kill", "elect", "freeze", "undo"]
         case .lesson: ["quit", "end-lesson", "back", "questions", "lessons", "next"]
         case .clock: ["freeze", "slower", "faster", "earlier", "later", "now"]
         case .views: ["picture", "diagram", "node-view", "checks", "futures", "details"]
@@ -53,11 +54,18 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     }
 
     private static let usualBar = [
-        "next", "back", "futures", "console", "write", "kill", "heal", "partition", "mode", "resize", "lessons",
+        "answer", "next", "back", "futures", "console", "write", "kill", "heal", "partition", "mode", "resize",
+        "lessons",
         "freeze",
         "earlier", "later", "first", "now", "earlier-sentence", "picture", "diagram", "slower", "faster", "reset",
         "filter", "undo",
         "node-view", "checks", "command",
+    ]
+
+    private static let taskBar = [
+        "next", "elect", "write", "undo", "hint", "console", "kill", "partition", "heal", "freeze", "lessons",
+        "earlier",
+        "later", "now",
     ]
 
     private static let futuresBar = ["next-entry", "show-me", "show-commit", "edit-logs", "show-history"]
@@ -76,13 +84,18 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     private static let notInLessons = ["mode", "resize", "freeze", "slower", "earlier"]
 
     private static func help(at moment: Moment) -> [String] {
-        var ids = moment.presentation == nil ? [] : ["next", "back", "repeat"]
+        var ids = !moment.activity.isScript ? [] : ["next", "back", "repeat"]
         if moment.isPast {
             ids += ["now", "earlier", "later", "earlier-sentence", "first"]
-        } else if moment.isReplay {
+        } else if moment.activity.isTask {
+            ids += [
+                "hint", "next-node", "elect", "write", "write-here", "console", "kill", "partition", "heal", "freeze",
+                "undo", "reset",
+            ]
+        } else if moment.activity.isTrace {
             ids += ["freeze", "later", "earlier", "now", "reset"]
         } else {
-            let isLesson = moment.presentation != nil
+            let isLesson = moment.activity.isScript
             ids += (lectureKeys + ["write-here", "resize", "slower"]).filter { !isLesson || !notInLessons.contains($0) }
         }
         let others = ["explain", "lessons", "futures", "questions", "diagram", "node-view", "checks", "picture"]

@@ -113,6 +113,7 @@ extension Model {
     private mutating func act(_ input: (inout Model) -> Void) {
         let count = effects.count
         input(&self)
+        askBeforeLoss(from: count)
         run.updateLens()
         let own = Array(effects.dropFirst(count))
         // The effect of a command replaces the subtitle.

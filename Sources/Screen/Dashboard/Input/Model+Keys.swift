@@ -36,12 +36,15 @@ extension Model {
         }
         dismissNotices()
         guard case .character(let letter) = key else { return }
+        if letter.isLetter, !letter.isASCII {
+            return reject("'\(letter)' is no key: switch your keyboard's layout or input method to English")
+        }
         if letter.isLowercase { return beginCommand(with: key) }
         reject("unknown key '\(letter)'\(letter.isUppercase ? " (is Caps Lock on?)" : ""): ? lists the keys")
     }
 
     private mutating func beginCommand(with key: Key) {
-        guard case .character(let letter) = key, letter.isLowercase else { return }
+        guard case .character(let letter) = key, letter.isLowercase, letter.isASCII else { return }
         say("")
         openPrompt(String(letter))
     }
@@ -59,6 +62,7 @@ extension Model {
     private mutating func trigger(_ action: Action, by key: Key?, isConfirmed: Bool) {
         if action.reach != .everywhere { dismissNotices() }
         guard !isConfirmed, action.refusal(in: setup) == nil, let warning = action.warning(moment) else {
+            isLossAccepted = isConfirmed && action.isDouble
             return action.attempt(in: &self)
         }
         say(warning)
@@ -105,4 +109,8 @@ extension Key {
     /// The number of a digit's key.
     var digit: Int? { if case .character(let letter) = self, letter.isASCII { letter.wholeNumberValue } else { nil } }
 
+    /// The key that was pressed, if a Chinese or Japanese input method has replaced its character.
+    var narrowed: Key {
+        if case .character(let letter) = self { .character(Typography.narrowed(letter)) } else { self }
+    }
 }

@@ -18,7 +18,8 @@ struct RecentLetters: Sendable {
         let plan: LecturePlan
         let viewport: Viewport
         let past: Past?
-        let presentation: Presentation?
+        let shownHints: Int
+        let activity: Activity
     }
 
     private struct Letter: Sendable {
@@ -38,7 +39,7 @@ struct RecentLetters: Sendable {
             clusterNumber: model.classroom.clusterNumber, faults: Faults(run.present), leader: run.present.leader?.id,
             isUsed: run.isUsed, overlays: model.overlays, setup: model.setup, plan: model.classroom.plan,
             viewport: run.viewport,
-            past: run.past, presentation: run.presentation)
+            past: run.past, shownHints: run.shownHints, activity: run.activity)
         letters = letters.suffix(1) + [Letter(letter: letter, before: model.isAtPrompt ? nil : before)]
     }
 
@@ -66,13 +67,13 @@ struct RecentLetters: Sendable {
         model.overlays = before.overlays
         model.setup.display = before.setup.display
         model.classroom.plan = before.plan
-        (model.classroom.whatIf, model.classroom.passage) = (nil, nil)
+        model.run.presentation?.start.sequel = nil
         if done.contains(.screen(.audience(.open))) { model.effects.append(.screen(.audience(.close))) }
         let isReplaced = model.classroom.clusterNumber != before.clusterNumber
         let slot = model.classroom.stage.suspended.first { $0.value.number == before.clusterNumber }?.key
         guard isReplaced ? slot != nil : !before.isLeft(by: model.run.presentation, after: done) else {
-            if let presentation = before.presentation {
-                model.effects.append(.start(presentation.activity, step: presentation.namedStep))
+            if let presentation = before.activity.presentation {
+                model.effects.append(.start(Start(presentation.subject, step: presentation.namedStep)))
             }
             return nil
         }
@@ -88,8 +89,8 @@ struct RecentLetters: Sendable {
 
     private func revertCommands(among done: [Effect], to before: Snapshot, in model: inout Model) -> Faults? {
         guard done.contains(where: { $0.command != nil }) else { return nil }
-        if let script = before.setup.task?.script {
-            model.effects.append(.session(.rewrite(script)))
+        if let task = before.activity.task {
+            model.effects.append(.rewrite(task.script))
             return nil
         }
         let hasRepair = done.contains { before.lastingEffects(of: $0) == [.repair] }
@@ -116,16 +117,18 @@ private enum Lasting: String, CaseIterable {
 extension RecentLetters.Snapshot {
     /// Returns true if the letters have made the lesson's script run on.
     fileprivate func isLeft(by present: Presentation?, after done: [Effect]) -> Bool {
-        guard let presentation, let present, presentation.work == nil, done.contains(.turnPage) else { return false }
+        guard let presentation = activity.presentation, let present, presentation.work == nil, done.contains(.turnPage)
+        else { return false }
         return present.slide == presentation.slide || present.slides.count > presentation.slides.count
     }
 
     func restoreView(of run: inout Run) {
         run.viewport = viewport
         run.past = past
-        run.isUsed = isUsed || run.isUsed && run.hasData && presentation == nil
-        guard let presentation else { return }
-        if run.presentation == nil || presentation.ending != nil {
+        run.shownHints = shownHints
+        run.isUsed = isUsed || run.isUsed && run.hasData && !activity.isScript
+        guard let presentation = activity.presentation else { return }
+        if !run.activity.isScript || presentation.ending != nil {
             run.presentation = presentation
         } else if let present = run.presentation, present.slides.count == presentation.slides.count {
             _ = run.presentation?.turn(by: presentation.shown - present.shown)

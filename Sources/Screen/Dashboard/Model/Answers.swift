@@ -9,7 +9,8 @@ extension Command {
     func effect(in state: ClusterState) -> String? {
         switch self {
         case .nodes(let action, let references):
-            return references.isEmpty ? nil : action.effect(on: NodeSet(references.compactMap { state.node($0) }))
+            let nodes = NodeSet(references.compactMap { state.node($0) })
+            return nodes.isEmpty ? nil : action.effect(on: nodes, in: state)
         case .partition(let groups):
             var sides = groups.map { NodeSet($0.compactMap { state.node($0) }) }
             let rest = sides.reduce(NodeSet(state.nodes.map { $0.id })) { $0.subtracting($1) }
@@ -26,7 +27,7 @@ extension Command {
         case .thaw: return "the clock runs"
         case .members([], let removed):
             let nodes = NodeSet(removed.compactMap { state.node($0) }).inWords
-            return "the leader counts without \(nodes); a removed node keeps running"
+            return "the leader begins to remove \(nodes); a removed node keeps running"
         case .speed(1): return "the clock runs in real time"
         case .speed(let rate): return "the clock runs at \(RateText.text(of: rate)) times real time"
         case .reset: return "the nodes start again with empty disks"
@@ -36,7 +37,23 @@ extension Command {
 }
 
 extension NodeAction {
-    fileprivate func effect(on nodes: NodeSet) -> String {
+    /// A node with a wiped disk, or one that has halted, reacts differently from the others.
+    fileprivate func effect(on nodes: NodeSet, in state: ClusterState) -> String {
+        let special: (test: (NodeState) -> Bool, one: String, many: String)? =
+            switch self {
+            case .revive: ({ $0.isWiped }, "starts with an empty disk", "start with empty disks")
+            case .timeout, .snapshot, .freeTimer, .resume:
+                ({ $0.halted != nil }, "has halted, and does nothing", "have halted, and do nothing")
+            default: nil
+            }
+        let exceptions = NodeSet(nodes.filter { state[$0].flatMap { special?.test($0) } ?? false })
+        guard let special, !exceptions.isEmpty else { return usualEffect(on: nodes) }
+        let others = nodes.subtracting(exceptions)
+        return "\(exceptions.inWords) \(exceptions.count == 1 ? special.one : special.many)"
+            + (others.isEmpty ? "" : "; " + usualEffect(on: others))
+    }
+
+    private func usualEffect(on nodes: NodeSet) -> String {
         let (one, many): (String, String) =
             switch self {
             case .kill: ("is down, and keeps its disk", "are down, and keep their disks")
@@ -64,15 +81,30 @@ extension ClusterState {
     var summary: String {
         var parts = leaders.map { "\($0.id) leads term \($0.term)" }
         if leaders.isEmpty { parts = [nodes.contains { $0.isUnseen } ? "the leader is unknown" : "no leader"] }
-        let kinds: [(name: String, has: (NodeState) -> Bool)] = [
-            ("running", { $0.isRunning && !$0.isPaused }), ("paused", { $0.isPaused }),
-            ("down", { !$0.isRunning && !$0.isUnseen }), ("unknown", { $0.isUnseen }),
-        ]
-        for kind in kinds {
-            let found = NodeSet(nodes.filter(kind.has).map { $0.id })
-            if !found.isEmpty { parts.append("\(kind.name): \(found)") }
+        let members = members
+        let kinds = nodes.map { (node: $0.id, kind: $0.kind(among: members)) }
+        for kind in NodeState.Kind.allCases {
+            let found = NodeSet(kinds.filter { $0.kind == kind }.map { $0.node })
+            if !found.isEmpty { parts.append("\(kind.rawValue): \(found)") }
         }
         if groups.count > 1 { parts.append("sides: " + groups.map { $0.description }.joined(separator: " | ")) }
         return parts.joined(separator: "; ")
+    }
+}
+
+extension NodeState {
+    /// A group of nodes in the answer to `status`.
+    fileprivate enum Kind: String, CaseIterable {
+        case running, paused, halted, down, unknown
+        case learner = "learning, without a vote"
+        case outside = "removed or not added"
+    }
+
+    fileprivate func kind(among members: Configuration) -> Kind {
+        if !members.contains(id) { return .outside }
+        if !isRunning { return isUnseen ? .unknown : .down }
+        if isPaused { return .paused }
+        if halted != nil { return .halted }
+        return members.learners.contains(id) ? .learner : .running
     }
 }

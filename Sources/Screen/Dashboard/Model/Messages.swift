@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Futures
 import Moment
 import RaftCore
 import RaftEvents
@@ -31,33 +32,28 @@ package enum DashboardMessage: Sendable {
     case phones(Bool, limits: [Capability: String])
     /// A cluster of another size has replaced the nodes. It lacks these capabilities.
     case newCluster(limits: [Capability: String])
-    /// Another cluster is about to replace this one.
-    case replacing
     case stage(StageSummary)
-    /// The replay that has just started is followed by this step.
-    case continuing(at: Bookmark?)
     /// The cluster from this slot has replaced the one on the screen.
     case broughtBack(SuspendedRun, from: SuspensionSlot)
     /// The cluster continues an earlier run, which had this console, and had left this lesson.
-    case resumed(ConsoleLog, ended: EndedLesson?, hasOwnWrite: Bool)
-    /// `--resume` has ignored the lesson with this name on the command line.
-    case ignoredLesson(String)
+    case resumed(ConsoleLog, ended: EndedLesson?, hasOwnWrite: Bool, look: BoardLook?)
+    /// A task has replaced the cluster. ``restarted(_:)`` follows.
+    case beganTask
     /// The cluster begins again. Its events replace all earlier ones.
-    case restarted
+    case restarted(Activity)
     /// The state of the audience's web page; `nil` if it is closed.
     case audience(AudienceStatus?)
     /// The lessons to present, in their order.
     case planned(LecturePlan)
-    /// A script starts on a fresh cluster. Its steps before this one run first, without waiting for the presenter.
-    case presenting(Script, as: Activity, step: Int)
+    /// A script starts on a fresh cluster. Its steps before the first shown one run without waiting for the presenter.
+    case presenting(Script, Start)
     case progress(PresentationProgress)
 }
 
 /// A request for the program to carry out, returned by ``Model/update(_:)``.
 package enum Effect: Hashable, Sendable {
     case perform(Command)
-    /// Start an activity on a fresh cluster, at this step. A step beyond the last means the last.
-    case start(Activity, step: Int)
+    case start(Start)
     /// Continue the lesson that waits for the presenter.
     case turnPage
     /// Play the rest of the lesson's step at full speed.
@@ -78,11 +74,15 @@ package enum Effect: Hashable, Sendable {
     case bringBack(SuspensionSlot)
     /// Close the cluster in this slot.
     case discard(SuspensionSlot)
+    /// Replace the student's script for the task.
+    case rewrite(String)
     case session(SessionEffect)
 
     package static let quit: Effect = .session(.quit)
 
-    package static func lesson(_ name: String, step: Int) -> Effect { .start(Activity(named: name), step: step) }
+    package static func lesson(_ name: String, step: Int) -> Effect { .start(Start(Subject(named: name), step: step)) }
+
+    package static func lesson(_ place: Bookmark) -> Effect { .lesson(place.lesson, step: place.number) }
 
     package static func screen(_ effect: ScreenEffect) -> Effect { .session(.screen(effect)) }
 
@@ -97,8 +97,6 @@ package enum SessionEffect: Hashable, Sendable {
     case openSeats
     /// Let another phone take this node's seat.
     case freeSeat(NodeID)
-    /// Replace the student's script for the task.
-    case rewrite(String)
     case quit
     case screen(ScreenEffect)
 }
@@ -107,6 +105,8 @@ package enum SessionEffect: Hashable, Sendable {
 package enum ScreenEffect: Hashable, Sendable {
     /// Add a typed line to the history file.
     case remember(String)
+    /// Keep the progress that this item of the course is finished.
+    case noteFinished(String)
     /// Save the screen to this file.
     case screenshot(String)
     /// Save the summary of the lecture to this file, as a web page.

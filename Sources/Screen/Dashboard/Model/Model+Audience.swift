@@ -7,7 +7,7 @@ import Views
 
 extension Model {
     mutating func openAudience() {
-        guard !setup.isReplay else { return reject("a replay has no audience: start raft-tui without a trace") }
+        guard !run.activity.isTrace else { return reject("a replay has no audience: start raft-tui without a trace") }
         overlays.open(.audience)
         if classroom.audience == nil { effects.append(.screen(.audience(.open))) }
     }

@@ -25,7 +25,7 @@ extension Model {
         }
         let effect = command.effect(in: run.clusterState)
         let echo = command.description + (effect.map { " \(moment.symbols.arrow) \($0)" } ?? "")
-        say(overlays.hasConsole ? effect ?? "accepted" : echo)
+        if !deletesData(.perform(command)) { say(overlays.hasConsole ? effect ?? "accepted" : echo) }
         perform(command)
     }
 
@@ -37,8 +37,8 @@ extension Model {
             if admit(command) { effects.append(.perform(command)) }
             return
         }
-        guard run.presentation == nil else { return tryAtShownStep(command) }
-        guard setup.canBranch else {
+        guard !run.activity.isScript else { return tryAtShownStep(command) }
+        guard moment.canBranch else {
             return reject(Run.pastNotice)
         }
         guard run.chronicle.timeline.startIndex == 0 else {
@@ -57,7 +57,7 @@ extension Model {
         let changesCluster =
             ![.clock, .steps].contains(command.capability) && (present.leader != nil || !command.needsLeader)
         guard changesCluster else { return true }
-        guard let presentation = run.presentation, !presentation.activity.savesCluster else {
+        guard let presentation = run.presentation, !run.activity.savesCluster else {
             // A mere look at a new cluster must not replace the last run.
             run.isUsed = run.isUsed || command.leavesMark
             return true
@@ -68,15 +68,15 @@ extension Model {
         guard !run.isUsed else { return true }
         // The cluster may not work with the finished lesson's faults. While the user's own cluster waits, the lesson's last
         // words stay and name the way back.
-        if moment.hasOwnCluster { undoLessonFaults() } else { leaveActivity() }
+        if moment.hasOwnCluster || presentation.subject.isDemonstration { undoLessonFaults() } else { leaveActivity() }
         run.isUsed = true
         return presentation.isSilent || !command.isDoneByRestoring
     }
 
     /// Lets the clock run for a command during a lesson. The next step then needs a fresh cluster.
     private mutating func disturb(_ presentation: Presentation, by command: Command) -> Bool {
-        guard !presentation.isRestoring else {
-            reject("wait a moment: the lesson prepares step \(presentation.firstStep)")
+        guard !presentation.isPreparing else {
+            reject("wait a moment: the lesson prepares step \(presentation.start.step)")
             return false
         }
         run.presentation?.isDisturbed = true

@@ -17,16 +17,18 @@ extension Model {
         run.console.endAnswer()
         for event in events {
             // A replay has returned to the start of the trace: discard what was derived from its events.
-            if setup.isReplay, case .began = event.kind { (run.chronicle, run.past) = (run.chronicle.restarted, nil) }
+            if run.activity.isTrace, case .began = event.kind {
+                (run.chronicle, run.past) = (run.chronicle.restarted, nil)
+            }
             run.fold(event)
             note(event)
-            if run.presentation?.isRestoring == false { classroom.plan.story.apply(event) }
+            if run.presentation?.isPreparing == false { classroom.plan.story.apply(event) }
         }
         run.noteStaleRead(among: events)
         if run.audit.findings.count > run.reportedFindings { return reportFindings() }
         run.reportedFindings = run.audit.findings.count
         run.viewport.selectExisting(among: run.clusterState.nodes)
-        guard let slower = setup.slowsTo, run.presentation == nil, present.leader != nil else { return }
+        guard let slower = setup.slowsTo, !run.activity.isScript, present.leader != nil else { return }
         // The first leader is elected. Slow down, so that events can be followed by eye.
         (setup.slowsTo, setup.speed) = (nil, slower)
         // The first election is over, so slow motion would only delay the start.
@@ -41,7 +43,7 @@ extension Model {
             let index = run.chronicle.timeline.lastIndex { $0.sequence == finding.sequence && !$0.isAboutClock }
             run.chronicle.log.add("\(finding)", at: run.presentNow, weight: .alarming, index: index)
             run.chronicle.bar.addViolation(at: run.presentNow)
-            if run.presentation != nil {
+            if run.activity.isScript {
                 classroom.plan.story.apply(finding, isRuleOff: present.settings?.rulesOff.isEmpty == false)
             }
         }
@@ -55,7 +57,7 @@ extension Model {
         }
         run.reportedFindings = run.audit.findings.count
         // A cluster that is only watched can't be frozen, and a lesson stops at its next sentence.
-        if present.rate > 0, !run.audit.isMidway, run.presentation == nil { effects.append(.perform(.freeze)) }
+        if present.rate > 0, !run.audit.isMidway, !run.activity.isScript { effects.append(.perform(.freeze)) }
     }
 
     /// Updates the notice with the result of the last typed command or the failure of a node, and updates the speed.
@@ -77,7 +79,7 @@ extension Model {
             // A node that doesn't lead rejects the write, which must not cost the user an earlier cluster.
             if let via = call.via, !present.leaders.contains(where: { $0.id == via }) { return }
             run.hasOwnWrite = true
-            if run.activity == .freeUse { discardReplaced() }
+            if run.activity.isFreeUse { discardReplaced() }
         case .node(let node, _, .raft(.skipped(let skipped))): noteSkip(skipped, of: node)
         case .node(let node, _, .failed(let reason)):
             reject("\(node): \(reason)")
@@ -102,14 +104,12 @@ extension Model {
             run.unseenSkip = nil
             run.lastWritten = 0
             // After a reset, slow motion begins with the first leader, as at the start.
-            if setup.hasAutomaticPace, run.presentation == nil, !setup.isReplay, !present.isForeign,
-                !setup.display.isWriting
-            {
+            if setup.hasAutomaticPace, run.activity.isFreeUse, !present.isForeign {
                 setup.slowsTo = setup.slowsTo ?? setup.speed
             }
         // In a replay, this is the replay's rate, not the recorded one. A lesson changes the rate by itself, so keep
         // the user's choice.
-        case .clock(let rate) where rate > 0 && run.presentation == nil: setup.speed = rate
+        case .clock(let rate) where rate > 0 && !run.activity.isScript: setup.speed = rate
         default: break
         }
     }
@@ -117,9 +117,8 @@ extension Model {
     /// Points to the first step in which a rule that is off has made a difference.
     private mutating func noteSkip(_ skipped: Skipped, of node: NodeID) {
         let index = run.chronicle.timeline.endIndex - 1
-        guard run.chronicle.recent.rules.firstSkips[skipped.rule]?.index == index, run.presentation == nil else {
-            return
-        }
+        guard run.chronicle.recent.rules.firstSkips[skipped.rule]?.index == index else { return }
+        guard !run.activity.isScript else { return }
         run.unseenSkip = index
         guard moment.lens?.hidesCluster != true else { return }
         // The answer to the command that has led here would replace the notice at once.

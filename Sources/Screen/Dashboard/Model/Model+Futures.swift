@@ -1,19 +1,31 @@
 import Futures
 import Moment
+import Picture
 import RaftCore
+import Script
+import ScriptPlayer
 
 // Typed logs, and demonstrations of their futures.
 
 extension Model {
     /// Starts nodes with these logs. The cluster or the lesson on the screen returns afterwards.
     mutating func open(_ board: Board) {
-        guard classroom.plan.hasAnswers, !setup.isReplay else { return reject(Model.needsOwnNodes) }
-        guard setup.canSetAside || !run.isUsed || run.presentation != nil else { return reject(Model.needsShelf) }
+        guard moment.hasOwnNodes else { return reject(Model.needsOwnNodes) }
+        guard moment.canSetAside || !run.isUsed || run.activity.isScript else { return reject(Model.needsShelf) }
         visit(board.lineWithNames)
     }
 
     private static let needsOwnNodes = "this needs raft-tui's own nodes: start raft-tui without --on or a trace"
-    private static let needsShelf = "this cluster can't be set aside during --trace, a task, or phones as nodes"
+    private static let needsShelf = "this cluster can't be set aside during --trace, or with phones as nodes"
+
+    /// Ends the script of a board. The way to its leader isn't news.
+    mutating func open(_ board: StagedBoard, after script: Script) {
+        guard board.isLed, let leader = board.leader else { return }
+        run.pace = Pace()
+        run.chronicle.transcript.endPrologue(script)
+        run.prologueEnd = run.chronicle.timeline.endIndex
+        if run.viewport.lens == nil { run.viewport.selected = leader.node }
+    }
 
     mutating func editLogs() {
         var board = try? moment.outlook().board
@@ -41,32 +53,32 @@ extension Model {
     /// Plays the chosen entry's loss or commit, or else the selected node's election.
     mutating func demonstrate(isCommitted: Bool) {
         do throws(BoardError) {
-            let outlook = try moment.outlook()
+            var outlook = try moment.outlook()
+            if run.look != nil { outlook = Outlook(outlook.board.asDrawn) }
             guard let entry = moment.chosenEntry else {
                 let node = min(Int(moment.selected.rawValue), outlook.board.rows.count) - 1
-                return demonstrate(try outlook.script(electing: node))
+                return demonstrate(.demonstration(try outlook.script(electing: node)))
             }
             guard outlook.fate(of: entry) != (isCommitted ? .doomed : .safe) else {
                 return say("no future \(isCommitted ? "commits a doomed" : "loses a safe") entry")
             }
-            demonstrate(try outlook.script(for: entry, isCommitted: isCommitted))
+            demonstrate(.demonstration(try outlook.script(for: entry, isCommitted: isCommitted)))
         } catch {
             reject(error.description)
         }
     }
 
     mutating func demonstrateHistory() {
-        guard let origin = run.presentation?.typed else {
+        guard let typed = run.presentation?.typed else {
             return say("B is for typed logs, and Left goes back in time; is Caps Lock on?")
         }
-        do { demonstrate(try origin.script()) } catch { reject(error.description) }
+        let origin = Origin(typed.origin.given.asDrawn, endsWithLeader: true)
+        do { demonstrate(.demonstration(try origin.script())) } catch { reject(error.description) }
     }
 
-    private mutating func demonstrate(_ script: String) { demonstrate(.demonstration(script: script)) }
-
-    mutating func demonstrate(_ activity: Activity) {
-        guard classroom.plan.hasAnswers, !setup.isReplay else { return reject(Model.needsOwnNodes) }
-        guard setup.canSetAside, !setup.display.isWriting else { return reject(Model.needsShelf) }
-        effects.append(.start(activity, step: 1))
+    mutating func demonstrate(_ subject: Subject) {
+        guard moment.hasOwnNodes else { return reject(Model.needsOwnNodes) }
+        guard moment.canSetAside else { return reject(Model.needsShelf) }
+        effects.append(.start(Start(subject)))
     }
 }

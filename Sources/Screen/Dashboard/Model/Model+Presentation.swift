@@ -7,6 +7,7 @@ import Picture
 import RaftAudit
 import RaftEvents
 import Script
+import ScriptPlayer
 import Views
 
 // Presenting a lesson with a remote control: Page Down continues, Page Up shows the previous step and the cluster as it
@@ -15,28 +16,36 @@ import Views
 
 extension Model {
     /// Starts a lesson on a fresh cluster, and discards earlier events.
-    mutating func begin(_ script: Script, as activity: Activity, from step: Int) {
-        let presentation = Presentation(activity, script: script, from: step)
+    mutating func begin(_ presentation: Presentation) {
         let keepsView = presentation.typed.map { run.viewport.lens == .futures || $0.given.brokenRule != nil } ?? false
-        run = Run()
-        run.boots = script.boots
+        leaveCluster()
+        run.chronicle.transcript.origin = Transcript.Origin(presentation.script)
+        run.chronicle.transcript.origin.wholeScript = presentation.subject.demonstration
         if keepsView { run.show(.futures) }
-        run.presentation = presentation
+        run.activity = .script(presentation)
+        guard let name = presentation.subject.name else { return }
+        if presentation.start == Start(presentation.subject) { classroom.plan.forgetGuesses(in: name) }
+        classroom.plan.begin(name)
+        if !presentation.isSilent {
+            classroom.plan.story.begin(name, title: presentation.title, from: presentation.start.step)
+        }
+    }
+
+    /// Drops the state of the cluster that a new activity has replaced.
+    mutating func leaveCluster() {
+        classroom.countCluster()
+        run = Run()
         (setup.speed, setup.slowsTo) = (setup.slowsTo ?? setup.speed, nil)
         keyboard.forgetScreen()
         overlays.closeAllButPrompt()
-        if classroom.passage?.activity != activity || classroom.passage?.step != step { classroom.passage = nil }
-        guard let name = activity.name else { return }
-        classroom.plan.begin(name)
-        if !presentation.isSilent { classroom.plan.story.begin(name, title: presentation.title, from: step) }
     }
 
     /// Updates the lesson's progress.
     mutating func apply(_ progress: PresentationProgress) {
         guard var presentation = run.presentation else { return }
-        if case .replay(let script, let isRestoring) = presentation.activity, let ending = progress.ending {
-            let verdict = verdict(onReplayOf: script, ending: ending)
-            if isRestoring { return endRestoring(with: verdict) }
+        if let ending = progress.ending, presentation.subject.name == nil, !presentation.subject.isDemonstration {
+            let verdict = verdict(onReplayOf: presentation.script, ending: ending)
+            if presentation.subject.isRestoring { return endRestoring(with: verdict) }
             if verdict.isTrouble, !ending.isTrouble { show(verdict) }
         }
         // An earlier step stays on the screen.
@@ -47,63 +56,64 @@ extension Model {
         if presentation.work == nil, progress.work != nil { run.pace.clearSubtitles() }
         let isNew = presentation.apply(progress, follows: follows, index: index)
         run.presentation = presentation
-        if let slide = presentation.slides.last?.slide, slide != before, !presentation.isRestoring,
-            !presentation.activity.isDemonstration
+        if let slide = presentation.slides.last?.slide, slide != before, !presentation.isPreparing,
+            !presentation.subject.isDemonstration
         {
             record(slide, in: presentation)
         }
         if progress.ending?.isTrouble == false { finish(presentation) }
-        if let command = classroom.whatIf, presentation.isPresenting, !presentation.isRestoring {
-            classroom.whatIf = nil
-            say("what if: \(command)")
-            return perform(command)
-        }
-        if let passage = classroom.passage, presentation.isPresenting, !presentation.isRestoring {
-            classroom.passage = nil
-            effects += Array(repeating: .turnPage, count: passage.turns)
+        if let sequel = presentation.start.sequel, presentation.isPresenting, !presentation.isPreparing {
+            run.presentation?.start.sequel = nil
+            switch sequel {
+            case .turns(let count): effects += Array(repeating: .turnPage, count: count)
+            case .command(let command):
+                say("what if: \(command)")
+                return perform(command)
+            }
         }
         // A script that fails freezes the clock, but the presenter's experiment continues.
         if presentation.isAbandoned, run.audit.findings.isEmpty, present.rate > 0 { effects.append(.perform(.thaw)) }
         if presentation.ending?.isTrouble == true, !presentation.isSilent { recover(presentation) }
         guard isNew else { return }
-        say(follows ? "" : "the lesson is at its next step: End shows it")
+        say(follows ? "" : "the lesson is at its next step: End or Esc shows it")
     }
 
     /// Prepares the step that a script has failed to reach, unless the script or the nodes may be at fault. Built-in
     /// lessons get two more attempts, because other clients or a busy computer can throw them off, too.
     private mutating func recover(_ presentation: Presentation) {
-        let step = max(presentation.firstStep, presentation.slides.count + 1)
+        let step = max(presentation.start.step, presentation.slides.count + 1)
+        var start = step == presentation.start.step ? presentation.start : Start(presentation.subject, step: step)
         if !presentation.isTouched {
-            let count =
-                classroom.failure.map { $0.activity == presentation.activity && $0.step == step ? $0.count : 0 } ?? 0
-            guard Lesson(named: presentation.name) != nil || presentation.activity.isDemonstration, !present.isForeign,
-                run.audit.findings.isEmpty, count < 2
-            else {
-                return
-            }
-            classroom.failure = (presentation.activity, step, count + 1)
+            guard Lesson(named: presentation.name) != nil || presentation.subject.isDemonstration, !present.isForeign,
+                run.audit.findings.isEmpty, start.failures < 2
+            else { return }
+            start.failures += 1
         }
-        effects.append(.start(presentation.activity, step: step))
+        effects.append(.start(start))
     }
 
     /// Continues after a lesson's last step: back from a detour, to the lecture's next lesson, or to its summary.
     private mutating func finish(_ presentation: Presentation) {
-        if case .story(let story) = presentation.activity, !story.keepsRule {
-            let second = RuleStory(of: story.rule, keepsRule: true)
-            return effects.append(.start(.story(second), step: second.firstStep))
+        if case .story(let story, let isInCourse) = presentation.subject {
+            guard story.keepsRule else {
+                let second = RuleStory(of: story.rule, keepsRule: true)
+                return effects.append(.start(Start(.story(second, isInCourse: isInCourse), step: second.firstStep)))
+            }
+            noteFinished(Course.name(ofStory: story.rule))
+            if isInCourse { return }
         }
-        if presentation.activity.isDemonstration { return leaveActivity() }
-        guard presentation.typed == nil else { return }
-        classroom.plan.finish(presentation.name)
+        if presentation.subject.isDemonstration { return leaveActivity() }
+        if let typed = presentation.typed { return open(typed, after: presentation.script) }
+        noteFinished(presentation.name)
         guard !presentation.isSilent else { return }
-        if let (name, step) = classroom.plan.origin { return effects.append(.lesson(name, step: step)) }
-        if presentation.activity.isAnswer, moment.hasOwnCluster { return leaveActivity() }
+        if let left = classroom.plan.origin { return effects.append(.lesson(left)) }
+        if presentation.subject.isAnswer, moment.hasOwnCluster { return leaveActivity() }
         guard classroom.plan.isChosen(presentation.name) else { return }
-        continueLecture(after: presentation)
+        continueLecture()
     }
 
-    private mutating func continueLecture(after presentation: Presentation) {
-        guard let next = classroom.plan.part(after: presentation.name) else { return overlays.open(.summary) }
+    private mutating func continueLecture() {
+        guard let next = moment.nextItem else { return overlays.open(.summary) }
         effects.append(.lesson(next.name, step: 1))
     }
 
@@ -112,7 +122,7 @@ extension Model {
         if let left = classroom.stage.suspended[.questioned]?.bookmark ?? run.presentation?.bookmark,
             left.lesson != name, !classroom.plan.isChosen(name)
         {
-            classroom.plan.origin = classroom.plan.origin ?? (left.lesson, left.number)
+            classroom.plan.origin = classroom.plan.origin ?? left
         }
         effects.append(.lesson(name, step: Lesson.firstStep(of: name)))
     }
@@ -120,11 +130,8 @@ extension Model {
     /// Tries a command at the earlier step on the screen. Running nodes can't go back, so fresh ones play up to there.
     mutating func tryAtShownStep(_ command: Command) {
         guard let presentation = run.presentation, let past = run.past else { return }
-        classroom.whatIf = command
-        effects.append(
-            .start(
-                presentation.activity,
-                step: presentation.isAtLatest ? presentation.step(at: past.index) : presentation.step))
+        let step = presentation.isAtLatest ? presentation.step(at: past.index) : presentation.step
+        effects.append(.start(Start(presentation.subject, step: step, then: .command(command))))
     }
 
     /// Records the step for the summary.
@@ -133,12 +140,18 @@ extension Model {
         if case .question(let question, isAnswered: false) = slide, !question.commands.isEmpty {
             classroom.plan.story[votesOn: question] = nil
         }
+        if case .question(let question, isAnswered: true) = slide, question.isPrediction, let guess = presentation.guess
+        {
+            classroom.plan.noteGuess(
+                in: presentation.name, at: presentation.slides.count, isRight: guess == question.answer)
+        }
         classroom.plan.story.show(slide, picture: BodyView(moment).picture.svg, number: presentation.slides.count)
         recordVotes()
     }
 
     /// Shows the next slide. After the latest one, continues the lesson; after its end, starts the next lesson.
     mutating func turnForward() {
+        if let task = run.activity.task { return leaveTask(task) }
         guard var presentation = run.presentation else { return resumeLecture() }
         if !presentation.isAtLatest {
             let index = presentation.turn(by: 1)
@@ -153,12 +166,10 @@ extension Model {
         }
         if presentation.ending != nil {
             if presentation.isSilent { return leaveActivity() }
-            if presentation.activity.isAnswer { return listQuestions() }
-            return continueLecture(after: presentation)
+            if presentation.subject.isAnswer { return listQuestions() }
+            return continueLecture()
         }
-        if classroom.whatIf != nil {
-            (classroom.whatIf, classroom.passage) = (nil, (presentation.activity, presentation.firstStep, 1))
-        }
+        if case .command = presentation.start.sequel { run.presentation?.start.sequel = .turns(1) }
         if presentation.isWorking, present.rate > 0 { effects.append(.hurry) }
         if let choice = moment.chosenCommand {
             effects.append(.choose(choice))
@@ -170,8 +181,7 @@ extension Model {
         }
         var turns = presentation.slides.isEmpty ? 0 : 1
         if case .question(_, isAnswered: true)? = presentation.slide { turns = 2 }
-        classroom.passage = (presentation.activity, presentation.step, turns)
-        effects.append(.start(presentation.activity, step: presentation.step))
+        effects.append(.start(Start(presentation.subject, step: presentation.step, then: .turns(turns))))
     }
 
     /// Shows the previous slide, and the cluster as it was then. From the first slide, goes to the end of the previous
@@ -184,7 +194,7 @@ extension Model {
             let before = classroom.plan.part(before: presentation.name)
         {
             effects.append(.lesson(before.name, step: .max))
-        } else if run.presentation == nil, let continuation = moment.continuation {
+        } else if !run.activity.isScript, let continuation = moment.continuation {
             say("n goes back to \(continuation.title)")
         } else {
             say("this is the first step of the lesson")
@@ -195,14 +205,14 @@ extension Model {
     mutating func repeatStep() {
         guard let presentation = run.presentation else { return }
         // If the lesson never reached its first step, start with that step again.
-        let leastStep = presentation.slides.count < presentation.firstStep ? presentation.firstStep : 1
-        effects.append(.start(presentation.activity, step: max(presentation.step, leastStep)))
+        let leastStep = presentation.slides.count < presentation.start.step ? presentation.start.step : 1
+        effects.append(.start(Start(presentation.subject, step: max(presentation.step, leastStep))))
     }
 
     /// Leads on from the lesson that ended last, if there is one. Otherwise scrolls the events.
     private mutating func resumeLecture() {
         guard let continuation = moment.continuation else {
-            if run.viewport.eventsBack == 0, !setup.isReplay {
+            if run.viewport.eventsBack == 0, !run.activity.isTrace {
                 say(
                     setup.display.showsDetails
                         ? "these are the latest events; s lists the lessons" : "s lists the lessons")
@@ -210,7 +220,7 @@ extension Model {
             scrollEvents(by: -10)
             return
         }
-        effects.append(.lesson(continuation.name, step: continuation.step))
+        effects.append(.lesson(continuation.place))
     }
 
     /// Leaves the activity. If no other cluster returns, the lesson's faults are undone.
@@ -218,7 +228,8 @@ extension Model {
         switch moment.exit {
         case .quit: effects.append(.quit)
         case .suspended(let slot): effects.append(.bringBack(slot))
-        case .lesson(let step): effects.append(.lesson(step.lesson, step: step.number))
+        case .lesson(let step): effects.append(.lesson(step))
+        case .newCluster: effects.append(.newCluster(present.nodes.count))
         case .freeUse: beginFreeUse()
         }
     }
@@ -226,6 +237,8 @@ extension Model {
     private mutating func beginFreeUse() {
         // A saved script is played to reach its final state, so don't undo anything.
         let isKept = run.presentation.map { $0.isSilent && $0.ending != nil && $0.typed == nil } ?? true
+        let farewell =
+            run.presentation?.typed == nil ? Presentation.farewell(present) : "these nodes now run freely"
         closePresentation(at: run.chronicle.timeline.endIndex)
         run.returnToPresent()
         if isKept { return effects.append(.endLesson) }
@@ -233,9 +246,9 @@ extension Model {
         let onward = (setup.display.hasButtons ? nil : moment.continuation).map {
             moment.hint(forKey: "n") + (isDetour ? " goes back to " : ": ") + $0.title
         }
-        let parts = isDetour ? [onward, Presentation.farewell(present)] : [Presentation.farewell(present), onward]
+        let parts = isDetour ? [onward, farewell] : [farewell, onward]
         say(parts.compactMap { $0 }.joined(separator: "; "))
-        run.chronicle.log.add(Presentation.farewell(present), at: run.presentNow, weight: .normal)
+        run.chronicle.log.add(farewell, at: run.presentNow, weight: .normal)
         undoLessonFaults()
     }
 
@@ -248,14 +261,12 @@ extension Model {
     /// Removes the lesson from the screen at a timeline index, and remembers its step.
     mutating func closePresentation(at index: Int) {
         if let presentation = run.presentation, !presentation.isSilent { run.ended = EndedLesson(presentation) }
-        (run.presentation, run.presentationEnd) = (nil, index)
+        (run.activity, run.presentationEnd) = (.freeUse, index)
     }
 
     /// Opens the frequent questions with these words as its filter. A question's number plays its answer at once.
     mutating func listQuestions(matching text: String = "") {
-        guard !setup.isReplay, classroom.plan.hasAnswers else {
-            return reject("the answers need raft-tui's own nodes: start raft-tui")
-        }
+        guard moment.hasOwnNodes else { return reject("the answers need raft-tui's own nodes: start raft-tui") }
         if let question = FrequentQuestion.all.first(where: { $0.number == Int(text) }) {
             return visit(question.answer.name)
         }

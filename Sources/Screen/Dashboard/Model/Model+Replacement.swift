@@ -7,8 +7,8 @@ import Picture
 extension Model {
     /// Starts a new cluster of this size, after asking if that deletes data. Without a size, asks for one.
     mutating func resize(to count: Int?) {
-        if let resizeRefusal = setup.resizeRefusal { return reject(resizeRefusal) }
-        guard let count, !run.hasData, run.presentation == nil else {
+        if let resizeRefusal = moment.resizeRefusal { return reject(resizeRefusal) }
+        guard let count, !run.hasData, !run.activity.isScript else {
             return overlays.show(SizeChoice(offering: count))
         }
         startCluster(of: count)
@@ -32,12 +32,13 @@ extension Model {
 
     /// Continues on a new cluster. Phones run in real time, because their timeouts are long enough to watch.
     mutating func replaceNodes(byPhones: Bool, limits: [Capability: String]) {
+        classroom.countCluster()
         closePresentation(at: 0)
         let usual = setup.speedWithoutPhones ?? setup.slowsTo ?? setup.speed
         setup.limits = limits
         setup.speedWithoutPhones = byPhones ? usual : nil
         (setup.speed, setup.slowsTo) = (byPhones ? 1 : usual, nil)
-        run.restart()
+        run.restart(as: .freeUse)
         guard byPhones else { return }
         discardReplaced()
         say("five seats are open on the audience's page (A): a node without a phone is paused")
@@ -45,21 +46,14 @@ extension Model {
 
     // MARK: - Clusters that are set aside
 
-    /// Returns the slot for the cluster while a lesson plays; `nil` if it isn't worth keeping.
-    package func slotDuringLesson(hasFixedPlace: Bool) -> SuspensionSlot? {
-        guard setup.canSetAside else { return nil }
-        let isOwn = run.isUsed || !classroom.stage.replaced.isEmpty || hasFixedPlace && run.ended == nil
-        if run.presentation == nil, isOwn { return .own }
-        return isAfterLetter && !hasFixedPlace ? .typing : nil
-    }
-
     /// True if the last input was a letter, which may turn out to begin a command.
     package var isAfterLetter: Bool { !keyboard.letters.isEmpty }
 
     /// The slot for the cluster after a reset or a change of size. Undo skips a cluster that was never used.
     package var slotAfterReplacement: SuspensionSlot? {
         let count = classroom.stage.replaced.count
-        return setup.canSetAside && (count == 0 || run.isUsed) && count < Model.replacedMax ? .replaced(count) : nil
+        return moment.canSetAside && !run.activity.isTask && (count == 0 || run.isUsed) && count < Model.replacedMax
+            ? .replaced(count) : nil
     }
 
     /// Real nodes keep their threads and files while they are set aside.
@@ -68,11 +62,10 @@ extension Model {
     mutating func bringBack(_ suspended: SuspendedRun, from slot: SuspensionSlot) {
         var ended = suspended.run.ended
         if slot == .own, viewBeforeLetters == nil, let left = run.presentation {
-            let isLesson = if case .lesson = left.activity { true } else { false }
+            let isLesson = if case .lesson = left.subject { true } else { false }
             if isLesson || classroom.plan.origin != nil { ended = EndedLesson(left) }
         }
         classroom.clusterNumber = suspended.number
-        (classroom.whatIf, classroom.passage) = (nil, nil)
         run = suspended.run
         run.ended = ended
         viewBeforeLetters?.restoreView(of: &run)
@@ -90,7 +83,7 @@ extension Model {
     /// Continues with the cluster of an earlier run.
     mutating func resume(with console: ConsoleLog, after ended: EndedLesson?) {
         (run.console, run.ended) = (console, ended)
-        guard run.presentation == nil else { return }
+        guard !run.activity.isScript else { return }
         run.isUsed = true
         let notice = run.notice
         defer { if notice.isTrouble { run.notice = notice } }

@@ -32,18 +32,15 @@ extension Model {
 
     /// Continues with free use, or with the lesson that was on the screen. A warning must be seen first.
     mutating func endRestoring(with notice: Notice) {
+        guard case .restoring(_, let step, let remark) = run.presentation?.subject else { return }
         (run.isUsed, run.hasOwnWrite) = (true, run.hasData)
         closePresentation(at: 0)
         run.pace = Pace()
         effects += [.endLesson, .perform(.speed(setup.speed))]
-        let remark = classroom.remarkAfterReplay.take()
         show(notice.isTrouble ? notice : remark.map { Notice($0) } ?? notice)
-        guard let step = classroom.stepAfterReplay else { return }
-        if notice.isTrouble || !setup.canSetAside {
-            run.ended = EndedLesson(step)
-        } else {
-            effects.append(.lesson(step.lesson, step: step.number))
-        }
+        guard let step else { return }
+        guard !notice.isTrouble, moment.canSetAside else { return run.ended = EndedLesson(step) }
+        effects.append(.lesson(step))
     }
 }
 

@@ -6,6 +6,7 @@ import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
+import ScriptPlayer
 
 /// The dashboard's state, as a value. ``update(_:)`` changes it, and ``view()`` draws it.
 package struct Model: Sendable {
@@ -18,8 +19,10 @@ package struct Model: Sendable {
     var viewBeforeLetters: RecentLetters.Snapshot?
     /// The effects that the current ``update(_:)`` requests.
     var effects: [Effect] = []
+    /// True if the current input has confirmed a warning already.
+    var isLossAccepted = false
 
-    package init(_ setup: Setup) { self.setup = setup }
+    package init(_ setup: Setup, activity: Activity = .freeUse) { (self.setup, run.activity) = (setup, activity) }
 
     /// The cluster's current state, and the audit of its events.
     package var auditedState: AuditedState { run.chronicle.auditedState }
@@ -53,18 +56,14 @@ package struct Model: Sendable {
             return effects
         }
         switch message {
-        case .key(let key): actAfterWaitingKeys { $0.handle(key) }
+        case .key(let key): actAfterWaitingKeys { $0.handle($0.isAtPrompt ? key : key.narrowed) }
         case .action(let id): actAfterWaitingKeys { $0.trigger(id) }
         case .pointed(let input): actAfterWaitingKeys { $0.handle(input) }
-        case .typed(let key, let time): receive(key, at: time)
+        case .typed(let key, let time): receive(isAtPrompt ? key : key.narrowed, at: time)
         case .silence: handleSilence()
-        case .replacing: classroom.countCluster()
         case .stage(let summary): classroom.stage = summary
-        case .continuing(let step): classroom.stepAfterReplay = step
-        case .ignoredLesson(let name):
-            let remark = "--resume continues the last run: leave it out to start \(name)"
-            if run.activity.acceptsInput { say(remark) } else { classroom.remarkAfterReplay = remark }
-        case .resumed(let console, let ended, let hasOwnWrite):
+        case .resumed(let console, let ended, let hasOwnWrite, let look):
+            run.chronicle.transcript.origin.look = run.look ?? look
             run.hasOwnWrite = hasOwnWrite
             resume(with: console, after: ended)
         case .broughtBack(let suspended, let slot): bringBack(suspended, from: slot)
@@ -74,19 +73,20 @@ package struct Model: Sendable {
         case .called(let call, let line): noteCall(call, line: line)
         case .done(let sentence): say(sentence)
         case .branched:
+            classroom.countCluster()
             run.branch()
             say("new branch from this event")
             if present.rate > 0 { setup.speed = present.rate }
-        case .restarted: run.restart()
+        case .beganTask: beginTask()
+        case .restarted(let activity): restart(as: activity)
         case .phones(let isOn, let limits): replaceNodes(byPhones: isOn, limits: limits)
         case .audience(let status):
             classroom.audience = status
             recordVotes()
         case .planned(let plan): classroom.plan = plan
-        case .presenting(let script, let activity, let step): begin(script, as: activity, from: step)
+        case .presenting(let script, let start): begin(Presentation(start, script: script))
         case .progress(let progress): apply(progress)
         case .refused(let reason):
-            if run.presentation?.isRestoring != true { (classroom.whatIf, classroom.passage) = (nil, nil) }
             keyboard.letters.noteRefusal()
             reject(reason)
             run.chronicle.log.add(reason, at: run.presentNow, weight: .normal)
@@ -115,11 +115,14 @@ package struct Model: Sendable {
     /// - Parameter time: The real time in nanoseconds.
     /// - Returns: Whether the screen has changed.
     package mutating func keepPace(at time: Int64) -> Bool {
+        // A task's screen shows the end of its script, and nothing moves there.
+        guard !run.activity.isTask else { return false }
         let moment = moment
         var context = Picture.Context(now: run.presentNow)
         context.findings = run.audit.findings
         context.staleReads = run.staleReads.map { $0.call }
         context.plannedSide = moment.plannedSide
+        context.electionInput = moment.electionInput
         var circumstances = Pace.Circumstances(control: moment.paceControl)
         circumstances.isStaged = moment.isStaged
         circumstances.isTyping = overlays.top?.traits.prompt.map { $0.isEdited && !$0.line.text.isEmpty } ?? false

@@ -35,11 +35,11 @@ final class ConsoleOverlay: Overlay {
         let isEmpty = prompt.line.text.isEmpty
         switch key {
         // A presenter's remote has no other keys: it must not stay stuck here.
-        case .pageDown where (extent == .ownRows || extent == .lastAnswer) && model.run.presentation != nil:
+        case .pageDown where (extent == .ownRows || extent == .lastAnswer) && model.run.activity.isScript:
             if !isEmpty { model.setup.history.append(prompt.line.line) }
             model.overlays.pop()
             model.press(key)
-        case .pageUp, .pageDown:
+        case .pageUp, .pageDown, .control("v"):
             scroll(by: (key == .pageUp ? -1 : 1) * ConsoleView(model.moment).pageHeight, in: &model)
         case .control("d") where isEmpty: model.overlays.pop()
         case .end where model.moment.isPast: model.run.returnToPresent()
@@ -77,7 +77,9 @@ final class ConsoleOverlay: Overlay {
         model.overlays.show(next)
         guard words != ["clear"] else { return model.run.console = ConsoleLog() }
         do {
-            guard let line = try PromptLine(parsing: text, nodes: model.present.highestNodeNumber) else { return }
+            guard
+                let line = try PromptLine(parsing: text, nodes: model.present.highestNodeNumber, names: model.run.names)
+            else { return }
             guard line != .quit else {
                 model.overlays.pop()
                 return model.say("the console is closed: > opens it again")
@@ -100,9 +102,7 @@ final class ConsoleOverlay: Overlay {
         // The next line of a demo follows a look back. Real nodes can run it only in the present.
         switch line {
         case .command, .shorthand:
-            if !model.setup.canBranch, !model.setup.isReplay, model.run.presentation == nil {
-                model.run.returnToPresent()
-            }
+            if !model.moment.canBranch, model.run.activity.takesOwnCommands { model.run.returnToPresent() }
         default: break
         }
         guard let page = model.carryOut(line) else { return }

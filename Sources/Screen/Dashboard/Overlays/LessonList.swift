@@ -2,24 +2,25 @@ import Canvas
 import Moment
 import Views
 
-/// The list of lessons. Enter starts the chosen one.
+/// The course, or the parts of a lecture. Enter starts the chosen one.
 final class LessonList: Overlay {
     private let chosen: Int
 
     private init(chosen: Int) { self.chosen = chosen }
 
-    /// Selects the next lesson.
+    /// Selects the first unfinished item, or the next part of a lecture.
     init(at moment: Moment) {
         let plan = moment.plan
-        let next =
-            moment.presentation.flatMap { plan.part(after: $0.name) } ?? plan.parts.first { !plan.isFinished($0) }
+        let next = (plan.chosen.isEmpty ? nil : moment.nextItem) ?? plan.parts.first { !plan.isFinished($0) }
         chosen = plan.parts.firstIndex { $0 == next } ?? 0
     }
 
     var traits: OverlayTraits { .init(covers: .body, passes: .globalKeys, browserForm: .lessons(chosen: chosen)) }
 
     func actions(at moment: Moment) -> [Action] {
-        let cursor = box(at: moment).cursor
+        let parts = moment.plan.parts
+        let cursor = ListCursor(chosen, of: parts.count)
+        let nextChapter = parts[chosen...].firstIndex { $0.chapter != parts[chosen].chapter }
         func choice(_ id: String, key: String, _ index: Int) -> Action {
             Action(id, keys: key) { $0.overlays.replaceTop(by: LessonList(chosen: index)) }
         }
@@ -30,16 +31,19 @@ final class LessonList: Overlay {
             choice("top", key: "Home", 0),
             choice("bottom", key: "End", cursor.count - 1),
             Action("accept", keys: "Enter", "Page Down", body: start)
-                .label(.bar, text: "start the lesson").label(.browser, text: "start", isPrimary: true),
+                .label(.bar, text: "start the \(parts[chosen].kind)").label(.browser, text: "start", isPrimary: true),
+            choice("chapter", key: "Tab", nextChapter ?? 0).label(
+                .bar, text: parts.last?.chapter == "" ? nil : "next chapter"),
             // Otherwise the Enter after a typed command would start a lesson.
             Action("command", keys: ":") { $0.openPrompt() },
         ]
     }
 
     private func start(in model: inout Model) {
-        let name = model.classroom.plan.parts[chosen].name
+        let part = model.classroom.plan.parts[chosen]
         model.overlays.pop()
-        model.classroom.plan.chosen.isEmpty ? model.effects.append(.lesson(name, step: 1)) : model.visit(name)
+        let isDetour = !model.classroom.plan.chosen.isEmpty && part.kind == "lesson"
+        isDetour ? model.visit(part.name) : model.effects.append(.lesson(part.name, step: 1))
     }
 
     func click(_ target: MouseTarget?, in model: inout Model) {
@@ -48,24 +52,43 @@ final class LessonList: Overlay {
     }
 
     func scroll(by step: Int, in model: inout Model) {
-        model.overlays.replaceTop(by: LessonList(chosen: box(at: model.moment).cursor.moved(by: step)))
+        let cursor = ListCursor(chosen, of: model.classroom.plan.parts.count)
+        model.overlays.replaceTop(by: LessonList(chosen: cursor.moved(by: step)))
     }
 
-    private func box(at moment: Moment) -> ListBox {
+    /// Returns the box, and for each of its items the index of the part; `nil` for a heading.
+    private func box(at moment: Moment) -> (box: ListBox, places: [Int?]) {
+        let plan = moment.plan
         let isNarrow = moment.isNarrow
-        return ListBox(
-            moment: moment, items: moment.plan.parts.enumerated().map { (isNarrow ? "\($0 + 1)" : $1.name, $1.title) },
-            chosen: chosen, columns: (3, isNarrow ? 6 : 25), itemRows: isNarrow ? 2 : 1, isCentred: false)
+        let parts = plan.parts
+        var (items, places): ([(name: String, text: String)], [Int?]) = ([], [])
+        for (index, part) in parts.enumerated() {
+            if !part.chapter.isEmpty, index == 0 || parts[index - 1].chapter != part.chapter {
+                let own = parts.filter { $0.chapter == part.chapter }
+                items.append((part.chapter, "\(own.count(where: plan.isFinished)) of \(own.count) finished"))
+                places.append(nil)
+            }
+            let title = isNarrow && part.kind != "lesson" ? "\(part.kind): \(part.title)" : part.title
+            items.append((isNarrow ? "\(index + 1)" : part.kind == "story" ? part.kind : part.name, title))
+            places.append(index)
+        }
+        let box = ListBox(
+            moment: moment, items: items, chosen: places.firstIndex(of: chosen), columns: (3, isNarrow ? 6 : 25),
+            itemRows: isNarrow ? 2 : 1, headings: Set(places.indices.filter { places[$0] == nil }))
+        return (box, places)
     }
 
     func draw(_ moment: Moment, on canvas: inout Canvas) {
-        let parts = moment.plan.parts
-        box(at: moment).draw(title: "Lessons", note: moment.fateOfCluster ?? "", on: &canvas) {
-            moment.plan.isFinished(parts[$0])
+        let ((box, places), parts) = (box(at: moment), moment.plan.parts)
+        box.draw(title: "Lessons", note: moment.fateOfCluster ?? "", on: &canvas) { item in
+            places[item].map { moment.plan.isFinished(parts[$0]) } ?? false
         }
     }
 
-    func line(row: Int, column: Int, at moment: Moment) -> Int? { box(at: moment).item(row: row) }
+    func line(row: Int, column: Int, at moment: Moment) -> Int? {
+        let (box, places) = box(at: moment)
+        return box.item(row: row).flatMap { places[$0] }
+    }
 
     func chosenLine(at moment: Moment) -> String? {
         "\(moment.plan.parts[chosen].name): \(moment.plan.parts[chosen].title)"

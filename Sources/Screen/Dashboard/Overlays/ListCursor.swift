@@ -37,6 +37,8 @@ struct ListBox: View {
     /// The number of columns after the texts, with the frame.
     var margin: Int = 2
     var isCentred: Bool = true
+    /// The indices of the items that are headings. Their name is the heading, and their text a remark.
+    var headings: Set<Int> = []
 
     var cursor: ListCursor { ListCursor(chosen ?? 0, of: items.count) }
     var visible: Range<Int> { cursor.visible(in: (moment.body.rows - 2) / itemRows, isCentred: isCentred) }
@@ -53,6 +55,11 @@ struct ListBox: View {
             for row in rows { canvas.fill(row: row, columns: 1..<moment.size.columns - 1, style: style) }
             if isTicked(index) { canvas.write(moment.symbols.tick, row: rows.lowerBound, column: 1, style: style) }
             let (name, text) = items[index]
+            guard !headings.contains(index) else {
+                let heading: StyledText = [(name, Style(.sky, isBold: true)), ("  " + text, .faint)]
+                canvas.write(heading, row: rows.upperBound - 1, column: 1, limit: moment.size.columns - 2)
+                continue
+            }
             canvas.write(name, row: rows.lowerBound, column: columns.name, style: style.bold, limit: 21)
             for (row, line) in zip(rows, itemRows > 1 ? Glyph.wrapped(text, columns: room) : [text]) {
                 canvas.write(

@@ -136,7 +136,7 @@ extension PageOverlay {
         guard let rule = (RulesPage.rows[row] ?? RulesPage.rows[row + 1])?.rule else {
             return model.reject("choose a rule with a check mark first")
         }
-        model.demonstrate(.story(RuleStory(of: rule, keepsRule: false)))
+        model.demonstrate(.story(RuleStory(of: rule, keepsRule: false), isInCourse: false))
     }
 
     private func switchRule(_ row: Int, in model: inout Model) {

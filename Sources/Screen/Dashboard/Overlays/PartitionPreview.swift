@@ -16,7 +16,7 @@ final class PartitionPreview: Overlay {
     /// Opens a preview in which the leader is in the minority.
     static func open(in model: inout Model) {
         let state = model.run.clusterState
-        guard !model.moment.isPast || model.setup.canBranch else { return model.reject(Run.pastNotice) }
+        guard !model.moment.isPast || model.moment.canBranch else { return model.reject(Run.pastNotice) }
         guard state.nodes.count > 1 else { return model.reject("a partition needs two nodes: # starts more") }
         model.overlays.show(PartitionPreview(state.minority(around: state.leader?.id ?? model.run.viewport.selected)))
         // A held key must not apply the partition.

@@ -20,7 +20,7 @@ final class PromptOverlay: Overlay {
     }
 
     func handle(_ key: Key, in model: inout Model) -> Bool {
-        let isRemote = (key == .pageDown || key == .pageUp) && model.run.presentation != nil && prompt.waiting.isEmpty
+        let isRemote = (key == .pageDown || key == .pageUp) && model.run.activity.isScript && prompt.waiting.isEmpty
         if isRemote {
             // A presenter's remote has no other keys: it must not stay stuck at the prompt.
             if !prompt.line.text.isEmpty { model.setup.history.append(prompt.line.line) }
@@ -51,7 +51,9 @@ final class PromptOverlay: Overlay {
     private func submit(in model: inout Model) {
         let text = prompt.line.line
         let line: PromptLine?
-        do { line = try PromptLine(parsing: text, nodes: model.present.highestNodeNumber) } catch {
+        do {
+            line = try PromptLine(parsing: text, nodes: model.present.highestNodeNumber, names: model.run.names)
+        } catch {
             return reject(text, for: error, in: &model)
         }
         var pages = close(in: &model)

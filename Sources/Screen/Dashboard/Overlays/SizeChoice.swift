@@ -11,7 +11,7 @@ final class SizeChoice: Overlay {
     init(offering count: Int?) { offered = count }
 
     func question(at moment: Moment) -> String? {
-        let loss = moment.presentation != nil ? "ends the lesson" : moment.run.hasData ? "deletes all data" : nil
+        let loss = moment.activity.isScript ? "ends the lesson" : moment.run.hasData ? "deletes all data" : nil
         guard let offered else { return "How many nodes? A new cluster \(loss ?? "starts")." }
         return "Start \(offered.of("new node", "new nodes"))?" + (loss.map { " That \($0)." } ?? "")
     }

@@ -33,22 +33,25 @@ package struct LessonStep: Hashable, Sendable {
         package let isGuess: Bool
     }
 
-    /// Returns `nil` without a lesson.
+    /// Returns `nil` without a lesson, and after the introduction of a typed board.
     init?(_ moment: Moment) {
-        guard let presentation = moment.presentation else { return nil }
+        guard let presentation = moment.presentation, !presentation.isIntroductionOver else { return nil }
         (name, title) = (presentation.name, presentation.title)
         hasGivenLogs = presentation.typed != nil
         (number, count) = presentation.place
-        if presentation.name == Lesson.path[0] { unexplained = LessonStep.parts.filter { !presentation.hasSaid($0) } }
-        if presentation.isRestoring {
+        if presentation.name == Course.firstLesson {
+            unexplained = LessonStep.parts.filter { !presentation.hasSaid($0) }
+        }
+        if presentation.isPreparing {
             remark = "Preparing step \(number) on a fresh cluster …"
         } else if presentation.isAtLatest, let ending = presentation.ending {
-            text = ending.text
+            let score = ending.isTrouble ? nil : moment.plan.score(of: presentation)
+            text = ending.text + (score.map { " " + $0 } ?? "")
             isTrouble = ending.isTrouble
             let next =
-                presentation.isSilent || presentation.activity.isAnswer || ending.isTrouble
-                ? nil : moment.plan.part(after: presentation.name)
-            remark = next.map { "The next lesson is \"\($0.title)\"." } ?? ""
+                presentation.isSilent || presentation.subject.isAnswer || ending.isTrouble
+                ? nil : moment.nextItem
+            remark = next.map { "The next \($0.kind) is \"\($0.title)\"." } ?? ""
         } else {
             text = presentation.slide?.text ?? ""
             remark = LessonStep.remark(on: presentation, at: moment)

@@ -11,7 +11,7 @@ extension Screen {
     /// The buttons that replace the last line of the screen. They keep their places while the cluster changes.
     package var buttons: [Button] {
         if let top = overlays.top { return top.actions(at: moment).compactMap { $0.button(on: .browser, at: moment) } }
-        let surface: Surface = presentation != nil ? .lesson : moment.display.isWriting ? .task : .browser
+        let surface: Surface = moment.activity.isScript ? .lesson : moment.activity.isTask ? .task : .browser
         return surface.buttons(at: moment)
     }
 
@@ -42,13 +42,15 @@ extension Screen {
     package var advice: String {
         if let prompt = overlays.top?.traits.prompt { return prompt.hint(at: moment).map { $0.text }.joined() }
         if moment.plannedSide != nil { return "Choose a node to move it across the wall." }
-        guard overlays.top == nil, presentation == nil, moment.lens == nil else { return footer.question ?? "" }
+        guard overlays.top == nil, !moment.activity.isScript, moment.lens == nil else { return footer.question ?? "" }
         if moment.isPast {
-            return "This is the past." + (moment.setup.canBranch ? " What you do here replaces all later events." : "")
+            return "This is the past." + (moment.canBranch ? " What you do here replaces all later events." : "")
         }
-        return moment.display.isWriting
-            ? "What you do becomes a line of your script."
-            : "Choose a node, a link or a message to see what you can do to it."
+        guard let task = moment.activity.task else {
+            return "Choose a node, a link or a message to see what you can do to it."
+        }
+        let open = task.goals.first { !$0.isMet }.map { " Still open: \($0.text)." } ?? ""
+        return moment.verdictOnTask ?? "\(task.goals.count { $0.isMet }) of \(task.goals.count) goals." + open
     }
 
     /// The index of the chosen lesson; `nil` while their list is closed.

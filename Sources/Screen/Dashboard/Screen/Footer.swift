@@ -65,8 +65,8 @@ struct Footer: View {
     private var touchHint: String {
         if let field = overlay?.traits.field { return "Type \(field.purpose)." }
         if let question { return question }
-        if overlay != nil || presentation != nil { return "" }
-        if moment.display.isWriting, !moment.isPast { return "What you do becomes a line of your script." }
+        if overlay != nil || moment.activity.isScript { return "" }
+        if moment.activity.isTask, !moment.isPast { return "What you do becomes a line of your script." }
         return moment.isPast ? "The line above is time: choose a moment." : "Choose a node, a link or an event."
     }
 

@@ -29,10 +29,12 @@ struct KeyBar {
         let (placed, rest) = KeyBar.place(left, from: 0, to: edge - 2)
         lower = placed + KeyBar.place(right, from: max(0, edge), to: columns).placed
         guard overlay == nil, notice.text.isEmpty else { return }
-        if moment.run.showsNodeActions, !moment.isPast, !moment.isReplay {
+        if moment.run.showsNodeActions, !moment.isPast, !moment.activity.isTrace {
             let heading = Button("", name: "\(moment.selected):")
             upper = KeyBar.place([heading] + buttons(on: .nodeBar), from: 0, to: columns).placed
-        } else if moment.hasTimelineBar && moment.presentation == nil || moment.lens == .futures {
+        } else if moment.hasTimelineBar && !moment.activity.isScript || moment.lens == .futures
+            || moment.activity.isTask
+        {
             upper = KeyBar.place(buttons(on: .upperBar) + rest, from: 0, to: columns).placed
         }
     }

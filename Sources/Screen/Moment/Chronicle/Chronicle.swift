@@ -21,7 +21,7 @@ package struct Chronicle: Sendable {
     package private(set) var rulesAtWork: RulesAtWork = RulesAtWork()
     package var bar: TimelineMarks = TimelineMarks()
     /// The commands since the cluster's start or last reset, as a script that repeats them.
-    package private(set) var transcript: Transcript = Transcript()
+    package var transcript: Transcript = Transcript()
     package private(set) var statistics: Statistics = Statistics()
     /// The parts of the time diagram, and the nodes' decisions; `nil` while no view needs them.
     private(set) var history: History?

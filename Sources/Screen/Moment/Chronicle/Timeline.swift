@@ -86,4 +86,6 @@ package struct Past: Sendable {
     package var clusterState: ClusterState
     var calls: CallHistory
     var recent: RecentEvents
+    /// True if the user has come here by single events, and not by sentences or steps of a lesson.
+    var isAtEvent = false
 }

@@ -1,103 +1,80 @@
-import Futures
-import KeyValue
-import Lessons
-import RaftCore
-import Script
+import ClusterControl
 
-/// The dashboard's present use. It decides how long clients wait, which input is accepted, where leaving returns to, and
-/// what is saved.
-package enum Activity: Hashable, Sendable {
+/// The dashboard's present use. It decides which input is accepted, where leaving leads to, and what is saved.
+package enum Activity: Sendable {
     case freeUse
-    /// A built-in lesson by its name, or a user's script by the name of its file.
-    case lesson(String)
-    /// The answer to a frequent question.
-    case answer(String)
-    /// Nodes that start with logs that the user has typed.
-    case givenLogs(Board)
-    /// A script that shows an answer to a question about the cluster on the screen.
-    case demonstration(script: String)
-    case story(RuleStory)
-    /// A saved session. While it restores the user's cluster, it runs at full speed, and free use follows.
-    case replay(Script, isRestoring: Bool)
+    /// A recorded trace is replayed. Commands can't change its nodes, only the clock.
+    case trace
+    /// Commands become lines of a student's script, and the screen shows the cluster at that script's end.
+    case task(TaskState)
+    case script(Presentation)
 
-    /// Reads the name that an activity has in links, on the command line, and in the file of `--resume`.
-    package init(named name: String) {
-        self =
-            Board(line: name).map { .givenLogs($0) }
-            ?? (FrequentQuestion.isAnswer(name) ? .answer(name) : .lesson(name))
-    }
+    package var isFreeUse: Bool { if case .freeUse = self { true } else { false } }
+    package var isTrace: Bool { if case .trace = self { true } else { false } }
+    package var isTask: Bool { if case .task = self { true } else { false } }
+    package var isScript: Bool { if case .script = self { true } else { false } }
+    package var task: TaskState? { if case .task(let task) = self { task } else { nil } }
+    package var presentation: Presentation? { if case .script(let presentation) = self { presentation } else { nil } }
 
-    /// The name by which the activity can be started again; `nil` if it has none.
-    package var name: String? {
-        switch self {
-        case .lesson(let name), .answer(let name): name
-        case .givenLogs(let board): board.lineWithNames
-        case .freeUse, .demonstration, .story, .replay: nil
-        }
-    }
-
-    package var isAnswer: Bool { if case .answer = self { true } else { false } }
-
-    /// True if the activity interrupts another one, which then returns as it was.
-    package var isDemonstration: Bool {
-        switch self {
-        case .demonstration, .story: true
-        default: false
-        }
-    }
-
-    /// The time after which a client gives up. A step of a lesson may depend on a call that is still open.
-    package var callTimeout: Interval {
-        switch self {
-        case .lesson, .answer, .demonstration, .story: .seconds(86_400)
-        case .freeUse, .givenLogs, .replay: Client.callTimeout
-        }
-    }
+    /// True if the user's commands alone change the cluster.
+    package var takesOwnCommands: Bool { isFreeUse || isTask }
 
     /// False if the only accepted input is that which leaves the activity.
-    package var acceptsInput: Bool { if case .replay(_, isRestoring: true) = self { false } else { true } }
+    package var acceptsInput: Bool { presentation?.subject.isRestoring != true }
 
     /// True if the cluster on the screen is the user's own work, which `--resume` and a reload bring back.
-    package var savesCluster: Bool {
-        switch self {
-        case .freeUse, .givenLogs: true
-        case .lesson, .answer, .demonstration, .story, .replay: false
-        }
-    }
+    package var savesCluster: Bool { isFreeUse || isTrace || presentation?.typed != nil }
 
     /// The place to which leaving an activity leads.
     package enum Exit: Hashable, Sendable {
         case quit
         /// Free use of the nodes on the screen.
         case freeUse
+        /// Free use of new nodes.
+        case newCluster
         case suspended(SuspensionSlot)
         case lesson(Bookmark)
     }
-
-    package func exit(in classroom: Classroom) -> Exit {
-        switch (self, classroom.plan.origin) {
-        case (.freeUse, _), (.replay(_, isRestoring: true), _): .quit
-        case (.demonstration, _), (.story, _): .suspended(.questioned)
-        case (.givenLogs, let origin?): .lesson(Bookmark(lesson: origin.name, number: origin.step))
-        default: classroom.stage.suspended[.own] == nil ? .freeUse : .suspended(.own)
-        }
-    }
-}
-
-/// A step of an activity that has a name.
-package struct Bookmark: Codable, Hashable, Sendable {
-    package let lesson: String
-    package let number: Int
-
-    package init(lesson: String, number: Int) { (self.lesson, self.number) = (lesson, number) }
 }
 
 extension Run {
-    package var activity: Activity { presentation?.activity ?? .freeUse }
+    /// The state of the script on the screen, for the many views that show a part of it.
+    package var presentation: Presentation? {
+        get { activity.presentation }
+        set { if let newValue { activity = .script(newValue) } }
+    }
 }
 
 extension Moment {
-    package var exit: Activity.Exit { run.activity.exit(in: classroom) }
+    package var exit: Activity.Exit {
+        switch (presentation?.subject, plan.origin) {
+        case _ where activity.isTask: hasOwnCluster ? .suspended(.own) : .newCluster
+        case (nil, _), (.restoring, _): .quit
+        case (.demonstration, _), (.story, _): .suspended(.questioned)
+        case (.givenLogs, let origin?): .lesson(origin)
+        default: hasOwnCluster ? .suspended(.own) : .freeUse
+        }
+    }
+
+    /// Whether the cluster can return to an earlier moment and continue differently from there.
+    package var canBranch: Bool { setup.limits[.goingBack] == nil && !activity.isTask }
+
+    /// True if the cluster can wait, frozen, while another one is on the screen.
+    package var canSetAside: Bool {
+        hasLessons && setup.limits[.reset] == nil && !setup.isTraced && !setup.hasPhones
+    }
+
+    package var hasOwnNodes: Bool { !activity.isTrace && plan.hasAnswers }
+    package var hasLessons: Bool { !activity.isTrace && setup.limits[.clock] == nil }
+
+    /// Why the cluster can't be replaced by one of another size; `nil` if it can.
+    package var resizeRefusal: String? {
+        switch activity {
+        case .trace: "a replay can't be changed: start raft-tui without a trace"
+        case .task: "a task has its own number of nodes: q q leaves it"
+        case .freeUse, .script: setup.sizeLimit ?? (setup.hasPhones ? nil : setup.limits[.reset])
+        }
+    }
 
     /// Returns a letter key as a hint must name it. In the console, letters are text.
     package func hint(forKey letter: String) -> String { hasConsole ? "Esc and then \(letter)" : letter }

@@ -1,24 +1,40 @@
 import Lessons
+import RaftEvents
+import Script
 
 /// The order of the lessons, and which of them are finished.
 package struct LecturePlan: Sendable {
-    /// A lesson, or a script of the user.
+    /// An item of the course, or a script of the user.
     package struct Part: Hashable, Sendable {
-        /// The lesson's name, or the name of the script's file.
+        /// The item's name, or the name of the script's file.
         package var name: String
         package var title: String
+        /// The heading in the list; empty without one.
+        package var chapter: String = ""
 
         package init(name: String, title: String) {
             self.name = name
             self.title = title
         }
+
+        /// `lesson`, `story` or `task`.
+        package var kind: String {
+            chapter.isEmpty || !name.contains(" ") ? "lesson" : String(name.prefix { $0 != " " })
+        }
+
+        /// `the task "A stale read"`.
+        package var label: String { "the \(kind) \"\(title)\"" }
     }
 
     /// The parts that the user chose for this lecture; empty for all lessons in their usual order.
     package let chosen: [Part]
-    /// The lessons that the cluster can play, in their usual order.
+    /// The items that the cluster can play, in the order of the course.
     private let lessons: [Part]
     private var finished: Set<String>
+    /// The items that were finished in earlier sessions. A lecture presents them again.
+    private let finishedEarlier: Set<String>
+    /// For each lesson, whether the guess at each step was right.
+    private var guesses: [String: [Int: Bool]] = [:]
     /// The events of the lessons so far, counted for the summary.
     package var story: LectureStory = LectureStory()
     /// The part of the lecture that was presented last.
@@ -26,16 +42,27 @@ package struct LecturePlan: Sendable {
     /// The names of the lessons that the summary offers.
     private let encores: [String]
     /// The lesson and the step that a detour has left.
-    package var origin: (name: String, step: Int)?
+    package var origin: Bookmark?
 
-    /// - Parameter finished: The names of the lessons that were played to their end in earlier sessions.
+    /// - Parameter finished: The names of the items that were finished in earlier sessions.
+    /// - Parameter hasExercises: False if the cluster can't make room for stories and tasks.
     package init(
-        _ chosen: [Part] = [], among lessons: [Lesson] = Lesson.all, encores: [String] = [], finished: Set<String> = []
+        _ chosen: [Part] = [], among lessons: [Lesson] = Lesson.all, encores: [String] = [], finished: Set<String> = [],
+        hasExercises: Bool = true
     ) {
         self.chosen = chosen
         self.encores = encores
-        self.finished = finished
-        self.lessons = lessons.map { Part(name: $0.name, title: $0.title) }
+        self.finished = []
+        finishedEarlier = chosen.isEmpty ? finished : []
+        guard lessons.contains(where: { $0.name == Course.firstLesson }) else {
+            self.lessons = lessons.map { Part(name: $0.name, title: $0.title) }
+            return
+        }
+        self.lessons = Course.items(among: lessons, hasExercises: hasExercises).map { item in
+            var part = Part(name: item.name, title: item.title)
+            part.chapter = item.chapter
+            return part
+        }
     }
 
     /// The list of lessons: the chosen parts, then the other lessons.
@@ -45,13 +72,13 @@ package struct LecturePlan: Sendable {
     }
 
     /// True if the cluster can play the answers to frequent questions, which need raft-tui's own nodes.
-    package var hasAnswers: Bool { lessons.contains { $0.name == Lesson.path[0] } }
+    package var hasAnswers: Bool { lessons.contains { $0.name == Course.firstLesson } }
 
     private var order: [Part] { chosen.isEmpty ? lessons : chosen }
 
     /// Records that a lesson is presented.
     package mutating func begin(_ name: String) {
-        if name == origin?.name || isChosen(name) { origin = nil }
+        if name == origin?.lesson || isChosen(name) { origin = nil }
         if origin == nil, order.contains(where: { $0.name == name }) { latest = name }
     }
 
@@ -65,18 +92,42 @@ package struct LecturePlan: Sendable {
     /// True once the last chosen part was presented to its end.
     package var isOver: Bool { chosen.last.map(isFinished) ?? false }
 
-    /// Records that a part was presented to its end.
-    package mutating func finish(_ name: String) { finished.insert(name) }
+    /// Records that a part was presented to its end, or solved. Returns true if that is news about the course.
+    @discardableResult
+    package mutating func finish(_ name: String) -> Bool {
+        finished.insert(name).inserted && !finishedEarlier.contains(name) && chosen.isEmpty && hasAnswers
+            && lessons.contains { $0.name == name }
+    }
 
-    /// Whether a part was presented to its end.
-    package func isFinished(_ part: Part) -> Bool { finished.contains(part.name) }
+    /// Whether a part was presented to its end, or solved.
+    package func isFinished(_ part: Part) -> Bool {
+        finished.contains(part.name) || finishedEarlier.contains(part.name)
+    }
+
+    /// Records the first guess at a question. A lesson that is taken again forgets them with ``forgetGuesses(in:)``.
+    package mutating func noteGuess(in name: String, at step: Int, isRight: Bool) {
+        if guesses[name]?[step] == nil { guesses[name, default: [:]][step] = isRight }
+    }
+
+    package mutating func forgetGuesses(in name: String) { guesses[name] = nil }
+
+    /// Returns how many of a lesson's questions were answered right, as a sentence; `nil` if it has none.
+    package func score(of presentation: Presentation) -> String? {
+        var count = 0
+        for case .question(let question, _) in presentation.allSlides where question.isPrediction { count += 1 }
+        guard count > 0, !presentation.subject.isAnswer else { return nil }
+        let results = guesses[presentation.name] ?? [:]
+        let skipped = results.count < count ? ", and skipped \(count - results.count)" : ""
+        return "You answered \(results.values.count { $0 }) of \(count.of("question", "questions")) right\(skipped)."
+    }
 
     /// Returns the part that follows `name`; `nil` at the end of the lecture. After a lesson that isn't part of it, the
-    /// lecture continues where it was. If parts were chosen, it skips finished ones.
+    /// lecture continues where it was. It skips finished stories and tasks, and finished lessons if parts were chosen.
     package func part(after name: String) -> Part? {
         let place = order.firstIndex { $0.name == name } ?? order.firstIndex { $0.name == latest }
         let next = order.dropFirst(place.map { $0 + 1 } ?? 0)
-        return chosen.isEmpty ? next.first : next.first { !isFinished($0) && $0.name != name }
+        return chosen.isEmpty
+            ? next.first { $0.kind == "lesson" || !isFinished($0) } : next.first { !isFinished($0) && $0.name != name }
     }
 
     /// Returns the chosen part before `name`; `nil` if `name` is the first or wasn't chosen.

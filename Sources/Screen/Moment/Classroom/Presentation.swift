@@ -7,12 +7,11 @@ import Script
 
 /// A script that is playing, such as a lesson: its slides (sentences and questions) so far, and the one on the screen.
 package struct Presentation: Sendable {
-    package let activity: Activity
-    /// The activity's name; empty if it has none.
+    package var start: Start
+    package let script: Script
+    /// The subject's name; empty if it has none.
     package let name: String
     package let title: String
-    /// The logs that the user has typed, if this is their cluster.
-    package let typed: Origin?
     /// Whether clients call the cluster in this lesson.
     package let hasCalls: Bool
     /// All slides of the lesson, with the answers to its questions.
@@ -24,8 +23,6 @@ package struct Presentation: Sendable {
     package var promises: Promises?
     /// True if the presenter has opened a vote on a question that is asked aloud.
     package var isVoteWanted: Bool = false
-    /// The step at which the presentation began, counted from 1. The steps before it only prepared the cluster.
-    package let firstStep: Int
     /// The number of steps before an answer that is a part of a lesson. They aren't counted or shown.
     let hiddenSteps: Int
     /// The slides so far, each with the timeline index of the last event that had happened by then.
@@ -48,13 +45,13 @@ package struct Presentation: Sendable {
     /// True if the script has failed after such a command. That is to be expected, so it isn't shown.
     package private(set) var isAbandoned: Bool = false
 
-    package init(_ activity: Activity, script: Script, from firstStep: Int = 1) {
-        self.activity = activity
-        name = activity.name ?? ""
-        self.firstStep = firstStep
-        hiddenSteps = min(firstStep, Lesson.firstStep(of: name)) - 1
-        typed = if case .givenLogs(let board) = activity { Origin(board) } else { nil }
-        title = script.title ?? typed?.given.line ?? name
+    package init(_ start: Start, script: Script) {
+        self.start = start
+        self.script = script
+        name = start.subject.name ?? ""
+        hiddenSteps = min(start.step, Lesson.firstStep(of: name)) - 1
+        let line = if case .givenLogs(let board) = start.subject { board.given.line } else { name }
+        title = script.title ?? line
         allSlides = script.slides
         notes = script.notes
         lenses = script.lenses
@@ -64,23 +61,30 @@ package struct Presentation: Sendable {
         }
     }
 
+    package var subject: Subject { start.subject }
+    /// The logs that the user has typed, if this is their cluster.
+    package var typed: StagedBoard? { if case .givenLogs(let board) = subject { board } else { nil } }
+
     /// Whether the script has no slides, like a saved session. It runs without a presenter.
     package var isSilent: Bool { allSlides.isEmpty }
 
+    /// True once the user has begun to work with a typed board. Its introduction then makes room.
+    package var isIntroductionOver: Bool { typed != nil && isTouched && ending?.isTrouble == false }
+
     /// The step to which a detour returns; `nil` unless this is an unfinished lesson.
     package var bookmark: Bookmark? {
-        guard case .lesson(let name) = activity, ending == nil, !isSilent else { return nil }
+        guard case .lesson(let name) = subject, ending == nil, !isSilent else { return nil }
         return Bookmark(lesson: name, number: namedStep)
     }
 
-    /// Whether the steps before ``firstStep`` are being repeated.
-    package var isRestoring: Bool { slides.count < firstStep && firstStep > 1 && ending == nil }
+    /// Whether the steps before the first shown one are being repeated.
+    package var isPreparing: Bool { slides.count < start.step && start.step > 1 && ending == nil }
 
     /// The slide on the screen; `nil` before the first one.
     package var slide: Slide? { slides.indices.contains(shown) ? slides[shown].slide : nil }
 
     /// The view that the step on the screen calls up. While the nodes play, the audience needs the picture.
-    var lens: Lens? { slide == nil || isRestoring || isAtLatest && !isPresenting ? nil : lenses[step] }
+    var lens: Lens? { slide == nil || isPreparing || isAtLatest && !isPresenting ? nil : lenses[step] }
 
     /// Whether the screen shows the latest slide.
     package var isAtLatest: Bool { shown >= slides.count - 1 }
@@ -89,7 +93,7 @@ package struct Presentation: Sendable {
     package var step: Int { shown + 1 }
 
     /// The step on the screen, or the one that is being prepared.
-    package var namedStep: Int { isRestoring ? firstStep : step }
+    package var namedStep: Int { isPreparing ? start.step : step }
 
     /// The number of the step on the screen and the number of all steps, as the audience counts them.
     package var place: (number: Int, count: Int) {
@@ -152,11 +156,7 @@ package struct Presentation: Sendable {
     package mutating func apply(_ progress: PresentationProgress, follows: Bool, index: Int) -> Bool {
         isAbandoned = isDisturbed && progress.ending?.isTrouble == true
         (work, ending) = isAbandoned ? (nil, nil) : (progress.work, progress.ending)
-        if let typed, ending?.isTrouble == false {
-            ending = Notice(
-                typed.given.naming + typed.board.renumbering + typed.sentence
-                    + (typed.verdict == .no ? "" : " " + typed.choice))
-        }
+        if let typed, ending?.isTrouble == false { ending = Notice(typed.introduction) }
         allowsSlowMotion = progress.allowsSlowMotion
         let count = slides.count
         for (number, slide) in progress.slides.enumerated() {

@@ -50,8 +50,8 @@ extension Moment {
 
     /// The effect of a lesson on the user's cluster, for the lists of lessons and answers; `nil` if it has none.
     package var fateOfCluster: String? {
-        guard run.isUsed, presentation == nil, !display.isWriting else { return nil }
-        return setup.canSetAside ? "your cluster waits" : "deletes your cluster"
+        guard run.isUsed, activity.isFreeUse else { return nil }
+        return canSetAside ? "your cluster waits" : "deletes your cluster"
     }
 
     package var canUndoReplacement: Bool { isLive && classroom.stage.undoesReplacement }

@@ -1,12 +1,13 @@
 import Picture
 import RaftAudit
 import RaftEvents
+import ScriptPlayer
 
 // Looking back: the screen shows an earlier moment, while the cluster itself continues.
 
 extension Run {
     /// The notice for a command that would change an earlier moment.
-    package static let pastNotice: String = "this is the past: press End to return to now"
+    package static let pastNotice: String = "this is the past: press End or Esc to return to now"
 
     /// The lines of the events pane: up to the moment on the screen, and matching the filter. While a lesson's question
     /// is open, events since the previous step are hidden, because they would reveal the answer.
@@ -40,6 +41,7 @@ extension Run {
             return chronicle.log.lines.count > 1 ? "earlier events are no longer kept" : "this is the first event"
         }
         showMoment(after: earlier[max(0, earlier.count - count)])
+        past?.isAtEvent = true
         return nil
     }
 
@@ -49,6 +51,7 @@ extension Run {
         let later = stops.drop { $0 <= past.index }
         guard later.count > (viewport.filter.isEmpty ? count : count - 1) else { return returnToPresent() }
         showMoment(after: later[later.startIndex + count - 1])
+        self.past?.isAtEvent = true
     }
 
     /// Goes back to the moment of the previous sentence. At the first one, the screen stays as it is.
@@ -93,11 +96,14 @@ extension Run {
         guard let index = past?.index else { return }
         let events = Array(chronicle.timeline[...index])
         presentationEnd = min(presentationEnd, index + 1)
+        var origin = chronicle.transcript.origin
+        if index + 1 < prologueEnd { (origin.prologue, prologueEnd) = (nil, 0) }
         (chronicle, past, openCall) = (Chronicle(), nil, nil)
         for event in events {
             chronicle.findNews(in: event)
-            chronicle.fold(event, isInLesson: presentation != nil)
+            chronicle.fold(event, isInLesson: activity.isScript)
         }
+        chronicle.transcript.origin = origin
         presentNow = present.now
         console.noteBranch()
         pace = Pace()

@@ -1,3 +1,4 @@
+import Futures
 import KeyValue
 import Lessons
 import Picture
@@ -41,10 +42,11 @@ package struct Run: Sendable {
     /// True if that change includes a write, also one before a resume.
     package var hasOwnWrite: Bool = false
 
-    /// The lesson on the screen; `nil` if there is none.
-    package var presentation: Presentation?
-    /// The disks with which a script has started the nodes.
-    package var boots: [Boot] = []
+    package var activity: Activity = .freeUse
+    /// The number of a task's hints that the student has asked for.
+    package var shownHints: Int = 0
+    /// The timeline index at which the script that has elected the leader of a typed board had ended.
+    package var prologueEnd: Int = 0
     /// The lesson that ended last. Page Down leads on from there.
     package var ended: EndedLesson?
     /// The timeline index at which the latest lesson ended. Earlier events belong to a cluster with the lesson's faults
@@ -55,6 +57,11 @@ package struct Run: Sendable {
 
     /// The cluster's current state.
     package var present: ClusterState { chronicle.auditedState.clusterState }
+    /// The look of the typed board with which the nodes have started.
+    package var look: BoardLook? { chronicle.transcript.origin.look }
+    /// The user's names for the nodes.
+    package var names: [NodeID: String] { look?.nodeNames ?? [:] }
+
     /// The audit of Raft's safety properties and of the clients' results.
     package var audit: Audit { chronicle.auditedState.audit }
 
@@ -84,29 +91,32 @@ package struct Run: Sendable {
     /// The index of the last entry in any log.
     package var longestLog: UInt64 { clusterState.nodes.map { $0.log.last.rawValue }.max() ?? 0 }
 
-    /// Returns the script that repeats this run. `save`, `--resume`, links and reloads all use it.
+    /// Returns the script that repeats this run.
     package func savedScript(for path: String = "Your cluster", savedAt time: String) -> String {
-        switch activity {
-        case .story(let story): "\(Script.savedMark), \(time).\n" + story.text
-        case .demonstration(let text): "\(Script.savedMark), \(time).\n" + text
-        default: chronicle.transcript.text(for: path, savedAt: time, endingIn: chronicle.auditedState, boots: boots)
-        }
+        chronicle.transcript.text(for: path, savedAt: time, endingIn: chronicle.auditedState)
     }
 
     /// Discards all events.
-    package mutating func restart() {
+    package mutating func restart(as activity: Activity) {
+        (self.activity, prologueEnd) = (activity, 0)
         (chronicle, past, openCall, reportedFindings, viewport.eventsBack) = (Chronicle(), nil, nil, 0, 0)
     }
+
+    /// The first index of a typed board; `nil` for any other cluster.
+    var boardStart: LogIndex? { look.map { LogIndex($0.first) } }
 
     /// Adds an event to everything that is derived from events.
     package mutating func fold(_ event: Event) {
         let news = chronicle.findNews(in: event)
-        pace.apply(event, with: news, before: present, chronicle.recent)
-        chronicle.fold(event, isInLesson: presentation != nil)
+        pace.apply(event, with: news, before: present, chronicle.recent, boardStart: boardStart)
+        chronicle.fold(event, isInLesson: activity.isScript)
         if case .began = event.kind { console.endCalls() }
         if case .returned(let answer) = event.kind, event.answeredCall != nil { console.apply(answer, chronicle) }
-        presentation?.promises?.apply(
-            event, index: chronicle.timeline.endIndex - 1, given: chronicle.auditedState.clusterState)
+        guard case .script(var presentation) = activity, presentation.promises != nil else { return }
+        // Without a second reference, the counts grow in place.
+        activity = .freeUse
+        presentation.promises?.apply(event, index: chronicle.timeline.endIndex - 1, given: present)
+        activity = .script(presentation)
     }
 
     package mutating func noteStaleRead(among events: [Event]) {

@@ -9,8 +9,6 @@ package struct DisplaySettings: Hashable, Sendable {
     package var mouse: MouseUse = .none
     /// True if buttons beside the screen replace the keys in its last line.
     package var hasButtons: Bool = false
-    /// True if commands become lines of a script, and the screen shows the cluster at that script's end.
-    package var isWriting: Bool = false
 
     /// True if the panes are shown instead of the picture.
     package var showsDetails: Bool = false

@@ -17,7 +17,7 @@ package struct TimePainter {
     /// The number of clients' tracks that have no row.
     private let hiddenTracks: Int
 
-    private static let namesWidth = 5
+    private let namesWidth: Int
 
     package init(_ diagram: TimeDiagram, size: Size, selected: NodeID?, isASCII: Bool) {
         self.diagram = diagram
@@ -26,7 +26,8 @@ package struct TimePainter {
         self.isASCII = isASCII
         let columns = TimeColumns(diagram, slant: size.columns < 110 ? 4 : 6)
         self.columns = columns
-        plot = Size(rows: size.rows, columns: size.columns - TimePainter.namesWidth)
+        namesWidth = 5 + Painter.width(ofNames: diagram.names.values, in: size.columns)
+        plot = Size(rows: size.rows, columns: size.columns - namesWidth)
         offset = max(0, columns.end - plot.columns)
         var clients: [TimeColumns.Track] = []
         for call in diagram.calls where call.end.map({ columns[$0] }) ?? .max >= offset {
@@ -47,7 +48,7 @@ package struct TimePainter {
         let faults = drawLabels(of: .faults, on: &inner) { _ in .plain.bold }
         drawIdleTimes(beside: faults + drawEarlierFault(before: faults.first, on: &inner), on: &inner)
         var canvas = Canvas(size)
-        canvas.draw(inner, row: 0, column: TimePainter.namesWidth)
+        canvas.draw(inner, row: 0, column: namesWidth)
         drawNames(on: &canvas)
         drawLegend(on: &canvas)
         return canvas
@@ -185,9 +186,10 @@ package struct TimePainter {
             case .node(let node):
                 if node == selected { canvas.write("›", row: row, column: 0, style: .faint) }
                 canvas.write("\(node)", row: row, column: 1, style: .plain.bold)
+                canvas.write(diagram.names[node]?.cut(to: namesWidth - 6) ?? "", row: row, column: 4)
             case .client(let name, _):
                 // Clients' names usually differ at their ends.
-                let room = TimePainter.namesWidth - 1
+                let room = namesWidth - 1
                 canvas.write(name.width > room ? "…" + name.suffix(room - 1) : name, row: row, column: 1, limit: room)
             case .faults: break
             }

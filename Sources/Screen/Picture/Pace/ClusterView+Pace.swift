@@ -21,7 +21,7 @@ extension ClusterView {
             guard subject.includes(message.kind), flight.at <= (arrives ? end : moment + ClusterState.diskTime) else {
                 return false
             }
-            return !MessageWording(message, sender: state[message.from], receiver: state[message.to]).content.isRoutine
+            return !wording(of: message).content.isRoutine
         }
         let travelling = state.inFlight.all.compactMap { flight -> Interval? in
             guard let due = flight.sent.due, case .travelling? = progress(of: flight) else { return nil }
@@ -60,7 +60,7 @@ extension ClusterView {
     private func rank(of claim: Picture.Claim) -> Int {
         switch claim {
         case .violation, .staleRead, .halted, .preview, .news: 0
-        case .waitsForNode, .waitsForLeader: 1
+        case .waitsForUser, .waitsForNode, .waitsForLeader: 1
         case .waitsForCopies:
             recent.calls.records.contains { $0.result == nil && context.now - $0.at > state.roundTrip } ? 1 : 9
         case .tooFewWork, .noJointMajority, .noSideHasMajority, .noNodeReachesMajority: 2

@@ -33,11 +33,14 @@ package enum News: Hashable, Sendable {
     // Repairs (paper §5.3, §7).
     case restarted(NodeID)
     case healed
-    case rejected(NodeID, LogIndex, isMissing: Bool)
-    case sentMissing(NodeID, to: NodeID)
-    case overwritten(String, others: Int, on: NodeID)
+    case repaired(NodeID, by: NodeID, RepairStep)
+    /// The name is that of the last removed command; `nil` if none was removed.
+    case overwritten(Range<LogIndex>, String?, on: NodeID)
     case clientOfOverwritten(String, Fate)
     case caughtUp(NodeID)
+    /// The results of followers that were repaired while the steps of another one were reported.
+    case alsoRepaired(NodeSet, areOnlyGaps: Bool)
+    case alsoRemoved(NodeID, Range<LogIndex>)
     case tookSnapshot(NodeID, LogIndex)
     case sentSnapshot(NodeID, to: NodeID)
     case installedSnapshot(NodeID)
@@ -61,11 +64,12 @@ package enum News: Hashable, Sendable {
 
     var subject: Subject? {
         switch self {
-        case .sends, .retried, .rejected, .sentMissing, .overwritten, .sentSnapshot, .installedSnapshot: .entries
+        case .repaired(_, _, .refusedAgain): nil
+        case .sends, .retried, .repaired, .overwritten, .sentSnapshot, .installedSnapshot: .entries
         case .forwardedRead, .checkedLeadership, .confirmedLeader: .read
         case .askedForPreVotes, .askedForVotes, .handedOver: .votes
         case .askedToWrite, .stored, .committed, .answered, .refusedOlderLog, .splitVote, .won, .steppedDown,
-            .restarted, .healed, .clientOfOverwritten, .caughtUp, .tookSnapshot:
+            .restarted, .healed, .clientOfOverwritten, .caughtUp, .alsoRepaired, .alsoRemoved, .tookSnapshot:
             nil
         }
     }
@@ -74,15 +78,22 @@ package enum News: Hashable, Sendable {
         switch self {
         case .overwritten, .clientOfOverwritten: .turningPoint
         case .committed, .retried, .splitVote, .won, .steppedDown, .restarted, .healed, .caughtUp, .tookSnapshot,
-            .installedSnapshot:
+            .installedSnapshot, .alsoRepaired, .alsoRemoved:
             .outcome
         // After a commit, the ok is no surprise.
         case .answered(_, _, let result, _): result == .ok ? .step : .outcome
         case .askedToWrite, .sends, .stored, .forwardedRead, .checkedLeadership, .confirmedLeader, .askedForPreVotes,
-            .askedForVotes, .refusedOlderLog, .handedOver, .rejected, .sentMissing, .sentSnapshot:
+            .askedForVotes, .refusedOlderLog, .handedOver, .repaired, .sentSnapshot:
             .step
         }
     }
+
+    /// True if the sentence describes marks in the logs, so that the clock must wait until it has been read.
+    var holdsClock: Bool { if case .repaired(_, _, let step) = self { !step.isHurried } else { false } }
+
+    var isRefusal: Bool { if case .repaired(_, _, let step) = self { step.isRefusal } else { false } }
+
+    var isHurried: Bool { if case .repaired(_, _, let step) = self { step.isHurried } else { false } }
 
     /// Whether the text is still true. A text in the past tense always is.
     func isTrue(in state: ClusterState) -> Bool {
@@ -95,6 +106,9 @@ package enum News: Hashable, Sendable {
                 $0.log.term(at: entry.index) == entry.term || $0.log.base.index >= entry.index
             }
             return holders >= stored
+        case .repaired(let node, let leader, let step):
+            guard let node = state[node], let leader = state[leader] else { return false }
+            return node.isRunning && leader.isRunning && step.isTrue(of: node, leader)
         default: return true
         }
     }
@@ -132,11 +146,15 @@ package enum News: Hashable, Sendable {
         case .handedOver(let node, let target): "\(node) asked \(target) to take over."
         case .restarted(let node): "\(node) started again."
         case .healed: "The network was healed."
-        case .rejected(let node, let index, isMissing: true): "\(node) said no: it lacked entry \(index)."
-        case .rejected(let node, let index, isMissing: false): "\(node) said no: its entry \(index) differed."
-        case .sentMissing(let leader, let node): "\(leader) sent \(node) what it lacked."
-        case .overwritten(let entry, others: 0, let node): "\(entry) was overwritten on \(node), by the leader's log."
-        case .overwritten(let entry, let others, let node): "\(entry) and \(others) more were overwritten on \(node)."
+        case .repaired(let node, let leader, let step): step.text(of: node, by: leader)
+        case .overwritten(let entries, let name?, let node) where entries.upperBound == entries.lowerBound.next:
+            "\(node) removed its \(entries.inWords), \(name), and took the leader's."
+        case .overwritten(let entries, let name, let node):
+            "\(node) removed its \(entries.inWords)\(name.map { ", including \($0)" } ?? ""), and took the leader's."
+        case .alsoRepaired(let nodes, areOnlyGaps: true):
+            "Meanwhile, \(nodes.inWords) got the entries that \(nodes.count == 1 ? "it" : "they") lacked."
+        case .alsoRepaired(let nodes, areOnlyGaps: false): "Meanwhile, \(nodes.inWords) were repaired in the same way."
+        case .alsoRemoved(let node, let entries): "Meanwhile, \(node) removed its \(entries.inWords), too."
         case .clientOfOverwritten(let entry, .neverAnswered): "The client never got ok for the overwritten \(entry)."
         case .clientOfOverwritten(let entry, .stillWaiting): "The client had got no ok for the overwritten \(entry)."
         case .clientOfOverwritten(let entry, .answeredAfterRetry):

@@ -66,7 +66,9 @@ package struct Pace: Sendable {
     package var isWaiting: Bool { slowdown == Pace.waitingSlowdown }
 
     /// Applies an event that `state` and `recent` don't include yet.
-    package mutating func apply(_ event: Event, with news: [News], before state: ClusterState, _ recent: RecentEvents) {
+    package mutating func apply(
+        _ event: Event, with news: [News], before state: ClusterState, _ recent: RecentEvents, boardStart: LogIndex?
+    ) {
         switch event.kind {
         case .began: self = Pace()
         case .called(let call) where Load.number(of: call.client) == nil:
@@ -78,8 +80,12 @@ package struct Pace: Sendable {
         }
         guard !news.isEmpty else { return }
         for item in news { add(.news(item, at: event.at)) }
-        guard heldLogs == nil else { return }
-        let view = ClusterView(state: state, recent: recent, context: Picture.Context(now: event.at))
+        // A repair needs columns that may have been hidden until then.
+        let beginsRepair = news.contains { $0.holdsClock } && heldLogs?.logs.columns.contains { $0.isInRepair } != true
+        guard heldLogs == nil || beginsRepair else { return }
+        var context = Picture.Context(now: event.at)
+        context.boardStart = boardStart
+        let view = ClusterView(state: state, recent: recent, context: context)
         heldLogs = Picture.HeldLogs(logs: view.logs, since: event.sequence)
     }
 
@@ -115,7 +121,7 @@ package struct Pace: Sendable {
         }
         subtitles.advance(to: time, claims: view.standingClaims, state)
         if !subtitles.hasNews, state.openCalls.isEmpty || control == .waits { heldLogs = nil }
-        if control == .waits, subtitles.isBehind {
+        if control == .waits, subtitles.isBehind || subtitles.holdsClock(at: time) {
             slowdown = Pace.waitingSlowdown
         } else if control >= .slows, let crossing {
             let wanted = (Pace.crossingTime.nanoseconds + crossing.nanoseconds / 2) / crossing.nanoseconds
@@ -144,7 +150,9 @@ package struct Pace: Sendable {
             let control = control(at: time, circumstances)
             guard control != .none || rate <= Pace.detailedRateMax || news.weight > .step else { return }
             if let subject = news.subject { followed[subject] = moment }
-            subtitles.add(news, isAwaited: control == .waits && rate > 0)
+            // The clock waits for these sentences. Slow motion after each of them would make a repair too long.
+            if news.isRefusal, control == .waits { followed[.entries] = nil }
+            subtitles.add(news, isAwaited: control == .waits && rate > 0 && !news.isHurried)
         }
     }
 }

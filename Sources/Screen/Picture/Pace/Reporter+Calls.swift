@@ -53,6 +53,9 @@ extension Reporter {
         let position = LogPosition(term: entry.term, index: appended.first.advanced(by: appended.entries.count - 1))
         let isAlone = (leader.members ?? state.members).members.count == 1
         let sending: [News] = isAlone ? [] : [.sends(leader.id, position, entry.subject)]
+        if entry.isNoop, state.name(of: entry) == nil {
+            return isAlone ? [] : [.sends(leader.id, position, "entry \(position.index)")]
+        }
         if entry.isNoop { return isNew(.noop, in: state) ? sending : [] }
         guard entry.isCommand else { return sending }
         let record = calls.records.last { $0.result == nil && entry.contains($0.call.request) }

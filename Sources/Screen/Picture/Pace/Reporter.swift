@@ -10,7 +10,9 @@ struct Reporter: Sendable {
         case hopelessElection, transfer, refusal, victory, stepDown, noop
         /// The beginning of an election, and the parts of the election of one term.
         case election, preVote(Term), firstCandidate(Term), rival(Term), splitVote(Term)
-        case restart, rejection, repair, snapshot, snapshotSent, snapshotInstalled
+        case restart, snapshot, snapshotSent, snapshotInstalled
+        /// The steps of a repair by the leader of a term, and the end of a repair whose steps weren't reported.
+        case repair(Term), catchingUp(NodeID)
         case overwriting(LogPosition)
         case forwarding(call: UInt64)
         case readRound(call: UInt64, isConfirmed: Bool)
@@ -39,8 +41,11 @@ struct Reporter: Sendable {
     var winner: (term: Term, log: LogState)?
     /// The latest write that a leader has sent, until the first follower confirms it.
     var unconfirmed: (position: LogPosition, name: String)?
-    /// The follower whose repair is being reported.
-    var repaired: NodeID?
+    var repair: Repair?
+    /// The latest refusal of each follower whose log isn't repaired yet.
+    var refusals: [NodeID: AppendRejected] = [:]
+    /// The results of the followers that were repaired during ``repair``.
+    var waitingOutcomes: [Outcome] = []
     /// The last entry on any disk before the first election.
     private(set) var inherited = LogIndex.zero
 
@@ -52,17 +57,22 @@ struct Reporter: Sendable {
         let calls = recent.calls
         isLoaded = state.load != nil || isLoaded && state.openCalls.contains { Load.number(of: $0.client) != nil }
         switch event.kind {
-        case .command(let command) where command.changesCluster: repeats = [:]
+        case .command(let command) where command.changesCluster:
+            repeats = [:]
+            repair = nil
+            waitingOutcomes = []
         case .link(let link): return link.endsLastCut(in: state) ? [.healed] : []
         case .returned(let answer): return news(in: answer, state, calls)
         case .sent(let sent) where !isLoaded:
-            return callNews(in: sent.message, state) + repairNews(in: sent.message, state)
+            let message = sent.message
+            return callNews(in: message, state) + repairNews(in: message, state) + snapshotNews(in: message, state)
         case .node(let id, let term, let event):
             guard let node = state[id] else { break }
             if winner == nil, state.began?.running == nil { inherited = max(inherited, node.log.last) }
             let news = electionNews(in: event, of: node, term: term, state)
             guard !isLoaded else { return news }
             return news + callNews(in: event, of: node, state, recent) + repairNews(in: event, of: node, state, calls)
+                + snapshotNews(in: event, of: node, state, calls)
         default: break
         }
         return []

@@ -29,6 +29,11 @@ struct Subtitles: Sendable {
     /// True if the clock should wait, because the next sentence is due and this one is still being read.
     var isBehind: Bool { queue.contains { $0.isAwaited } }
 
+    /// Whether the clock should wait, because the sentence is still being read, and describes what would move on.
+    func holdsClock(at time: Instant) -> Bool {
+        if case .news(let news)? = current { news.holdsClock && time < readAt } else { false }
+    }
+
     /// True while news is on the screen, or waits for its place.
     var hasNews: Bool { if case .news? = current { true } else { !queue.isEmpty } }
 
@@ -99,6 +104,7 @@ struct Subtitles: Sendable {
         let length = Int64(min(claim?.text.count ?? 0, 100))
         readAt = time + max(Subtitles.readingTimeMin, Subtitles.characterTime * length) + Subtitles.margin
         if weight == .turningPoint { readAt = readAt + .seconds(1) }
+        if case .news(let news)? = claim, news.isHurried { readAt = time }
         staysUntil = readAt + (weight == .turningPoint ? .seconds(5) : weight == nil ? .zero : .milliseconds(1_500))
     }
 }

@@ -68,6 +68,8 @@ struct ArrowRecorder: Sendable {
         case .sent(let sent): send(sent, at: moment, given: state)
         case .delivered(let delivered): end(delivered.number, isLost: false, at: moment)
         case .lost(let lost): end(lost.number, isLost: true, at: moment)
+        case .node(let node, _, .raft(.committed(let committed))) where state.load == nil:
+            if let leader = state[node]?.leader { reveal(commit: committed.to, from: leader, to: node, at: moment) }
         case .node(let node, let term, .raft(let report)): note(report, of: node, in: term, at: moment)
         default: break
         }
@@ -90,7 +92,7 @@ struct ArrowRecorder: Sendable {
     private mutating func send(_ sent: MessageSent, at moment: TimeDiagram.Moment, given state: ClusterState) {
         let message = sent.message
         var link = self[message.from, message.to]
-        var words = MessageWording(message, sender: state[message.from], receiver: state[message.to]).diagramWords
+        var words = MessageWording(message, in: state).diagramWords
         var isShown = false
         if message.isRejection, let reason = link.refusal {
             words = ["no: \(reason)"]
@@ -116,7 +118,7 @@ struct ArrowRecorder: Sendable {
         let arrow = Arrow(
             number: sent.number, from: message.from, to: message.to,
             term: isAhead ? Term(message.term.rawValue - 1) : message.term, isAnswer: isAnswer,
-            words: words, start: moment)
+            words: words, start: moment, commit: message.commit)
         if underway.count >= ArrowRecorder.underwayMax { underway = [:] }
         underway[sent.number] = (arrow, isShown)
         guard isShown else { return }
@@ -155,6 +157,13 @@ struct ArrowRecorder: Sendable {
         self[from, to].hidden = nil
         self[from, to].isAnswerDue = !arrow.isAnswer
         show(arrow, at: moment)
+    }
+
+    /// Shows the heartbeat from which a follower has learned of a commit.
+    private mutating func reveal(commit: LogIndex, from: NodeID, to: NodeID, at moment: TimeDiagram.Moment) {
+        guard let sent = self[from, to].hidden?.commit, sent >= commit else { return }
+        self[from, to].hidden?.words = ["heartbeat: commit \(sent)", "commit \(sent)"]
+        reveal(from: from, to: to, at: moment)
     }
 
     private mutating func show(_ arrow: Arrow, at moment: TimeDiagram.Moment) {

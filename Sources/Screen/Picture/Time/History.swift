@@ -135,11 +135,14 @@ package struct History: Sendable {
         case .committed(let committed) where state[node]?.role == .leader:
             mark(["✓ commits \(committed.to)", "✓\(committed.to)"], on: node, isFault: false, at: moment)
             return decisions.append(Decision(index: moment.index, node: node))
+        case .committed(let committed) where !state.isForeign && state.load == nil:
+            return mark(["✓ commits \(committed.to)", "✓\(committed.to)"], on: node, isFault: false, at: moment)
         case .heldBack(let held):
             let words = ["no commit: entry \(held.index) is of term \(held.entryTerm)"]
             mark(words, on: node, isFault: false, at: moment)
         case .truncated(let truncated):
-            let words = ["removes \(truncated.range.inWords)", "removes \(truncated.first)"]
+            let indices = truncated.count > 1 ? "\(truncated.first) to \(truncated.last)" : "\(truncated.first)"
+            let words = ["removes \(truncated.range.inWords)", "removes \(indices)"]
             mark(words, on: node, isFault: false, at: moment)
         case .skipped(let skipped):
             guard skippedRules.insert(skipped.rule).inserted else { break }

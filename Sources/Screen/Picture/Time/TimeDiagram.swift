@@ -16,6 +16,8 @@ package struct TimeDiagram: Sendable {
     package let now: Instant
     /// The time without a message or mark from which on the cluster counts as idle.
     package let idleTime: Interval
+    /// The user's names for the nodes.
+    package var names: [NodeID: String] = [:]
 
     package struct Moment: Hashable, Sendable {
         package let index: Int
@@ -55,6 +57,8 @@ package struct TimeDiagram: Sendable {
         package internal(set) var isLost = false
         /// The timeline index from which on the message is known to matter.
         var shownFrom = 0
+        /// The leader's commit index, for an AppendEntries.
+        var commit: LogIndex?
     }
 
     /// A commit, a fault or another turning point.

@@ -48,13 +48,16 @@ package struct StatusLine: View {
     package var clockStatus: (text: String, style: Style) {
         let isShort = moment.size.columns < 60
         if moment.isPast {
-            return (isShort ? " PAST " : " PAST \(now.clockText) \(symbols.separator) End: now ", .plain.bold.reversed)
+            let key = moment.hasConsole ? "Esc Esc" : "Esc"
+            return (
+                isShort ? " PAST " : " PAST \(now.clockText) \(symbols.separator) \(key): now ", .plain.bold.reversed
+            )
         }
         guard clusterState.rate == 0 else {
-            return (moment.display.isWriting ? "END OF YOUR SCRIPT " : moment.rateText + " ", .plain)
+            return (moment.activity.isTask ? "TASK " : moment.rateText + " ", .plain)
         }
         // In a lesson, the clock is frozen while the presenter speaks. That needs no warning.
-        if presentation?.isPresenting == true { return (isShort ? "Page Down " : "n or Page Down ", .plain) }
+        if presentation?.isPresenting == true { return (isShort ? "n: next " : "n or Page Down ", .plain) }
         let key = moment.hasConsole ? "Ctrl-S" : "Space"
         let hint = isShort ? "" : "\(symbols.separator) \(key)\(moment.size.columns < 120 ? "" : " continues") "
         return (" FROZEN " + hint, .plain.bold.reversed)
@@ -65,13 +68,13 @@ package struct StatusLine: View {
         let count = clusterState.nodes.count
         var items: [StatusItem] = clusterState.began?.engine.map { [($0, 2, .faint)] } ?? []
         // In a lesson, these would come and go with the items that a question hides.
-        if presentation == nil {
+        if !moment.activity.isScript {
             items += (items.isEmpty ? [("raft-tui", 5, .faint)] : []) + [(count.of("node", "nodes"), 4, .faint)]
         }
         if case .checks(let node?) = moment.lens { items.append(("only \(node)", 0, .plain.bold)) }
         items += leaderItems
         if let reason = moment.display.asciiReason { items.append(("ASCII: \(reason)", 1, .faint)) }
-        if moment.setup.canBranch { items.append(("SIMULATED", 1, .faint)) }
+        if moment.canBranch { items.append(("SIMULATED", 1, .faint)) }
         if audit.isMidway { items.append(("WATCHED", 3, .faint)) }
         items += modeText.map { ($0.text, $0.rank, .faint) }
         if let loss = clusterState.links.values.map({ $0.loss }).max(), loss > 0, !moment.display.showsDetails {
@@ -116,8 +119,8 @@ package struct StatusLine: View {
         // A phone has room only for the leader.
         let rank = moment.size.columns < 60 ? 3 : 1
         return [(name, 0, .plain), ("term \(term)", rank, Style(Ink(term))), ("commit \(commit)", rank, .faint)]
-            + (presentation == nil ? leaderCount.map { [($0, rank - 1, .plain.bold)] } ?? [] : [])
-            + leaders.dropFirst().map { ("also \($0.id) in term \($0.term)", presentation == nil ? 3 : 1, .faint) }
+            + (isScript ? [] : leaderCount.map { [($0, rank - 1, .plain.bold)] } ?? [])
+            + leaders.dropFirst().map { ("also \($0.id) in term \($0.term)", isScript ? 1 : 3, .faint) }
     }
 
     /// The number of voters that are a majority, or that there is none. During joint consensus, each configuration
@@ -127,14 +130,14 @@ package struct StatusLine: View {
         let members = clusterState.members
         let sets = members.isJoint ? [members.voters, members.outgoing] : [members.voters]
         let shares = sets.map { "\(Configuration.majority(of: $0)) of \($0.count)" }
-        return ("needs " + shares.joined(separator: " and "), members.isJoint && presentation == nil ? 2 : 5, .faint)
+        return ("needs " + shares.joined(separator: " and "), members.isJoint && !isScript ? 2 : 5, .faint)
     }
 
     /// Whether Raft runs as in the paper. Only a wide terminal names the extensions that are on by default.
     private var modeText: [(text: String, rank: Int)] {
         guard !clusterState.isDerived, let mode = clusterState.settings?.mode else { return [] }
         if mode == .paper {
-            return presentation == nil ? [("paper mode", moment.size.columns >= 80 ? 0 : 3)] : [("as in the paper", 3)]
+            return isScript ? [("as in the paper", 3)] : [("paper mode", moment.size.columns >= 80 ? 0 : 3)]
         }
         return moment.size.columns >= 100 ? [("CheckQuorum on", 4)] : []
     }

@@ -54,7 +54,9 @@ extension LessonText {
             let used = lines[place.row].reduce(0) { $0 + Glyph.width(of: $1.text) }
             let mark = presentation?.guess == place.number && place.isFirst ? symbols.selection : " "
             lines[place.row].append((String(repeating: " ", count: max(0, place.column - used)) + mark, .plain))
-            lines[place.row].append((place.text + (isRight && place.isLast ? " \(symbols.tick)" : ""), style))
+            let isWrong = isAnswered && question.isPrediction && presentation?.guess == place.number
+            let verdict = !place.isLast ? "" : isRight ? " \(symbols.tick)" : isWrong ? " ✕" : ""
+            lines[place.row].append((place.text + verdict, style))
             guard isAnswered, place.isLast else { continue }
             lines[place.row].append((votes(forChoice: place.number, of: question, isCompact: isCompact), .plain))
         }

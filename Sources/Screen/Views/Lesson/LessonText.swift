@@ -1,4 +1,5 @@
 import Canvas
+import Futures
 import Moment
 import Painter
 import RaftCore
@@ -14,7 +15,9 @@ package struct LessonText: View {
     /// The height of the view: its title and its text; 0 without a lesson. It is the same for all steps if
     /// there is room for that, and always for a question and its answer, so that nothing below it moves.
     var rows: Int {
-        guard let presentation, presentation.typed == nil || moment.body.rows >= clusterState.nodes.count + 9 else {
+        guard let presentation, !presentation.isIntroductionOver,
+            presentation.typed == nil || moment.body.rows >= clusterState.nodes.count + 9
+        else {
             return 0
         }
         let most = linesMax
@@ -85,12 +88,13 @@ package struct LessonText: View {
     package func lines(columns: Int) -> [StyledText] {
         guard let presentation else { return [] }
         func lines(_ text: String, _ style: Style) -> [StyledText] { Self.wrapped(text, columns: columns, style) }
-        if presentation.isRestoring {
+        if presentation.isPreparing {
             return lines("\(symbols.ellipsis) preparing step \(presentation.place.number) on a fresh cluster", .faint)
                 + lines(missingPhones ?? "", .plain)
         }
         if presentation.isAtLatest, let ending = presentation.ending {
-            return lines(ending.text, ending.isTrouble ? .fault : .plain.bold)
+            let score = ending.isTrouble ? nil : moment.plan.score(of: presentation)
+            return lines(ending.text + (score.map { " " + $0 } ?? ""), ending.isTrouble ? .fault : .plain.bold)
                 + lines(afterEnding(of: presentation), .faint)
         }
         let work =
@@ -111,7 +115,7 @@ package struct LessonText: View {
         }
     }
 
-    private var nextKey: String { moment.hasConsole ? "Page Down" : "n" }
+    private var nextKey: String { moment.hasConsole ? "Page Down or next" : "n" }
 
     private func workLine(of presentation: Presentation) -> String {
         moment.isFrozen
@@ -122,14 +126,19 @@ package struct LessonText: View {
     /// Returns what the user can do after the lesson has ended.
     private func afterEnding(of presentation: Presentation) -> String {
         if presentation.ending?.isTrouble == true { return "\(nextKey): take this step again, on a fresh cluster." }
-        if presentation.typed != nil {
-            return moment.lens == .futures
-                ? ""
-                : "\(moment.hint(forKey: "O")) shows who can win, and what is safe. Timers are held: \(moment.hasConsole ? "timeout 1" : "t") starts an election."
+        if let typed = presentation.typed {
+            guard moment.lens != .futures else { return "" }
+            guard typed.isLed else { return "\(moment.hint(forKey: "O")) shows who can win, and what is safe." }
+            return moment.hasConsole
+                ? "Enter step for the next message, or press Ctrl-S to run the clock."
+                : "Right delivers the next message, and Space runs the clock."
         }
         if presentation.isSilent { return "\(nextKey) closes the script. The cluster keeps running." }
-        if presentation.activity.isAnswer { return "\(nextKey): more questions. Any command: use this cluster freely." }
-        let next = moment.plan.part(after: presentation.name).map { "\(nextKey): next lesson, \"\($0.title)\"." }
+        if presentation.subject.isAnswer { return "\(nextKey): more questions. Any command: use this cluster freely." }
+        let next = moment.nextItem.map { "\(nextKey): next \($0.kind), \"\($0.title)\"." }
+        if presentation.subject.isDemonstration {
+            return (next ?? "") + " \(moment.hint(forKey: "q q")): leave the story."
+        }
         let wayOut =
             moment.hasOwnCluster
             ? " \(moment.hint(forKey: "q q")): back to your cluster." : " Any command: use this cluster freely."

@@ -16,6 +16,7 @@ struct OptionsPage: View {
             ("noop", "a new leader appends an empty entry of its term (paper §8)", { .noop($0) }),
             ("lease", "a leader answers lease reads at once (thesis §6.4.1)", { .lease($0) }),
             ("stay-candidate", "a refused candidate stays one (paper, Figure 4)", { .stayCandidate($0) }),
+            ("back-by-one", "nextIndex goes back by one (Figure 2)", { .backByOne($0) }),
         ]
         let timeout = settings.electionTimeout.map(DurationText.text(of:)).joined(separator: "..")
         return switches.map { item in

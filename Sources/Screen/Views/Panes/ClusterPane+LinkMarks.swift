@@ -23,7 +23,7 @@ extension ClusterPane {
     /// Marks cut links in the middle, or near the node that can't send if only one direction is cut. Marks held links
     /// near the sender, where the messages wait. A mark for one direction has a label, as in commands: `1>2`. Returns
     /// the cells that the marks and the nodes' names cover.
-    func drawLinkMarks(_ ring: Ring, on canvas: inout Canvas) -> Set<[Int]> {
+    func drawLinkMarks(_ ring: NodePositions, on canvas: inout Canvas) -> Set<[Int]> {
         var taken = Set<[Int]>()
         for node in clusterState.nodes {
             guard let name = name(of: node, ring) else { continue }

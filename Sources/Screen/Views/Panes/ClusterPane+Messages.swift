@@ -24,7 +24,7 @@ extension ClusterPane {
     }
 
     /// Draws the messages in flight between their sender and receiver.
-    func drawMessages(_ ring: Ring, beside marks: Set<[Int]>, on canvas: inout Canvas) {
+    func drawMessages(_ ring: NodePositions, beside marks: Set<[Int]>, on canvas: inout Canvas) {
         let drawn = placedMessages(ring, beside: marks)
         // The most important come last, so that no other message covers them.
         for message in drawn.reversed() {
@@ -38,7 +38,7 @@ extension ClusterPane {
 
     /// Returns the messages with their cells, the most important first. A message whose cell is taken gets the nearest
     /// free one on its way. If there are many equal messages, the last one stands for the others.
-    func placedMessages(_ ring: Ring, beside marks: Set<[Int]>) -> [DrawnMessage] {
+    func placedMessages(_ ring: NodePositions, beside marks: Set<[Int]>) -> [DrawnMessage] {
         let flights = clusterState.inFlight.all.sorted { one, other in
             let (rank, otherRank) = (symbols.sign(of: one.sent.message).rank, symbols.sign(of: other.sent.message).rank)
             return rank != otherRank ? rank > otherRank : one.sent.number > other.sent.number
@@ -78,7 +78,7 @@ extension ClusterPane {
 
     /// Writes each message's number and key fields beside it if there is room, the most important message first.
     private func drawLabels(
-        _ drawn: [DrawnMessage], _ ring: Ring, beside marks: Set<[Int]>, on canvas: inout Canvas
+        _ drawn: [DrawnMessage], _ ring: NodePositions, beside marks: Set<[Int]>, on canvas: inout Canvas
     ) {
         var taken = marks.union(drawn.map { [$0.row, $0.column] })
         // Numbers of messages come first, because they stand for messages that have no cell.

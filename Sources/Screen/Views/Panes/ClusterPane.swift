@@ -28,12 +28,12 @@ struct ClusterPane: View {
         return canvas
     }
 
-    func ring(inside: Size) -> Ring {
-        Ring(nodes: clusterState.nodes.map { $0.id }, inside: inside, isSmall: inside.rows < 13)
+    func ring(inside: Size) -> NodePositions {
+        NodePositions(nodes: clusterState.nodes.map { $0.id }, inside: inside, isSmall: inside.rows < 13)
     }
 
     /// Draws the links that aren't cut. Each half of a line stands for the messages from the node at its end.
-    private func drawLinks(_ ring: Ring, on canvas: inout Canvas) {
+    private func drawLinks(_ ring: NodePositions, on canvas: inout Canvas) {
         guard !symbols.isASCII else { return }
         for node in clusterState.nodes {
             for other in clusterState.nodes
@@ -55,7 +55,7 @@ struct ClusterPane: View {
             && (clusterState.nodes.count <= 5 || node.role == .leader || other.role == .leader)
     }
 
-    private func drawNode(_ node: NodeState, _ ring: Ring, on canvas: inout Canvas) {
+    private func drawNode(_ node: NodeState, _ ring: NodePositions, on canvas: inout Canvas) {
         guard let (name, row, column) = name(of: node, ring) else { return }
         let style = symbols.appearance(of: node).style
         canvas.write(name, row: row, column: column, style: node.id == viewport.selected ? style.underlined : style)
@@ -67,7 +67,7 @@ struct ClusterPane: View {
     }
 
     /// Returns a node's name with its sign, and its position in the pane.
-    func name(of node: NodeState, _ ring: Ring) -> (text: String, row: Int, column: Int)? {
+    func name(of node: NodeState, _ ring: NodePositions) -> (text: String, row: Int, column: Int)? {
         guard let position = ring.positions[node.id] else { return nil }
         let text = "[\(symbols.appearance(of: node).sign) \(node.id)]"
         return (text, 1 + Int(position.row), 1 + Int(position.column) - Glyph.width(of: text) / 2)

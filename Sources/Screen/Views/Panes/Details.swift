@@ -24,7 +24,12 @@ package struct Details: View {
         var events = area
         let upper = events.takeTop(
             max(clusterState.nodes.count + 4, viewport.focus == .cluster ? area.size.rows * 2 / 3 : 0))
-        return [(viewport.focus == .events ? .nodes : viewport.focus, upper), (.events, events)]
+        guard moment.run.look != nil, viewport.focus == .nodes else {
+            return [(viewport.focus == .events ? .nodes : viewport.focus, upper), (.events, events)]
+        }
+        // A typed board is about its logs.
+        return events.size.rows >= clusterState.nodes.count + 3
+            ? [(.logs, upper), (.nodes, events)] : [(.logs, upper), (.events, events)]
     }
 
     private func full(_ area: Rect) -> [(Pane, Rect)] {

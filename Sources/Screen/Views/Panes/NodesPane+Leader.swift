@@ -10,7 +10,7 @@ extension NodesPane {
     func leadership(of node: NodeState, width: Int) -> StyledText {
         let voters = node.members?.electorate.count ?? clusterState.nodes.count
         let acknowledgements =
-            presentation != nil && voters == 1
+            isScript && voters == 1
             ? "" : "copies \(clusterState.acknowledgements(of: node))/\(voters)"
         let round = node.readRound.map { step in
             let share = "\(step.confirmedBy.count) of \(step.voters)"

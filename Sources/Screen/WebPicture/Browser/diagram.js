@@ -62,7 +62,8 @@ class DiagramView {
       ...idleTimes.map(({ column, words }) => svgOf('text', { x: x(column), y: row / 2, class: 'idle' }, svgOf('title', {}, words), '≈')),
       ...labelsAt(faults, row / 2)))
     const name = (words, y) => Object.assign(htmlOf('b', '', words), { style: `top: ${y}px` })
-    this.#names.replaceChildren(...clients.map((client, index) => name(client.name, clientY(index))), ...lanes.map(lane => name(lane.name, ys.get(lane.name))))
+    this.#names.replaceChildren(...clients.map((client, index) => name(client.name, clientY(index))), ...lanes.map(lane => name(lane.alias ? `${lane.name} ${lane.alias}` : lane.name, ys.get(lane.name))))
+    this.#names.style.minWidth = `${2.2 + .6 * Math.max(-2, ...lanes.map(({ alias }) => alias?.length ?? -2))}em`
     if (follows) plot.scrollLeft = plot.scrollWidth
     this.#follows = follows
   }

@@ -2,11 +2,11 @@
  * @typedef {{ term: string, ink: string, fate?: 'safe' | 'open' | 'doomed', isChosen?: boolean }} FutureBox
  * @typedef {{ node: string, name?: string, isDown: boolean, isBehind?: boolean, boxes: FutureBox[], chance: string, vote: string[],
  *   isVoteGranted: boolean }} FutureRow
- * @typedef {{ rows: FutureRow[], first: string, answer: string, candidate?: string }} Futures
+ * @typedef {{ rows: FutureRow[], first: string, answer: string, candidate?: string, leader?: string, nodesMax: number,
+ *   entriesMax: number }} Futures
  * @typedef {{ name?: string, isDown: boolean, terms: number[] }} EditedLog
  */
 
-const givenEntriesMax = 20
 const fateMarks = { safe: '✓', open: '?', doomed: '✕' }
 
 /** The logs with the fate of each entry. With `actions`, taps choose and edit them. */
@@ -77,7 +77,7 @@ class FuturesView {
       `${node}, entry ${Number(this.#futures.first) + offset} of term ${term}${fate ? `, ${fate}` : ''}`, () => this.#choose(row, offset),
       htmlOf('b', '', 't', htmlOf('i', '', 'erm '), term), fate && htmlOf('small', '', fateMarks[fate], htmlOf('i', '', ` ${fate}`))))
     if (isBehind) cells.push('behind')
-    else if (this.#actions && boxes.length < givenEntriesMax) cells.push(this.#button(`${row} +`, 'add', `Add an entry to ${node}`, () => this.#addEntry(row), '+'))
+    else if (this.#actions && boxes.length < this.#futures.entriesMax) cells.push(this.#button(`${row} +`, 'add', `Add an entry to ${node}`, () => this.#addEntry(row), '+'))
     const title = this.#button(node, classesOf('', { chosen: isHere(undefined) }), '', () => this.#choose(row),
       node, name && htmlOf('small', '', ` ${name}`), isDown && htmlOf('small', 'fault', ' down'))
     return htmlOf('tr', '', htmlOf('th', '', title), ...Array.from({ length }, (_, offset) => htmlOf('td', '', cells[offset])),
@@ -93,7 +93,7 @@ class FuturesView {
       return [
         tool(isDown ? `Bring ${node} up` : `Take ${node} down`, true, logs => { logs[row].isDown = !isDown }),
         tool(`Remove ${node}`, rows.length > 2, logs => logs.splice(row, 1), { row: 0 }),
-        tool('Add a node', rows.length < 9, logs => logs.push({ isDown: false, terms: [] })),
+        tool('Add a node', rows.length < this.#futures.nodesMax, logs => logs.push({ isDown: false, terms: [] })),
       ]
     }
     return [
@@ -114,11 +114,12 @@ class FuturesView {
 
   /** @param {(logs: EditedLog[]) => void} change */
   #edit(change, { row, offset }) {
-    const { rows, first } = this.#futures
+    const { rows, first, leader } = this.#futures
     const logs = rows.map(({ name, isDown, boxes }) => ({ name, isDown, terms: boxes.map(box => Number(box.term)) }))
     change(logs)
     const down = logs.flatMap((log, index) => log.isDown ? index + 1 : [])
-    const options = [down.length && `down=${down}`, `first=${first}`, logs.every(log => log.name) && `names=${logs.map(log => log.name)}`]
+    const options = [down.length && `down=${down}`, `first=${first}`, logs.length >= rows.length && leader,
+      logs.some(log => log.name) && `names=${logs.map(log => log.name ?? '-')}`]
     this.#actions.logs([...logs.map(log => `${log.terms}` || '-'), ...options.filter(Boolean)].join(' '))
     this.#choose(row, offset)
   }

@@ -6,6 +6,8 @@ const logWidths = { name: 2.6, remark: 4.6, shortRemark: 2.6, nextEntry: 6.3, sh
 const lettersPerEm = 2
 const entryLettersMax = 14
 
+const aliasLettersMax = 6
+const nameWidth = ({ rows }) => logWidths.name + Math.max(0, ...rows.map(({ alias }) => alias ? .4 + .5 * Math.min(aliasLettersMax, alias.length) : 0))
 const wordsIn = ({ rows }, place) => rows.map(row => row.cells[place]?.words ?? row.cells[place] ?? '').filter(words => words !== '?')
 
 /** Returns the width of a column with its words. A compact box has its term beside them. */
@@ -39,7 +41,7 @@ function logLayout(logs, expectsEntries, width, isCompact) {
   const leastRemark = expectsEntries ? logWidths.nextEntry : isTight ? logWidths.shortRemark : logWidths.remark
   const usualStore = width < 28 && storeLetters > 0 && storeLetters < 5 ? logWidths.shortStore : logWidths.store
   const leastStore = storeLetters || expectsEntries ? usualStore : 0
-  const room = width - logWidths.name - leastRemark - logWidths.commit - leastStore
+  const room = width - nameWidth(logs) - leastRemark - logWidths.commit - leastStore
   const shown = fittingColumns(logs, room, isCompact)
   // Long stores get the room that the boxes leave.
   const spare = Math.max(0, shown.reduce((rest, column) => rest - column.width, room))
@@ -52,10 +54,12 @@ function continuedLayout({ shown, remark, store }, earlier, logs, isCompact) {
   const placeOf = ({ place }) => logs.columns.findIndex(({ index }) => index === earlier.columns[place].index)
   const hasOutgrown = column => fullWidth(logs, placeOf(column), isCompact) > column.width
     && logs.rows.some(({ cells }) => cells[placeOf(column)]?.isCommand && !wordsIn(earlier, column.place).includes(cells[placeOf(column)].words))
-  if (shown.some(column => placeOf(column) < 0 || hasOutgrown(column))) return
+  const isHidden = ({ isInRepair }, place) => isInRepair && place < placeOf(shown.at(-1)) && !shown.some(column => placeOf(column) === place)
+  if (shown.some(column => placeOf(column) < 0 || hasOutgrown(column)) || shown.length && logs.columns.some(isHidden)) return
   const columns = shown.map(column => ({ ...column, place: placeOf(column) }))
   for (let place = (columns.at(-1)?.place ?? -1) + 1; place < logs.columns.length; place++) {
-    columns.push({ place, width: fullWidth(logs, place, isCompact) })
+    const isNarrow = !wordsIn(logs, place).some(Boolean)
+    columns.push({ place, isNarrow, width: isNarrow ? logWidths.narrow : fullWidth(logs, place, isCompact) })
     remark -= columns.at(-1).width
   }
   if (remark > .4) return { shown: columns, remark, store }
@@ -63,37 +67,56 @@ function continuedLayout({ shown, remark, store }, earlier, logs, isCompact) {
 
 /** Returns the table for a width in em. It keeps the columns of `held`, which are earlier logs, if it can. */
 function logTable(logs, held, expectsEntries, width, isCompact) {
-  const { columns, rows } = logs, layoutOf = each => logLayout(each, expectsEntries, width, isCompact)
+  // A board that is too long gets smaller boxes, so that all its entries stay in sight.
+  const needed = nameWidth(logs) + logWidths.shortRemark + logWidths.commit + logWidths.narrow * logs.columns.length + .1
+  const scale = logs.isBoard ? Math.max(.7, Math.min(1, width / needed)) : 1
+  const { columns, rows } = logs, layoutOf = each => logLayout(each, expectsEntries, width / scale, isCompact)
   const { shown, remark, store } = held && continuedLayout(layoutOf(held), held, logs, isCompact) || layoutOf(logs)
   const indexAt = order => Number(columns[shown[order]?.place]?.index ?? 0)
   const head = (width, classes, text) => Object.assign(htmlOf('th', classes, text), { style: `width: ${width}em` })
   const heads = shown.map(({ width, isNarrow }, order) =>
     head(width, classesOf('', { narrow: isNarrow, gap: indexAt(order) > indexAt(order - 1) + 1 }), htmlOf('span', '', indexAt(order))))
   const table = htmlOf('table', 'logs',
-    htmlOf('tr', '', htmlOf('th', '', 'log'), ...heads, head(remark, 'tail', columns.length ? '' : htmlOf('span', '', 'all empty')),
+    htmlOf('tr', '', head(nameWidth(logs), '', 'log'), ...heads, head(remark, 'tail', columns.length ? '' : htmlOf('span', '', 'all empty')),
       head(logWidths.commit, 'commit', htmlOf('span', '', 'commit')), head(store, 'tail store', store > 1 && htmlOf('span', '', 'store'))),
     ...rows.map(row => htmlOf('tr', classesOf('', { faulty: row.isFaulty, down: row.isDown, unknown: row.isUnknown }),
-      Object.assign(htmlOf('th', '', (row.isLeader ? '★' : '') + row.node), { scope: 'row' }),
-      ...shown.map(({ place, isNarrow }) => htmlOf('td', '', logBox(row.cells[place], isNarrow))),
-      logRemark(row, remark * lettersPerEm), htmlOf('td', 'commit', htmlOf('span', '', row.commit)),
+      Object.assign(htmlOf('th', '', (row.isLeader ? '★' : '') + row.node, row.alias && htmlOf('small', '', ` ${row.alias.slice(0, aliasLettersMax)}`)), { scope: 'row' }),
+      ...shown.map(({ place, isNarrow }) => logCell(row, row.cells[place], columns[place].index, isNarrow)),
+      logRemark(row, remark * lettersPerEm, Number(row.next) > indexAt(shown.length - 1)), htmlOf('td', 'commit', htmlOf('span', '', row.commit)),
       htmlOf('td', 'tail store', row.store && htmlOf('span', '', wordsWithin(row.store, store * lettersPerEm))))))
+  table.style.fontSize = `${scale}em`
   table.setAttribute('aria-label', 'The log of each node')
   return table
 }
 
+/** The sign of each mark of a repair, and its meaning for screen readers. */
+const repairMarks = {
+  compared: ['', 'compared'], same: ['=', 'the same as the leader\'s'], different: ['≠', 'differs from the leader\'s'],
+  missing: ['', 'missing'], crossedOut: ['', 'will be removed'],
+}
+
+function logCell({ marks, next }, cell, index, isNarrow) {
+  const mark = marks?.find(([marked]) => marked === index)?.[1], [sign, meaning] = repairMarks[mark] ?? []
+  return htmlOf('td', classesOf(mark ? `marked ${mark}` : '', { pointed: next === index }),
+    mark === 'missing' ? htmlOf('div', 'box', htmlOf('small', '', 'none')) : logBox(cell, isNarrow),
+    sign && htmlOf('b', 'sign', sign), meaning && htmlOf('i', 'unseen', `, ${meaning}`))
+}
+
 function logBox(cell, isNarrow) {
-  if (!cell?.words) return cell && htmlOf('div', 'box gone', htmlOf('span', '', cell))
+  if (!cell?.term) return cell && htmlOf('div', 'box gone', htmlOf('span', '', cell))
   const { words, term, ink, isCommand, isCommitted, isAtFault } = cell
   const box = htmlOf('div', classesOf(`box ${ink}`, { command: isCommand, committed: isCommitted, atFault: isAtFault, narrow: isNarrow }),
-    words !== '?' && htmlOf('span', isNarrow ? 'unseen' : '', words), ' ', htmlOf('small', '', 't', htmlOf('i', '', 'erm '), term),
+    words && words !== '?' && htmlOf('span', isNarrow ? 'unseen' : '', words), ' ', htmlOf('small', '', 't', htmlOf('i', '', 'erm '), term),
     htmlOf('i', 'unseen', isCommitted ? ', committed' : ', not known to be committed'))
   if (words !== '?') box.title = words
   return box
 }
 
-function logRemark({ remark, isDown }, letters) {
-  if (isDown) return htmlOf('td', 'tail', htmlOf('span', '', wordsWithin(['on its disk', 'on disk', ''], letters)))
-  return htmlOf('td', 'tail', remark && htmlOf('b', '', wordsWithin([...remark, ''], letters)))
+/** `isPointed` is true if nextIndex is after the last column. */
+function logRemark({ remark, isDown, next }, letters, isPointed) {
+  if (isDown && !remark) return htmlOf('td', 'tail', htmlOf('span', '', wordsWithin(['on its disk', 'on disk', ''], letters)))
+  return htmlOf('td', classesOf('tail remark', { pointed: isPointed }),
+    remark && htmlOf('b', '', wordsWithin([...remark, next ? `${isPointed ? '' : '↑'}${next}` : ''], letters)))
 }
 
 /** Returns the latest call, those that wait, and as many other late ones as there is room for. */

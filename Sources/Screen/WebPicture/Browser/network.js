@@ -152,9 +152,9 @@ class NodeView {
     const shown = JSON.stringify([card, options])
     if (shown === this.#shown) return
     this.#shown = shown
-    const { name, look, ink, role, term, fact, condition, isFactFault, missedTerm } = card, { isSelected, isUpper, lines, isTiny } = options
+    const { name, alias, look, ink, role, term, fact, condition, isFactFault, missedTerm } = card, { isSelected, isUpper, lines, isTiny } = options
     this.element.className = classesOf(`node ${look} ${ink}`, { selected: isSelected, upper: isUpper, held: condition })
-    setText(this.#name, name)
+    this.#name.replaceChildren(name, alias ? htmlOf('span', 'alias', ` ${alias}`) : '')
     setText(this.#term, term === undefined ? '' : isTiny ? `t${term}` : `term ${term}`)
     const roleLine = htmlOf('b', '', wordsWithin(role, 13))
     const factLine = (fact || condition) && htmlOf('span', isFactFault ? 'fault' : '', fact ? wordsWithin(fact, isTiny ? 13 : 18) : condition)
@@ -164,7 +164,7 @@ class NodeView {
     const missed = missedTerm && `hasn't heard of term ${missedTerm}`
     if (missed && lines > 1) caption[1] = htmlOf('span', 'fault', missed)
     this.#caption.replaceChildren(...caption.filter(Boolean))
-    this.disc.setAttribute('aria-label', `${name} ${[role[0], term && `term ${term}`, condition, fact?.[0], missed].filter(Boolean).join(', ')}`)
+    this.disc.setAttribute('aria-label', `${name} ${[alias, role[0], term && `term ${term}`, condition, fact?.[0], missed].filter(Boolean).join(', ')}`)
   }
 
   get captionWidth() { return this.#caption.offsetWidth }

@@ -68,9 +68,7 @@ class SceneView {
       // While news is told, the table keeps the columns that it had before.
       if (logs.hold !== this.#shownLogs?.hold) this.#heldLogs = logs.hold && this.#shownLogs
       this.#shownLogs = logs
-      // Every entry of given logs is a part of the question.
-      const shown = step?.hasGivenLogs ? { ...logs, columns: logs.columns.map(column => ({ ...column, importance: 1 })) } : logs
-      this.#logs.replaceChildren(logTable(shown, this.#heldLogs, !step?.count && !step?.hasGivenLogs, this.#recordsWidth / this.#em, this.#root.matches('.low, .crowded')))
+      this.#logs.replaceChildren(logTable(logs, this.#heldLogs, !step?.count && !logs.isBoard, this.#recordsWidth / this.#em, this.#root.matches('.low, .crowded')))
     }
     if ('calls' in changes) this.#calls.replaceChildren(...calls ? callList(calls, this.#root.matches('.wide:not(.low)') ? 3 : 2) : [])
     if ('story' in changes) this.#story.replaceChildren(...storyList(story ?? [], this.#actions))

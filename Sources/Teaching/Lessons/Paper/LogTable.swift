@@ -39,8 +39,8 @@ struct LogTable: Equatable {
     /// Whether there is something to see: entries, or nodes that differ.
     var isInformative: Bool { hasEntries || Set(rows.map { $0.label.dropFirst() }).count > 1 }
 
-    /// Without a leader, as with given logs, a question isn't about the commits so far.
-    var hasLeader: Bool { rows.contains { $0.label.contains(Standing.leader.rawValue) } }
+    /// Without a leader, as with typed logs, a question isn't about the commits so far.
+    var hasLeader: Bool { rows.contains { $0.label.contains(StateWord.leader.rawValue) } }
 
     /// Whether any log has an entry.
     var hasEntries: Bool { last > 0 }

@@ -64,7 +64,7 @@ extension Condition {
     }
 }
 
-extension Standing {
+extension StateWord {
     /// The role with its article.
     var words: String {
         switch self {

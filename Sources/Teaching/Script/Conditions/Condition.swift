@@ -11,7 +11,7 @@ package indirect enum Condition: Hashable, Sendable {
     /// This node leads in the latest term.
     case leads(NodeID)
     /// The node has this role.
-    case role(Subject, Standing)
+    case role(Subject, StateWord)
     /// A number in the node's state compares like this with a value.
     case number(NodeNumber, Subject, Comparison, UInt64)
     /// The node has this value.

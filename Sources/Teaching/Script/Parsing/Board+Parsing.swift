@@ -4,13 +4,13 @@ import RaftCore
 // Reads logs as a line, `1,2 1,2 - down=3 terms=2,2,1`, or as rows, `S1: 1 2 S2: 1 2 S3: (down)`.
 
 extension Board {
-    private static let entriesMax = 20
-    private static let nameMax = 12
-
     package init(parsing text: String) throws(BoardError) {
         guard text.utf8.count <= 4_096 else { throw BoardError("the logs are longer than 4096 bytes: shorten them") }
         self.init([])
-        let texts = text.split { $0.isNewline || $0 == ";" }.filter { !$0.allSatisfy { $0.isWhitespace } }
+        // In Chinese and Japanese, this comma separates the items of a list.
+        let texts = Typography.narrowed(text.replacing("、", with: ",")).split { $0.isNewline || $0 == ";" }.filter {
+            !$0.allSatisfy { $0.isWhitespace }
+        }
         let lines = texts.map { BoardWords(in: $0, isRow: texts.count > 1).all }.filter { !$0.isEmpty }
         guard !lines.contains(where: { BoardWords.hasRemark($0) }) else {
             throw BoardError(
@@ -37,7 +37,8 @@ extension Board {
             }
             groups = logs.dropFirst().split(omittingEmptySubsequences: false) { BoardWords.isLabel($0) }
         } else if groups.count == 1 {
-            guard !logs.contains(where: { $0.last == "," || BoardWords.isDownMark($0) }) else {
+            guard !logs.contains(where: { $0.last == "," || BoardWords.isDownMark($0) || BoardWords.isLeaderMark($0) })
+            else {
                 throw BoardError("it isn't clear where each log ends: write them as in 1,2 1,2 1 down=3")
             }
             groups = logs.map { [$0] }
@@ -48,7 +49,11 @@ extension Board {
         for group in groups { try addRow(group) }
         let areOurs = names.enumerated().allSatisfy { ["n\($0 + 1)", "\($0 + 1)"].contains($1.lowercased()) }
         for (node, name) in names.enumerated() where !areOurs { rows[node].name = name }
+        if leader == nil { leader = names.firstIndex { $0.lowercased() == "leader" } }
         for word in words.dropFirst(logs.count) { try set(word) }
+        guard leaderTerm == nil || leader != nil else {
+            throw BoardError("term= is the leader's term: add leader=1, or give all nodes' terms with terms=")
+        }
     }
 
     /// Reads the arguments of a command line. Among several, one that has spaces is a log, as in `'1 1 2' '1 1'`.
@@ -67,18 +72,24 @@ extension Board {
 
     /// Returns true if a line is a row such as `S1: 1 1 2`.
     package static func isRow(_ line: String) -> Bool {
-        BoardWords(in: line.prefix(30), isRow: false).all.first.map { BoardWords.isLabel($0) } == true
+        BoardWords(in: Typography.narrowed(line.prefix(30))[...], isRow: false).all.first.map { BoardWords.isLabel($0) }
+            == true
             && (try? Board(parsing: line)) != nil
     }
 
     /// Returns true if pasted lines are the rows of a board, and can't be commands.
     package static func areRows(_ lines: [String]) -> Bool {
-        lines.count > 1 && lines.allSatisfy { isRow($0) || $0.first?.isLetter == false || $0.hasPrefix("down=") }
+        lines.count > 1
+            && lines.allSatisfy {
+                isRow($0) || $0.first?.isLetter == false || $0.hasPrefix("down=") || $0.hasPrefix("leader=")
+            }
             && (try? Board(parsing: lines.joined(separator: ";"))) != nil
     }
 
     private mutating func addRow(_ words: ArraySlice<String>) throws(BoardError) {
-        var row = Row(log: [])
+        var (row, words) = (Row(log: []), words)
+        let isMarked = words.last.map { BoardWords.isLeaderMark($0) } ?? false
+        if isMarked { words.removeLast() }
         row.isDown = words.last.map { BoardWords.isDownMark($0) } ?? false
         let parts = words.dropLast(row.isDown ? 1 : 0).map { $0.last == "," ? String($0.dropLast()) : $0 }
         guard parts.count < 2 || !parts.contains(where: { $0.contains(",") }) else {
@@ -91,6 +102,8 @@ extension Board {
         guard row.log.count <= Board.entriesMax else {
             throw BoardError("the log of n\(rows.count + 1) has more than \(Board.entriesMax) entries: shorten it")
         }
+        // An exam may mark an old leader too. The one whose log ends in the latest term is meant.
+        if isMarked, row.log.last ?? .zero >= leader.flatMap({ rows[$0].log.last }) ?? .zero { leader = rows.count }
         rows.append(row)
     }
 
@@ -105,11 +118,11 @@ extension Board {
     }
 
     /// Returns the node that has this name, or else this number.
-    private func node(named name: String) throws(BoardError) -> Int {
+    private func node(named name: String, in option: String) throws(BoardError) -> Int {
         if let node = rows.firstIndex(where: { $0.name?.lowercased() == name }) { return node }
         for (node, row) in rows.enumerated() {
             guard let own = row.name, let number = Int(own.filter { $0.isNumber }), number != node + 1 else { continue }
-            throw BoardError("the nodes count from 1, and these rows don't: use their names, as in down=\(own)")
+            throw BoardError("the nodes count from 1, and these rows don't: use their names, as in \(option)=\(own)")
         }
         return Int(try Board.numbers(name.filter { $0 != "n" }, "a node", in: 1...UInt64(rows.count))[0]) - 1
     }
@@ -119,14 +132,26 @@ extension Board {
         switch word.prefix(while: { $0 != "=" }).lowercased() {
         case "down":
             for name in value.split(separator: ",", omittingEmptySubsequences: false) {
-                rows[try node(named: name.lowercased())].isDown = true
+                rows[try node(named: name.lowercased(), in: "down")].isDown = true
             }
         case "names":
             let names = value.split(separator: ",")
             guard names.count == rows.count else {
                 throw BoardError("names= needs \(rows.count) names, one for each log")
             }
-            for node in rows.indices { rows[node].name = String(names[node].prefix(Board.nameMax)) }
+            for node in rows.indices {
+                rows[node].name = names[node] == "-" ? nil : String(names[node].prefix(Board.nameMax))
+            }
+        case "leader":
+            guard !value.contains(",") else {
+                throw BoardError("only one node can lead: give one, as in leader=1")
+            }
+            leader = try node(named: value.lowercased(), in: "leader")
+        case "term":
+            guard !value.contains(",") else {
+                throw BoardError("term= is the leader's term: for all nodes, use terms=")
+            }
+            leaderTerm = Term(try Board.numbers(value, "the leader's term", in: 1...Board.termMax)[0])
         case "terms":
             let terms = try Board.numbers(value, "a node's term", in: 0...Board.termMax)
             guard terms.count == rows.count else {
@@ -139,7 +164,8 @@ extension Board {
                 throw BoardError("the earlier entries matter: with first=, begin at an entry that all logs have")
             }
         default:
-            throw BoardError("unexpected '\(word.prefix(20))': after the logs come down=1,2, terms=3,3,2 or first=10")
+            throw BoardError(
+                "unexpected '\(word.prefix(20))': after the logs come leader=1, down=1,2, terms=3,3,2 or first=10")
         }
     }
 }

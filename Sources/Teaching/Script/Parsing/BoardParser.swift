@@ -11,7 +11,9 @@ extension Board {
     /// - Throws: ``ScriptError`` if the logs are invalid or impossible.
     init?(command line: String) throws(ScriptError) {
         let words = line.drop { $0.isWhitespace }
-        guard words.prefix(7).lowercased() == "futures", words.dropFirst(7).first?.isWhitespace == true else {
+        guard Typography.narrowed(words.prefix(7)).lowercased() == "futures",
+            words.dropFirst(7).first?.isWhitespace == true
+        else {
             return nil
         }
         let logs = words.dropFirst(8).prefix { $0 != "#" }
@@ -26,11 +28,27 @@ extension Board {
     }
 }
 
+extension Board {
+    /// Returns the lines that a script's line `futures` stands for. Its entries count from 1 and have commands, and a
+    /// row's mark as the leader has no effect, because scripts rely on that. Only `leader=` gives a leader.
+    func lines(inPlaceOf line: String) throws(ScriptError) -> String {
+        guard line.lowercased().contains("leader=") else { return Origin(self).prologue }
+        var board = self
+        board.omitted = 0
+        guard let leader = GivenLeader(board), leader.verdict != .yes else {
+            return StagedBoard(board).script(after: [])
+        }
+        throw ScriptError(leader.sentence, column: 9)
+    }
+}
+
 extension Script {
-    /// The script that starts nodes with these logs. Logs that no node can hold are left out.
-    package init(startingWith board: Board) throws(CommandError) {
-        let held = board.brokenRule == nil ? board : Board(board.rows.map { _ in Board.Row(log: []) })
-        do { try self.init(parsing: held.line, nodes: nil) } catch { throw CommandError(error.message) }
+    /// The script that starts nodes which look like a typed board.
+    ///
+    /// - Parameter setup: The commands before the nodes start.
+    package init(startingWith board: Board, after setup: [Command] = []) throws(CommandError) {
+        let text = StagedBoard(board).script(after: setup.map { $0.description })
+        do { try self.init(parsing: text, nodes: nil) } catch { throw CommandError(error.message) }
     }
 
     package var boots: [Boot] { statements.compactMap { if case .boot(let boot) = $0.kind { boot } else { nil } } }

@@ -31,15 +31,21 @@ struct BoardWords {
         }
     }
 
-    /// Rewrites `A = 1 2` and `A (leader): 1 2` as `A: 1 2`. A role doesn't matter, because all nodes restart.
+    /// Rewrites `A = 1 2` as `A: 1 2`, and `A (down): 1 2` as `A: 1 2 down`. Of the roles, only the leader's matters.
     private static func withPlainName(_ row: Substring) -> Substring {
         let name = row.prefix { $0.isLetter || $0.isNumber || $0 == " " }
         let (label, rest) = (name.filter { $0 != " " } + ":", row.dropFirst(name.count))
         guard name.first?.isLetter == true, isLabel(label) else { return row }
         if name.last == " ", rest.hasPrefix("= ") { return label + rest.dropFirst() }
-        for (remarks, mark) in [(["leader", "follower", "candidate"], ""), (["down", "crashed", "dead"], " down")] {
+        let marks = [
+            (["follower", "candidate"], ""), (["leader"], " leader"), (["down", "crashed", "dead"], " down"),
+        ]
+        for (remarks, mark) in marks {
             guard let remark = remarks.first(where: { rest.lowercased().hasPrefix("(\($0)):") }) else { continue }
-            return "\(label)\(rest.dropFirst(remark.count + 3))\(mark)"
+            // Options may follow the last row's log.
+            let words = rest.dropFirst(remark.count + 3).split(separator: " ")
+            let log = words.prefix { !$0.contains("=") }
+            return "\(label) \(log.joined(separator: " "))\(mark) \(words.dropFirst(log.count).joined(separator: " "))"
         }
         return row
     }
@@ -96,6 +102,8 @@ struct BoardWords {
         let isNamed = word.hasSuffix(":") && name.first?.isLetter == true && !headings.contains(name)
         return isNumbered || isNamed || name.count == 1 && word.count > 1
     }
+
+    static func isLeaderMark(_ word: String) -> Bool { ["leader", "(leader)", "★"].contains(word.lowercased()) }
 
     static func isDownMark(_ word: String) -> Bool { ["down", "(down)"].contains(word.lowercased()) }
 }

@@ -16,7 +16,7 @@ extension LineParser {
             if let text = token.text(after: "term=") {
                 term = try bootTerm(text, column: token.column + 5)
             } else if let text = token.text(after: "vote=") {
-                vote = try LineParser.node(text, column: token.column + 5, nodes: nodes)
+                vote = try self.node(text, column: token.column + 5)
             } else if let text = token.text(after: "log=") {
                 log = try bootLog(text, column: token.column + 4)
             } else {

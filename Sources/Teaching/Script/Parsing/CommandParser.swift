@@ -52,6 +52,7 @@ extension LineParser {
         case .snapshot: try .nodes(.snapshot, nodeReferences())
         case .holdTimer: try .nodes(.holdTimer, nodeReferences())
         case .freeTimer: try .nodes(.freeTimer, next == nil ? [] : nodeReferences())
+        case .noop: try .noop(nodeReference(), count: next == nil ? 1 : count("a number of entries", in: 1...1_000))
         case .timer: try .timer(nodeReference(), waitingTime("a time"))
         case .align: try .align(nodeReferences())
         case .disk: try .disk(nodeReference(), diskCondition())
@@ -198,6 +199,7 @@ extension LineParser {
         case .noop: return .noop(try onOff())
         case .lease: return .lease(try onOff())
         case .stayCandidate: return .stayCandidate(try onOff())
+        case .backByOne: return .backByOne(try onOff())
         case .electionTimeout: return .electionTimeout(try timer("an election timeout"))
         case .heartbeat:
             let column = column
@@ -275,7 +277,7 @@ extension LineParser {
     }
 
     private func nodeReference(_ text: String, column: Int) throws(ScriptError) -> NodeReference {
-        text == "leader" ? .leader : .node(try LineParser.node(text, column: column, nodes: nodes))
+        text == "leader" ? .leader : .node(try node(text, column: column))
     }
 
     private mutating func nodeReferences() throws(ScriptError) -> [NodeReference] {
@@ -367,6 +369,7 @@ extension LineParser {
 enum OptionName: String, CaseIterable {
     case prevote, checkquorum, noop, lease
     case stayCandidate = "stay-candidate"
+    case backByOne = "back-by-one"
     case electionTimeout = "election-timeout"
     case heartbeat
     case snapshotEvery = "snapshot-every"

@@ -110,8 +110,8 @@ extension LineParser {
         guard ends.count == 2 else {
             throw ScriptError("a link in a condition is written 1>3, not '\(token.text)'", column: token.column)
         }
-        let from = try LineParser.node(ends[0], column: token.column, nodes: nodes)
-        let to = try LineParser.node(ends[1], column: token.column + ends[0].count + 1, nodes: nodes)
+        let from = try node(ends[0], column: token.column)
+        let to = try node(ends[1], column: token.column + ends[0].count + 1)
         guard from != to else { throw ScriptError("a link has two different ends", column: token.column) }
         return ClusterState.LinkID(from: from, to: to)
     }

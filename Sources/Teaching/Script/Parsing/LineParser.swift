@@ -11,6 +11,8 @@ struct LineParser {
     private let endColumn: Int
     /// The cluster's size, if known.
     let nodes: Int?
+    /// The user's names for the nodes.
+    private var names: [NodeID: String] = [:]
 
     init(_ line: String, nodes: Int?, readsSingleQuotes: Bool = false) throws(ScriptError) {
         tokens = try Token.all(in: line, readsSingleQuotes: readsSingleQuotes)
@@ -22,15 +24,18 @@ struct LineParser {
     ///
     /// Single quotes count only if the line is invalid without them, because released versions read them as text.
     static func read<Result>(
-        _ line: String, nodes: Int?, with read: (inout LineParser) throws(ScriptError) -> Result
+        _ line: String, nodes: Int?, names: [NodeID: String] = [:],
+        with read: (inout LineParser) throws(ScriptError) -> Result
     ) throws(ScriptError) -> Result? {
-        func attempt(readsSingleQuotes: Bool) throws(ScriptError) -> Result? {
+        func attempt(_ line: String, readsSingleQuotes: Bool) throws(ScriptError) -> Result? {
             var parser = try LineParser(line, nodes: nodes, readsSingleQuotes: readsSingleQuotes)
+            parser.names = names
             return parser.next == nil ? nil : try parser.leniently(read)
         }
-        do { return try attempt(readsSingleQuotes: false) } catch {
+        do { return try attempt(line, readsSingleQuotes: false) } catch {
+            if let narrow = Token.narrowingSyntax(of: line) { return try attempt(narrow, readsSingleQuotes: false) }
             guard line.unicodeScalars.contains(where: { Typography.singleQuotes.contains($0) }) else { throw error }
-            return try attempt(readsSingleQuotes: true)
+            return try attempt(line, readsSingleQuotes: true)
         }
     }
 
@@ -124,10 +129,10 @@ struct LineParser {
 
     mutating func number(_ what: String) throws(ScriptError) -> UInt64 { try value(what, "a number") { UInt64($0) } }
 
-    /// `3` or `n3`.
+    /// `3`, `n3`, or the user's name for a node.
     mutating func node() throws(ScriptError) -> NodeID {
         let token = try require("a node")
-        return try LineParser.node(token.text, column: token.column, nodes: nodes)
+        return try node(token.text, column: token.column)
     }
 
     /// Returns the number in `3`, `n3` or `node3`.
@@ -135,8 +140,15 @@ struct LineParser {
         UInt8(text.dropFirst(text.hasPrefix("node") ? 4 : text.hasPrefix("n") ? 1 : 0))
     }
 
-    static func node(_ text: String, column: Int, nodes: Int?) throws(ScriptError) -> NodeID {
-        guard let number = number(ofNode: text), number > 0 else {
+    /// Returns the node that the user calls so. A name that looks like one of ours keeps our meaning.
+    func node(named text: String) -> NodeID? {
+        guard LineParser.number(ofNode: text) == nil else { return nil }
+        return names.keys.sorted().first { names[$0]?.lowercased() == text.lowercased() }
+    }
+
+    func node(_ text: String, column: Int) throws(ScriptError) -> NodeID {
+        if let node = node(named: text) { return node }
+        guard let number = LineParser.number(ofNode: text), number > 0 else {
             throw ScriptError("a node is a number like 1 or n1, not '\(text)'", column: column)
         }
         if let nodes, number > nodes {

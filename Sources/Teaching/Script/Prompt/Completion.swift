@@ -68,7 +68,7 @@ package struct Completion: Hashable, Sendable {
                 + clusterState.nodes.filter { $0.isOutside }.map(number)
         case .remove: return others + ["leader"]
         case .transfer: return isFirst ? clusterState.nodes.filter { $0.role != .leader }.map(number) : []
-        case .timer: return isFirst ? nodes : []
+        case .timer, .noop: return isFirst ? nodes : []
         case .timeout, .isolate: return isFirst ? nodes + ["leader"] : []
         case .cut, .hold: return links(nodes)
         case .heal: return links(in: clusterState, where: { $0.isCut })
@@ -86,7 +86,7 @@ package struct Completion: Hashable, Sendable {
         guard words.count > 1 else { return OptionName.allCases.map({ $0.rawValue }) }
         guard words.count == 2, let name = OptionName(rawValue: words[1]) else { return [] }
         return switch name {
-        case .prevote, .checkquorum, .noop, .lease, .stayCandidate: ["on", "off"]
+        case .prevote, .checkquorum, .noop, .lease, .stayCandidate, .backByOne: ["on", "off"]
         case .electionTimeout: ["150ms..300ms"]
         case .heartbeat: ["50ms"]
         case .snapshotEvery: ["off", "10", "10000"]

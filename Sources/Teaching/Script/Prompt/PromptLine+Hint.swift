@@ -7,7 +7,7 @@ extension PromptLine {
         guard case .command(.client(let command)) = self, !text.contains("\"") else { return nil }
         let words: [Bytes] =
             switch command.request {
-            case .get(let key, _), .keys(let key, _): [key]
+            case .get(let key, _), .keys(let key, _, _): [key]
             case .write(.set(let key, let value)): [key, value]
             case .write(.compareAndSet(let key, let old, let new)): [key, old, new]
             case .write(let operation): [operation.key]

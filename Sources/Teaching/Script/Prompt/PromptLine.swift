@@ -55,14 +55,17 @@ package enum PromptLine: Hashable, Sendable {
     ///
     /// - Parameter lessonRefusal: Returns why no lesson has a name; `nil` if one has it.
     /// - Throws: ``ScriptError`` if the line is invalid, or works only in a script.
-    package init?(parsing line: String, nodes: Int, lessonRefusal: (String) -> String?) throws(ScriptError) {
-        if let board = try Board(
-            command: Board.isRow(line) && (try? Board(parsing: line))?.rows.count != 1 ? "futures " + line : line)
-        {
+    package init?(parsing line: String, nodes: Int, names: [NodeID: String] = [:], lessonRefusal: (String) -> String?)
+        throws(ScriptError)
+    {
+        let areRows = Board.isRow(line) && (try? Board(parsing: line))?.rows.count != 1
+        var board = try Board(command: line)
+        if board == nil, areRows { board = try Board(command: "futures " + line) }
+        if let board {
             self = .futures(board)
             return
         }
-        let parsed = try LineParser.read(line, nodes: nodes) { (parser) throws(ScriptError) in
+        let parsed = try LineParser.read(line, nodes: nodes, names: names) { (parser) throws(ScriptError) in
             try PromptLine(&parser, lessonRefusal)
         }
         guard let parsed else { return nil }

@@ -95,7 +95,8 @@ extension LineParser {
         case "faster": return .faster
         case "speed": return takes("auto") ? .automaticPace : nil
         case "partition" where next == nil: return .partition
-        case "heal" where wordsLeft == 1 && next?.isNode == true: return .heal(try nodeReference())
+        case "heal" where wordsLeft == 1 && next.map({ $0.isNode || node(named: $0.text) != nil }) == true:
+            return .heal(try nodeReference())
         default:
             guard let action = NodeAction(rawValue: name), LineParser.actionsOnAll.contains(action) else { return nil }
             return takes("all") ? .all(action) : nil

@@ -43,6 +43,7 @@ done
 row persistBeforeReply --disk-steps
 row oneChangeAtATime --commands 1 --crashes 0 --changes 2
 safe --commands 2 --crashes 0
+safe --commands 2 --crashes 0 --back-by-one
 safe --commands 1 --crashes 1
 safe --commands 1 --crashes 0 --noop
 safe --commands 0 --crashes 1 --disk-steps

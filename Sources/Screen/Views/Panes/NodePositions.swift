@@ -4,15 +4,15 @@ import RaftCore
 
 /// The nodes' positions on an ellipse: the first at the top, the others clockwise. Columns are counted within the
 /// frame.
-struct Ring {
+struct NodePositions {
     private(set) var positions: [NodeID: (row: Double, column: Double)] = [:]
     let inside: Size
 
     init(nodes: [NodeID], inside: Size, isSmall: Bool) {
         (self.inside, self.isSmall) = (inside, isSmall)
         let angles = nodes.indices.map { 2 * Double.pi * Double($0) / Double(nodes.count) - Double.pi / 2 }
-        let rows = Ring.spread(angles.map { sin($0) }, over: 0...Double(inside.rows - 1))
-        let columns = Ring.spread(angles.map { cos($0) }, over: 4...Double(inside.columns - 5))
+        let rows = NodePositions.spread(angles.map { sin($0) }, over: 0...Double(inside.rows - 1))
+        let columns = NodePositions.spread(angles.map { cos($0) }, over: 4...Double(inside.columns - 5))
         for (index, node) in nodes.enumerated() {
             positions[node] = (rows[index].rounded(), columns[index].rounded())
         }

@@ -7,7 +7,7 @@ import RaftReplica
 extension Replica {
     /// Each lasting fault, as the command that causes it and the command that undoes it. Settings that differ from the
     /// initial ones count as faults.
-    var standingFaults: [StandingFault] {
+    var lastingFaults: [LastingFault] {
         let node = NodeReference.node(id)
         var pairs: [(fault: Command, undo: Command)] = []
         if !isRunning { pairs.append((.nodes(.kill, [node]), .nodes(.revive, [node]))) }
@@ -17,7 +17,7 @@ extension Replica {
         for link in usedLinks { pairs += link.present.faults(beside: link.first) }
         let (first, present) = (SettingsChanged(firstSettings), SettingsChanged(settings))
         pairs += zip(present.commands(changing: first), first.commands(changing: present)).map { (fault: $0, undo: $1) }
-        return pairs.map { StandingFault(command: "\($0.fault)", undo: "\($0.undo)") }
+        return pairs.map { LastingFault(command: "\($0.fault)", undo: "\($0.undo)") }
     }
 }
 

@@ -1,0 +1,226 @@
+import NIOCore
+import NIOHTTP1
+
+/// A server's end of an HTTP connection. It carries out the transitions of its ``ConnectionState``: reads requests,
+/// passes them to the responder, and writes the responses. It is confined to the connection's event loop.
+final class Connection: ChannelDuplexHandler {
+    typealias InboundIn = ByteBuffer
+    typealias OutboundIn = Never
+    typealias OutboundOut = ByteBuffer
+
+    private let responder: any Responder
+    private let guards: ServerGuards
+    private let idleness: Idleness
+    private let reader = RequestReader()
+    private var state = ConnectionState.closed
+    private var timer: Scheduled<Void>?
+    /// `nil` once the connection has closed.
+    private var context: ChannelHandlerContext?
+
+    /// A response is written in pieces of this size. Each one that the socket takes shows that the client reads.
+    private static let pieceSize = 16 << 10
+    /// While more bytes than these wait to be decoded, no more are read, so that a client can't fill the memory.
+    private static let backlogMax = 64 << 10
+
+    private init(_ responder: any Responder, idleness: Idleness) {
+        self.responder = responder
+        self.idleness = idleness
+        guards = responder.guards
+    }
+
+    /// Serves a channel that was just accepted. Call this on its event loop.
+    static func serve(_ channel: any Channel, with responder: any Responder, idleness: Idleness) throws {
+        let connection = Connection(responder, idleness: idleness)
+        try channel.pipeline.syncOperations.addHandlers(connection, connection.reader)
+    }
+
+    func handlerAdded(context: ChannelHandlerContext) {
+        self.context = context
+        state = .idle(since: context.eventLoop.now, isNew: true)
+        scheduleCheck(context)
+    }
+
+    func channelInactive(context: ChannelHandlerContext) { state = .closed }
+
+    func handlerRemoved(context: ChannelHandlerContext) {
+        state = .closed
+        timer?.cancel()
+        timer = nil
+        self.context = nil
+    }
+
+    func errorCaught(context: ChannelHandlerContext, error: any Error) { close(context) }
+
+    private func close(_ context: ChannelHandlerContext) {
+        state = .closed
+        context.close(promise: nil)
+    }
+
+    // MARK: - Requests
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        if case .lingering = state { return }
+        reader.append(unwrapInboundIn(data))
+        readOn(context)
+    }
+
+    func read(context: ChannelHandlerContext) {
+        if case .lingering = state { return context.read() }
+        if reader.backlog <= Connection.backlogMax { context.read() }
+    }
+
+    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+        if event is ChannelShouldQuiesceEvent { return scheduleCheck(context) }
+        guard case ChannelEvent.inputClosed = event else { return }
+        reader.isAtEnd = true
+        switch state {
+        case .streaming, .lingering: close(context)
+        // The client still gets the responses to its complete requests.
+        default: readOn(context)
+        }
+    }
+
+    /// Decodes until a request is complete, or more bytes are needed.
+    private func readOn(_ context: ChannelHandlerContext) {
+        guard state.wantsInput else { return }
+        let now = context.eventLoop.now
+        do {
+            while let part = try reader.next(context) {
+                let action: ConnectionState.Action
+                switch part {
+                case .head(let head):
+                    guard idleness.wake() else { return close(context) }
+                    action = state.receive(head, bodyMax: responder.bodyMax(of: head), at: now)
+                case .body(let piece): action = state.receive(piece, at: now)
+                case .end: action = state.receive(nil, at: now)
+                }
+                switch action {
+                case .readOn: break
+                case .invite: context.writeAndFlush(wrapOutboundOut(Framing.invitation), promise: nil)
+                case .handle(let request):
+                    return responder.handle(Exchange(request, on: context.channel, connection: self))
+                }
+            }
+        } catch HTTPParserError.headerOverflow {
+            return reject(with: .headTooLarge, context)
+        } catch {
+            return reject(with: .malformedRequest, context)
+        }
+        if reader.isAtEnd { return reader.isInRequest ? reject(with: .incompleteRequest, context) : close(context) }
+        if reader.isInRequest { state.noteIncompleteHead(at: now) }
+        context.read()
+    }
+
+    private func reject(with error: HTTPError, _ context: ChannelHandlerContext) {
+        guards.clientErrors.note(.garbage)
+        state.abandonRequest(at: context.eventLoop.now)
+        send(error.response)
+    }
+
+    // MARK: - Responses
+
+    /// Begins the response to the open request. Does nothing if the client has gone.
+    func send(_ response: Response) {
+        guard let context else { return }
+        let isLast = guards.connections.isEnding || reader.isAtEnd && reader.backlog == 0
+        guard let framing = state.beginResponse(isStream: response.isStream, isLast: isLast, at: context.eventLoop.now)
+        else { return }
+        let bytes = framing.encode(response, date: guards.dates.now)
+        guard case .stream(let writeBody) = response.body else { return _ = write(bytes, context) }
+        context.writeAndFlush(wrapOutboundOut(bytes), promise: nil)
+        let writer = ResponseWriter(connection: NIOLoopBound(self, eventLoop: context.eventLoop))
+        Task(executorPreference: LoopExecutor(context.eventLoop)) { [channel = context.channel] in
+            do {
+                try await writeBody(writer)
+                try await writer.finish()
+            } catch {
+                channel.close(promise: nil)
+            }
+        }
+    }
+
+    /// Writes a piece of a stream, or `nil` for its end. The future completes when the socket has taken it.
+    func continueStream(with piece: ByteBuffer?) throws -> EventLoopFuture<Void> {
+        guard let context, let framing = state.continueStream(isEnd: piece == nil, at: context.eventLoop.now) else {
+            throw ChannelError.ioOnClosedChannel
+        }
+        return write(framing.encode(piece: piece), context)
+    }
+
+    private func write(_ bytes: ByteBuffer, _ context: ChannelHandlerContext) -> EventLoopFuture<Void> {
+        var rest = bytes
+        while rest.readableBytes > Connection.pieceSize, let piece = rest.readSlice(length: Connection.pieceSize) {
+            context.write(wrapOutboundOut(piece)).assumeIsolated().whenSuccess {
+                self.state.noteProgress(isAll: false, at: context.eventLoop.now)
+            }
+        }
+        let written = context.writeAndFlush(wrapOutboundOut(rest))
+        written.assumeIsolated().whenSuccess { self.finishWrite(context) }
+        return written
+    }
+
+    private func finishWrite(_ context: ChannelHandlerContext) {
+        state.noteProgress(isAll: true, at: context.eventLoop.now)
+        switch state {
+        case .idle where reader.backlog > 0:
+            // A client with many pipelined requests must not keep the loop to itself.
+            context.eventLoop.assumeIsolated().execute {
+                self.readOn(context)
+                self.restIfUnused()
+            }
+        case .idle:
+            readOn(context)
+            restIfUnused()
+        case .lingering where reader.isAtEnd: close(context)
+        case .lingering:
+            context.close(mode: .output, promise: nil)
+            context.read()
+            restIfUnused()
+            if guards.connections.isEnding { scheduleCheck(context) }
+        default: break
+        }
+    }
+
+    /// Lets the server close a connection without a request, to make room for another.
+    private func restIfUnused() {
+        switch state {
+        case .idle, .readingHead, .lingering:
+            idleness.rest()
+            guards.connections.makeRoom()
+        case .readingBody, .waiting, .streaming, .sending, .closed: break
+        }
+    }
+
+    // MARK: - Timeouts
+
+    private var deadline: (at: NIODeadline, Complaint?)? {
+        state.deadline(guards.limits, mayBeGone: reader.isAtEnd, isStopping: guards.connections.isEnding)
+    }
+
+    /// Schedules the next check of the deadline. The deadline changes with every request, but the timer isn't
+    /// rescheduled: it fires at least as often as the shortest limit.
+    private func scheduleCheck(_ context: ChannelHandlerContext) {
+        let limits = guards.limits
+        let shortest = min(limits.request, limits.answer, limits.idle, limits.linger, limits.abandoned)
+        let latest = context.eventLoop.now + TimeAmount(shortest)
+        timer?.cancel()
+        timer = context.eventLoop.assumeIsolated().scheduleTask(deadline: min(deadline?.at ?? latest, latest)) {
+            self.checkDeadline(context)
+        }
+    }
+
+    private func checkDeadline(_ context: ChannelHandlerContext) {
+        guard let (time, complaint) = deadline, time <= context.eventLoop.now else { return scheduleCheck(context) }
+        if let complaint { guards.clientErrors.note(complaint) }
+        let error: HTTPError
+        switch state {
+        case .waiting: error = .abandonedRequest
+        case .readingHead where complaint == nil, .readingBody where complaint == nil:
+            error = .unavailable("the server is stopping, and nothing was changed: ask another node")
+        default: return close(context)
+        }
+        state.abandonRequest(at: context.eventLoop.now)
+        scheduleCheck(context)
+        send(error.response)
+    }
+}

@@ -1,0 +1,59 @@
+import Canvas
+import Moment
+import Views
+
+/// A task's text, the way to play it, and the hints that the student has asked for.
+final class TaskSheet: Overlay {
+    let traits: OverlayTraits = OverlayTraits(covers: .body, passes: .allKeys)
+    /// The first line that is shown, if not all fit.
+    private let top: Int
+
+    init(top: Int = 0) { self.top = top }
+
+    private static let manual = """
+        The clock stands still, and the nodes' timers are held. A digit selects a node, and t starts its election. \
+        = writes, x kills, | partitions, and Space lets a second pass. After > you can type any command. u takes a step back.
+        """
+
+    private func lines(at moment: Moment) -> [StyledText] {
+        guard let task = moment.activity.task else { return [] }
+        let hints = task.hints.prefix(moment.run.shownHints).map {
+            ("Hint: " + $0.filter { $0 != "`" }, Style.plain.bold)
+        }
+        let paragraphs = task.paragraphs.map { ($0, Style.plain) } + [(TaskSheet.manual, .faint)] + hints
+        return Array(
+            paragraphs.map { text, style in
+                Glyph.wrapped(text, columns: moment.size.columns - 4).map { [($0, style)] as StyledText }
+            }.joined(separator: [[]]))
+    }
+
+    private func firstLine(at moment: Moment) -> Int {
+        max(0, min(top, lines(at: moment).count - (moment.body.rows - 2)))
+    }
+
+    func actions(at moment: Moment) -> [Action] {
+        let hasHint = moment.run.shownHints < moment.activity.task?.hints.count ?? 0
+        return [
+            Action("accept", keys: "Enter") { $0.overlays.pop() }.label(.bar, text: "go to the nodes"),
+            Action("hint", keys: "h") { $0.showHint() }.label(.bar, .browser, text: hasHint ? "next hint" : nil),
+            Action("up", keys: "Up") { self.scroll(by: -1, in: &$0) }.label(
+                .bar, text: firstLine(at: moment) > 0 ? "more" : nil),
+            Action("down", keys: "Down") { self.scroll(by: 1, in: &$0) },
+            Action("close", keys: "Esc", "Space") { $0.overlays.pop() }.closing(),
+        ]
+    }
+
+    func scroll(by step: Int, in model: inout Model) {
+        model.overlays.replaceTop(by: TaskSheet(top: firstLine(at: model.moment) + step))
+    }
+
+    func draw(_ moment: Moment, on canvas: inout Canvas) {
+        let title = "Task: \(moment.activity.task?.title ?? "")"
+        canvas.draw(moment.framed(nil, moment.body, title: title, note: ""), row: 1, column: 0)
+        for (offset, line) in lines(at: moment).dropFirst(firstLine(at: moment)).prefix(moment.body.rows - 2)
+            .enumerated()
+        {
+            canvas.write(line, row: 2 + offset, column: 2, limit: moment.size.columns - 4)
+        }
+    }
+}

@@ -1,0 +1,70 @@
+import ClusterControl
+import Dashboard
+import Homework
+import Moment
+import RaftEvents
+import RaftSimulator
+import Script
+
+// A task is played by writing its script: after each command, simulated nodes play the whole script again.
+
+extension EffectRunner {
+    /// Starts a task, with the script that the student has left it with.
+    func open(_ task: Script, named name: String) {
+        let fresh = Workbench(task, named: name)
+        stage.presenter = nil
+        stage.workbench = fresh
+        update(.beganTask)
+        playTask()
+        if fresh.isBuiltIn, let kept = keptScript(ofTask: name) { rewriteTask(to: kept) }
+    }
+
+    /// Replaces the script, and shows its end. The screen stays as it is if the script can't be read.
+    package func rewriteTask(to text: String) {
+        stage.workbench?.draft.text = text
+        playTask()
+    }
+
+    /// Adds a command as a line, unless the task or the cluster refuses it.
+    func addToTask(_ command: Command) throws(CommandError) {
+        guard let before = stage.workbench else { return }
+        if let problem = before.problem, command != .undo, command != .reset {
+            throw CommandError("\(problem): correct the script, undo, or reset")
+        }
+        guard command.name != .load else {
+            throw CommandError("a task is played again after each command, which a load makes too slow: write with set")
+        }
+        var draft = before.draft
+        try draft.add(command)
+        if command != .undo, let (refusal, isRefusal) = try draft.play(on: SimulatedCluster.forHomework, { _ in }),
+            isRefusal
+        {
+            // The student has typed no line with a number.
+            throw CommandError(String(refusal.drop { $0 != ":" }.dropFirst(2)))
+        }
+        rewriteTask(to: draft.text)
+        if before.isBuiltIn { keep(draft.text, ofTask: before.name) }
+    }
+
+    private func playTask() {
+        guard let workbench = stage.workbench else { return }
+        var events: [Event] = []
+        // The events are over, so nothing reacts to them.
+        func flush() {
+            if let last = events.last { _ = show(.events(events, now: last.at)) }
+            events = []
+        }
+        do {
+            update(.restarted(.task(try workbench.state())))
+            let ending = try workbench.draft.play(on: SimulatedCluster.forHomework) { event in
+                events.append(event)
+                if events.count >= 1_000 { flush() }
+            }
+            flush()
+            stage.workbench?.problem = ending?.isRefusal == false ? ending?.problem : nil
+        } catch {
+            stage.workbench?.problem = error.description
+        }
+        update(stage.workbench?.problem.map { .refused($0) } ?? .done(""))
+    }
+}

@@ -1,0 +1,81 @@
+import RaftCore
+import RaftEvents
+
+/// The news of one step in the repair of a follower's log (paper §5.3).
+package enum RepairStep: Hashable, Sendable {
+    /// The follower has no entry at the leader's position, or one of the term `own`.
+    case refused(LogPosition, own: Term?)
+    /// The leader has received the first refusal, or has skipped entries after a later one.
+    case wentBack(to: LogIndex, Stride)
+    /// The leader has received a further refusal, and has moved nextIndex to the refused index.
+    case refusedAgain(LogIndex, isMissing: Bool, isHurried: Bool)
+    /// A request that passes the check is on its way, and the follower only lacks its entries.
+    case sendsMissing(Range<LogIndex>)
+    /// The same, but these entries of the follower must go. `after` is the entry that the request compares.
+    case findsConflict(Range<LogIndex>, after: LogIndex)
+
+    /// How far the leader has gone back, and why.
+    package enum Stride: Hashable, Sendable {
+        case one
+        /// The leader uses the follower's hint, as it always does without the option `back-by-one`.
+        case hint
+        /// The hint is too far back for single steps.
+        case far
+        /// The hint names an entry that the leader has compacted.
+        case compacted
+    }
+
+    /// True for a step that only repeats the one before with the next index. It needs no time to be read.
+    var isHurried: Bool { if case .refusedAgain(_, _, isHurried: true) = self { true } else { false } }
+
+    /// True for the steps before the logs are found to agree.
+    var isRefusal: Bool {
+        switch self {
+        case .refused, .wentBack, .refusedAgain: true
+        case .sendsMissing, .findsConflict: false
+        }
+    }
+
+    func isTrue(of follower: NodeState, _ leader: NodeState) -> Bool {
+        switch self {
+        case .refused(let position, let own): follower.log.term(at: position.index) == own
+        case .wentBack: true
+        case .refusedAgain(let index, _, _): leader.peers[follower.id]?.next == index
+        case .sendsMissing(let entries): follower.log.last < entries.lowerBound && leader.role == .leader
+        case .findsConflict(let entries, _):
+            follower.log.term(at: entries.lowerBound).map { $0 != leader.log.term(at: entries.lowerBound) } ?? false
+        }
+    }
+
+    func text(of node: NodeID, by leader: NodeID) -> String {
+        switch self {
+        case .refused(let position, nil):
+            return "\(node) said no: it has no entry \(position.index) to compare with \(leader)'s."
+        case .refused(let position, let own?):
+            return
+                "\(node) compared entry \(position.index), and said no: its term is \(own), but \(leader)'s is \(position.term)."
+        case .wentBack(let next, .one):
+            let purpose = next > LogIndex(1) ? ", to compare entry \(next.previous)" : ""
+            return "\(leader) moved nextIndex (↑) back to \(next)\(purpose)."
+        case .wentBack(let next, .hint):
+            return "\(leader) used \(node)'s hint, and moved nextIndex (↑) back to \(next)."
+        case .wentBack(let next, .far):
+            return
+                "\(leader) jumped back to \(next): \(node)'s hint was more than \(Options.singleStepsMax) entries back."
+        case .wentBack(let next, .compacted):
+            return "\(leader) jumped back to \(next): it has compacted the entries that \(node) needs."
+        case .refusedAgain(let index, let isMissing, _):
+            let reason = isMissing ? "it lacks entry \(index)" : "its entry \(index) differs"
+            let step = index > LogIndex(1) ? "tries entry \(index.previous)" : "sends its whole log"
+            return "\(node) said no again: \(reason). \(leader) \(step)."
+        case .sendsMissing(let entries):
+            let match = entries.lowerBound > LogIndex(1) ? "Entry \(entries.lowerBound.previous) matches, so " : ""
+            return "\(match)\(leader) sends \(entries.inWords), which \(node) lacks."
+        case .findsConflict(let entries, let previous):
+            let match = previous > .zero ? "Entry \(previous) matches, but " : ""
+            let conflict = "\(match)\(node)'s entry \(entries.lowerBound) conflicts"
+            return entries.upperBound == entries.lowerBound.next
+                ? "\(conflict) with \(leader)'s, and must go." : "\(conflict): \(entries.inWords) must go."
+        }
+    }
+}

@@ -1,0 +1,38 @@
+import RaftCore
+import RaftEvents
+
+// The news of restarts and snapshots (paper §7).
+
+extension Reporter {
+    mutating func snapshotNews(in event: NodeEvent, of node: NodeState, _ state: ClusterState, _ calls: RecentCalls)
+        -> [News]
+    {
+        switch event {
+        case .started(let started) where !node.isStarting && started.isSeenAgain != true:
+            return isNew(.restart, in: state) ? [.restarted(node.id)] : []
+        case .snapshot(let step) where step.stage == .taken:
+            return isNew(.snapshot, in: state) ? [.tookSnapshot(node.id, step.last.index)] : []
+        case .raft(.snapshotInstalled(let installed)):
+            let installing: [News] = isNew(.snapshotInstalled, in: state) ? [.installedSnapshot(node.id)] : []
+            refusals[node.id] = nil
+            if repair?.follower == node.id { repair = nil }
+            guard let tail = lostTail(of: node.log, to: installed) else { return installing }
+            return installing + finish(with: .removed(node.id, Removal(tail, in: node.log)), state, calls)
+        default: return []
+        }
+    }
+
+    mutating func snapshotNews(in message: RecordedMessage, _ state: ClusterState) -> [News] {
+        guard message.kind == .snapshot, !message.isHeartbeat, let leader = state[message.from],
+            let node = state[message.to], state.reaches(node, from: leader), isNew(.snapshotSent, in: state)
+        else { return [] }
+        return [.sentSnapshot(leader.id, to: node.id)]
+    }
+
+    /// Returns the entries of a discarded log that a snapshot can't include, because its leader won without them.
+    private func lostTail(of log: LogState, to installed: SnapshotInstalled) -> Truncated? {
+        guard let winner, winner.term == installed.last.term, log.end.term < winner.term else { return nil }
+        let first = log.firstConflict(with: winner.log) ?? winner.log.last.next
+        return log.term(at: first).map { Truncated(first: first, last: log.last, had: $0) }
+    }
+}

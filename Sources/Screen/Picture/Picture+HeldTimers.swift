@@ -1,0 +1,94 @@
+import RaftCore
+import RaftEvents
+
+// The sentence of a cluster that needs a leader, while no timer can start an election.
+
+extension Picture {
+    /// The way in which the user starts an election.
+    package enum ElectionInput: Hashable, Sendable {
+        case key(selected: NodeID)
+        case console, tap
+
+        /// Returns the advice for one node, or for any.
+        fileprivate func words(for node: NodeID?) -> String {
+            switch self {
+            case .key(let selected):
+                node.map { $0 == selected ? "press t" : "press \($0.rawValue) and t" } ?? "select a node, and press t"
+            case .console: "enter timeout \(node?.rawValue ?? 1)"
+            case .tap: "tap \(node.map { "\($0)" } ?? "a node")"
+            }
+        }
+    }
+
+    /// An election that its candidate has lost.
+    package struct Defeat: Hashable, Sendable {
+        package let candidate: NodeID
+        package let term: Term
+        package let reason: Reason
+        /// The nodes that have refused for this reason.
+        package let refusers: NodeSet
+
+        package enum Reason: Hashable, Sendable {
+            case alreadyVoted, laterTerm, newerLog
+            /// Too few nodes have answered.
+            case silence
+        }
+
+        func text(_ input: ElectionInput, isShort: Bool) -> String {
+            let who = refusers.count > 2 ? "\(refusers.count) nodes" : refusers.inWords
+            let isOne = refusers.count == 1
+            let why =
+                switch reason {
+                case .alreadyVoted: "\(who) had voted in it"
+                case .laterTerm: "\(who) \(isOne ? "was" : "were") in a later term"
+                case .newerLog: "\(who) \(isOne ? "has a newer log" : "have newer logs")"
+                case .silence: "too few nodes answered"
+                }
+            let advice = reason == .newerLog ? "Try another node." : "To try again, \(input.words(for: candidate))."
+            return "\(candidate) lost\(isShort ? "" : " term \(term)"): \(why). \(advice)"
+        }
+    }
+}
+
+extension Picture.ElectionInput {
+    var waitingText: String { "Timers are held. To start an election, \(words(for: nil))." }
+}
+
+extension ClusterView {
+    /// The claim that the cluster waits for the user; `nil` if it has a leader, or if an election is possible without them.
+    var heldTimers: Picture.Claim? {
+        guard let input = context.electionInput, state.nodes.contains(where: { $0.isTimerHeld }), state.hasMajority,
+            !state.leaders.contains(where: { $0.isAwake && state.canReachMajority($0) }),
+            state.nodes.allSatisfy({ node in
+                node.isTimerHeld || !node.isAwake || node.role == .leader || node.isOutside
+                    || !state.hasMajority(around: node.id)
+            })
+        else { return nil }
+        guard let campaign = recent.campaign, let candidate = state[campaign.node], candidate.isAwake else {
+            return .waitsForUser(nil, input)
+        }
+        let isUnderway = state.inFlight.all.contains { [.voteRequest, .voteResponse].contains($0.sent.message.kind) }
+        guard !isUnderway, context.now - campaign.at > state.roundTrip else { return nil }
+        return .waitsForUser(defeat(in: campaign, of: candidate), input)
+    }
+
+    /// A voter checks the term before the log. But if the log is the obstacle, a later term won't help.
+    private func defeat(in campaign: RecentEvents.Campaign, of candidate: NodeState) -> Picture.Defeat {
+        func defeat(_ reason: Picture.Defeat.Reason, _ refusers: some Sequence<NodeID>) -> Picture.Defeat {
+            Picture.Defeat(candidate: candidate.id, term: campaign.term, reason: reason, refusers: NodeSet(refusers))
+        }
+        let awake = state.nodes.filter { $0.isAwake }
+        let newer = NodeSet(awake.filter { $0.log.end > candidate.log.end }.map { $0.id })
+        if !newer.isEmpty, !members(accordingTo: candidate).isMajority(NodeSet(awake.map { $0.id }).subtracting(newer))
+        {
+            return defeat(.newerLog, newer)
+        }
+        for (rejection, reason) in [
+            (VoteCast.Rejection.earlierTerm, Picture.Defeat.Reason.laterTerm), (.alreadyVoted, .alreadyVoted),
+        ] {
+            let refusers = campaign.refusals.filter { $0.value == rejection }.keys
+            if !refusers.isEmpty { return defeat(reason, refusers) }
+        }
+        return defeat(.silence, [])
+    }
+}

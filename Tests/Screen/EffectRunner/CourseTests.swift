@@ -1,0 +1,69 @@
+import Canvas
+import EffectRunner
+import Futures
+import Homework
+import Lessons
+import Moment
+import Picture
+import RaftCore
+import RaftEvents
+import Script
+import Testing
+
+@testable import Dashboard
+
+/// The way of a student alone.
+struct CourseTests {
+    private let session = SimulatedSession()
+
+    @Test("the course has each lesson, story and task once, and each goal has its words")
+    func items() throws {
+        let all = Lesson.names + Rule.allCases.map(Course.name(ofStory:)) + HomeworkTask.names.map(Course.name(ofTask:))
+        #expect(Course.items(among: Lesson.all, hasExercises: true).map(\.name).sorted() == all.sorted())
+        for task in HomeworkTask.all { #expect(try Course.goals(ofTask: task.name).count == task.script().goals.count) }
+    }
+
+    @Test("the list selects the first unfinished item")
+    func selection() {
+        session.update(.planned(LecturePlan(finished: ["basics", "election", "split-vote", "no such item"])))
+        session.type("s")
+        #expect(session.model.screen.chosenLine?.hasPrefix("leader-crash") == true)
+        #expect(session.screen.contains("Elections  3 of 10 finished"))
+    }
+
+    @Test("a lesson ends with its score, and with the next item")
+    func score() {
+        session.execute(.lesson("split-vote", step: 1))
+        var answers: [Int] = []
+        while session.awaitStep(), let presentation = session.presentation, presentation.ending == nil {
+            if case .question(let question, isAnswered: false)? = presentation.slide, let answer = question.answer {
+                // Only the first answer is right.
+                session.type("\(answers.isEmpty ? answer : answer % question.choices.count + 1)")
+                answers.append(answer)
+            }
+            session.press(.pageDown, andWait: 0.1)
+        }
+        #expect(session.screen.contains("You answered 1 of \(answers.count) question"), "\(session.screen)")
+        #expect(session.screen.contains("n: next story, \"Only a majority elects a leader\""))
+    }
+
+    @Test("full-width characters are keys and syntax, but stay in keys and values")
+    func fullWidth() {
+        session.type("：ｓｅｔ　名　１　ｖｉａ　\(session.leader)\n", every: 0.1)
+        session.type("：ｐａｒｔｉｔｉｏｎ　１，２｜３，４，５\n", every: 0.1)
+        session.wait(0.2)
+        #expect(session.present.groups.count == 2)
+        #expect(session.present.nodes.contains { $0.store[Array("名".utf8)] == Array("１".utf8) })
+        session.type("？")
+        #expect(session.screen.contains("Help"))
+    }
+
+    @Test("logs can be typed with full-width characters", arguments: ["1，1，2　1、1 １", "Ｓ１：1 1 2；S2：1 1；S3：1"])
+    func fullWidthLogs(text: String) throws { #expect(try Board(parsing: text).line == "futures 1,1,2 1,1 1") }
+
+    @Test("a letter of another alphabet gets a hint about the layout", arguments: ["ч", "Ж", "啊"])
+    func otherAlphabet(letter: String) {
+        session.type(letter, every: 0.5)
+        #expect(session.screen.contains("layout") && session.line == nil)
+    }
+}

@@ -1,0 +1,154 @@
+import Canvas
+import EffectRunner
+import Homework
+import Lessons
+import Moment
+import RaftCore
+import RaftEvents
+import RaftSimulator
+import Script
+import TestSupport
+import Testing
+
+@testable import Dashboard
+
+/// Tasks that are played in the dashboard.
+struct TaskTests {
+    private let session = SimulatedSession()
+
+    private var task: TaskState? { session.model.run.activity.task }
+
+    private func open(_ name: String) {
+        session.execute(.lesson(Course.name(ofTask: name), step: 1))
+        session.press(.enter, andWait: 0.5)
+    }
+
+    /// Presses keys. A word with a space is a line for the prompt.
+    private func play(_ inputs: [String]) {
+        for input in inputs {
+            if input.count > 1, input.dropLast().contains(" "), input.first != " " {
+                session.command(input)
+            } else {
+                session.type(input, every: 2.1)
+            }
+        }
+    }
+
+    /// Returns what `grade` says about the file that `save` writes.
+    private func grade() throws -> Assessment {
+        let workbench = try #require(session.stage.workbench)
+        let task = try #require(HomeworkTask(named: workbench.name)).script()
+        let file = try Script(parsing: workbench.file(savedAt: "today"), nodes: task.nodes)
+        return try Assessment(of: file, by: task, on: SimulatedCluster.forHomework)
+    }
+
+    private static let solutions: [String: [String]] = [
+        "first-write": ["t", "transfer 2", "transfer 3", "="],
+        "two-down": ["t4x5x="],
+        "two-leaders": ["t", "partition 1,2 | 3,4,5", "3t"],
+        "old-answer": ["t", "set x old", "partition 1,2 | 3,4,5", "3t", "set x new via 3", "get x leader via 1"],
+        "lost-entry": ["t", "partition 1,2 | 3,4,5", "=3t@H"],
+        "no-answer": ["t", "partition 1,2 | 3,4,5", "=", "      ", "H"],
+        "last-copy": ["t", "partition 1,2,3 | 4,5", "=x2xH4t3t"],
+        "longer-log": ["option prevote off", "ti@@@2txx1xxHtt"],
+        "figure-8c": [
+            "option noop off", "option prevote off", "t=xxt", "partition 1,2 | 3,4,5", "@5ti@x1xxH", "cut 1-4", "tt",
+        ],
+    ]
+
+    @Test("each task is solved with the ordinary keys, and grade passes its file", arguments: HomeworkTask.names)
+    func solved(name: String) throws {
+        open(name)
+        #expect(task?.isSolved == false)
+        let words = session.screen.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        #expect(Course.goals(ofTask: name).allSatisfy(words.contains), "\(session.screen)")
+        play(try #require(TaskTests.solutions[name]))
+        #expect(session.screen.contains("Solved!"), "\(task?.script ?? "")\(session.screen)")
+        #expect(try grade().isPassed)
+        let plan = session.model.classroom.plan
+        #expect(plan.parts.filter(plan.isFinished).map(\.name) == [Course.name(ofTask: name)])
+    }
+
+    @Test("after random actions, the screen and grade agree", arguments: HomeworkTask.names)
+    func agreement(name: String) throws {
+        let solution = try #require(TaskTests.solutions[name])
+        let others = ["1t", "2t", "3t", "2x", "=", "@", "H", "i", " ", "u", "w", "z", "partition 1 | 2,3", "wipe 1"]
+        open(name)
+        for seed in Effort.rounds(3, thorough: 30) {
+            var random = Generator(seed: seed)
+            session.type("rr", every: 0.5)
+            // Actions near a solution reach both verdicts.
+            for input in solution {
+                play([input] + (random.below(4) == 0 ? [others[Int.random(in: others.indices, using: &random)]] : []))
+                let assessment = try grade()
+                #expect(session.screen.contains("Solved!") == assessment.isPassed, "seed \(seed)")
+                #expect(task?.goals.map(\.isMet) == assessment.points, "seed \(seed)")
+            }
+        }
+    }
+
+    @Test("a forbidden or useless action is refused with its reason, and u takes a step back")
+    func steps() {
+        open("two-down")
+        let start = task?.script
+        #expect(session.screen.contains("x kill n1"))
+        play(["4x"])
+        #expect(session.screen.contains("[✓] n4 stays down"))
+        #expect(!session.screen.contains("x revive") && !session.screen.contains("t elect"))
+        play(["x"])
+        #expect(session.screen.contains("this task forbids revive"))
+        play(["kill 4"])
+        #expect(session.screen.contains("n4 is already down"))
+        play(["u"])
+        #expect(session.screen.contains("[ ] n4 stays down") && task?.script == start)
+    }
+
+    @Test("a kept script with a mistake is reported, and stays until the student resets it")
+    func damagedScript() {
+        session.keptScripts["two-down"] = "kil 4\n"
+        open("two-down")
+        play(["t"])
+        #expect(session.screen.contains("line 1") && session.keptScripts["two-down"] == "kil 4\n")
+        session.type("rrt", every: 0.5)
+        #expect(session.keptScripts["two-down"]?.contains("timeout 1") == true)
+    }
+
+    @Test("h shows one more hint each time")
+    func hints() {
+        open("two-leaders")
+        play(["h"])
+        #expect(session.screen.contains("steps down by itself") && !session.screen.contains("Useful commands"))
+        play(["h"])
+        #expect(session.screen.contains("Useful commands"))
+    }
+
+    @Test("the user's cluster waits during a task, and the task's script waits for its return")
+    func leaving() {
+        session.command("set mine 1")
+        open("two-down")
+        play(["t4x"])
+        let script = task?.script
+        session.type("qq", every: 0.5)
+        #expect(task == nil && session.screen.contains("mine=1"))
+        open("two-down")
+        #expect(task?.script == script)
+    }
+
+    @Test("a solved task leads to the next item, and a story returns to the task")
+    func onwards() {
+        open("two-down")
+        play(["t4x5x=", "n"])
+        #expect(task?.name == "two-leaders")
+        session.execute(.lesson(Course.name(ofStory: .majorityElects), step: 1))
+        for _ in 1...30 where session.awaitStep() && session.presentation?.ending == nil {
+            session.press(.pageDown, andWait: 0.5)
+        }
+        #expect(session.screen.contains("n: next story, \"One vote in each term\""))
+        session.type("qq", every: 0.5)
+        #expect(task?.name == "two-leaders")
+        let plan = session.model.classroom.plan
+        #expect(plan.parts.filter(plan.isFinished).map(\.name) == ["story majorityElects", "task two-down"])
+        session.type("qq", every: 0.5)
+        #expect(session.wait(atMost: 10) { session.model.run.activity.isFreeUse && session.present.leader != nil })
+    }
+}
