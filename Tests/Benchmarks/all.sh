@@ -2,15 +2,21 @@
 # Runs the benchmarks of make bench.
 . assets/scripts/common.sh
 
+five_times() { Tests/Benchmarks/rounds.py 5 "$@"; }
+
 for name in linearizability looking-back compaction futures; do
     assets/scripts/build.sh swift build --product $name-benchmark
 done
+# These three have rounds of their own.
 python3 Tests/Benchmarks/launch.py
 python3 Tests/Benchmarks/failover.py
+.build/release/compaction-benchmark snapshot
+five_times python3 Tests/Benchmarks/idle.py 5
+five_times .build/release/compaction-benchmark reopen
+five_times python3 Tests/Benchmarks/transfer.py --keys 3000 --value 100000
+# These show the effect of a change. The manual doesn't have their figures.
 $binary bench
-python3 Tests/Benchmarks/idle.py
+.build/release/compaction-benchmark catch-up
 .build/release/linearizability-benchmark
 .build/release/looking-back-benchmark
 .build/release/futures-benchmark
-.build/release/compaction-benchmark reopen catch-up snapshot
-python3 Tests/Benchmarks/transfer.py

@@ -1,6 +1,7 @@
-// Measures raft-tui.html in headless Chromium, and the memory of its program after an hour on the page's clock.
+// Measures raft-tui.html in headless Chromium. With `memory`, it measures the memory of the page's program after an hour on
+// the page's clock instead, which takes a quarter of an hour.
 //
-// usage: node Tests/Benchmarks/page.mjs
+// usage: node Tests/Benchmarks/page.mjs [memory]
 import { setTimeout as pause } from 'node:timers/promises'
 import { pageAddress, startChromium } from '../Products/WebPage/chromium.mjs'
 import { openDashboard } from '../Products/WebPage/dashboard.mjs'
@@ -25,35 +26,36 @@ async function framesPerSecond(tab) {
   return Math.round(frames / seconds)
 }
 
-for (const device of [{ width: 1280, height: 800 }, { width: 390, height: 760, isTouch: true, density: 3 }]) {
-  const starts = []
-  let tab
-  while (starts.length < 5) {
-    await tab?.close()
-    tab = await browser.open(`${pageAddress}#v1`, device)
-    starts.push(Math.round(await tab.until("document.querySelector('.disc') && performance.now()")))
+async function measureDrawing() {
+  for (const device of [{ width: 1280, height: 800 }, { width: 390, height: 760, isTouch: true, density: 3 }]) {
+    const tab = await browser.open(`${pageAddress}#v1`, device)
+    const start = await tab.until("document.querySelector('.disc') && performance.now()")
+    console.log(`${device.width}x${device.height}: first picture after ${Math.round(start)} ms`)
+    for (const name of ['live at 1/10', 'frozen']) {
+      await pause(3000)
+      const time = await processorTime()
+      await pause(seconds * 1000)
+      const share = (await processorTime() - time) / seconds, rate = await framesPerSecond(tab)
+      console.log(`  ${name}: ${rate} frames a second, ${(share * 100).toFixed(1)} % of a core`)
+      await tab.press(' ')
+    }
+    await tab.close()
   }
-  console.log(`${device.width}x${device.height}: first picture after ${starts.join(', ')} ms`)
-  for (const name of ['live at 1/10', 'frozen']) {
-    await pause(3000)
-    const time = await processorTime()
-    await pause(seconds * 1000)
-    const share = (await processorTime() - time) / seconds, rate = await framesPerSecond(tab)
-    console.log(`  ${name}: ${rate} frames a second, ${(share * 100).toFixed(1)} % of a core`)
-    await tab.press(' ')
-  }
-  await tab.close()
 }
-await browser.close()
 
-for (const setup of [[], ['speed 1'], ['speed 1', 'load 100/s']]) {
-  const dashboard = await openDashboard('v1')
-  dashboard.program.pass(1000)
-  for (const line of setup) dashboard.command(line)
-  for (let turn = 0; turn < 360; turn++) {
-    dashboard.command([`set x ${turn}`, 'kill leader', 'undo'][turn % 3])
-    dashboard.program.pass(10_000)
-    dashboard.look()
+async function measureMemory() {
+  for (const setup of [[], ['speed 1'], ['speed 1', 'load 100/s']]) {
+    const dashboard = await openDashboard('v1')
+    dashboard.program.pass(1000)
+    for (const line of setup) dashboard.command(line)
+    for (let turn = 0; turn < 360; turn++) {
+      dashboard.command([`set x ${turn}`, 'kill leader', 'undo'][turn % 3])
+      dashboard.program.pass(10_000)
+      dashboard.look()
+    }
+    console.log(`${['an hour with a command every 10 s', ...setup].join(', ')}: ${Math.round(dashboard.program.bytesInUse / 1e6)} MB`)
   }
-  console.log(`${['an hour with a command every 10 s', ...setup].join(', ')}: ${Math.round(dashboard.program.bytesInUse / 1e6)} MB`)
 }
+
+await (process.argv[2] === 'memory' ? measureMemory() : measureDrawing())
+await browser.close()

@@ -1,5 +1,4 @@
-// What hashicorp.go and etcd.go have in common: their arguments, a closed loop of clients, and what is printed about
-// it. Each is built together with this file, see peers.py.
+// The arguments of etcd.go, its closed loop of clients, and what it prints. peers.py builds both files together.
 package main
 
 import (

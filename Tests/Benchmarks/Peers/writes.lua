@@ -1,17 +1,13 @@
 -- Makes wrk write to 1,000 keys, and print the result in the format of `raft-tui bench --json`.
 --
--- usage: wrk -s writes.lua URL -- PUT|POST VALUE-SIZE
+-- usage: wrk -s writes.lua URL -- VALUE-SIZE
 local requests, last = {}, 0
 
 function init(arguments)
-  local value = string.rep("v", tonumber(arguments[2]))
+  local value = string.rep("v", tonumber(arguments[1]))
   for number = 1, 1000 do
     local key = string.format("k%015d", number)
-    if arguments[1] == "PUT" then
-      requests[number] = wrk.format("PUT", "/kv/" .. key, nil, value)
-    else
-      requests[number] = wrk.format("POST", "/set", nil, string.format('{"key":"%s","value":"%s"}', key, value))
-    end
+    requests[number] = wrk.format("PUT", "/kv/" .. key, nil, value)
   end
 end
 
