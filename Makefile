@@ -38,6 +38,9 @@ endif
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z%-]+:.*## / { printf "make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
+try: ## open the dashboard after a shorter build, without the optimizer
+	@$(SCRIPTS)/build.sh try
+
 run: build ## build and open the dashboard
 	@$(BINARY)
 
@@ -106,7 +109,7 @@ $(STRICT):
 bench: setup-test build ## measure the start, a failover, writes, what the dashboard costs, and the audit
 	@Tests/Benchmarks/all.sh
 
-bench-peers: setup-peers $(if $(RAFT_TUI),,build) ## compare writes with libraft, hashicorp/raft and etcd
+bench-peers: setup-peers $(if $(RAFT_TUI),,build) ## compare writes with libraft and etcd
 	@/usr/bin/python3 -B Tests/Benchmarks/peers.py
 
 simulate: build ## run 10,000 simulated clusters with faults

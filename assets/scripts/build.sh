@@ -2,6 +2,7 @@
 # Builds the program, or something that belongs to it.
 #
 # usage: build.sh program | clock | tests | page
+#        build.sh try ARGUMENT...                 runs the optimized program if it is up to date, or else a quick build
 #        build.sh swift SUBCOMMAND ARGUMENT...    runs Swift with the options of that build
 . assets/scripts/common.sh
 
@@ -37,18 +38,29 @@ mkdir -p .build
 case $1 in
 program)
     prepare_sources
-    [ -e $binary ] || echo "The first build takes about 7 minutes on two cores. The counter's total grows as it goes."
+    [ -e $binary ] || echo "The first build takes 5 to 10 minutes on two cores. The counter's total grows as it goes."
     # The program gets the time at which its build began, so that files edited meanwhile are newer.
     touch .build/begun
     run_swift build --product raft-tui
     touch -r .build/begun $binary
+    ;;
+try)
+    if ! MAKEFLAGS='' make -q --no-print-directory $binary; then
+        assets/scripts/setup.sh program
+        Sources/System/CTexts/generate.sh
+        echo "Building without the optimizer, in .build/try. That takes a few minutes; make run takes longer, and builds the fast program."
+        run_swift build --product raft-tui --scratch-path .build/try \
+            -Xswiftc -Onone -Xswiftc -no-emit-module-separately-wmo </dev/null
+        binary=.build/try/release/raft-tui
+    fi
+    exec $binary "${@:2}"
     ;;
 clock)
     compile_c -DPRELOAD -O2 -Wall -Wextra ${RAFT_TUI_STRICT:+-Werror} -shared -fPIC -s -pthread \
         -o $node_clock Sources/System/CNodeClock/preload*.c -ldl
     ;;
 tests)
-    [ -e $test_bundle ] || echo "Building the tests takes about 3 minutes on two cores."
+    [ -e $test_bundle ] || echo "Building the tests takes a few minutes."
     run_swift build --product raft-tuiPackageTests
     ;;
 page)

@@ -34,11 +34,9 @@ collect_peers() {
     /usr/bin/python3 -c 'import matplotlib' 2>/dev/null || need python3-matplotlib python3-matplotlib python-matplotlib
     has go || need golang-go golang go
     if ! has apt-get; then
-        echo "skipping libraft, hashicorp/raft and etcd: they need Debian packages"
+        echo "skipping libraft and etcd: they need Debian packages"
         return
     fi
-    [ -d $go/github.com/hashicorp/raft ] || need golang-github-hashicorp-raft-dev
-    [ -d $go/github.com/hashicorp/raft-boltdb ] || need golang-github-hashicorp-raft-boltdb-dev
     [ -d $go/go.etcd.io/etcd/clientv3 ] || need golang-etcd-server-dev
     has_library raft.h raft || need libraft-dev
     has_library uv.h uv || need libuv1-dev
