@@ -43,8 +43,9 @@ struct EtcdLessons {
     @Test("the data of an etcd cluster that the first released version started is still there")
     func released() throws {
         let directory = try ReleasedTests.unpack("etcd.tar.gz.gz", of: .first, with: "gzip -dc | gzip -dc | tar -x")
+        // With the short timeouts of --pace 1, a busy machine can change the leader during a read, which then fails.
         let ending = try Program.run(
-            ["etcd", "--plain", "--pace", "1", "--data-dir", directory.path + "/ed"],
+            ["etcd", "--plain", "--data-dir", directory.path + "/ed"],
             input: "get x\nget count\nget größe\n")
         for value in ["ok 1", "ok 42", "ok \"fünf € 🙂\""] { #expect(ending.output.contains(value), "\(ending.output)") }
     }

@@ -65,7 +65,8 @@ const inWebKit = (name, variables, body) => test(name, async () => {
   }
 })
 
-await inWebKit('in WebKit, clicks lead to a question and answer it', {}, async tab => {
+// WebKitGTK's interpreter for WebAssembly can crash on a busy machine, so this test uses only its compilers.
+await inWebKit('in WebKit, clicks lead to a question and answer it', { JSC_useWasmIPInt: '0' }, async tab => {
   await tab.sees(/1 of 11[^]*n1 leads, and[^]*LEADER[^]*Next/)
   await tab.click('#buttons .primary')
   await tab.sees(/nothing yet/)
