@@ -60,6 +60,8 @@ final class NodeCommands: Sendable {
             }
         default:
             for order in try orders(for: command) { carryOut(order) }
+            // Wait until the node has the orders. Its loop reads sockets first, so a later message could overtake them.
+            try await ask { _ in nil }
         }
     }
 
@@ -108,17 +110,22 @@ final class NodeCommands: Sendable {
         }
     }
 
-    /// Runs `body` if this node is the leader. `body` returns the reason why it failed; `nil` if it succeeded.
+    /// Like ``ask(_:)``, but fails unless this node is the leader.
     private func lead(_ body: @escaping @Sendable (NodeHost) -> String?) async throws(CommandError) {
+        try await ask { [id] host in
+            guard let raft = host.replica.node?.raft else { return "\(ClientResult.Failure.down(id))" }
+            guard raft.role.name == .leader else {
+                return "\(id) is not the leader: \(raft.leader.map { "ask \($0)" } ?? "retry when there is one")"
+            }
+            return body(host)
+        }
+    }
+
+    /// Runs `body` on the node's event loop. `body` returns the reason why it failed; `nil` if it succeeded.
+    private func ask(_ body: @escaping @Sendable (NodeHost) -> String?) async throws(CommandError) {
         let refusal: String?
         do {
-            refusal = try await host.submit { [id] host -> String? in
-                guard let raft = host.replica.node?.raft else { return "\(ClientResult.Failure.down(id))" }
-                guard raft.role.name == .leader else {
-                    return "\(id) is not the leader: \(raft.leader.map { "ask \($0)" } ?? "retry when there is one")"
-                }
-                return body(host)
-            }.get()
+            refusal = try await host.submit(body).get()
         } catch {
             throw CommandError("\(id) can't carry out the command: \(error)")
         }

@@ -2,6 +2,7 @@ import TestSupport
 import ClusterControl
 import Dispatch
 import KeyValue
+import NIOCore
 import NodeForHTTP
 import Platform
 import RaftCore
@@ -74,13 +75,25 @@ struct ServerTests {
             #expect(await server.servedNode.perform(line: "cut \(server.id.rawValue)>\(leader.id.rawValue)") == nil)
             #expect(await leader.servedNode.perform(line: "cut \(leader.id.rawValue)>\(server.id.rawValue)") == nil)
         }
-        while await leader.servedNode.faults().count < 2 {}
         #expect(await leader.servedNode.call(.write(.set(key: [1], value: [2])), once: nil) == .unknown)
         // Without a majority the leader steps down and rejects further writes.
         #expect(await leader.servedNode.perform(line: "option checkquorum on") == nil)
         while await leader.servedNode.status()?.state.leader != nil {}
         #expect(await leader.servedNode.call(.write(.set(key: [1], value: [3])), once: nil) == .notLeader(nil))
         #expect(await leader.servedNode.call(.get(key: [1], .local), once: nil) == .value([1]))
+    }
+
+    @Test("a busy node confirms a fault only when it has the fault", arguments: ["disk 1 stall", "option prevote off"])
+    func confirmedFault(line: String) async throws {
+        let trio = try Trio()
+        let server = trio.servers[0]
+        let confirmation = DispatchSemaphore(value: 0)
+        // The node is busy until the confirmation comes. A correct node needs the timeout, on a machine of any speed.
+        let isEarly = server.host.submit { _ in confirmation.wait(timeout: .now() + .milliseconds(200)) == .success }
+        #expect(await server.servedNode.perform(line: line) == nil)
+        confirmation.signal()
+        #expect(try await !isEarly.get())
+        withExtendedLifetime(trio) {}
     }
 
     @Test("acknowledged writes survive a restart of all nodes")
