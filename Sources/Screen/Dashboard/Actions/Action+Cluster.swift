@@ -38,7 +38,7 @@ extension Action {
             .label(.nodeBar) { $0.selectedNode?.isRunning == true ? $0.pauseOrResume.rawValue : nil }
             .button(.nodeMenu) { $0.selectedNode?.isRunning == true ? $0.menuItem($0.pauseOrResume.rawValue) : nil },
         onNode("elect", key: "t", does: "Start an election at the node now.") { _ in .timeout }
-            .label(.task) { "elect \($0.selected)" }
+            .button(.task) { Button("elect \($0.selected)", isEnabled: $0.canCampaign) }
             .label(.bar) { $0.isLive && $0.canCampaign ? "elect \($0.selected)" : nil }
             .label(.help) { "Start an election at \($0.selected)" }
             .label(.nodeBar) { $0.canCampaign ? "election" : nil }
