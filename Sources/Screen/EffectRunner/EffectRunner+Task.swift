@@ -1,6 +1,7 @@
 import ClusterControl
 import Dashboard
 import Homework
+import KeyValue
 import Moment
 import RaftEvents
 import RaftSimulator
@@ -36,14 +37,24 @@ extension EffectRunner {
         }
         var draft = before.draft
         try draft.add(command)
-        if command != .undo, let (refusal, isRefusal) = try draft.play(on: SimulatedCluster.forHomework, { _ in }),
-            isRefusal
-        {
-            // The student has typed no line with a number.
-            throw CommandError(String(refusal.drop { $0 != ":" }.dropFirst(2)))
+        if command != .undo, let call = try tryOut(draft, endingWith: command) {
+            update(.called(call, line: command.description))
         }
         rewriteTask(to: draft.text)
         if before.isBuiltIn { keep(draft.text, ofTask: before.name) }
+    }
+
+    /// Plays a script unseen, and throws if its last command is refused. Returns that command's call, if it makes one.
+    private func tryOut(_ draft: Draft, endingWith command: Command) throws(CommandError) -> UInt64? {
+        var lastCall: UInt64?
+        let ending = try draft.play(on: SimulatedCluster.forHomework) { event in
+            guard case .client(let typed) = command, case .called(let call) = event.kind else { return }
+            if call.request == typed.request { lastCall = call.call }
+        }
+        guard let ending else { return lastCall }
+        // The student has typed no line with a number.
+        if ending.isRefusal { throw CommandError(String(ending.problem.drop { $0 != ":" }.dropFirst(2))) }
+        return nil
     }
 
     private func playTask() {

@@ -113,6 +113,31 @@ struct TaskTests {
         #expect(session.keptScripts["two-down"]?.contains("timeout 1") == true)
     }
 
+    @Test("the console shows each call's result, also one that a later command brings about")
+    func results() {
+        func enter(_ lines: String...) {
+            for line in lines {
+                session.type(line)
+                session.press(.enter, andWait: 0.5)
+            }
+        }
+        func results(of line: String) -> [String] {
+            session.model.run.consoleEntries.filter { $0.line == line }.map(\.result)
+        }
+        open("two-leaders")
+        play(["t>"])
+        enter("set x owl", "get x", "isolate 1", "set x late via 1 &")
+        #expect(results(of: "set x owl") == ["ok"])
+        #expect(results(of: "get x") == ["owl"])
+        #expect(results(of: "set x late via 1 &") == ["waits"])
+        enter("heal")
+        #expect(results(of: "set x late via 1 &") == ["ok"])
+        // The read gets the number of the call that was taken back.
+        enter("isolate 1", "set x undone via 1 &", "undo", "heal", "get x")
+        #expect(results(of: "set x undone via 1 &") == ["no answer in that run"])
+        #expect(results(of: "get x") == ["owl", "late"])
+    }
+
     @Test("h shows one more hint each time")
     func hints() {
         open("two-leaders")

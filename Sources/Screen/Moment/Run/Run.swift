@@ -98,6 +98,10 @@ package struct Run: Sendable {
 
     /// Discards all events.
     package mutating func restart(as activity: Activity) {
+        // A script that has only grown makes the same calls again, and its new lines may bring their results.
+        if let task = activity.task, self.activity.task.map({ task.script.hasPrefix($0.script) }) != true {
+            console.endCalls()
+        }
         (self.activity, prologueEnd) = (activity, 0)
         (chronicle, past, openCall, reportedFindings, viewport.eventsBack) = (Chronicle(), nil, nil, 0, 0)
     }
@@ -110,7 +114,7 @@ package struct Run: Sendable {
         let news = chronicle.findNews(in: event)
         pace.apply(event, with: news, before: present, chronicle.recent, boardStart: boardStart)
         chronicle.fold(event, isInLesson: activity.isScript)
-        if case .began = event.kind { console.endCalls() }
+        if case .began = event.kind, !activity.isTask { console.endCalls() }
         if case .returned(let answer) = event.kind, event.answeredCall != nil { console.apply(answer, chronicle) }
         guard case .script(var presentation) = activity, presentation.promises != nil else { return }
         // Without a second reference, the counts grow in place.
