@@ -46,7 +46,8 @@ run: build ## build and open the dashboard
 
 build: $(BINARY) $(NODE_CLOCK) ## build the program, .build/release/raft-tui
 
-$(BINARY): Package.swift $(shell find Sources -type f -not -path 'Sources/Products/WebPage/*')
+# The folders count too, because a deleted file changes only the time of its folder.
+$(BINARY): Package.swift $(shell find Sources -not -path 'Sources/Products/WebPage*')
 	@$(SCRIPTS)/setup.sh program
 	@$(SCRIPTS)/build.sh program
 
