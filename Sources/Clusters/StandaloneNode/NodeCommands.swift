@@ -19,6 +19,8 @@ final class NodeCommands: Sendable {
     /// The state that all commands so far lead to. HTTP requests may change it from any thread.
     private let planner: Mutex<CommandPlanner>
 
+    private static let unsupported = "a node process doesn't support this command"
+
     init(id: NodeID, others: [NodeID], settings: Settings, isBreakable: Bool, host: HostReference) {
         self.id = id
         self.isBreakable = isBreakable
@@ -39,10 +41,18 @@ final class NodeCommands: Sendable {
             throw CommandError("\(id) can't switch off \(rule.name): restart it with --breakable")
         case .nodes(.salvage, _):
             throw CommandError("salvage doesn't work over HTTP: stop the process, and run raft-tui salvage")
+        case .noop: throw CommandError(NodeCommands.unsupported)
         case .transfer(.node(let target)):
             try await lead { host in
                 host.handle(.intervention(.transfer(to: target)))
-                return nil
+                // A paused node begins the transfer when it resumes.
+                guard target != host.id, !host.replica.isPaused,
+                    case .leader(let leadership)? = host.replica.node?.raft.role
+                else { return nil }
+                guard let chosen = leadership.transfer?.target else {
+                    return "\(target) can't lead: choose a member that has a vote"
+                }
+                return chosen == target ? nil : "\(host.id) is transferring its leadership to \(chosen): retry later"
             }
         case .members(let added, let removed):
             if let stranger = added.first(where: { $0 != id && !others.contains($0) }) {
@@ -101,7 +111,7 @@ final class NodeCommands: Sendable {
             case .node(_, .changeMembers), .node(_, .transfer), .node(_, .setTimer), .node(_, .startTimer),
                 .node(_, .messages), .node(_, .appendNoops), .create,
                 .clock, .step, .load, .call, .restart:
-                throw CommandError("a node process doesn't support this command")
+                throw CommandError(NodeCommands.unsupported)
             case .node(let node, _): if node != id { strangers.append(node) }
             }
         }

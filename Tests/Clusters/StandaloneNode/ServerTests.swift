@@ -256,6 +256,7 @@ struct ServerTests {
         for line in ["transfer \(follower.id.rawValue)", "remove \(follower.id.rawValue)"] {
             #expect(await follower.perform(line: line)?.hasSuffix("ask \(leader.id)") == true)
         }
+        #expect(await leader.servedNode.perform(line: "noop \(leader.id.rawValue)")?.contains("support") == true)
         #expect(await leader.servedNode.perform(line: "add 4")?.contains("no address for n4") == true)
         #expect(await leader.servedNode.perform(line: "add 1")?.contains("changes nothing") == true)
         #expect(await two.perform(line: "cut 1-2") == nil)

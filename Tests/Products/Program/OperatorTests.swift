@@ -215,6 +215,15 @@ struct OperatorTests {
         try nodes.set("x", "2", at: 2)
     }
 
+    @Test("a leader refuses a transfer to a node that isn't a member")
+    func transferToStranger() throws {
+        try nodes.start(1, isAlone: true)
+        try nodes.set("x", "1", at: 1)
+        let answer = nodes.ask(1, "POST /fault", "transfer 9")
+        #expect(answer.status == 400 && answer.body.contains("n9 can't lead"), "\(answer)")
+        #expect(nodes.ask(1, "POST /fault", "transfer 1").status == 200)
+    }
+
     @Test("a node listens on a host name, and its peers redirect clients to the name that it advertises")
     func names() throws {
         for node in 1...2 {
