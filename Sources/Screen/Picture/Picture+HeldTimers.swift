@@ -14,7 +14,7 @@ extension Picture {
             switch self {
             case .key(let selected):
                 node.map { $0 == selected ? "press t" : "press \($0.rawValue) and t" } ?? "select a node, and press t"
-            case .console: "enter timeout \(node?.rawValue ?? 1)"
+            case .console: node.map { "enter timeout \($0.rawValue)" } ?? "enter timeout and a node's number"
             case .tap: "tap \(node.map { "\($0)" } ?? "a node")"
             }
         }

@@ -66,7 +66,9 @@ package struct LastRun: Codable {
 
     package static func read() throws -> LastRun {
         let path = try path()
-        guard access(path, F_OK) == 0 else { throw Failure("there is no run to resume: start without --resume") }
+        guard access(path, F_OK) == 0 else {
+            throw Failure("there is no run to resume: start without --resume, and press s for your lessons and tasks")
+        }
         let bytes = try Files.bytes(path, max: 3 * bytesMax)
         guard let run = try? JSONDecoder().decode(LastRun.self, from: Data(bytes)), run.format == currentFormat,
             Command.speeds.contains(run.speed), (1...9).contains(run.cluster?.nodes ?? 1), run.step?.number ?? 1 > 0

@@ -12,7 +12,7 @@ final class TaskSheet: Overlay {
 
     private static let manual = """
         The clock stands still, and the nodes' timers are held. A digit selects a node, and t starts its election. \
-        = writes, x kills, | partitions, and Space lets a second pass. After > you can type any command. u takes a step back.
+        = writes, x kills, | partitions, Space lets a second pass, and u takes a step back. After > you can type any command.
         """
 
     private func lines(at moment: Moment) -> [StyledText] {
