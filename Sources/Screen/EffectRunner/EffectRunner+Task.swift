@@ -37,7 +37,10 @@ extension EffectRunner {
         }
         var draft = before.draft
         try draft.add(command)
-        if command != .undo, let call = try tryOut(draft, endingWith: command) {
+        if command == .undo {
+            let removed = before.draft.text.dropFirst(draft.text.count).prefix { !$0.isNewline }
+            update(.done("takes back \(removed)"))
+        } else if let call = try tryOut(draft, endingWith: command) {
             update(.called(call, line: command.description))
         }
         rewriteTask(to: draft.text)

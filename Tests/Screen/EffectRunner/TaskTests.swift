@@ -34,6 +34,18 @@ struct TaskTests {
         }
     }
 
+    /// Enters lines in the open console.
+    private func enter(_ lines: String...) {
+        for line in lines {
+            session.type(line)
+            session.press(.enter, andWait: 0.5)
+        }
+    }
+
+    private func results(of line: String) -> [String] {
+        session.model.run.consoleEntries.filter { $0.line == line }.map(\.result)
+    }
+
     /// Returns what `grade` says about the file that `save` writes.
     private func grade() throws -> Assessment {
         let workbench = try #require(session.stage.workbench)
@@ -114,16 +126,7 @@ struct TaskTests {
     }
 
     @Test("the console shows each call's result, also one that a later command brings about")
-    func results() {
-        func enter(_ lines: String...) {
-            for line in lines {
-                session.type(line)
-                session.press(.enter, andWait: 0.5)
-            }
-        }
-        func results(of line: String) -> [String] {
-            session.model.run.consoleEntries.filter { $0.line == line }.map(\.result)
-        }
+    func answers() {
         open("two-leaders")
         play(["t>"])
         enter("set x owl", "get x", "isolate 1", "set x late via 1 &")
@@ -134,8 +137,40 @@ struct TaskTests {
         #expect(results(of: "set x late via 1 &") == ["ok"])
         // The read gets the number of the call that was taken back.
         enter("isolate 1", "set x undone via 1 &", "undo", "heal", "get x")
-        #expect(results(of: "set x undone via 1 &") == ["no answer in that run"])
+        #expect(results(of: "set x undone via 1 &") == ["taken back"])
         #expect(results(of: "get x") == ["owl", "late"])
+    }
+
+    @Test("undo takes back the results of its own step, and no others")
+    func undoneAnswers() {
+        open("two-leaders")
+        play(["t>"])
+        enter("incr y", "isolate 1", "incr x &", "kill 5", "undo", "heal")
+        #expect(results(of: "incr x &") == ["1"])
+        enter("undo")
+        #expect(results(of: "undo") == ["takes back kill 5", "takes back heal"])
+        #expect(results(of: "incr x &") == ["waits"])
+        enter("timeout 3", "set x 50 via 3", "heal")
+        #expect(results(of: "incr x &") == ["51"] && results(of: "incr y") == ["1"])
+        enter("reset")
+        #expect(results(of: "incr y") == ["taken back"])
+    }
+
+    @Test("the first line remembers a stale read after a later read")
+    func staleRead() throws {
+        open("old-answer")
+        play(try #require(TaskTests.solutions["old-answer"]) + ["get x via 3"])
+        #expect(session.screen.contains("had stale read"), "\(session.screen)")
+    }
+
+    @Test("the cluster after a task has the user's pace, and none of the task's answers")
+    func afterwards() {
+        session.command("speed 1/4")
+        open("two-down")
+        play(["t", "set x 1", "speed 2"])
+        session.type("qq", every: 0.5)
+        #expect(session.wait(atMost: 10) { session.present.leader != nil && session.present.rate == 0.25 })
+        #expect(session.model.run.consoleEntries.isEmpty)
     }
 
     @Test("h shows one more hint each time")

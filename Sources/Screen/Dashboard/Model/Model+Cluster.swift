@@ -19,7 +19,7 @@ extension Model {
 
     /// Shows a command with its effect, and carries it out.
     mutating func order(_ command: Command) {
-        if case .speed(let rate) = command {
+        if case .speed(let rate) = command, !run.activity.isTask {
             setup.speed = rate
             setup.slowsTo = nil
         }

@@ -22,6 +22,8 @@ extension Model {
             }
             run.fold(event)
             note(event)
+            // The audit knows only about the last read, and a script can make several between two frames.
+            if run.activity.isTask || run.activity.isScript { run.noteStaleRead(among: [event]) }
             if run.presentation?.isPreparing == false { classroom.plan.story.apply(event) }
         }
         run.noteStaleRead(among: events)
@@ -107,9 +109,9 @@ extension Model {
             if setup.hasAutomaticPace, run.activity.isFreeUse, !present.isForeign {
                 setup.slowsTo = setup.slowsTo ?? setup.speed
             }
-        // In a replay, this is the replay's rate, not the recorded one. A lesson changes the rate by itself, so keep
+        // In a replay, this is the replay's rate, not the recorded one. Lessons and tasks have their own rates, so keep
         // the user's choice.
-        case .clock(let rate) where rate > 0 && !run.activity.isScript: setup.speed = rate
+        case .clock(let rate) where rate > 0 && !run.activity.isScript && !run.activity.isTask: setup.speed = rate
         default: break
         }
     }

@@ -16,12 +16,23 @@ package struct ConsoleLog: Sendable {
         package var isTrouble: Bool = false
         /// The number of the call while it has no answer.
         package var openCall: UInt64?
+        /// The call's place in a task's script; `nil` outside a task.
+        fileprivate var place: Place?
+    }
+
+    /// The number of lines in a task's script before a call was added, and when the call got its answer.
+    fileprivate struct Place: Codable, Sendable {
+        let call: UInt64
+        let start: Int
+        var answer: Int?
     }
 
     /// The entries, the latest last.
     package private(set) var entries: [Entry] = []
     /// True from a command until the next events. Notices in that time are its answer.
     private var isAnswering = false
+    /// The lines of the task's script; `nil` outside a task.
+    private var script: [Substring]?
 
     private static let entriesMax = 200
     /// The length at which an answer is cut, in letters. It is four times the longest line that can be typed.
@@ -49,6 +60,7 @@ package struct ConsoleLog: Sendable {
     package mutating func add(call: UInt64, line: String) -> String? {
         if !isAnswering || entries.last?.line == "" { begin(line) }
         entries[entries.count - 1].openCall = call
+        entries[entries.count - 1].place = script.map { Place(call: call, start: $0.count) }
         isAnswering = false
         return entries.last?.hint
     }
@@ -59,6 +71,27 @@ package struct ConsoleLog: Sendable {
         let note = Entry(line: "", result: "back at an earlier moment: what happened after it is undone")
         entries.insert(note, at: entries.count - (isAnswering ? 1 : 0))
     }
+
+    /// Prepares for a new version of a task's script. Its unchanged beginning makes the same calls with the same results.
+    /// The calls and results after that no longer count.
+    mutating func follow(script text: String) {
+        let (old, new) = (script ?? [], text.split { $0.isNewline })
+        script = new
+        let kept = zip(old, new).prefix { $0 == $1 }.count
+        guard kept < old.count else { return }
+        for (index, entry) in entries.enumerated() {
+            guard let place = entry.place else { continue }
+            if kept <= place.start {
+                entries[index] = Entry(line: entry.line, result: "taken back")
+            } else if let answer = place.answer, kept < answer {
+                entries[index].openCall = place.call
+                entries[index].isTrouble = false
+            }
+        }
+    }
+
+    /// Drops a task's entries, which say nothing about the next cluster.
+    mutating func leaveTask() { if script != nil { self = ConsoleLog() } }
 
     package mutating func endAnswer() { isAnswering = false }
 
@@ -73,6 +106,7 @@ package struct ConsoleLog: Sendable {
         entries[index].detail = (isStale ? "STALE, " : "") + report.detail
         entries[index].isTrouble = isStale || !answer.result.isOK && !answer.result.isRedirect
         entries[index].openCall = nil
+        entries[index].place?.answer = script?.count
         entries.append(entries.remove(at: index))
     }
 

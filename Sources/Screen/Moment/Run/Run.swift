@@ -98,10 +98,7 @@ package struct Run: Sendable {
 
     /// Discards all events.
     package mutating func restart(as activity: Activity) {
-        // A script that has only grown makes the same calls again, and its new lines may bring their results.
-        if let task = activity.task, self.activity.task.map({ task.script.hasPrefix($0.script) }) != true {
-            console.endCalls()
-        }
+        if let task = activity.task { console.follow(script: task.script) } else { console.leaveTask() }
         (self.activity, prologueEnd) = (activity, 0)
         (chronicle, past, openCall, reportedFindings, viewport.eventsBack) = (Chronicle(), nil, nil, 0, 0)
     }
