@@ -11,6 +11,7 @@ package final class PacedCluster: BranchingCluster {
     /// The clock that the simulation follows.
     package private(set) var clock: ClusterClock
     private var slowdown = 1.0
+    private let canBranch: Bool
     /// The saved states, the latest last.
     private var checkpoints: [Checkpoint] = []
     /// The number of the last event that was returned.
@@ -37,7 +38,10 @@ package final class PacedCluster: BranchingCluster {
     private static let stepsMax = 5_000
 
     /// Creates the cluster without starting its nodes.
-    package init(_ options: SimulatedCluster.Options) {
+    ///
+    /// - Parameter canBranch: False to save no checkpoints. After each one, the next write copies the nodes' whole logs.
+    package init(_ options: SimulatedCluster.Options, canBranch: Bool = true) {
+        self.canBranch = canBranch
         cluster = SimulatedCluster(options)
         clock = ClusterClock(rate: options.speed, from: .zero)
     }
@@ -45,13 +49,14 @@ package final class PacedCluster: BranchingCluster {
     private init(copying other: PacedCluster) {
         cluster = other.cluster.copy()
         clock = other.clock
+        canBranch = other.canBranch
         checkpoints = other.checkpoints
         (lastReturned, unreturned) = (other.lastReturned, other.unreturned)
     }
 
     package func copy() -> any RunningCluster { PacedCluster(copying: self) }
 
-    package var branching: (any BranchingCluster)? { self }
+    package var branching: (any BranchingCluster)? { canBranch ? self : nil }
 
     package var members: [NodeID] { cluster.members }
 
@@ -150,7 +155,7 @@ package final class PacedCluster: BranchingCluster {
 
     /// Saves a checkpoint. Every command needs one, because the seed doesn't determine commands.
     private func saveCheckpoint(since begin: UInt64) {
-        guard cluster.lastSequence <= PacedCluster.eventsMax else { return checkpoints = [] }
+        guard canBranch, cluster.lastSequence <= PacedCluster.eventsMax else { return checkpoints = [] }
         checkpoints.append(Checkpoint(begin: begin, sequence: cluster.lastSequence, cluster: cluster.copy()))
         if checkpoints.count > PacedCluster.checkpointsMax {
             checkpoints.removeFirst(PacedCluster.checkpointsMax / 4)

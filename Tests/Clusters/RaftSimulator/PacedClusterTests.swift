@@ -50,6 +50,15 @@ struct PacedClusterTests {
         #expect(cluster.now >= written[written.count - 1].at)
     }
 
+    @Test("only a cluster that can branch keeps its earlier states", arguments: [true, false])
+    func checkpoints(canBranch: Bool) throws {
+        let cluster = PacedCluster(SimulatedCluster.Options(), canBranch: canBranch)
+        cluster.start()
+        let last = try #require(cluster.takeEvents().last)
+        let hasBranched = (try? cluster.branch(after: last.sequence)) != nil
+        #expect(hasBranched == canBranch)
+    }
+
     @Test("the cluster repeats the same events from any past moment, unless a different command is given there")
     func branches() throws {
         cluster.start()

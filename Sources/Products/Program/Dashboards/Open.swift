@@ -114,7 +114,7 @@ struct DashboardOptions: ParsableArguments {
             if !request.isForScript { options.settings = freeSettings }
             options.restoredSettings = freeSettings
             options.restoredLatency = clusterOptions.latency(in: freeTiming)
-            return PacedCluster(options)
+            return PacedCluster(options, canBranch: !screen.plain)
         }
         var options = clusterOptions.live(nodes: nodes, timing: timing)
         if !request.isForScript { options.settings = freeSettings }
