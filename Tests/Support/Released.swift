@@ -12,7 +12,9 @@ package struct Released: Sendable, CustomStringConvertible {
     package static let fifth = Released(description: "998eea0")
     /// Version 0.3.0, with samples of a halted disk and wire version 9.
     package static let sixth = Released(description: "e90ab37")
-    package static let all = [first, Released(description: "7f972f3")] + withHomework + [fifth, sixth]
+    /// Version 0.4.0, with samples of the course's progress and of tasks' scripts.
+    package static let seventh = Released(description: "27a8bae")
+    package static let all = [first, Released(description: "7f972f3")] + withHomework + [fifth, sixth, seventh]
 
     /// The versions that have links, homework, folders of results and a list of the fields of `why --json`.
     package static let withHomework = [Released(description: "eaea8c3"), fourth]

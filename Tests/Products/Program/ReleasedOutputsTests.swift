@@ -130,7 +130,10 @@ import Testing
 
     @Test(
         "futures --json has every field of a released version, with the same verdicts",
-        arguments: [(Released.fifth, ["1,2", "1,2", "1,3", "1", "1"]), (.sixth, ["1,2", "1,2", "1,2", "1", "1,3"])])
+        arguments: [
+            (Released.fifth, ["1,2", "1,2", "1,3", "1", "1"]), (.sixth, ["1,2", "1,2", "1,2", "1", "1,3"]),
+            (.seventh, ["1,1,2", "1,1", "1", "leader=1"]),
+        ])
     func futures(version: Released, logs: [String]) throws {
         let old = try version.text("futures.json")
         let new = try Program.run(["futures", "--json"] + logs).output

@@ -70,7 +70,9 @@ import Testing
     @Test("a copy of a released version's lesson still passes", arguments: [[], ["--paper"]] as [[String]])
     func lesson(options: [String]) throws {
         try Program.run(["run", "--simulated", "\(Released.fourth.directory)/split-vote.raft"] + options)
-        try Program.run(["run", "--simulated", "\(Released.sixth.directory)/figure-7.raft"] + options)
+        for version in [Released.sixth, .seventh] {
+            try Program.run(["run", "--simulated", "\(version.directory)/figure-7.raft"] + options)
+        }
     }
 
     @Test("every subcommand and option of a released version is still there", arguments: Released.all)

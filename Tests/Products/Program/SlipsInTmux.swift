@@ -117,12 +117,24 @@ struct SlipsInTmux {
 
     @Test(
         "a run that a released version has saved resumes with its settings", arguments: ["live", "simulated"],
-        [(Released.fifth, "150ms..300ms"), (.sixth, "150ms..900ms")])
+        [(Released.fifth, "150ms..300ms"), (.sixth, "150ms..900ms"), (.seventh, "150ms..900ms")])
     func releasedRun(kind: String, saved: (version: Released, timeouts: String)) throws {
         let file = "\(saved.version.directory)/last-run-\(kind).json.gz"
         try tmux.shell("mkdir -p ~/state/raft-tui; gzip -dc '\(file)' > \(lastRun); \(Program.path) --resume")
         try tmux.wait { screen in ["x=2", "n2 ✕ down", "> console"].allSatisfy(screen.contains) }
         try tmux.type("o", until: saved.timeouts)
+    }
+
+    @Test("a course that was begun in a released version keeps its ticks, its solution and its unfinished task")
+    func releasedCourse() throws {
+        let state = Released.seventh.directory + "/state"
+        try Program.run(["grade", "first-write", state + "/task-first-write.raft"])
+        try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path)", until: "leader n")
+        try tmux.type("s")
+        try tmux.wait { screen in ["✓ task first-write", "✓ commit"].allSatisfy(screen.contains) }
+        try tmux.press("Tab", "Up", "Up", "Enter", until: "kill n4 and n5")
+        try tmux.press("Enter", until: "n5 ✕")
+        try tmux.type(":kill 4\n=", until: "Solved!")
     }
 
     @Test("a write that a node rejects doesn't replace the saved data")
