@@ -3,6 +3,8 @@
 
 missing=()
 wanted=()
+# The missing programs for which this system has no package that the tests can use.
+unavailable=()
 sudo=${ROOT:-sudo}
 
 # `column` is the position of this system's name in a list of a package's names.
@@ -23,6 +25,11 @@ need() {
     local name=${!column:-$1}
     [[ " ${missing[*]} " == *" $name "* ]] || missing+=("$name")
 }
+
+# require PROGRAM: notes a program that can't be installed here, unless it exists.
+require() { has "$1" || unavailable+=("$1"); }
+
+is_ubuntu() { grep -qsx ID=ubuntu "${OS_RELEASE:-/etc/os-release}"; }
 
 # want NAME: notes an optional package. It is never the reason for a password or a failure.
 want() { wanted+=("$1"); }

@@ -84,14 +84,30 @@ collect() {
             ! has apt-get || wasm_builtins >/dev/null || need libclang-rt-19-dev-wasm32
             ;;
         browser)
-            has chromium || need 'chromium fonts-dejavu-core' chromium chromium
+            # Ubuntu's package only installs a snap.
+            if has apt-get && ! is_ubuntu; then
+                has chromium || need 'chromium fonts-dejavu-core'
+            else
+                require chromium
+            fi
             has qrencode || need qrencode
             ;;
         webkit)
-            has WebKitWebDriver || need webkit2gtk-driver webkitgtk6.0 webkitgtk-6.0
-            has xvfb-run || need 'xvfb xauth' xorg-x11-server-Xvfb xorg-server-xvfb
+            if has apt-get; then
+                has WebKitWebDriver || need webkit2gtk-driver
+                has xvfb-run || need 'xvfb xauth'
+            else
+                require WebKitWebDriver
+                require xvfb-run
+            fi
             ;;
-        etcd) has etcd || need etcd-server etcd etcd ;;
+        etcd)
+            if has apt-get || has dnf; then
+                has etcd || need etcd-server etcd
+            else
+                require etcd
+            fi
+            ;;
         languages)
             has go || need golang-go golang go
             has node || need nodejs
@@ -129,6 +145,11 @@ END
 }
 
 collect "$1"
+if [ -n "${unavailable[*]}" ]; then
+    work='long tests'
+    if is_collected pictures; then work=screenshots; fi
+    fail "the $work need Debian: use that system, or install these programs yourself: ${unavailable[*]}"
+fi
 install_packages
 if [ "$1" = program ] && [ -n "${wanted[*]}" ] && ! has qrencode; then
     echo "The optional qrencode isn't installed, so the audience's address will have no QR code."

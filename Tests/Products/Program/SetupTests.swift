@@ -11,7 +11,7 @@ struct SetupTests {
         computer = try TemporaryDirectory()
         let links = """
             cd "$1"; ln -s "$2/assets" .; touch calls
-            for tool in bash sh env dirname readlink mkdir rm; do ln -s "$(command -v $tool)" .; done
+            for tool in bash sh env dirname readlink mkdir rm grep sort tail; do ln -s "$(command -v $tool)" .; done
             """
         #expect(try Program.command(["sh", "-ec", links, "-", computer.path, Page.root.path]).status == 0)
         try pretend("uname", "echo Linux")
@@ -29,7 +29,7 @@ struct SetupTests {
     }
 
     private func setUp(_ purpose: String) throws -> (ending: Program.Ending, calls: [Substring]) {
-        let command = #"cd "$1" && SWIFT=swift PATH=$1 assets/scripts/setup.sh $2"#
+        let command = #"cd "$1" && SWIFT=swift OS_RELEASE=os-release PATH=$1 assets/scripts/setup.sh $2"#
         let ending = try Program.command(["sh", "-c", command, "-", computer.path, purpose])
         return (ending, try String(contentsOfFile: computer.path + "/calls", encoding: .utf8).split(separator: "\n"))
     }
@@ -56,6 +56,28 @@ struct SetupTests {
         let packages = "libncurses-dev zlib1g-dev libsodium-dev curl tmux iproute2 procps python3 qrencode"
         #expect(ending.status == 0 && ending.output.hasPrefix("installing \(packages) "))
         #expect(calls == ["install -y --no-install-recommends \(packages)"])
+    }
+
+    @Test(
+        "on other systems, the long tests ask for Debian before they install anything, and the usual tests don't",
+        arguments: [
+            ("ubuntu", "apt-get", "chromium"), ("fedora", "dnf", "chromium WebKitWebDriver xvfb-run"),
+            ("arch", "pacman", "etcd chromium WebKitWebDriver xvfb-run"),
+            ("macos", "brew", "etcd chromium WebKitWebDriver xvfb-run"),
+        ])
+    func otherSystem(name: String, installer: String, programs: String) throws {
+        try FileManager.default.removeItem(atPath: computer.path + "/apt-get")
+        try pretend(installer, #"echo "$*" >>calls"#)
+        try pretend("os-release", "ID=\(name)")
+        try pretend("id", "echo 0")
+        let long = try setUp("more")
+        #expect(long.ending.status == 1 && long.calls.isEmpty)
+        #expect(long.ending.errors.hasPrefix("the long tests need Debian: "))
+        #expect(long.ending.errors.hasSuffix(": \(programs)\n"))
+        let usual = try setUp("test")
+        #expect(usual.ending.status == 0 && usual.calls.last?.contains("tmux") == true)
+        for program in programs.split(separator: " ") { try pretend(String(program), "") }
+        #expect(try setUp("page-tests").ending.status == 0)
     }
 
     @Test("an optional package that can't be installed is no failure", arguments: ["program", "demo"])
