@@ -71,9 +71,11 @@ package struct ClusterState: Sendable {
     /// The running node that leads in the latest term with a leader; `nil` if at least half of the running nodes are in
     /// a later term. Fewer don't count, because an isolated node can start later terms alone.
     package var leader: NodeState? {
-        let running = nodes.filter { $0.isRunning }
-        guard let leader = running.filter({ $0.role == .leader }).max(by: { $0.term < $1.term }) else { return nil }
-        return running.count { $0.term > leader.term } * 2 < running.count ? leader : nil
+        // Indices, because copies of the nodes are expensive, and a frame asks this many times.
+        let running = nodes.indices.filter { nodes[$0].isRunning }
+        let leading = running.filter { nodes[$0].role == .leader }
+        guard let latest = leading.max(by: { nodes[$0].term < nodes[$1].term }) else { return nil }
+        return running.count { nodes[$0].term > nodes[latest].term } * 2 < running.count ? nodes[latest] : nil
     }
 
     /// Returns the present state of the link from one node to another.

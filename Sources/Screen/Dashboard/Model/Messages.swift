@@ -34,20 +34,20 @@ package enum DashboardMessage: Sendable {
     case newCluster(limits: [Capability: String])
     case stage(StageSummary)
     /// The cluster from this slot has replaced the one on the screen.
-    case broughtBack(SuspendedRun, from: SuspensionSlot)
+    indirect case broughtBack(SuspendedRun, from: SuspensionSlot)
     /// The cluster continues an earlier run, which had this console, and had left this lesson.
-    case resumed(ConsoleLog, ended: EndedLesson?, hasOwnWrite: Bool, look: BoardLook?)
+    indirect case resumed(ConsoleLog, ended: EndedLesson?, hasOwnWrite: Bool, look: BoardLook?)
     /// A task has replaced the cluster. ``restarted(_:)`` follows.
     case beganTask
     /// The cluster begins again. Its events replace all earlier ones.
-    case restarted(Activity)
+    indirect case restarted(Activity)
     /// The state of the audience's web page; `nil` if it is closed.
     case audience(AudienceStatus?)
     /// The lessons to present, in their order.
-    case planned(LecturePlan)
+    indirect case planned(LecturePlan)
     /// A script starts on a fresh cluster. Its steps before the first shown one run without waiting for the presenter.
-    case presenting(Script, Start)
-    case progress(PresentationProgress)
+    indirect case presenting(Script, Start)
+    indirect case progress(PresentationProgress)
 }
 
 /// A request for the program to carry out, returned by ``Model/update(_:)``.

@@ -16,7 +16,7 @@ package struct Model: Sendable {
     var overlays: OverlayStack = OverlayStack()
     var keyboard: Keyboard = Keyboard()
     /// The view to restore when the cluster that a letter has replaced is back.
-    var viewBeforeLetters: RecentLetters.Snapshot?
+    @Indirect var viewBeforeLetters: RecentLetters.Snapshot?
     /// The effects that the current ``update(_:)`` requests.
     var effects: [Effect] = []
     /// True if the current input has confirmed a warning already.
@@ -25,7 +25,7 @@ package struct Model: Sendable {
     package init(_ setup: Setup, activity: Activity = .freeUse) { (self.setup, run.activity) = (setup, activity) }
 
     /// The cluster's current state, and the audit of its events.
-    package var auditedState: AuditedState { run.chronicle.auditedState }
+    package var auditedState: AuditedState { run.auditedState }
 
     package var present: ClusterState { run.present }
 

@@ -1,6 +1,6 @@
 /// The state of a class, which outlasts each of its lessons.
 package struct Classroom: Sendable {
-    package var plan: LecturePlan = LecturePlan()
+    @Indirect package var plan: LecturePlan = LecturePlan()
     /// The state of the audience's web page; `nil` while it is closed.
     package var audience: AudienceStatus?
     package var stage: StageSummary = StageSummary()

@@ -11,7 +11,7 @@ import ScriptPlayer
 /// The state that belongs to one cluster. A lesson starts a new cluster, and replaces this value as a whole.
 package struct Run: Sendable {
     /// Everything that is derived from the cluster's events.
-    package var chronicle: Chronicle = Chronicle()
+    @Indirect package var chronicle: Chronicle = Chronicle()
     /// The number of the audit's findings that were already reported to the user.
     package var reportedFindings: Int = 0
     /// The first and the latest reads that have returned old values, each with the number of its answer's event.
@@ -20,10 +20,10 @@ package struct Run: Sendable {
     package var unseenSkip: Int?
     /// The cluster's current time, also while the screen shows an earlier moment.
     package var presentNow: Instant = .zero
-    package var pace: Pace = Pace()
+    @Indirect package var pace: Pace = Pace()
 
     /// The earlier moment that the screen shows; `nil` while it shows the present.
-    package var past: Past?
+    @Indirect package var past: Past?
     /// The focus, the selected node and the scroll positions of the panes.
     package var viewport: Viewport = Viewport()
     /// Whether a node was selected by the last key or click, so that its actions are offered.
@@ -42,19 +42,21 @@ package struct Run: Sendable {
     /// True if that change includes a write, also one before a resume.
     package var hasOwnWrite: Bool = false
 
-    package var activity: Activity = .freeUse
+    @Indirect package var activity: Activity = .freeUse
     /// The number of a task's hints that the student has asked for.
     package var shownHints: Int = 0
     /// The timeline index at which the script that has elected the leader of a typed board had ended.
     package var prologueEnd: Int = 0
     /// The lesson that ended last. Page Down leads on from there.
-    package var ended: EndedLesson?
+    @Indirect package var ended: EndedLesson?
     /// The timeline index at which the latest lesson ended. Earlier events belong to a cluster with the lesson's faults
     /// and settings.
     package var presentationEnd: Int = 0
 
     package init() {}
 
+    /// The cluster's current state, and the audit of its events.
+    package var auditedState: AuditedState { chronicle.auditedState }
     /// The cluster's current state.
     package var present: ClusterState { chronicle.auditedState.clusterState }
     /// The look of the typed board with which the nodes have started.
