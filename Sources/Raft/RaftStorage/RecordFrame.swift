@@ -88,6 +88,8 @@ enum RecordFrame {
 
     /// Whether there is a complete, valid frame at `offset` or after it.
     static func isAnyFrame(in file: [UInt8], from offset: Int, segment: UInt64) -> Bool {
+        // Usually, only the unused end of the file follows.
+        guard !file.dropFirst(offset).isAllZeros else { return false }
         var index = offset
         while index + headerSize <= file.count {
             if let (length, _, checksum) = parse(file[index..<index + headerSize], segment: segment, offset: index) {

@@ -19,5 +19,10 @@ package enum Typography {
     package static func narrowed(_ text: some StringProtocol) -> String { String(text.map { narrowed($0) }) }
 
     /// Returns a word with the hyphens that were typed.
-    package static func hyphenated(_ word: some StringProtocol) -> String { String(word.map { isDash($0) ? "-" : $0 }) }
+    package static func hyphenated(_ word: some StringProtocol) -> String {
+        // The parser calls this several times for each word, and nearly all words are ASCII.
+        let text = String(word)
+        guard text.utf8.count != text.unicodeScalars.count else { return text }
+        return String(text.map { isDash($0) ? "-" : $0 })
+    }
 }
