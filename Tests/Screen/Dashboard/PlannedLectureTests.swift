@@ -24,7 +24,9 @@ struct PlannedLectureTests {
     @Test("the lecture has 38 minutes and five votes, and no place has most of the right answers")
     func plan() throws {
         let plan = try scripts(Lesson.plan)
-        #expect(plan.map { Int($0.notes.first?.text.prefix { $0.isNumber } ?? "") ?? 0 }.reduce(0, +) == 38)
+        let notes: [String] = plan.compactMap { $0.notes.first?.text }
+        let minutes: [Int] = notes.compactMap { note in Int(note.prefix { $0.isNumber }) }
+        #expect(minutes.reduce(0, +) == 38)
         let votes = questions(in: plan).filter { $0.kind == .vote }
         #expect(votes.count == 5)
         for group in [votes, questions(in: plan), questions(in: try scripts(Lesson.names))] {

@@ -29,9 +29,10 @@ struct MemberNames {
 
     /// The node that advertises one of these URLs.
     private func node(at urls: String) -> NodeID? {
-        urls.split(separator: ",").lazy
-            .compactMap { url in url.split(separator: ":").last.flatMap { Int($0.prefix { $0 != "/" }) } }
-            .compactMap { ports[$0] }
-            .first
+        for url in urls.split(separator: ",") {
+            guard let end = url.split(separator: ":").last else { continue }
+            if let port = Int(end.prefix { $0 != "/" }), let node = ports[port] { return node }
+        }
+        return nil
     }
 }

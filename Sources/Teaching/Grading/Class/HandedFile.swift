@@ -114,7 +114,8 @@ struct HandedFile {
         of archive: ZipArchive, below folder: [String], contents: @escaping (ZipArchive.Member) throws -> [UInt8]
     ) -> [HandedFile] {
         archive.members.compactMap { member in
-            let path = member.name.split(separator: "/").map(String.init).filter { $0 != "." && $0 != ".." }
+            let parts: [String] = member.name.split(separator: "/").map { String($0) }
+            let path = parts.filter { $0 != "." && $0 != ".." }
             guard !path.isEmpty, !path.contains(where: isLitter) else { return nil }
             return HandedFile(
                 path: folder + path, isFolder: member.name.hasSuffix("/"), size: member.size,
