@@ -22,6 +22,8 @@ link_statically() {
 }
 
 rm -rf .build/dist "$static" $binary
+# Other targets must not get the program with these libraries, so it is linked again below, or deleted after a failure.
+trap 'rm -f $binary' EXIT
 mkdir -p "$static"
 link_statically ncursesw tinfo
 link_statically z
@@ -38,6 +40,9 @@ done
 version=$($binary --version | cut -d ' ' -f 2)
 libc=$(objdump -T $binary $usr/lib/raft-tui/* | sed -n 's/.*GLIBC_\([0-9.]*\).*/\1/p' | sort -V | tail -n 1)
 name=raft-tui-$version-linux-$(uname -m)
+assets/scripts/build.sh program
+trap - EXIT
+
 cd .build/dist
 tar -czf "$name.tar.gz" --owner=0 --group=0 --transform "s/^usr/$name/" -C deb usr
 
