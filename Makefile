@@ -13,6 +13,9 @@ export RUN := .run
 export SECRET := $(RUN)/secret
 export IDS := 1 2 3
 export URLS := http://127.0.0.1:9001,http://127.0.0.1:9002,http://127.0.0.1:9003
+# The module whose tests make check runs, and a part of their names or sentences.
+export MODULE :=
+export FILTER :=
 
 SCRIPTS := assets/scripts
 BINARY := .build/release/raft-tui
@@ -24,12 +27,6 @@ NODE_CLOCK := $(if $(filter Linux,$(shell uname)),.build/libraft-tui-clock.so)
 TESTED_PAGE := $(if $(PAGE_IS_BUILT),,page)
 # Spaces are escaped, because quotes would keep the shell from expanding a ~.
 PLACE = $(subst $() ,\ ,$(DESTDIR)$(PREFIX))
-
-# Warnings are errors once a contributor's target was used. That lasts until make clean, because a change means a new build.
-STRICT := .build/strict
-ifneq ($(wildcard $(STRICT))$(filter check check-format format goldens lint test-more,$(MAKECMDGOALS)),)
-export RAFT_TUI_STRICT := 1
-endif
 
 # The compiler uses all cores by itself, and package managers run only one at a time.
 .NOTPARALLEL:
@@ -70,21 +67,23 @@ node-%: setup-node build ## run node-1, node-2 or node-3 in the foreground
 demo: cluster ## write and read keys on three nodes, and kill their leader
 	@Tests/Clusters/StandaloneNode/EndToEnd/demo.sh
 
+check: setup-test $(NODE_CLOCK) ## run the quick tests, or those of MODULE=Picture, without the optimizer; FILTER=word narrows them
+	@Tests/Tools/parts.sh $@
+
 build-tests: setup-test build
 	@$(SCRIPTS)/build.sh tests
 
 test: build-tests ## run the tests
-check: $(STRICT) build-tests ## run the quick tests, the same ones as plain `swift test`
-test-more: $(STRICT) setup-more build-tests $(TESTED_PAGE) ## run what `make test` leaves out: the long tests, and those of the page
+test-more: setup-more build-tests $(TESTED_PAGE) ## run what `make test` leaves out: the long tests, and those of the page
 test-long: setup-long build-tests ## run the long tests, with etcd and Go
 test-mac: setup-mac build-tests ## check on Linux that the code compiles with Apple's C headers
 test-page: setup-page-tests build $(TESTED_PAGE) ## test raft-tui.html in node, Chromium and WebKit
-goldens: $(STRICT) build-tests ## update the expected screens, and the tables and output in the manual: check the difference
-test check test-more test-long test-mac test-page goldens:
+goldens: build-tests ## update the expected screens, and the tables and output in the manual: check the difference
+test test-more test-long test-mac test-page goldens:
 	@Tests/Tools/parts.sh $@
 
 test-release: ## run all tests, and the seeded ones with more seeds
-	@THOROUGH=1 .ci/run
+	@THOROUGH=1 $(MAKE) --no-print-directory lint test test-more
 
 install: $(BUILT) $(NODE_CLOCK) ## install the program, its manual page and completions, below PREFIX=/usr/local
 uninstall: ## remove what make install has installed
@@ -94,18 +93,14 @@ install uninstall:
 dist: setup-dist $(NODE_CLOCK) ## make a .tar.gz and a .deb in .build/dist, for machines without Swift
 	@$(SCRIPTS)/dist.sh
 
-format: $(STRICT) ## format the Swift code
+format: ## format the Swift code
 	@$(SWIFT) format --in-place --recursive Sources Tests Package.swift
 
-check-format: $(STRICT) ## check the format of the Swift code
+check-format: ## check the format of the Swift code
 	@$(SWIFT) format lint --recursive --strict Sources Tests Package.swift
 
 lint: check-format ## also check shell scripts, Python, JavaScript and workflows
 	@$(SCRIPTS)/lint.sh
-
-$(STRICT):
-	@mkdir -p $(@D)
-	@touch $@
 
 bench: setup-test build ## measure the start, a failover, writes, what the dashboard costs, and the audit
 	@Tests/Benchmarks/all.sh

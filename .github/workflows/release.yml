@@ -27,6 +27,7 @@ jobs:
     container: swift:6.3-bookworm
     env:
       PAGE_IS_BUILT: 1
+      RAFT_TUI_STRICT: 1
     steps:
       - uses: actions/checkout@v7
       - uses: actions/download-artifact@v8

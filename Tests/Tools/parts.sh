@@ -4,7 +4,7 @@
 # usage: parts.sh TARGET
 . assets/scripts/common.sh
 
-# See Package.swift.
+# See QuickRunNotice.swift.
 export RAFT_TUI_ALL_TESTS=1
 
 quick=$(sed -n '/^let quickTests/,/^]/{/^ /p;}' Package.swift | grep -oE '[A-Za-z]+' | paste -sd '|' -)
@@ -14,9 +14,24 @@ computing="$quick|^(Dashboard|EffectRunner|Futures|Homework|RaftSimulator|RaftSt
 # The tests that take minutes, or need more than the program and tmux.
 slow='EtcdLessons|ProgramTests.TransferTests'
 
-# The tests of the last build, without XCTest. Only on Linux are they a program.
-tests="assets/scripts/build.sh swift test --skip-build --disable-xctest"
-if is_linux; then tests="$test_bundle --testing-library swift-testing"; fi
+# tests_in DIRECTORY MODE: prints the command that runs the tests of a build, without XCTest. Only on Linux are they a
+# program. Elsewhere, Swift runs them, with the options of this mode of build.sh.
+tests_in() {
+    if is_linux; then
+        echo "$1/${test_bundle##*/} --testing-library swift-testing"
+    else
+        echo "assets/scripts/build.sh $2 test --skip-build --disable-xctest"
+    fi
+}
+tests=$(tests_in .build/release swift)
+
+require_tested_module() {
+    local modules module
+    [ -n "$MODULE" ] || return 0
+    modules=$(tr -d ' \n' <Package.swift | grep -oE 'tests\("[A-Za-z]+' | cut -d '"' -f 2)
+    for module in $modules; do [ "$module" != "$MODULE" ] || return 0; done
+    fail "no tests are named after '$MODULE': set MODULE to one of ${modules//$'\n'/, }"
+}
 
 by_module="Tests/Tools/processes.py --jobs 2 --by-module --filter"
 logs="logs=Tests/Integrations/EtcdLogs/EndToEnd/run.sh $binary"
@@ -49,10 +64,15 @@ page=(
 
 case $1 in
 test)
-    echo "The tests take 10 to 15 minutes on two cores. The longest ones start first."
+    echo "The tests take 5 to 10 minutes on two cores. The longest ones start first."
     parts=("${usual[@]}")
     ;;
-check) parts=("quick=$by_module '$quick' -- $tests") ;;
+check)
+    require_tested_module
+    assets/scripts/build.sh check
+    tests=$(tests_in $check_build/debug check-swift)
+    parts=("check=Tests/Tools/processes.py --jobs 2 --skip '$slow' --only=\"\$FILTER\" -- $tests")
+    ;;
 test-more) parts=("${long[@]}" "${page[@]}") ;;
 test-long) parts=("${long[@]}") ;;
 test-mac) parts=("$mac") ;;

@@ -3,6 +3,7 @@
 run in a new process. No test runs twice."""
 
 import argparse
+import contextlib
 import json
 import re
 import subprocess
@@ -13,7 +14,9 @@ from concurrent.futures import ThreadPoolExecutor
 # Suites whose tests take so long that each gets a process. They start first.
 SLOW = r"InTmux$|OnBoth$"
 # The longest of each kind, which would otherwise end last and leave a core idle.
-FIRST = r"Lesson|^RaftSimulatorTests"
+FIRST = r"Lesson|^(EffectRunner|RaftSimulator)Tests"
+PASSED = re.compile("^✔ Test (?!run ).* passed after .*\n".encode(), re.MULTILINE)
+EVENT_OPTIONS = ["--event-stream-version", "0", "--event-stream-output-path"]
 
 
 def batches(tests, by_module):
@@ -32,8 +35,9 @@ def is_slow(test):
 def run(command, start, tests, skipped):
     """Runs the tests whose names begin with `start`. Returns whether they passed, and their output."""
     waiting, has_passed, output = set(tests), True, ""
+    is_alone = len(tests) == 1 and not skipped
     while waiting:
-        status, text, begun, ended, kinds = run_once(command, start, skipped, is_alone=len(tests) == 1)
+        status, text, begun, ended, kinds = run_once(command, start, skipped, is_alone)
         begun, ended = begun & waiting, ended & waiting
         has_ended = "runEnded" in kinds
         is_clean = has_ended and "issueRecorded" not in kinds
@@ -54,11 +58,12 @@ def run(command, start, tests, skipped):
 def run_once(command, start, skipped, is_alone):
     """Returns the exit status and the output of one process, the tests that have begun and ended in it, and the kinds
     of its events."""
-    with tempfile.NamedTemporaryFile("r") as events, tempfile.TemporaryFile("w+", errors="replace") as output:
+    with tempfile.NamedTemporaryFile("r") as events, tempfile.NamedTemporaryFile() as output:
         words = command + ["--filter", "^" + re.escape(start)]
-        words += ["--event-stream-output-path", events.name, "--event-stream-version", "0"]
+        words += EVENT_OPTIONS + [events.name]
         words += [word for pattern in skipped for word in ("--skip", pattern)] + ([] if is_alone else ["--no-parallel"])
-        status = subprocess.run(words, stdin=subprocess.DEVNULL, stdout=output, stderr=output).returncode
+        process = subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=output, stderr=output)
+        text = follow(process, output.name)
         seen = {"testStarted": set(), "testEnded": set()}
         kinds = set()
         for line in events:
@@ -67,8 +72,37 @@ def run_once(command, start, skipped, is_alone):
             if event.get("kind") in seen:
                 # The name ends with the place in the source. The list has that only where two names are equal.
                 seen[event["kind"]].update([event["testID"], event["testID"].rpartition("/")[0]])
-        output.seek(0)
-        return status, output.read(), seen["testStarted"], seen["testEnded"], kinds
+        return process.returncode, text, seen["testStarted"], seen["testEnded"], kinds
+
+
+def follow(process: subprocess.Popen, path: str) -> str:
+    """Waits for a process, and prints each test when it has passed. Returns the rest of the output in the file `path`."""
+    rest = b""
+    with open(path, "rb") as output:
+        while process.returncode is None:
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                process.wait(timeout=1)
+            rest += output.read()
+            print(b"".join(PASSED.findall(rest)).decode(errors="replace"), end="", flush=True)
+            rest = PASSED.sub(b"", rest)
+    return rest.decode(errors="replace")
+
+
+def list_tests(command: list[str]) -> dict[str, str]:
+    """Returns the name of each test, with its sentence."""
+    with tempfile.NamedTemporaryFile("r") as events:
+        names = subprocess.check_output(command + ["--list-tests"] + EVENT_OPTIONS + [events.name], text=True).split()
+        sentences = {}
+        for line in events:
+            test = json.loads(line)["payload"]
+            if test.get("kind") == "function":
+                sentences[test["id"]] = sentences[test["id"].rpartition("/")[0]] = test.get("displayName", "")
+    return {name: sentences.get(name, "") for name in names}
+
+
+def mentions(text: str, wanted: str) -> bool:
+    """Returns whether a text has one of the alternatives in `wanted`, in any case."""
+    return any(part.lower() in text.lower() for part in wanted.split("|"))
 
 
 def main():
@@ -77,24 +111,30 @@ def main():
     parser.add_argument("--by-module", action="store_true", help="a process for each module, instead of each suite")
     parser.add_argument("--filter", default="", help="only the suites that match")
     parser.add_argument("--skip", help="without the suites that match")
+    parser.add_argument("--only", default="", help="only the tests with this text in their name or sentence")
     parser.add_argument("command", nargs="+", help="the program with the tests")
     options = parser.parse_args()
-    names = subprocess.check_output(options.command + ["--list-tests"], text=True).split()
+    names = list_tests(options.command)
     suites = {name: name.split("/")[0] for name in names}
     tests = [
         name for name, suite in suites.items()
         if re.search(options.filter, suite) and not (options.skip and re.search(options.skip, suite))]
+    tests = [name for name in tests if mentions(name + "\n" + names[name], options.only)]
+    if not tests:
+        sys.exit(f"no test has '{options.only}' in its suite, function or sentence: change FILTER or MODULE")
+    chosen_suites = {suites[name] for name in tests}
 
     def run_and_print(batch):
-        others = {suites[name] for name in names if name.startswith(batch[0]) and name not in batch[1]}
-        has_passed, output = run(options.command, *batch, ["^" + re.escape(suite) + "/" for suite in others])
+        others = [name for name in names if name.startswith(batch[0]) and name not in batch[1]]
+        skipped = {name if suites[name] in chosen_suites else suites[name] + "/" for name in others}
+        has_passed, output = run(options.command, *batch, ["^" + re.escape(start) for start in skipped])
         print(re.sub(r"(?m)^(. Test run |↳ Testing Library|↳ Target Platform).*\n", "", output), end="", flush=True)
         return has_passed
 
     with ThreadPoolExecutor(options.jobs) as pool:
         results = list(pool.map(run_and_print, batches(tests, options.by_module).items()))
     print(f"Test run with {len(tests)} tests in {len(results)} processes ended.")
-    sys.exit(0 if tests and all(results) else 1)
+    sys.exit(0 if all(results) else 1)
 
 
 if __name__ == "__main__":

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# Runs the parts of the tests at the same time, because many tests wait. Prints a line when a part ends, what has failed
-# in it, and at the end the counts of all parts. The whole output of each part is in .build/logs.
+# Runs the parts of the tests at the same time, because many tests wait. Prints their progress, a line when a part ends,
+# what has failed in it, and at the end the counts of all parts. The whole output of each part is in .build/logs.
 #
 # usage: run.sh [then] NAME=COMMAND...
 #
 # A part after the word `then` starts when the one before it has ended, even if that has failed.
 set -uo pipefail
+. assets/scripts/progress.sh
 logs=.build/logs
 mkdir -p "$logs"
 
@@ -30,6 +31,7 @@ for part in "$@"; do
     [ "$part" != 'then' ] || { earlier=$name; continue; }
     name=${part%%=*}
     rm -f "$logs/$name.seconds"
+    : >"$logs/$name.log"
     run_part "$name" "${part#*=}" "$earlier" >"$logs/$name.log" 2>&1 </dev/null &
     names+=("$name") processes+=($!) earlier=
 done
@@ -38,15 +40,13 @@ set +m
 echo "running: ${names[*]}"
 
 count() { grep -aEc "$1" "$log"; }
-time_text() { printf '%d min %02d s' $(($1 / 60)) $(($1 % 60)); }
 
 passed=0 failed=0 status=0
-for index in "${!names[@]}"; do
-    name=${names[index]} log=$logs/${names[index]}.log result=0
-    while [ -t 1 ] && kill -0 "${processes[index]}" 2>/dev/null; do
-        printf '\r%s: %d passed, %s ' "$name" "$(count "$passed_line")" "$(time_text $SECONDS)"
-        sleep 1
-    done
+
+# report INDEX: prints the result of a part that has ended, and adds it to the counts.
+report() {
+    local index=$1 result=0 good bad all
+    local name=${names[index]} log=$logs/${names[index]}.log
     wait "${processes[index]}" || result=$?
     good=$(count "$passed_line") bad=$(count "$failed_line")
     # Lines of tests that end at the same time can stand in one line. The last line has the number of all.
@@ -55,16 +55,43 @@ for index in "${!names[@]}"; do
     # A script without such lines is one test, and one that ends early has failed.
     [ "$result" -ne 0 ] || [ "$good" -gt 0 ] || good=1
     [ "$result" -eq 0 ] || [ "$bad" -gt 0 ] || bad=1
-    [ -t 1 ] && printf '\r'
+    clear_line
     echo "$name: $good passed, $bad failed, $(time_text "$(cat "$logs/$name.seconds" || echo $SECONDS)")"
     passed=$((passed + good)) failed=$((failed + bad))
-    [ "$bad" -eq 0 ] && continue
+    [ "$bad" -eq 0 ] && return
     status=1
     # Leave out the lines about what started or passed, which are several where an argument has several.
     awk '/^(◇|✔) / { skips = 1 } !skips && NF; / (started|passed after .*)\.$/ { skips = 0 }' "$log" | tail -n 200
     # The names come last, because the end of a long output may lack some.
     grep -aE "$failed_line" "$log" || echo "it ended with status $result"
     echo "the whole output is in $log"
+}
+
+# Prints the counts so far.
+progress() {
+    local good=$passed bad=$failed name log
+    for name in "${names[@]}"; do
+        log=$logs/$name.log
+        good=$((good + $(count "$passed_line")))
+        bad=$((bad + $(count "$failed_line")))
+    done
+    printf '%s: %d passed, %d failed so far' "$(time_text $SECONDS)" $good $bad
+}
+
+shown=0
+while [ ${#names[@]} -gt 0 ]; do
+    sleep 0.5
+    if [ -t 1 ]; then
+        printf '\r%s' "$(progress)"
+    elif [ $SECONDS -ge $((shown + progress_seconds)) ]; then
+        echo "$(progress); waiting for ${names[*]}"
+        shown=$SECONDS
+    fi
+    for index in "${!names[@]}"; do
+        if kill -0 "${processes[index]}" 2>/dev/null; then continue; fi
+        report "$index"
+        unset 'names[index]'
+    done
 done
 echo "total: $passed passed, $failed failed"
 exit $status

@@ -1,29 +1,36 @@
 #!/usr/bin/env bash
 # Builds the program, or something that belongs to it.
 #
-# usage: build.sh program | clock | tests | page
+# usage: build.sh program | clock | tests | check | page
 #        build.sh try ARGUMENT...                 runs the optimized program if it is up to date, or else a quick build
-#        build.sh swift SUBCOMMAND ARGUMENT...    runs Swift with the options of that build
+#        build.sh swift SUBCOMMAND ARGUMENT...    runs Swift with the options of the optimized build
+#        build.sh check-swift SUBCOMMAND ...      runs Swift with the options of make check
 . assets/scripts/common.sh
+. assets/scripts/progress.sh
 
 # On Linux, the compiler is faster with large pages of memory.
 export GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864
 
-# See Package.swift.
-export RAFT_TUI_ALL_TESTS=1
-
-run_swift() {
-    # The program and its tests share one build. It is optimized, because simulations need that.
-    local options=(-c release -debug-info-format none)
+call_swift() {
     # Swift 6.4 defaults to another build system, whose products have other names.
-    options+=(--build-system native)
+    local options=(--build-system native)
     # With colours, a terminal and a pipe would get two different builds.
     options+=(--no-color-diagnostics)
     # The compiler's check of its own intermediate code only costs time. Not every version may have this option.
     if "${swift[@]}" -frontend -disable-llvm-verify -version >/dev/null 2>&1; then
         options+=(-Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify)
     fi
-    "${swift[@]}" "$1" "${options[@]}" "${@:2}"
+    # SwiftPM plans the build again whenever the environment differs.
+    env -u FILTER -u MAKEFLAGS -u MAKEOVERRIDES "${swift[@]}" "$1" "${options[@]}" "${@:2}"
+}
+
+# The program and its tests share one build. It is optimized, because simulations need that. Package.swift reads the variable.
+release_swift() { RAFT_TUI_ALL_TESTS=1 call_swift "$1" -c release -debug-info-format none "${@:2}"; }
+
+# The build of make check has only the tests of MODULE, and compiles only the files that an edit affects.
+check_swift() {
+    RAFT_TUI_ALL_TESTS='' RAFT_TUI_MODULE=$MODULE call_swift "$1" \
+        --scratch-path $check_build -debug-info-format none "${@:2}"
 }
 
 prepare_sources() {
@@ -41,7 +48,7 @@ program)
     [ -e $binary ] || echo "The first build takes 5 to 10 minutes on two cores. The counter's total grows as it goes."
     # The program gets the time at which its build began, so that files edited meanwhile are newer.
     touch .build/begun
-    run_swift build --product raft-tui
+    with_progress "building the program" release_swift build --product raft-tui
     touch -r .build/begun $binary
     ;;
 try)
@@ -49,7 +56,7 @@ try)
         assets/scripts/setup.sh program
         Sources/System/CTexts/generate.sh
         echo "Building without the optimizer, in .build/try. That takes a few minutes; make run takes longer, and builds the fast program."
-        run_swift build --product raft-tui --scratch-path .build/try \
+        release_swift build --product raft-tui --scratch-path .build/try \
             -Xswiftc -Onone -Xswiftc -no-emit-module-separately-wmo </dev/null
         binary=.build/try/release/raft-tui
     fi
@@ -61,11 +68,21 @@ clock)
     ;;
 tests)
     [ -e $test_bundle ] || echo "Building the tests takes a few minutes."
-    run_swift build --product raft-tuiPackageTests
+    with_progress "building the tests" release_swift build --product raft-tuiPackageTests
+    ;;
+check)
+    Sources/System/CTexts/generate.sh
+    [ -d $check_build ] || echo "The first build in $check_build takes a few minutes. After an edit, it takes seconds."
+    if [ "$MODULE" = Program ]; then
+        check_swift build --product raft-tui
+        ! is_linux || cp $node_clock $check_build
+    fi
+    check_swift build --product raft-tuiPackageTests
     ;;
 page)
     prepare_sources
     node Sources/Products/WebPage/build.mjs "$(wasm_builtins)"
     ;;
-swift) run_swift "${@:2}" ;;
+swift) release_swift "${@:2}" ;;
+check-swift) check_swift "${@:2}" ;;
 esac

@@ -5,6 +5,7 @@ set -eo pipefail
 binary=.build/release/raft-tui
 node_clock=.build/libraft-tui-clock.so
 test_bundle=.build/release/raft-tuiPackageTests.xctest
+check_build=.build/check
 # A later etcd than Debian's.
 later_etcd=.build/etcd-3.5/etcd
 apple_headers=.build/apple-headers

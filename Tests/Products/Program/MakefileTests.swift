@@ -1,40 +1,74 @@
 import Foundation
+import Platform
 import TestSupport
 import Testing
 
-/// Checks for whom warnings are errors, in a copy of the Makefile. The program `true` stands in for Swift.
+/// Runs the Makefile and its scripts in a checkout without a build.
 @Suite(.timeLimit(.minutes(10)))
 struct MakefileTests {
     private let checkout: TemporaryDirectory
 
     init() throws {
         checkout = try TemporaryDirectory()
-        let makefile = try String(contentsOf: Page.root.appending(path: "Makefile"), encoding: .utf8)
-        try (makefile + "\nstrictness:\n\t@printf %s \"$$RAFT_TUI_STRICT\"\n")
-            .write(toFile: checkout.path + "/Makefile", atomically: false, encoding: .utf8)
+        try #require(try shell(#"ln -s "$1"/{Makefile,Package.swift,Sources,Tests,assets} ."#).status == 0)
     }
 
-    @discardableResult
-    private func make(_ arguments: String...) throws -> String {
-        let ending = try Program.command(
-            ["make", "--no-print-directory", "-C", checkout.path, "SWIFT=true"] + arguments,
-            environment: ["RAFT_TUI_STRICT": "", "MAKEFLAGS": ""])
-        #expect(ending.status == 0, "\(ending.errors)")
-        return ending.output
+    /// Runs a script in the checkout. `$1` is the real checkout, and `$2` is the program with these tests.
+    private func shell(_ script: String) throws -> Program.Ending {
+        try Program.command(
+            ["bash", "-c", "cd \"$0\"\n" + script, checkout.path, Page.root.path, System.programPath ?? ""],
+            environment: ["RAFT_TUI_STRICT": "", "MAKEFLAGS": "", "PROGRESS_SECONDS": "0"])
     }
 
-    @Test("warnings are errors from the first use of a contributor's target until make clean")
-    func contributor() throws {
-        #expect(try make("strictness") == "")
-        #expect(try make("check-format", "strictness") == "1")
-        #expect(try make("strictness") == "1")
-        try make("clean")
-        #expect(try make("strictness") == "")
+    @Test("no target turns warnings into errors for another one")
+    func strictness() throws {
+        let ending = try shell(
+            #"""
+            printf 'show:\n\t@printf "[%%s]" "$$RAFT_TUI_STRICT"\n' >show.mk
+            show() { make -s -f Makefile -f show.mk SWIFT=true "$@" show; }
+            show format check-format && show && RAFT_TUI_STRICT=1 show
+            """#)
+        #expect(ending.output == "[][][1]", "\(ending.errors)")
     }
 
-    @Test("the dry run with which make test checks the documentation doesn't turn warnings into errors")
-    func dryRun() throws {
-        try make("-n", "check-format")
-        #expect(try make("strictness") == "")
+    @Test("make check lists the modules for an unknown one", arguments: ["Pictur", "Picture Program", ".*"])
+    func unknownModule(name: String) throws {
+        let ending = try shell("make -s check MODULE='\(name)'")
+        #expect(ending.status != 0)
+        #expect(["'\(name)'", "Basics, ", "HTTPAPI, ", "Picture, "].allSatisfy(ending.errors.contains))
+        #expect(!FileManager.default.fileExists(atPath: checkout.path + "/.build/check"))
+    }
+
+    @Test(
+        "a filter chooses tests by their function or their sentence, and fails if it finds none",
+        arguments: [("SetupTests/root()", 1), ("Refusal of sudo|root is told", 2), ("[no such", 0)])
+    func filter(text: String, count: Int) throws {
+        let runner = "Tests/Tools/processes.py --filter SetupTests --only '\(text)'"
+        let ending = try shell(runner + #" -- "$2" --testing-library swift-testing"#)
+        #expect(ending.output.ranges(of: "✔ Test ").count == count, "\(ending.output)")
+        #expect(ending.status == (count == 0 ? 1 : 0))
+    }
+
+    @Test("a run without a terminal shows its progress, and a failure before the other parts have ended")
+    func progressOfTests() throws {
+        let ending = try shell(
+            """
+            Tests/Tools/run.sh >output \\
+                "slow=echo 'ok: a'; until grep -q '1 passed, 1 failed so far; waiting for slow$' output; do sleep 0.1; done" \\
+                "quick=echo 'FAILED: b'; false"
+            echo "status $?" | cat output -
+            """)
+        #expect(ending.output.contains(/(?s)FAILED: b.*slow: 1 passed/), "\(ending.output)")
+        #expect(ending.output.hasSuffix("total: 1 passed, 1 failed\nstatus 1\n"))
+    }
+
+    @Test("a silent build shows its progress, and keeps its exit status")
+    func progressOfBuild() throws {
+        let ending = try shell(
+            """
+            echo '[ "$1" != build ] || until grep -q "s: building the tests" output; do sleep 0.1; done; exit 3' >swift
+            SWIFT='sh swift' assets/scripts/build.sh tests >output
+            """)
+        #expect(ending.status == 3)
     }
 }

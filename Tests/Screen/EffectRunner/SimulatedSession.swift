@@ -93,7 +93,7 @@ final class SimulatedSession: EffectRunner {
                 if let deadline = model.keyDeadline, time >= deadline { update(.silence) }
                 continue
             }
-            let (cluster, rate) = (stage.cluster, present.rate / Double(model.slowdown))
+            let (cluster, rate) = (stage.cluster, model.present.rate / Double(model.slowdown))
             let before = cluster.now
             let step = max(1_000, min(SimulatedSession.frame, end - time, stage.delay(at: rate) ?? .max))
             cluster.waitForEvents(until: before + Interval(nanoseconds: Int64(Double(step) * rate) + 1))

@@ -7,6 +7,7 @@ import Picture
 import RaftCore
 import RaftEvents
 import RaftSimulator
+import ScreenSupport
 
 @testable import Painter
 @testable import Views
@@ -24,14 +25,15 @@ final class Viewer {
     /// The length of the longest log in the previous frame, and the number of the latest write.
     private var lastLength: UInt64 = 0
     private var lastWrite: UInt64 = 0
+    private let commitLabel: Regex<(Substring, Substring?)> = /committed( up to \d+|: \d+)?/
 
     func look(at session: SimulatedSession) {
         guard let cluster = (session.stage.cluster as? SteppedCluster)?.cluster else { return }
-        let moment = session.model.moment
-        let newest = moment.clusterState.openCalls.last { !$0.request.isRead }?.call ?? 0
+        let newest = session.model.run.clusterState.openCalls.last { !$0.request.isRead }?.call ?? 0
         if newest > lastWrite { (lastWrite, heading) = (newest, nil) }
         guard session.time >= nextFrame, cluster.isSettled else { return }
         nextFrame = session.time + 50_000_000
+        let moment = session.model.moment
         let view = BodyView(moment).picture
         let painter = view.painter(size: view.area.size)
         let picture = painter.picture
@@ -89,7 +91,7 @@ final class Viewer {
         }
         let size = painter.layout.size
         let text = painter.paint().row(painter.layout.logs.row).map(\.text).joined()
-            .replacing(/committed( up to \d+|: \d+)?/) { String(repeating: " ", count: $0.0.count) }
+            .replacing(commitLabel) { String(repeating: " ", count: $0.0.count) }
         guard let before = heading, before.size == size else {
             heading = (text, heading?.length ?? lastLength, size)
             return false

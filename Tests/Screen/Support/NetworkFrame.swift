@@ -1,19 +1,18 @@
 import Canvas
-import Dashboard
 import Picture
 import RaftCore
 
 @testable import Painter
 
 /// The network's cells in one frame, read as a viewer reads them: words that are close together form one label.
-struct NetworkFrame {
+package struct NetworkFrame {
     private let picture: Picture
     private let canvas: Canvas
     private let cards: [NodeID: Rect]
     private let wall: Wall
 
     /// `nil` if the window has no room for a ring.
-    init?(_ painter: Painter) {
+    package init?(_ painter: Painter) {
         guard let ring = painter.layout.ring else { return nil }
         var network = NetworkPainter(painter.picture, ring, painter.options)
         picture = painter.picture
@@ -22,7 +21,7 @@ struct NetworkFrame {
         wall = network.wall
     }
 
-    var flaws: [String] { cardFlaws + labels.compactMap(flaw(of:)) }
+    package var flaws: [String] { cardFlaws + labels.compactMap(flaw(of:)) }
 
     private var cardFlaws: [String] {
         picture.cards.compactMap { card in

@@ -1,0 +1,51 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// The targets that SwiftPM finds in Package.swift.
+@Suite(.timeLimit(.minutes(10)))
+struct ManifestTests {
+    private struct Manifest: Decodable {
+        struct Target: Decodable {
+            let name: String
+            let type: String
+        }
+
+        let targets: [Target]
+
+        func names(ofType type: String) -> [String] { targets.filter { $0.type == type }.map(\.name) }
+    }
+
+    private func manifest(with variables: String...) throws -> Manifest {
+        let scratch = try TemporaryDirectory()
+        let script = """
+            cd "$0"; . assets/scripts/common.sh
+            "${swift[@]}" package --scratch-path "$1" dump-package
+            """
+        let environment = ["env", "-u", "RAFT_TUI_ALL_TESTS", "-u", "RAFT_TUI_MODULE"] + variables
+        let ending = try Program.command(environment + ["bash", "-c", script, Page.root.path, scratch.path])
+        try #require(ending.status == 0, "\(ending.errors)")
+        return try JSONDecoder().decode(Manifest.self, from: Data(ending.output.utf8))
+    }
+
+    @Test("swift run finds only one program, and swift test finds the quick tests")
+    func plain() throws {
+        let manifest = try manifest()
+        let tests = manifest.names(ofType: "test")
+        #expect(manifest.names(ofType: "executable") == ["raft-tui"])
+        #expect(tests.contains("RaftCoreTests") && !tests.contains("ProgramTests"))
+    }
+
+    @Test("the build for one module has no other module's tests")
+    func oneModule() throws {
+        #expect(try manifest(with: "RAFT_TUI_MODULE=Picture").names(ofType: "test") == ["PictureTests"])
+    }
+
+    @Test("the optimized build has every program that make bench runs")
+    func benchmarks() throws {
+        let script = try String(contentsOf: Page.root.appending(path: "Tests/Benchmarks/all.sh"), encoding: .utf8)
+        let used = script.matches(of: /release\/([a-z-]+)/).map { String($0.1) }
+        let programs = try manifest(with: "RAFT_TUI_ALL_TESTS=1").names(ofType: "executable")
+        #expect(Set(programs) == Set(used + ["raft-tui"]))
+    }
+}
