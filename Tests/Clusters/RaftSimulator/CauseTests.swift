@@ -48,11 +48,15 @@ struct CauseTests {
     @Test("a chain of causes goes back step by step to a command or the beginning", arguments: TestScripts.names)
     func everyChain(name: String) throws {
         let events = try ScriptTrace.events(of: name)
+        // Chains share most of their links, so each event's cause is searched for only once.
+        var causes: [UInt64: Event] = [:]
         for (index, event) in events.enumerated() where index % 7 == 0 || index > events.count - 20 {
             let chain = event.chain(among: events[..<index], limit: .max)
             #expect(chain.first == event)
             for (later, earlier) in zip(chain, chain.dropFirst()) {
-                #expect(later.cause(among: events[..<(Int(later.sequence) - 1)]) == earlier)
+                let cause = causes[later.sequence] ?? later.cause(among: events[..<(Int(later.sequence) - 1)])
+                causes[later.sequence] = cause
+                #expect(cause == earlier)
             }
             #expect(chain.last?.isFirst == true, "\(name): \(event.sequence) ends in \(chain.last?.sequence ?? 0)")
             #expect(event.chain(among: events[..<index], limit: 3) == Array(chain.prefix(3)))

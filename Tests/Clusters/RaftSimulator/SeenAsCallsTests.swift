@@ -24,15 +24,17 @@ struct SeenAsCallsTests {
             case .sent(var sent):
                 // A node may answer several requests with one message.
                 let link = [sent.message.to, sent.message.from]
-                let answered = received[link]?.filter { number in
-                    requests[number].map { sent.message.answers($0) } ?? false
+                let message = sent.message
+                let isAnswer = message.kind == .voteResponse || message.kind == .appendResponse
+                let answered = (isAnswer ? received[link] ?? [] : []).filter { number in
+                    requests[number].map(message.answers) ?? false
                 }
-                for number in answered ?? [] {
+                for number in answered {
                     sent.replyTo = number
                     see(.sent(sent))
                 }
-                received[link]?.removeAll { answered?.contains($0) ?? false }
-                requests[sent.number] = sent.message
+                if !answered.isEmpty { received[link]?.removeAll(where: answered.contains) }
+                requests[sent.number] = message
                 if sent.replyTo == nil { see(.sent(sent)) }
             case .delivered(let delivered):
                 see(event.kind)

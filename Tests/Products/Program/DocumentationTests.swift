@@ -61,10 +61,13 @@ struct Page: CustomTestStringConvertible, CustomStringConvertible {
 
     /// The pages in the repository.
     static let all: [Page] = {
-        let names = FileManager.default.enumerator(atPath: root.path)?.compactMap { $0 as? String } ?? []
-        return names.filter { $0.hasSuffix(".md") && !$0.hasPrefix(".") }.sorted().compactMap {
-            try? Page(root.appending(path: $0))
+        let top = ((try? FileManager.default.contentsOfDirectory(atPath: root.path)) ?? []).filter {
+            !$0.hasPrefix(".")
         }
+        let inner = top.flatMap { folder in
+            (FileManager.default.subpaths(atPath: root.appending(path: folder).path) ?? []).map { "\(folder)/\($0)" }
+        }
+        return (top + inner).filter { $0.hasSuffix(".md") }.sorted().compactMap { try? Page(root.appending(path: $0)) }
     }()
 
     let file: URL

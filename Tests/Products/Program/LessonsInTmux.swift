@@ -9,12 +9,13 @@ import Testing
 /// would rightly stop.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct LessonsInTmux {
+    private let rowOfPicture: Regex<(Substring, Substring?)> =
+        /[╭┏┌█▀▄\u{2800}-\u{28ff}]|n\d (★ LEADER|follower|CANDIDATE|✕|‖)|► heartbeat|‖ held/
+
     /// The lesson's title and text: the rows between the first line and the picture or the panes.
     private func lesson(in screen: String) -> String {
         screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst()
-            .prefix {
-                !$0.contains(/[╭┏┌█▀▄\u{2800}-\u{28ff}]|n\d (★ LEADER|follower|CANDIDATE|✕|‖)|► heartbeat|‖ held/)
-            }.joined(separator: "\n")
+            .prefix { !$0.contains(rowOfPicture) }.joined(separator: "\n")
     }
 
     /// Whether a step waits for the presenter.

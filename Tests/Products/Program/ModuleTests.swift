@@ -13,8 +13,12 @@ struct ModuleTests {
 
     private static let root = Page.root
 
+    private static let allSources: Result<[Source], any Error> = Result { try readSources() }
+
     /// All files below Sources.
-    private func sources() throws -> [Source] {
+    private func sources() throws -> [Source] { try Self.allSources.get() }
+
+    private static func readSources() throws -> [Source] {
         let folder = Self.root.appending(path: "Sources").path + "/"
         let names = FileManager.default.enumerator(atPath: folder)?.compactMap { $0 as? String } ?? []
         return try names.filter { $0.hasSuffix(".swift") }.map { name in

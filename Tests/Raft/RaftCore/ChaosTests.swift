@@ -39,7 +39,12 @@ struct ChaosTests {
             .readIndexNeedsMajority,
         ])
     func mutants(rule: Rule) {
-        let isFound = (0..<1_500 as Range<UInt64>).contains { seed in
+        // Few seeds show the absence of these rules, so their search begins with one that is known to.
+        let known: [Rule: [UInt64]] = [
+            .voteOncePerTerm: [1_114], .refuseEarlierTerm: [280], .readIndexNeedsMajority: [280],
+        ]
+        let seeds: [UInt64] = known[rule, default: []] + Array(0..<1_500)
+        let isFound = seeds.contains { seed in
             var world = World(seed: seed, rules: .all(without: rule))
             return (0..<500).contains { _ in
                 world.act()

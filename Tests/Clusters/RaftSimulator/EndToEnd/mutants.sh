@@ -10,8 +10,9 @@
 # usage: mutants.sh [PROGRAM]
 set -euo pipefail
 program=${1:-.build/release/raft-tui}
-known_seeds="commitOnlyOwnTerm=66 readIndexNeedsMajority=30 leaseExpires=56 keepMatchingSuffix=67
-    jointNeedsBothMajorities=42 oneChangeAtATime=35 configurationAfterOwnCommit=95 rememberIdentity=62 refuseEarlierTerm=49"
+known_seeds="commitOnlyOwnTerm=66 readIndexNeedsMajority=55 leaseExpires=56 keepMatchingSuffix=67
+    jointNeedsBothMajorities=42 oneChangeAtATime=40 configurationAfterOwnCommit=276 rememberIdentity=62 refuseEarlierTerm=49
+    forgotten-vote=8 no-first-members=11"
 kept_seeds=1...$([ -n "${THOROUGH:-}" ] && echo 600 || echo 100)
 status=0
 trace=$(mktemp)
