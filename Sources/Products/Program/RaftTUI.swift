@@ -14,7 +14,7 @@ package struct RaftTUI: ParsableCommand {
             raft-tui lecture           # present the lessons to a class
             """,
         discussion: "In the dashboard, ? shows what you can do, and q quits. raft-tui open --help lists its options.",
-        version: "raft-tui 0.4.0",
+        version: "raft-tui 0.5.0",
         groupedSubcommands: [
             CommandGroup(
                 name: "General",
