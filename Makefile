@@ -14,8 +14,10 @@ export SECRET := $(RUN)/secret
 export IDS := 1 2 3
 export URLS := http://127.0.0.1:9001,http://127.0.0.1:9002,http://127.0.0.1:9003
 # The module whose tests make check runs, and a part of their names or sentences.
-export MODULE :=
-export FILTER :=
+export MODULE ?=
+# A $ in the filter is text.
+override FILTER := $(value FILTER)
+export FILTER
 
 SCRIPTS := assets/scripts
 BINARY := .build/release/raft-tui

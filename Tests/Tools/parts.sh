@@ -71,7 +71,10 @@ check)
     require_tested_module
     assets/scripts/build.sh check
     tests=$(tests_in $check_build/debug check-swift)
-    parts=("check=Tests/Tools/processes.py --jobs 2 --skip '$slow' --only=\"\$FILTER\" -- $tests")
+    runner="Tests/Tools/processes.py --jobs 2 --skip '$slow' --only=\"\$FILTER\""
+    # A filter that finds nothing must not look like a failed test.
+    bash -c "$runner --dry-run -- $tests"
+    parts=("check=$runner -- $tests")
     ;;
 test-more) parts=("${long[@]}" "${page[@]}") ;;
 test-long) parts=("${long[@]}") ;;

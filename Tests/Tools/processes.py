@@ -89,20 +89,21 @@ def follow(process: subprocess.Popen, path: str) -> str:
 
 
 def list_tests(command: list[str]) -> dict[str, str]:
-    """Returns the name of each test, with its sentence."""
+    """Returns the name of each test, with its sentence and its file."""
     with tempfile.NamedTemporaryFile("r") as events:
         names = subprocess.check_output(command + ["--list-tests"] + EVENT_OPTIONS + [events.name], text=True).split()
-        sentences = {}
+        texts = {}
         for line in events:
             test = json.loads(line)["payload"]
             if test.get("kind") == "function":
-                sentences[test["id"]] = sentences[test["id"].rpartition("/")[0]] = test.get("displayName", "")
-    return {name: sentences.get(name, "") for name in names}
+                name, _, place = test["id"].rpartition("/")
+                texts[test["id"]] = texts[name] = test.get("displayName", "") + "\n" + place.partition(":")[0]
+    return {name: texts.get(name, "") for name in names}
 
 
 def mentions(text: str, wanted: str) -> bool:
     """Returns whether a text has one of the alternatives in `wanted`, in any case."""
-    return any(part.lower() in text.lower() for part in wanted.split("|"))
+    return not wanted or any(part.lower() in text.lower() for part in wanted.split("|") if part)
 
 
 def main():
@@ -111,7 +112,8 @@ def main():
     parser.add_argument("--by-module", action="store_true", help="a process for each module, instead of each suite")
     parser.add_argument("--filter", default="", help="only the suites that match")
     parser.add_argument("--skip", help="without the suites that match")
-    parser.add_argument("--only", default="", help="only the tests with this text in their name or sentence")
+    parser.add_argument("--only", default="", help="only the tests with this text in their name, sentence or file")
+    parser.add_argument("--dry-run", action="store_true", help="only check that some test is chosen")
     parser.add_argument("command", nargs="+", help="the program with the tests")
     options = parser.parse_args()
     names = list_tests(options.command)
@@ -119,9 +121,16 @@ def main():
     tests = [
         name for name, suite in suites.items()
         if re.search(options.filter, suite) and not (options.skip and re.search(options.skip, suite))]
-    tests = [name for name in tests if mentions(name + "\n" + names[name], options.only)]
+    # Before Python 3.13, argparse turns the value -- into an empty list.
+    wanted = "--" if options.only == [] else options.only
+    matches = {name for name, text in names.items() if mentions(name + "\n" + text, wanted)}
+    if not matches:
+        sys.exit(f"no test has '{wanted}' in its file name, suite, function or sentence: change FILTER or MODULE")
+    tests = [name for name in tests if name in matches]
     if not tests:
-        sys.exit(f"no test has '{options.only}' in its suite, function or sentence: change FILTER or MODULE")
+        sys.exit(f"this run leaves out all tests with '{wanted}': make test-long runs the longest ones")
+    if options.dry_run:
+        return
     chosen_suites = {suites[name] for name in tests}
 
     def run_and_print(batch):
@@ -133,7 +142,7 @@ def main():
 
     with ThreadPoolExecutor(options.jobs) as pool:
         results = list(pool.map(run_and_print, batches(tests, options.by_module).items()))
-    print(f"Test run with {len(tests)} tests in {len(results)} processes ended.")
+    print(f"Test run with {len(tests)} {'test' if len(tests) == 1 else 'tests'} ended.")
     sys.exit(0 if all(results) else 1)
 
 

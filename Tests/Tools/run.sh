@@ -11,8 +11,8 @@ logs=.build/logs
 mkdir -p "$logs"
 
 # What tests, simulations and scripts print when they have passed or failed.
-passed_line='^✔ Test ("|[A-Za-z]+\()|^\| `|, all (safe|passed);|^ok: '
-failed_line='^✘ Test ("|[A-Za-z]+\().* failed after |^NOT FOUND|^FAILED: '
+passed_line='^✔ Test ("|[^ (]+\()|^\| `|, all (safe|passed);|^ok: '
+failed_line='^✘ Test ("|[^ (]+\().* failed after |^NOT FOUND|^FAILED: '
 
 # run_part NAME COMMAND [EARLIER]: runs a part when an earlier one has ended, and notes the second in which it ends.
 run_part() {
@@ -23,10 +23,16 @@ run_part() {
     return $status
 }
 
+# stop STATUS: ends all parts, and this script.
+stop() {
+    for process in "${processes[@]}"; do kill -- "-$process" 2>/dev/null; done
+    exit "$1"
+}
+
 names=() processes=() process='' name='' earlier=''
 # Each part is a process group of its own, which ends with this script.
 set -m
-trap 'for process in "${processes[@]}"; do kill -- "-$process" 2>/dev/null; done; exit 130' HUP INT QUIT TERM
+trap 'stop 130' HUP INT QUIT TERM
 for part in "$@"; do
     [ "$part" != 'then' ] || { earlier=$name; continue; }
     name=${part%%=*}
@@ -41,6 +47,15 @@ echo "running: ${names[*]}"
 
 count() { grep -aEc "$1" "$log"; }
 
+# Cuts the middle out of long lines. A failed expectation prints its values, which can be whole clusters.
+shorten() {
+    local line
+    while IFS= read -r line; do
+        [ ${#line} -le 750 ] || line="${line:0:500} ... ${line: -200}"
+        printf '%s\n' "$line"
+    done
+}
+
 passed=0 failed=0 status=0
 
 # report INDEX: prints the result of a part that has ended, and adds it to the counts.
@@ -53,16 +68,19 @@ report() {
     all=$(sed -nE 's/^.*Test run with ([0-9]+) tests? .*/\1/p' "$log" | tail -n 1)
     [ -z "$all" ] || good=$((all - bad))
     # A script without such lines is one test, and one that ends early has failed.
-    [ "$result" -ne 0 ] || [ "$good" -gt 0 ] || good=1
+    [ "$result" -ne 0 ] || [ $((good + bad)) -gt 0 ] || good=1
     [ "$result" -eq 0 ] || [ "$bad" -gt 0 ] || bad=1
+    # A part that was killed hasn't noted its end, and the next part may wait for that.
+    [ -s "$logs/$name.seconds" ] || echo $SECONDS >"$logs/$name.seconds"
     clear_line
-    echo "$name: $good passed, $bad failed, $(time_text "$(cat "$logs/$name.seconds" || echo $SECONDS)")"
+    echo "$name: $good passed, $bad failed, $(time_text "$(cat "$logs/$name.seconds")")"
     passed=$((passed + good)) failed=$((failed + bad))
     [ "$bad" -eq 0 ] && return
     status=1
     # Leave out the lines about what started or passed, which are several where an argument has several.
-    awk '/^(◇|✔) / { skips = 1 } !skips && NF; / (started|passed after .*)\.$/ { skips = 0 }' "$log" | tail -n 200
-    # The names come last, because the end of a long output may lack some.
+    awk '/^(◇|✔) / { skips = 1 } !skips && NF; / (started|passed after .*)\.$/ { skips = 0 }' "$log" | tail -n 200 | shorten
+    # The reasons for crashes and the names come last, because the end of a long output may lack some.
+    grep -aE ': (Fatal error|Precondition failed|Assertion failed)' "$log" | shorten
     grep -aE "$failed_line" "$log" || echo "it ended with status $result"
     echo "the whole output is in $log"
 }
@@ -93,5 +111,7 @@ while [ ${#names[@]} -gt 0 ]; do
         unset 'names[index]'
     done
 done
+# An error of the shell ends only the loop.
+[ ${#names[@]} -eq 0 ] || stop 1
 echo "total: $passed passed, $failed failed"
 exit $status

@@ -41,7 +41,9 @@ struct MakefileTests {
 
     @Test(
         "a filter chooses tests by their function or their sentence, and fails if it finds none",
-        arguments: [("SetupTests/root()", 1), ("Refusal of sudo|root is told", 2), ("[no such", 0)])
+        arguments: [
+            ("SetupTests/root()", 1), ("Refusal of sudo|root is told", 2), ("root is told|", 1), ("[no such", 0),
+        ])
     func filter(text: String, count: Int) throws {
         let runner = "Tests/Tools/processes.py --filter SetupTests --only '\(text)'"
         let ending = try shell(runner + #" -- "$2" --testing-library swift-testing"#)
@@ -60,6 +62,30 @@ struct MakefileTests {
             """)
         #expect(ending.output.contains(/(?s)FAILED: b.*slow: 1 passed/), "\(ending.output)")
         #expect(ending.output.hasSuffix("total: 1 passed, 1 failed\nstatus 1\n"))
+    }
+
+    @Test(
+        "a run counts each kind of failure, and ends",
+        arguments: [
+            (#"'a=echo "FAILED: x"'"#, "0 passed, 1 failed"),
+            ("'a=kill 0' then b=true", "1 passed, 1 failed"),
+            (#"'a=printf "✘ Test %s() failed after 1 second.\n" figure8 a_b'"#, "0 passed, 2 failed"),
+        ])
+    func failures(parts: String, total: String) throws {
+        let ending = try shell("Tests/Tools/run.sh " + parts)
+        #expect(ending.output.hasSuffix("total: \(total)\n"))
+        #expect(ending.status == 1)
+    }
+
+    @Test("a run fails if its own script has an error")
+    func errorOfRunner() throws {
+        #expect(try shell("PROGRESS_SECONDS=0.5 Tests/Tools/run.sh a=false").status == 1)
+    }
+
+    @Test("a failure with a large value shows only the two ends of its line")
+    func longLine() throws {
+        let output = try shell("Tests/Tools/run.sh 'a=echo place $(seq 4000) reason; false'").output
+        #expect(output.contains(/place 1 2 .{1,800} 4000 reason/))
     }
 
     @Test("a silent build shows its progress, and keeps its exit status")
