@@ -112,14 +112,14 @@ if isChosen("snapshot") {
         let before = (load.answers.percentile(0.5), load.answers.percentile(0.99))
         load.forgetAnswers()
         let start = cluster.now
+        let earlier = load.clusterState.nodes.map(\.snapshot)
         for node in 1...3 { try load.perform(.nodes(.snapshot, [.node(NodeID(node))])) }
-        var taken: Instant?
-        try load.run(10, rate: 10_000) { clusterState in
-            let isOver = clusterState.nodes.allSatisfy { $0.snapshot != nil && $0.isTakingSnapshot == nil }
-            if isOver, cluster.now > start + .milliseconds(20) { taken = cluster.now }
-            return taken != nil
+        func isOver(_ clusterState: ClusterState) -> Bool {
+            zip(clusterState.nodes, earlier).allSatisfy { $0.snapshot != $1 && $0.isTakingSnapshot == nil }
         }
-        let end = taken ?? cluster.now
+        try load.run(60, rate: 10_000, until: isOver)
+        guard isOver(load.clusterState) else { throw CommandError("the snapshots took more than a minute") }
+        let end = cluster.now
         let during = load.answers.filter { $0.at <= end }
         let keys = load.clusterState.leader?.store.count ?? 0
         print(
