@@ -64,7 +64,7 @@ page=(
 
 case $1 in
 test)
-    echo "The tests take 5 to 10 minutes on two cores. The longest ones start first."
+    echo "The tests take about 10 minutes on two cores. The longest ones start first."
     parts=("${usual[@]}")
     ;;
 check)
