@@ -17,6 +17,7 @@ package struct Plain: Sendable {
     package private(set) var auditedState: AuditedState = AuditedState()
     /// The commands since the cluster's start or last reset, as a script that repeats them.
     package private(set) var transcript: Transcript = Transcript()
+    private(set) var openCommands = OpenCommands()
     private var reportedFindings = 0
     private var preVoteRepeats = PreVoteRepeats()
     private var slide: Slide?
@@ -50,6 +51,9 @@ package struct Plain: Sendable {
             if case .clock(let rate) = event.kind, rate > 0 { speed = rate }
             if !preVoteRepeats.apply(event), Plain.isPrinted(event) {
                 lines.append("\(event.at.clockText)  \(event.explanation.line)")
+            }
+            for outcome in openCommands.apply(event, given: clusterState) where outcome.isFailure {
+                lines.append(Plain.error("\(outcome.command): \(outcome.text)"))
             }
             let findings = audit.findings
             if findings.count > reportedFindings { lines += findings[reportedFindings...].map { Plain.error("\($0)") } }

@@ -27,6 +27,8 @@ final class PlainInterface: UserInterface {
     private var awaitsCall = false
     /// The members before a change for which the next line waits, and the real time at which it stops waiting.
     private var openChange: (before: Configuration?, deadline: Int64)?
+    /// The real time until which the end of the input waits for the outcome of a command, in order to count it.
+    private var outcomeDeadline: Int64?
     private let waitsForResponses = isatty(STDIN_FILENO) == 0
     /// Number of steps that the user has requested, and that the lesson hasn't begun yet.
     private var requestedSteps = 0
@@ -63,7 +65,7 @@ final class PlainInterface: UserInterface {
     var writeError: WriteError? { nil }
 
     var descriptors: [Int32] { [isReading ? STDIN_FILENO : -1, signals.descriptor] }
-    var delay: Int64? { mayContinue ? 0 : openChange.map { max(0, $0.deadline - RealTime.now) } }
+    var delay: Int64? { mayContinue ? 0 : (openChange?.deadline ?? outcomeDeadline).map { max(0, $0 - RealTime.now) } }
 
     func finish() -> Bool {
         if endsWithCount, problemCount > 0 {
@@ -142,7 +144,7 @@ final class PlainInterface: UserInterface {
         if requestedSteps > 0, situation.presenter?.isWaiting == true {
             requestedSteps -= 1
             effects = [.turnPage]
-        } else if isDone(situation) {
+        } else if isDone(situation), !awaitsOutcome() {
             effects = [.quit]
         } else if openCall == nil, openChange == nil, !lines.isEmpty, situation.presenter?.isSettingUp != true {
             effects = enter(lines.removeFirst(), isInLesson: situation.presenter != nil)
@@ -176,6 +178,17 @@ final class PlainInterface: UserInterface {
         requestedSteps += effects.count { $0 == .turnPage }
         for case .perform(.client(let client)) in effects { awaitsCall = waitsForResponses && !client.isBackground }
         return effects.filter { $0 != .turnPage }
+    }
+
+    /// Returns true while a command such as `transfer` may still be the first to fail.
+    private func awaitsOutcome() -> Bool {
+        guard endsWithCount, problemCount == 0, let command = plain.openCommands.texts.first, clusterState.rate > 0
+        else { return false }
+        let deadline = outcomeDeadline ?? RealTime.now + PlainInterface.changeWaitMaxNanoseconds
+        outcomeDeadline = deadline
+        if RealTime.now < deadline { return true }
+        print([Plain.error("\(command) hasn't finished in 10 s: check it with status")])
+        return false
     }
 
     private func awaitChange(in effects: [Effect]) {

@@ -71,6 +71,9 @@ package struct Player {
     package private(set) var warnings: [String] = []
     /// The number of calls for which the script has waited, and that got an error or no answer.
     package private(set) var failedCalls: Int = 0
+    /// The number of transfers and changes of members that have failed. The script doesn't wait for them.
+    package private(set) var failedCommands: Int = 0
+    package private(set) var openCommands: OpenCommands = OpenCommands()
     package let script: Script
     var index = 0
     private var expectations = 0
@@ -125,6 +128,10 @@ package struct Player {
             auditedState.apply(event)
             performance?.apply(event)
             noteAnswer(event)
+            for outcome in openCommands.apply(event, given: clusterState) where outcome.isFailure {
+                lines.append("\(outcome.command) → \(outcome.text)")
+                failedCommands += 1
+            }
             armed.check(auditedState, after: event)
         }
     }

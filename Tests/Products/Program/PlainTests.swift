@@ -36,6 +36,21 @@ struct PlainTests {
         }
     }
 
+    @Test("--strict counts a transfer that fails, and none that succeeds")
+    func transfer() throws {
+        let start = "cluster 3\nhold-timer 1 2 3\ntimeout 1\nset x 1\n"
+        let run = ["run", "--simulated", "--strict", "-"]
+        try Program.run(run, input: start + "transfer 2\n")
+        let output = try Program.run(run, input: start + "cut 1-2\ntransfer 2\n", status: 1).output
+        #expect(output.contains("transfer 2 → n1 gave up") && output.contains("1 failed command"), "\(output)")
+        try Program.run(run, input: start + "kill 2\nremove 3\n", status: 1)
+        let plain = ["--plain", "--simulated", "--strict"]
+        let board = "futures 1 1 1 leader=1\nthaw\nset x 1\n"
+        try Program.run(plain, input: board + "transfer 2\n")
+        #expect(
+            try Program.run(plain, input: board + "cut 1-2\ntransfer 2\n", status: 1).output.contains("! transfer 2"))
+    }
+
     @Test("a saved script has the typed logs, and the way to their leader", arguments: ["", " leader=1"])
     func savedLogs(leader: String) throws {
         let file = try TemporaryDirectory()

@@ -103,13 +103,34 @@ struct Run: ParsableCommand {
         }
         if case .unstartable(let reason) = outcome { throw Failure(reason) }
         var report = player.report(of: outcome)
+        var failedCommands = 0
+        if strict, case .passed = outcome {
+            failedCommands = try countFailedCommands(of: player, on: cluster, writer, signals)
+        }
         let counts = [
             refusalCount > 0 ? refusalCount.of("refusal", "refusals") : nil,
             warningCount > 0 ? warningCount.of("warning", "warnings") : nil,
             strict && player.failedCalls > 0 ? player.failedCalls.of("failed call", "failed calls") : nil,
+            failedCommands > 0 ? failedCommands.of("failed command", "failed commands") : nil,
         ].compactMap { $0 }
         if case .passed = outcome, !counts.isEmpty { report[0] += ", with " + counts.joined(separator: " and ") }
         Console.print(report)
         return (outcome, !counts.isEmpty)
+    }
+
+    /// Waits for the commands that are still open after the script's last line, such as a transfer.
+    private func countFailedCommands(
+        of player: Player, on cluster: any Cluster, _ writer: TraceWriter?, _ signals: SignalPipe
+    ) throws -> Int {
+        guard !player.openCommands.texts.isEmpty, player.clusterState.rate > 0 else { return player.failedCommands }
+        var player = player
+        let end = cluster.now + .seconds(10)
+        try cluster.run(until: signals) { events in
+            player.handle(events)
+            try writer?.write(events, player.auditedState.audit)
+            return player.openCommands.texts.isEmpty || cluster.now >= end ? .finished(()) : .waiting(until: end)
+        }
+        Console.print(player.takeLines() + player.openCommands.texts.map { "\($0) → not finished in 10 s" })
+        return player.failedCommands + player.openCommands.texts.count
     }
 }

@@ -1,0 +1,120 @@
+import RaftCore
+import RaftEvents
+
+/// Finds the outcomes of commands that end later: transfers of leadership, and changes of members. Other programs' nodes
+/// report their own.
+package struct OpenCommands: Sendable {
+    package struct Outcome: Hashable, Sendable {
+        /// The command's text, and the sequence number of its event.
+        package let command: String
+        package let sequence: UInt64
+        package let text: String
+        package let isFailure: Bool
+    }
+
+    private enum Aim: Sendable {
+        /// `isTold` once the leader has asked the target to start an election.
+        case leader(NodeID, isTold: Bool)
+        case members(adding: NodeSet, removing: NodeSet)
+    }
+
+    private struct Open: Sendable {
+        let command: String
+        let sequence: UInt64
+        var aim: Aim
+        /// The leader when the command was given.
+        let leader: NodeState?
+    }
+
+    private typealias Ending = (text: String, isFailure: Bool)
+
+    private var open: [Open] = []
+
+    package static let names: [CommandName] = [.transfer, .add, .remove]
+    private static let openMax = 16
+
+    package init() {}
+
+    /// The texts of the commands that have no outcome yet.
+    package var texts: [String] { open.map { $0.command } }
+
+    /// Returns the outcomes that an event decides. `state` includes the event.
+    package mutating func apply(_ event: Event, given state: ClusterState) -> [Outcome] {
+        if case .began = event.kind { open = [] }
+        if case .command(let command) = event.kind, !state.isForeign, let aim = OpenCommands.aim(of: command, state) {
+            let new = Open(command: command.text, sequence: event.sequence, aim: aim, leader: state.leader)
+            open = open.suffix(OpenCommands.openMax - 1) + [new]
+        }
+        var outcomes: [Outcome] = []
+        for index in open.indices.reversed() {
+            guard let (text, isFailure) = OpenCommands.ending(of: &open[index], after: event, state) else { continue }
+            let ended = open.remove(at: index)
+            outcomes.append(Outcome(command: ended.command, sequence: ended.sequence, text: text, isFailure: isFailure))
+        }
+        return outcomes
+    }
+
+    /// Events have a command only as its text, such as `add 4 remove leader`.
+    private static func aim(of command: CommandDone, _ state: ClusterState) -> Aim? {
+        func nodes(_ words: ArraySlice<Substring>) -> [NodeID] {
+            words.compactMap { $0 == "leader" ? state.leader?.id : UInt8($0).flatMap { NodeID(rawValue: $0) } }
+        }
+        guard let name = command.name, names.contains(name) else { return nil }
+        let words = command.text.split(separator: " ")
+        let named = nodes(words.prefix { $0 != "remove" })
+        return name == .transfer
+            ? named.first.map { .leader($0, isTold: false) }
+            : .members(adding: NodeSet(named), removing: NodeSet(nodes(words.drop { $0 != "remove" })))
+    }
+
+    private static func ending(of open: inout Open, after event: Event, _ state: ClusterState) -> Ending? {
+        switch (open.aim, event.kind) {
+        case (.leader(let target, let isTold), .node(let node, _, .raft(.transfer(let step))))
+        where step.target == target:
+            open.aim = .leader(target, isTold: isTold || step.stage == .timeoutNowSent)
+            let lack = isTold ? "hadn't taken over" : "hadn't confirmed the whole log"
+            return step.stage == .cancelled ? ("\(node) gave up: \(target) \(lack) in time", true) : nil
+        case (.leader(let target, _), .node(let node, let term, .raft(.roleChanged(let change))))
+        where change.role == .leader && term > open.leader?.term ?? .zero:
+            return node == target ? ("\(target) won term \(term)", false) : ("failed: \(node) won term \(term)", true)
+        // A watched process may be quicker than the answer to its command.
+        case (.leader(let target, _), .command) where open.leader?.id == target:
+            return ("\(target) has taken over", false)
+        case (.leader(let target, let isTold), _):
+            return ending(ofTransferTo: target, isTold: isTold, open.leader, state)
+        case (.members(let added, let removed), .node(let node, _, .raft(.changeRejected(let rejected))))
+        where rejected.added == added && rejected.removed == removed:
+            return ("\(node) refused: \(rejected.reason.sentence)", true)
+        case (.members(let added, let removed), _):
+            return ending(ofAdding: added, removing: removed, open.leader, state)
+        }
+    }
+
+    private static func ending(ofTransferTo target: NodeID, isTold: Bool, _ old: NodeState?, _ state: ClusterState)
+        -> Ending?
+    {
+        guard let old, state[old.id]?.role != .leader else { return nil }
+        // A watched process may have asked the target before the command's event.
+        if !isTold, state[target]?.role != .candidate {
+            return ("failed: \(old.id) stopped leading before it could hand over", true)
+        }
+        return state[target]?.isRunning == true ? nil : ("failed: \(target) is down", true)
+    }
+
+    private static func ending(
+        ofAdding added: NodeSet, removing removed: NodeSet, _ old: NodeState?, _ state: ClusterState
+    )
+        -> Ending?
+    {
+        guard let leader = state.leader, let members = leader.members, members.isSettled,
+            leader.membersIndex <= leader.commit, leader.commitTerm == leader.term
+        else { return nil }
+        if added.subtracting(members.voters).isEmpty, !removed.contains(where: members.contains) {
+            return ("done: the voters are \(members.voters)", false)
+        }
+        guard let old, leader.term > old.term || leader.id == old.id && leader.membersIndex > old.membersIndex else {
+            return nil
+        }
+        return ("not done: the voters are \(members.voters)", true)
+    }
+}
