@@ -215,7 +215,7 @@ extension ClientCall {
 extension ClockStepped {
     /// The effect of this step, in a sentence.
     package var sentence: String {
-        guard let from else { return "nothing can happen: no timer runs, and all messages in flight are held" }
+        guard let from else { return "nothing can happen: no timer runs, and no message can arrive" }
         guard let to, let message else { return "the clock advances to the next action of \(from)" }
         return "the clock advances until #\(message) from \(from) reaches \(to)"
     }

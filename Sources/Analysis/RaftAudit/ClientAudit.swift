@@ -32,7 +32,13 @@ package struct ClientAudit: Sendable {
     private var lastWrites: [String: UInt64] = [:]
     /// The read with the latest result, and the read that was judged last, with its verdict; `nil` if undecided.
     var lastRead: UInt64?
-    var judgedRead: (call: UInt64, isStale: Bool?)?
+    var judgedRead: (call: UInt64, isStale: Bool?)? {
+        didSet {
+            if let judgedRead, judgedRead.isStale == true { staleReads = staleReads.suffix(7) + [judgedRead.call] }
+        }
+    }
+    /// The call numbers of the latest reads that were judged to be stale.
+    package private(set) var staleReads: [UInt64] = []
     /// The results of another program's store, which counts its revisions; `nil` for this program's own.
     var revisions: RevisionedAnswers?
 
@@ -241,7 +247,7 @@ package struct ClientAudit: Sendable {
 
 extension Request {
     /// The request's only key; `nil` for a list of keys.
-    var singleKey: Bytes? {
+    package var singleKey: Bytes? {
         switch self {
         case .write(let operation): operation.key
         case .get(let key, _): key

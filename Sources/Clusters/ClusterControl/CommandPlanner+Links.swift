@@ -13,6 +13,8 @@ extension CommandPlanner {
         let objection: String
         switch change {
         case .cut: objection = "already cut"
+        case .heal where ids.contains { link($0).loss > 0 }:
+            objection = "it ends only cuts, and loss 0% ends the loss"
         case .heal: objection = "no such link is cut"
         case .hold: objection = "already held"
         case .release: objection = "no such link is held"

@@ -145,7 +145,14 @@ package struct CommandPlanner: Sendable {
         case .nodes(let action, let references):
             let count = undoable.count
             var orders: [Order] = []
-            for reference in references { orders += try act(action, on: try names.node(reference), names) }
+            var done = NodeSet()
+            for reference in references {
+                let node = try names.node(reference)
+                do { orders += try act(action, on: node, names) } catch {
+                    throw done.contains(node) ? CommandError("\(node) is named twice: name each node once") : error
+                }
+                done.insert(node)
+            }
             joinUndos(after: count)
             return orders
         case .members(let added, let removed): return try changeMembers(adding: added, removing: removed, names)

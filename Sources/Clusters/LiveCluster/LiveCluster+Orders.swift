@@ -118,7 +118,7 @@ extension LiveCluster {
         stopAll(.wipe)
         dropJoined()
         clock = clock.changed(toRate: planner.rate / slowdown)
-        events.emit(beginning(committed: nil), at: clock.now)
+        events.emit(beginning(resuming: nil), at: clock.now)
         for (index, clients) in allClients.enumerated() {
             clients.eventLoop.execute { [clock] in
                 clients.value.reset(sessionSuffix: index == 0 ? "" : ClientHost.randomSuffix)

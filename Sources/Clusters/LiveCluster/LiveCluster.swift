@@ -48,6 +48,8 @@ package final class LiveCluster: RunningCluster {
         package var disks: DataDirectory.Copy = [:]
         /// The last entry that an earlier run has committed on these disks; `nil` if that is unknown.
         package var committed: LogPosition?
+        /// That run's ``ClusterState/lastBareTerm``.
+        package var lastBareTerm: Term?
 
         package init(
             nodes: Int? = nil, dataDirectory: String? = nil, basePort: Int? = nil, seed: UInt64 = 1, speed: Double = 1,
@@ -161,7 +163,7 @@ package final class LiveCluster: RunningCluster {
             return NIOLoopBound(host, eventLoop: clientLoop)
         }.wait()
         shareHosts()
-        events.emit(beginning(committed: options.committed), at: clock.now)
+        events.emit(beginning(resuming: options), at: clock.now)
     }
 
     /// Returns the address on which `node` listens if the first node has the port `first`. If `first` is `nil`, the
@@ -221,9 +223,10 @@ package final class LiveCluster: RunningCluster {
     }
 
     /// The first events of the cluster's trace.
-    func beginning(committed: LogPosition?) -> [Event.Kind] {
+    func beginning(resuming options: Options?) -> [Event.Kind] {
         var began = ClusterBegan(nodes: nodes.count, seed: seed, settings: planner.settings)
-        began.committed = committed
+        began.committed = options?.committed
+        began.lastBareTerm = options?.lastBareTerm
         return [.began(began), .clock(rate: planner.rate)] + planner.untouchedLinks.map { .link($0) }
     }
 

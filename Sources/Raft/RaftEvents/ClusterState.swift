@@ -35,6 +35,11 @@ package struct ClusterState: Sendable {
     /// The keys that clients outside this program changed; at most ``foreignKeysMax`` of them.
     package private(set) var foreignKeys: Set<Bytes> = []
 
+    /// The last term of a cluster that has had the option `noop` off since its start. The empty entries up to it aren't a
+    /// new leader's no-ops: a user has typed them.
+    package private(set) var lastBareTerm: Term = .zero
+    private var hasHadNoops = false
+
     /// One direction of a link.
     package struct LinkID: Codable, Hashable, Sendable {
         package var from: NodeID
@@ -111,6 +116,10 @@ package struct ClusterState: Sendable {
         switch event.kind {
         case .began(let began): begin(began)
         case .node(let node, let term, let event):
+            if !hasHadNoops, term > lastBareTerm {
+                hasHadNoops = isForeign || settings?.options.contains("noop") != false
+                if !hasHadNoops { lastBareTerm = term }
+            }
             if event.isOutOfSight { forgetFlights(of: node) }
             let moment = isForeign && event.restartsElectionTimer ? now : nil
             let hidesStores = isDerived || isOnlyAsked
@@ -161,6 +170,7 @@ package struct ClusterState: Sendable {
         (now, sequence) = moment
         self.began = began
         settings = began.settings
+        lastBareTerm = began.lastBareTerm ?? .zero
         nodes = began.members.sorted().map { NodeState(id: $0, isStarting: began.running == nil) }
     }
 

@@ -117,6 +117,8 @@ package struct ClusterBegan: Hashable, Sendable, Codable {
     package var isDerived: Bool?
     /// The last entry that was committed in the run that this one resumes; otherwise `nil`.
     package var committed: LogPosition?
+    /// That run's ``ClusterState/lastBareTerm``.
+    package var lastBareTerm: Term?
 
     /// The members at the start of the trace.
     package var members: [NodeID] { running ?? (nodes > 0 ? (1...nodes).map { NodeID($0) } : []) }

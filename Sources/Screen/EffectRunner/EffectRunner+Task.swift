@@ -35,6 +35,7 @@ extension EffectRunner {
         guard command.name != .load else {
             throw CommandError("a task is played again after each command, which a load makes too slow: write with set")
         }
+        guard command.name != .compact, command.name != .defragment else { throw .onlyEtcd }
         var draft = before.draft
         try draft.add(command)
         if command == .undo {
@@ -43,7 +44,13 @@ extension EffectRunner {
         } else if let call = try tryOut(draft, endingWith: command) {
             update(.called(call, line: command.description))
         }
+        let answer = command.capability == .calls ? "\(command) is in your script" : dashboard?.run.notice.text ?? ""
         rewriteTask(to: draft.text)
+        // The notice covers a row of keys, so it stays only if the picture may not answer the command.
+        let isDrawn =
+            command.capability == .calls || [.kill, .revive, .timeout, .partition, .heal].contains(command.name)
+        let isSeen = dashboard.map { $0.moment.hasConsole || isDrawn && $0.moment.lens == nil } ?? true
+        if !isSeen, stage.workbench?.problem == nil { update(.done(answer)) }
         if before.isBuiltIn { keep(draft.text, ofTask: before.name) }
     }
 

@@ -41,6 +41,7 @@ package struct Workbench {
         state.allowsRevival = !task.forbids("revive")
         state.writes = task.writes
         state.script = draft.text
+        state.canUndo = draft.text != Draft(for: task).text
         state.goals = zip(isBuiltIn ? Course.goals(ofTask: name) : task.goals, assessment.points).map { ($0, $1) }
         state.isSolved = assessment.isPassed
         state.obstacle = assessment.error

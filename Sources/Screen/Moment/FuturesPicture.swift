@@ -1,4 +1,5 @@
 import Futures
+import Picture
 import RaftCore
 import RaftEvents
 
@@ -48,6 +49,7 @@ package struct FuturesPicture: Sendable {
         chosenEntry = moment.chosenEntry
         candidate = chosenEntry == nil && outlook != nil ? NodeID(selected + 1) : nil
         answer = impossible?.origin.explanation ?? ""
+        defer { answer = moment.run.spokenNames.put(into: answer) }
         guard let outlook else { return }
         if let chosenEntry {
             let isKnown = board.holders(of: chosenEntry).contains {

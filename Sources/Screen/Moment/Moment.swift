@@ -78,14 +78,16 @@ package final class Moment: Sendable {
     package var picture: Picture {
         var context = Picture.Context(now: run.now)
         context.isStill = clusterState.rate == 0 || run.past != nil || activity.isTask
-        context.keepsSecrets = isAsking
+        // The way to a typed board is no part of the lecture.
+        context.keepsSecrets = isAsking || presentation.map { $0.typed != nil && $0.ending == nil } == true
         context.findings = run.audit.findings.filter(isShown)
         context.staleReads = run.staleReads.map { $0.call }
         context.removalsSince = presentation.flatMap { $0.isSilent || $0.isDisturbed ? nil : $0.indexOfChanges }
         context.storyEnd = presentation?.indexBeforeQuestion ?? .max
-        context.storyStart = run.shownIndex < run.prologueEnd - 1 ? 0 : run.prologueEnd
+        context.storyStart = run.prologueEnd
         context.plannedSide = plannedSide
         context.boardStart = run.boardStart
+        context.boardOpening = run.prologueEnd > 0 ? run.chronicle.firstMoment : nil
         context.names = run.names
         context.electionInput = isPast ? nil : electionInput
         addStory(to: &context)

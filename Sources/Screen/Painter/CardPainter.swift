@@ -75,8 +75,8 @@ struct CardPainter {
         let hasTerm = drawTitleAndTerm(in: inside, on: &canvas)
         // The timer needs a few columns, and the fact gets the others.
         let hasStatus = card.timer != nil || card.condition != nil
-        let words = hasTerm ? card.fact?.words : terms
-        let text = words?.fitting(inside.count - (hasStatus ? 6 : 0)) ?? (isFilled ? words?.fitting(inside.count) : nil)
+        let words = hasTerm ? card.factWords : terms
+        let text = words.fitting(inside.count - (hasStatus ? 6 : 0)) ?? (isFilled ? words.fitting(inside.count) : nil)
         let style = hasTerm ? card.fact.map(style(of:)) ?? base : termStyle
         canvas.fill(row: 1, columns: text == nil && !hasStatus ? 0..<0 : inside, style: base)
         let end = text.map { canvas.write($0, row: 1, column: 1, style: style) + 1 } ?? 1
@@ -91,7 +91,7 @@ struct CardPainter {
         let term = terms.fitting(inside.count - status - 1) ?? terms.last
         let end = term.map { canvas.write($0, row: 1, column: margin, style: termStyle) + 1 } ?? margin
         drawStatus(row: 1, columns: min(end, inside.upperBound)..<inside.upperBound, on: &canvas)
-        guard let fact = card.fact, let text = padded(fact.words, in: canvas.size.columns - 2) else { return }
+        guard let fact = card.fact, let text = padded(card.factWords, in: canvas.size.columns - 2) else { return }
         canvas.write(text, row: 2, column: 1, style: style(of: fact))
     }
 
@@ -113,7 +113,7 @@ struct CardPainter {
         }
         let hasStatus = card.timer != nil || card.condition != nil
         drawStatus(row: top + 1, columns: inside.dropLast(), on: &canvas)
-        guard let fact = card.fact, let text = fact.words.fitting(inside.count) else { return }
+        guard let fact = card.fact, let text = card.factWords.fitting(inside.count) else { return }
         canvas.write(text, row: top + (hasStatus ? 2 : 1), column: inside.lowerBound, style: style(of: fact))
     }
 

@@ -86,7 +86,10 @@ struct LogPainter {
     }
 
     private func draw(_ remark: Picture.Remark, row: Int, from start: Int, on canvas: inout Canvas) {
-        let room = layout.boxes.upperBound + (layout.commits.count > 4 && logs.committed < LogIndex(9) ? 1 : 0) - start
+        // Two free columns keep a remark's number apart from the commit index.
+        let commit = layout.commits.upperBound - layout.gap - "\(logs.committed)".count
+        let room =
+            (layout.commits.count > 4 ? min(layout.boxes.upperBound, commit - 2) : layout.boxes.upperBound) - start
         guard let text = remark.words.flatMap({ [" \($0) ", " \($0)"] }).fitting(room) else { return }
         let style: Style =
             switch remark {

@@ -15,14 +15,15 @@ extension Painter {
         func fits(_ parts: [String]) -> Bool {
             Glyph.wrapped(parts.joined(separator: " "), columns: width).count <= rows
         }
-        var parts = [first.shortText]
-        for claim in picture.claims.dropFirst().prefix(Picture.Claim.shownMax - 1) {
-            guard fits(parts + [claim.shortText]) else { break }
-            parts.append(claim.shortText)
+        let texts = picture.claims.prefix(Picture.Claim.shownMax).map { picture.names.texts(of: $0) }
+        var parts = [texts[0].short]
+        for text in texts.dropFirst() {
+            guard fits(parts + [text.short]) else { break }
+            parts.append(text.short)
         }
         for index in parts.indices {
             var longer = parts
-            longer[index] = picture.claims[index].text
+            longer[index] = texts[index].long
             if fits(longer) { parts = longer }
         }
         let text = parts.joined(separator: " ")

@@ -1,10 +1,11 @@
 import Canvas
+import Picture
 import RaftCore
 
 extension Ink {
-    /// The colour of a term. Consecutive terms differ, and none is red.
+    /// The colour of a term. Eight terms in a row differ, and none is red.
     package init(_ term: Term) {
-        let inks: [Ink] = [.yellow, .sky, .orange, .green, .purple]
+        let inks: [Ink] = [.lime, .sky, .orange, .green, .purple, .yellow, .teal, .pink]
         self = term == .zero ? .plain : inks[Int(term.rawValue % UInt64(inks.count))]
     }
 }
@@ -57,7 +58,7 @@ extension String {
             room -= glyph.width
             return room >= 0
         }
-        return columns < 1 ? "" : kept.map { $0.text }.joined() + "…"
+        return columns < 1 ? "" : kept.map { $0.text }.joined().withEllipsis
     }
 
     /// Returns the text in the middle of `columns`.

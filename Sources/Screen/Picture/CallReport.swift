@@ -27,10 +27,12 @@ package struct CallReport: Hashable, Sendable {
             if let entry { parts.append(entry.words) }
             if let entry, let node { remark = node.remarkOnRepeat(of: entry) }
         } else if answer.result == .unknown, let entry = record?.entry {
-            parts.append("it became " + entry.words)
+            parts.append("the client can't know the fate of entry \(entry.index)")
+        } else if answer.result.isRedirect, let node, !state.members.contains(node.id) {
+            parts.append("\(node.id) is no member")
         }
         if let node, answer.result.isAnswer { parts.append("by \(node.id)") }
-        result = answer.result.wholeWords
+        result = answer.result.wholeWords(for: state.lastAnswered)
         detail = parts.joined(separator: ", ") + (CallReport.overlap(of: answer, recent) ?? remark)
     }
 
@@ -43,28 +45,46 @@ package struct CallReport: Hashable, Sendable {
     /// Describes why a call has no answer yet.
     package init(waiting call: UInt64, _ state: ClusterState, _ recent: RecentEvents) {
         result = "waits"
-        detail = CallReport.reason(for: recent.calls[call], in: state)
+        detail = CallReport.reason(for: recent.calls[call], in: state, recent)
     }
 
-    private static func reason(for record: RecentCalls.Record?, in state: ClusterState) -> String {
+    private static func reason(for record: RecentCalls.Record?, in state: ClusterState, _ recent: RecentEvents)
+        -> String
+    {
+        func lack(of node: NodeState) -> String {
+            if node.role == .leader, recent.isReplaced(node, in: state) { return "hears no majority: it was replaced" }
+            return state.isHeardByMajority(node) ? "hears no majority" : "reaches no majority"
+        }
         if state.rate == 0 { return "the clock is frozen; thaw starts it" }
         let asked = record?.node.flatMap { state[$0] }
         if let asked, asked.isPaused { return "\(asked.id) is paused" }
+        if record?.call.request.readMode == .local { return "the client looks for a node that answers" }
+        let isConfirmedRead = record?.call.request.readMode?.isLinearizable == true
+        if isConfirmedRead, !state.isForeign, let leader = state.leader, leader.commitTerm != leader.term,
+            state.canReachMajority(leader),
+            asked?.leader ?? leader.id == leader.id
+        {
+            return "\(leader.id) must first commit an entry of its term"
+        }
         guard let record, let leader = asked, leader.standing == .leader else {
             guard state.hasMajority else { return "no majority of the nodes can talk" }
-            if let asked, !state.hasMajority(around: asked.id) { return "\(asked.id) can't reach a majority" }
-            return state.leader.map { "the leader \($0.id) hasn't answered yet" } ?? "no leader is elected yet"
+            if let asked, !state.hasMajority(around: asked.id) { return "\(asked.id) \(lack(of: asked))" }
+            if let asked, asked.isRunning, isConfirmedRead, let leader = asked.leader {
+                return "\(asked.id) needs the commit index of \(leader), and the entries up to it"
+            }
+            return state.leaders.isEmpty ? "no leader is elected yet" : "the client looks for the leader"
         }
         let isCutOff = !state.canReachMajority(leader)
         guard let entry = record.entry, entry.term == leader.term else {
-            if isCutOff { return "\(leader.id) can't reach a majority" }
-            return "\(leader.id) " + (record.call.request.isRead ? "checks that it still leads" : "has the request")
+            if isCutOff { return "\(leader.id) \(lack(of: leader))" }
+            return "\(leader.id) "
+                + (isConfirmedRead && leader.readRound != nil ? "checks that it still leads" : "has the request")
         }
         let needed = (leader.members ?? state.members).majority
         let count = state.copies(of: entry.index, knownTo: leader)
-        guard count > 0 else { return "\(leader.id) writes entry \(entry.index) to its disk" }
-        let copies = count.of("copy", "copies")
-        let end = isCutOff ? "and reaches no majority" : "and needs \(needed)"
+        guard count > 0 || leader.disk != .ok else { return "\(leader.id) writes entry \(entry.index) to its disk" }
+        let copies = count.of("copy", "copies") + (recent.retries.contains(entry) ? " of the retry" : "")
+        let end = isCutOff ? "and \(lack(of: leader))" : "and needs \(needed)"
         return "\(leader.id) knows of \(copies), \(end)"
     }
 }
@@ -85,12 +105,12 @@ extension LogPosition {
 }
 
 extension ClientResult {
-    fileprivate var wholeWords: String {
+    fileprivate func wholeWords(for request: Request?) -> String {
         switch self {
         case .value(let value): Word.quoted(value)
         case .keys(let keys): keys.isEmpty ? "no keys" : keys.map { Word.quoted($0) }.joined(separator: " ")
         case .mismatch(let value?): "not changed, the value is \(Word.quoted(value))"
-        default: wordsWithLeader
+        default: wordsWithLeader(for: request)
         }
     }
 }

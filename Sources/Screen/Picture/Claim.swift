@@ -7,6 +7,7 @@ extension Picture {
         /// A property of Raft is broken. The text is the evidence.
         case violation(String)
         case staleRead(Call)
+        case lostCommit(LogPosition)
         case halted(NodeID)
         /// The working voters are no majority. `isBinding` is false if the nodes may commit regardless, because a rule
         /// is off or they run a user's program.
@@ -19,11 +20,17 @@ extension Picture {
         case leads(NodeID, Term)
         /// A leader can't exchange messages with a majority of its term. `isReplaced` if a later term has a leader.
         case leadsWithoutMajority(NodeID, Term, isReplaced: Bool, isBinding: Bool)
-        case leaderPaused(NodeID, Term)
+        /// A leader's messages reach a majority, but too few answers come back.
+        case hearsNoMajority(NodeID, Term)
+        /// A leader's links work, but too many of the voters are in a later term.
+        case leadsPastTerm(NodeID, Term)
+        case leaderPaused(NodeID, Term, isReplaced: Bool)
         case leaderDown(NodeID)
         case noLeader
         /// Only the user can start an election, because the timers are held. The last one may have been lost.
         case waitsForUser(Defeat?, ElectionInput)
+        /// The same, while timers run on nodes that can't win. The node can.
+        case majorityWaitsForUser(NodeID, ElectionInput)
         /// Some nodes don't reveal their state, and no other leads.
         case leaderUnknown
         case asksForVotes(NodeID, Term, votes: Int, needed: Int)
@@ -33,12 +40,28 @@ extension Picture {
         case compete(NodeSet, Term, isSplit: Bool)
         case steppedDown(NodeID, StepDownReason)
         /// The leader that has appended a write knows of too few copies.
-        case waitsForCopies(String, leader: NodeID, copies: Int, needed: Int)
+        case waitsForCopies(String, leader: NodeID, copies: Int, needed: Int, isReplaced: Bool)
+        /// A read waits at a leader that no majority answers (thesis §6.4).
+        case waitsForConfirmation(String, leader: NodeID, isReplaced: Bool)
         /// A call waits at a node that doesn't answer.
         case waitsForNode(String, NodeID)
         case waitsForLeader(String)
         /// A majority has an entry, but it is of an earlier term than the leader's (paper §5.4.2).
         case holdsBack(NodeID, LogIndex, Term)
+        /// A leader has no entry of its own term, and only the user can give it one.
+        case waitsForWrite(NodeID, Term, ElectionInput)
+        /// Until it has committed such an entry, a leader answers no read (thesis §6.4).
+        case readWaitsForWrite(NodeID, Term, ElectionInput)
+        /// These voters have refused a node, because they hear their leader.
+        case refusedForLeader(NodeID, by: NodeSet, leader: NodeID)
+        case termClimbs(NodeSet)
+        /// A removed node keeps starting elections.
+        case disturbs(NodeID)
+        case messagesHeld(LinkWords)
+        case disksStall(NodeSet)
+        case messagesLost(LinkWords, isTotal: Bool)
+        /// The timing that Raft needs doesn't hold (paper §5.6).
+        case tooSlow(isHeartbeat: Bool)
         case repairs(NodeID, followers: NodeSet)
         /// Followers have just removed entries that the leader doesn't have.
         case removed(NodeSet, String)
@@ -82,99 +105,21 @@ extension Picture.Claim {
     /// True if the claim reports that Raft's promises are broken.
     package var isAlarming: Bool {
         switch self {
-        case .violation, .staleRead, .halted: true
+        case .violation, .staleRead, .lostCommit, .halted: true
         default: false
         }
     }
+
+    /// A lost commit waits for the sentence of the fault that has caused it.
+    var interruptsNews: Bool { if case .lostCommit = self { false } else { isAlarming || self == .preview } }
 
     /// True for a lost majority and for a leader without one. News that has been read gives way to these.
     var isGrave: Bool {
         switch self {
-        case .tooFewWork, .noJointMajority, .noSideHasMajority, .noNodeReachesMajority, .leadsWithoutMajority: true
+        case .tooFewWork, .noJointMajority, .noSideHasMajority, .noNodeReachesMajority, .leadsWithoutMajority,
+            .hearsNoMajority, .lostCommit:
+            true
         default: false
         }
-    }
-
-    private static func share(_ count: Int, of all: Int, _ areOthersDown: Bool) -> String {
-        guard count > 0 else { return areOthersDown ? "No voter runs" : "No node can vote" }
-        return "Only \(count) of \(all) " + (!areOthersDown ? "can vote" : count == 1 ? "runs" : "run")
-    }
-
-    /// The claim in fewer words.
-    package var shortText: String {
-        switch self {
-        case .tooFewWork(let count, let all, let areDown, _): Self.share(count, of: all, areDown) + ": no majority."
-        case .noJointMajority: "The old or the new members lack a majority."
-        case .noNodeReachesMajority: "No node reaches a majority."
-        case .noSideHasMajority: "No side has a majority."
-        case .waitsForUser(let defeat?, let input): defeat.text(input, isShort: true)
-        case .asksForVotes(let node, let term, _, _): "\(node) asks for votes in term \(term)."
-        case .compete(let nodes, let term, isSplit: true): "Split vote in term \(term): \(nodes.inWords) can't win."
-        case .waitsForCopies(let write, let leader, let copies, _):
-            "\(write) waits: \(leader) knows of \(copies.of("copy", "copies"))."
-        case .removed(let nodes, let words): "\(nodes.inWords) removed \(words)."
-        case .cutOneWay(let from, let to): "\(to) can't hear \(from)."
-        case .news(.overwritten(let entries, _, let node)): "\(node) removed its \(entries.inWords)."
-        case .steppedDown(let node, .laterTerm): "\(node) stepped down."
-        default: text
-        }
-    }
-
-    package var text: String {
-        switch self {
-        case .news(let news): return news.text
-        case .violation(let evidence): return "Broken: \(evidence)."
-        case .staleRead(let call): return "Stale read: \(call.words) missed a write that was acknowledged before."
-        case .halted(let node): return "\(node) has halted: it found a broken invariant."
-        case .tooFewWork(_, _, _, let isBinding), .noJointMajority(let isBinding), .noSideHasMajority(let isBinding),
-            .noNodeReachesMajority(let isBinding):
-            return isBinding ? shortText.dropLast() + ", so nothing can commit." : shortText
-        case .leads(let node, let term): return "\(node) leads term \(term)."
-        case .leadsWithoutMajority(let node, let term, let isReplaced, let isBinding):
-            let consequence = isReplaced && isBinding ? "can't commit" : "reaches no majority"
-            return "\(node) \(isReplaced ? "still " : "")leads term \(term), but \(consequence)."
-        case .leaderPaused(let node, let term): return "\(node), the leader of term \(term), is paused."
-        case .leaderDown(let node): return "The leader \(node) is down."
-        case .preview: return "Preview of a partition: the network is not changed yet."
-        case .noLeader: return "There is no leader."
-        case .waitsForUser(let defeat, let input): return defeat?.text(input, isShort: false) ?? input.waitingText
-        case .leaderUnknown: return "The leader is unknown."
-        case .asksForVotes(let node, let term, let votes, let needed):
-            return "\(node) asks for votes in term \(term): it has \(votes), and needs \(needed)."
-        case .askForPreVotes(let nodes):
-            return
-                "\(nodes.inWords) \(nodes.count == 1 ? "asks whether it" : "ask whether they") could win an election."
-        case .compete(let nodes, let term, isSplit: false): return "\(nodes.inWords) ask for votes in term \(term)."
-        case .compete(let nodes, let term, isSplit: true):
-            return "Split vote: \(nodes.inWords) ask in term \(term), and none can get a majority."
-        case .steppedDown(let node, .laterTerm(let term)): return "\(node) stepped down: it heard of term \(term)."
-        case .steppedDown(let node, .majorityLost): return "\(node) stepped down: no majority answered it."
-        case .steppedDown(let node, .removed): return "\(node) stepped down: it was removed."
-        case .waitsForCopies(let write, let leader, let copies, let needed):
-            return "\(write) waits: \(leader) knows of \(copies.of("copy", "copies")), and needs \(needed)."
-        case .waitsForNode(let request, let node): return "\(request) waits: \(node) doesn't answer."
-        case .waitsForLeader(let request): return "\(request) waits for a leader."
-        case .holdsBack(let node, let index, let term):
-            return "\(node) doesn't commit entry \(index) by its copies: it is of term \(term)."
-        case .repairs(let leader, let followers):
-            return "\(leader) repairs the \(followers.count == 1 ? "log" : "logs") of \(followers.inWords)."
-        case .removed(let nodes, let words): return "\(nodes.inWords) removed \(words), which the leader doesn't have."
-        case .sendsSnapshot(let leader, let node): return "\(leader) sends \(node) its snapshot."
-        case .cutOneWay(let from, let to): return "\(to) can't hear \(from): their link is cut in one direction."
-        case .cut(let one, let other): return "The link between \(one) and \(other) is cut."
-        case .cutLinks(let count): return "\(count) links are cut."
-        case .cutOff(let nodes): return "\(nodes.inWords) \(nodes.count == 1 ? "is" : "are") cut off from the majority."
-        case .absent(let nodes, let working, let all):
-            return "Without \(nodes.inWords), \(working) of \(all) are still a majority."
-        }
-    }
-}
-
-extension NodeSet {
-    /// `n1, n2 and n4`.
-    package var inWords: String {
-        let names = map { $0.description }
-        guard let last = names.last, names.count > 1 else { return names.joined() }
-        return names.dropLast().joined(separator: ", ") + " and " + last
     }
 }

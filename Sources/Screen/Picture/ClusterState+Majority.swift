@@ -108,6 +108,12 @@ extension ClusterState {
         return members.isMajority(NodeSet(reached.map { $0.id }))
     }
 
+    /// Whether a node's messages arrive at a majority, whatever becomes of the answers.
+    func isHeardByMajority(_ node: NodeState) -> Bool {
+        let members = node.members ?? members
+        return members.isMajority(NodeSet(workingNodes(among: members).filter { !link(from: node.id, to: $0).isCut }))
+    }
+
     /// Whether a node can receive a leader's entries, accept them and answer.
     func reaches(_ node: NodeState, from leader: NodeState) -> Bool { node.isAwake && isConnected(node, to: leader) }
 

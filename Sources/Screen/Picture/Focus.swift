@@ -22,7 +22,7 @@ extension Picture.Claim {
         switch self {
         case .news(let news): news.conversation
         case .asksForVotes(let node, _, _, _): (.votes, node)
-        case .waitsForCopies(_, let node, _, _), .repairs(let node, _), .sendsSnapshot(_, let node): (.entries, node)
+        case .waitsForCopies(_, let node, _, _, _), .repairs(let node, _), .sendsSnapshot(_, let node): (.entries, node)
         default: nil
         }
     }
@@ -31,17 +31,19 @@ extension Picture.Claim {
 extension News {
     fileprivate var conversation: Focus.Conversation? {
         switch self {
-        case .askedToWrite(let node, _), .sends(let node, _, _), .stored(_, _, leader: let node), .retried(let node, _),
-            .committed(let node, _, _, _, _), .repaired(let node, _, _),
+        case .lost(_, let node, _, _), .askedToWrite(let node, _), .sends(let node, _, _),
+            .stored(_, _, leader: let node), .retried(let node, _),
+            .committed(let node, _, _, _, _), .committedOlder(let node, _, _), .repaired(let node, _, _),
             .overwritten(_, _, on: let node), .caughtUp(let node), .sentSnapshot(_, to: let node),
             .installedSnapshot(let node):
             (.entries, node)
         case .forwardedRead(_, leader: let node), .checkedLeadership(let node), .confirmedLeader(let node, _, _):
             (.read, node)
         case .askedForVotes(let node, _, _), .refusedOlderLog(_, candidate: let node), .won(let node, _, _),
-            .handedOver(let node, _):
+            .handedOver(let node, _), .disturbed(let node):
             (.votes, node)
-        case .answered, .askedForPreVotes, .splitVote, .steppedDown, .restarted, .healed, .clientOfOverwritten,
+        case .answered, .askedForPreVotes, .splitVote, .steppedDown, .fault, .step, .gaveUpTransfer,
+            .clientOfOverwritten,
             .alsoRepaired, .alsoRemoved, .tookSnapshot:
             nil
         }

@@ -10,15 +10,15 @@ struct MessageWording {
     private let receiver: NodeState?
     /// True for the request with which a leader looks for the end of the entries that a follower shares.
     var isInRepair = false
-    /// False if an empty entry is called by its index (``ClusterState/name(of:)``).
-    private var namesNoops = true
+    /// The empty entries up to this term are called by their indices (``ClusterState/name(of:)``).
+    private let lastBareTerm: Term
 
     /// Without a state, the words use only what the message itself says.
     init(_ message: RecordedMessage, in state: ClusterState? = nil) {
         self.message = message
         sender = state?[message.from]
         receiver = state?[message.to]
-        namesNoops = state?.namesNoops ?? true
+        lastBareTerm = state?.lastBareTerm ?? .zero
     }
 
     var content: Picture.Content {
@@ -61,6 +61,22 @@ struct MessageWording {
         }
     }
 
+    /// The message in a sentence, after its sender: `n1's heartbeat`.
+    var noun: String {
+        switch message.kind {
+        case .voteRequest: message.isPreVote == true ? "pre-vote request" : "vote request"
+        case .voteResponse:
+            message.isGranted == true ? (message.isPreVote == true ? "yes to a pre-vote" : "vote") : "refusal"
+        case .append, .proposal: message.isHeartbeat ? "heartbeat" : "message with \(entryWords[0].brief)"
+        case .appendResponse: message.isRejection ? "refusal" : content.isRoutine ? "routine answer" : "acknowledgement"
+        case .snapshot: message.isHeartbeat ? "heartbeat" : "snapshot"
+        case .timeoutNow: "request to take over"
+        case .readIndexRequest: "request for a read"
+        case .snapshotResponse, .readIndexResponse: "answer"
+        case .transferRequest, .other: "message"
+        }
+    }
+
     var detail: String? {
         switch message.kind {
         case .voteRequest:
@@ -91,7 +107,7 @@ struct MessageWording {
     }
 
     /// True for the refusal of a request that the leader has given up. It would seem to answer the present one.
-    private var isLateRefusal: Bool {
+    var isLateRefusal: Bool {
         guard let refused = message.rejected, let leader = receiver, leader.term == message.term else { return false }
         return leader.peers[message.from].map { $0.isProbing && refused >= $0.next } ?? false
     }
@@ -118,7 +134,7 @@ struct MessageWording {
         return ["\(last.words) +\(entries.count - 1) more", count]
     }
 
-    private func isNamed(_ entry: ObservedEntry) -> Bool { namesNoops || !entry.isNoop }
+    private func isNamed(_ entry: ObservedEntry) -> Bool { !entry.isNoop || entry.term > lastBareTerm }
 
     /// The words of a heartbeat that confirms a read (thesis §6.4).
     static let readQuestion: [String] = ["do I still lead?", "lead?"]
@@ -153,11 +169,10 @@ struct MessageWording {
 }
 
 extension ClusterState {
-    /// False while new leaders append no empty entry. An entry without a command is then one of a board.
-    fileprivate var namesNoops: Bool { isForeign || settings?.options.contains("noop") != false }
-
     /// Returns an entry's content in words; `nil` for an entry of a board, which has only its index and its term.
-    func name(of entry: ObservedEntry) -> String? { namesNoops || !entry.isNoop ? entry.words : nil }
+    package func name(of entry: ObservedEntry) -> String? {
+        !entry.isNoop || entry.term > lastBareTerm ? entry.words : nil
+    }
 }
 
 extension LogPosition {

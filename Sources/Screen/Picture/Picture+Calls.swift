@@ -7,8 +7,8 @@ extension Picture {
     package struct Call: Hashable, Sendable {
         /// The request as it is typed: `set x 1`.
         package let request: String
-        /// The node that was asked; `nil` if that isn't known.
-        package let node: NodeID?
+        /// The name of the node that was asked; `nil` if that isn't known.
+        package let node: String?
         package let outcome: Outcome
 
         /// The request with its node: `set x 1 at n2`.
@@ -48,6 +48,18 @@ extension Picture {
 extension ClusterView {
     var calls: [Picture.Call] { recent.calls.records.map { call($0) } }
 
+    /// The latest stale read, until a fault or a later call follows. The other calls of a burst don't count.
+    var staleRead: Picture.Call? {
+        guard !context.staleReads.isEmpty,
+            let read = recent.calls.records.last(where: {
+                $0.result != nil && context.staleReads.contains($0.call.call)
+            }),
+            let last = recent.calls.records.last, !last.isOutdated,
+            !read.isOutdated || last.result != nil && last.at - read.at < .milliseconds(20) && state.rate > 0
+        else { return nil }
+        return call(read)
+    }
+
     /// The clients that wait, or have just got their result: at each node the latest, and that of all nodes first.
     var clients: [Picture.Client] {
         let removed = state.nodes.compactMap { recentRemoval(by: $0.id)?.position }
@@ -70,16 +82,22 @@ extension ClusterView {
             switch record.result {
             case nil: .waiting
             case let result? where context.staleReads.contains(record.call.call): .stale(result.words)
-            case let result?: result.outcome
+            case let result?: result.outcome(isOfRead: record.call.request.isRead)
             }
-        return Picture.Call(request: record.call.request.abridged.line, node: record.node, outcome: outcome)
+        return Picture.Call(
+            request: record.call.request.abridged.line, node: record.node.map { names.put(into: "\($0)") },
+            outcome: outcome)
     }
 }
 
 extension ClientResult {
     /// The result in plain words, with the leader that the node has named.
-    package var wordsWithLeader: String {
-        if case .notLeader(let leader?) = self { "not the leader: ask \(leader)" } else { words }
+    package func wordsWithLeader(for request: Request?) -> String {
+        if case .notLeader(let leader?) = self {
+            "not the leader: ask \(leader)"
+        } else {
+            words(isOfRead: request?.isRead != false)
+        }
     }
 
     /// The usual results without an answer, in words that fit beside a card.
@@ -94,7 +112,12 @@ extension ClientResult {
 
     package var isRedirect: Bool { if case .notLeader = self { true } else { false } }
 
-    var outcome: Picture.Outcome { isAnswer ? .answered(words) : isRedirect ? .redirected(words) : .failed(words) }
+    func outcome(isOfRead: Bool) -> Picture.Outcome {
+        isAnswer ? .answered(words) : isRedirect ? .redirected(words) : .failed(words(isOfRead: isOfRead))
+    }
+
+    /// Without an answer, a write may have taken effect. A read changes nothing.
+    func words(isOfRead: Bool) -> String { words + (self == .unknown && !isOfRead ? ", maybe done" : "") }
 
     /// The result in plain words.
     var words: String {
@@ -102,7 +125,7 @@ extension ClientResult {
         case .value(let value): Word.shown(value.abridged)
         case .notFound: "not found"
         case .notLeader: "not the leader"
-        case .unknown: "no answer, maybe done"
+        case .unknown: "no answer"
         case .ok, .keys, .mismatch, .error, .refused: description
         }
     }

@@ -21,6 +21,10 @@ extension Picture {
         package let fact: Fact?
         /// A later term of which a leader hasn't heard. The node doesn't know this, so it belongs outside the card.
         package fileprivate(set) var missedTerm: Term?
+        var names: NodeNames = NodeNames()
+
+        /// The words of ``fact``, the longest first.
+        package var factWords: [String] { fact?.words.map { names.put(into: $0) } ?? [] }
     }
 
     package enum Role: Hashable, Sendable, CaseIterable {
@@ -73,7 +77,7 @@ extension ClusterView {
             timer: timer(of: node, role),
             timerLength: (role == .leader ? node.lease?.length : node.timer?.timeout) ?? .zero,
             condition: condition(of: node, role), fact: fact(of: node, role),
-            missedTerm: node.standing == .leader && node.term < latest ? latest : nil)
+            missedTerm: node.standing == .leader && node.term < latest ? latest : nil, names: names)
     }
 
     /// Returns a card without what only an observer knows.
@@ -171,7 +175,9 @@ extension ClusterView {
     /// is unknown.
     private func heard(by leader: NodeState) -> NodeSet? {
         guard !state.isOnlyAsked else { return nil }
-        let start = context.now - longestPause
+        var start = context.now - longestPause
+        // The unseen history of a typed board counts as one moment, however long it has taken.
+        if let opening = context.boardOpening, start <= opening { start = .zero }
         // The answers of some users' programs have no term.
         let senders =
             state.isDerived

@@ -11,9 +11,9 @@ extension ClusterView {
         let shortage = shortage
         let waiting = waitingCall
         // Without a majority, it is clear why a leader reaches none.
-        guard shortage.isEmpty else { return alarms + shortage + waiting + leadership + elections }
+        guard shortage.isEmpty else { return alarms + shortage + waiting + leadership + elections + standstills }
         if let heldTimers { return alarms + [heldTimers] + leadership + cuts + waiting + absence }
-        return alarms + leadership + elections + repairs + cuts + waiting + absence
+        return alarms + leadership + elections + repairs + cuts + waiting + absence + standstills
     }
 
     /// True if the nodes are known to commit only with a majority.
@@ -24,9 +24,8 @@ extension ClusterView {
         if let finding = context.findings.min(by: { $0.sequence < $1.sequence }) {
             claims.append(.violation(finding.sentence))
         }
-        if let call = calls.last, case .stale = call.outcome, recent.calls.records.last?.isOutdated == false {
-            claims.append(.staleRead(call))
-        }
+        if let read = staleRead { claims.append(.staleRead(read)) }
+        if claims.isEmpty, let entry = recent.peaks.lostCommit(in: state) { claims.append(.lostCommit(entry)) }
         return claims + state.nodes.filter { $0.standing == .halted }.map { .halted($0.id) }
     }
 
@@ -46,21 +45,29 @@ extension ClusterView {
     private var leadership: [Picture.Claim] {
         let leaders = state.leaders
         var claims = leaders.map { leader -> Picture.Claim in
-            if leader.isPaused { return .leaderPaused(leader.id, leader.term) }
+            let isReplaced = recent.isReplaced(leader, in: state)
+            if leader.isPaused { return .leaderPaused(leader.id, leader.term, isReplaced: isReplaced) }
             if state.canReachMajority(leader) { return .leads(leader.id, leader.term) }
-            return .leadsWithoutMajority(
-                leader.id, leader.term, isReplaced: leader.term < latestLedTerm, isBinding: isBinding)
+            guard !isReplaced, state.isHeardByMajority(leader) else {
+                return .leadsWithoutMajority(leader.id, leader.term, isReplaced: isReplaced, isBinding: isBinding)
+            }
+            return state.hasMajority(around: leader.id)
+                ? .leadsPastTerm(leader.id, leader.term) : .hearsNoMajority(leader.id, leader.term)
         }
+        if case .steppedDown(_, .laterTerm)? = stepDown, claims.isEmpty, candidates.isEmpty { claims = [.noLeader] }
         if let stepDown { claims.append(stepDown) }
         guard claims.isEmpty else { return claims }
         if state.nodes.contains(where: { $0.isUnseen }) { return [.leaderUnknown] }
-        if let last = recent.lastLeader?.node, state[last]?.isRunning == false { return [.leaderDown(last)] }
+        if let last = recent.lastLeader, last.term == recent.peaks.term, state[last.node]?.isRunning == false {
+            return [.leaderDown(last.node)]
+        }
         return candidates.isEmpty ? [.noLeader] : []
     }
 
     /// The latest step down, while it is recent or has left the cluster without a leader.
     private var stepDown: Picture.Claim? {
         guard let step = recent.stepDown, let node = state[step.node], node.isRunning, node.role != .leader,
+            node.term == step.term,
             context.now - step.at < heartbeat * 8 || recent.lastLeader?.node == step.node
         else { return nil }
         return Picture.StepDownReason(step.change.reason, term: step.term).map { .steppedDown(step.node, $0) }
@@ -112,8 +119,24 @@ extension ClusterView {
                 let copies = state.copies(of: entry.index, knownTo: leader)
                 let needed = members(accordingTo: leader).majority
                 guard copies < needed else { continue }
-                let write = leader.log.entry(at: entry.index)?.words ?? request
-                return [.waitsForCopies(write, leader: leader.id, copies: copies, needed: needed)]
+                let name = leader.log.entry(at: entry.index)?.words ?? request
+                // After a retry, or a commit by another leader, the write itself may be done.
+                let isElsewhere =
+                    recent.retries.contains(entry)
+                    || state.nodes.contains { $0.commit >= entry.index && $0.log.term(at: entry.index) == entry.term }
+                let write = isElsewhere ? "The ok for \(name)" : name
+                let isReplaced = isBinding && recent.isReplaced(leader, in: state)
+                return [
+                    .waitsForCopies(write, leader: leader.id, copies: copies, needed: needed, isReplaced: isReplaced)
+                ]
+            }
+            if record.call.request.isRead,
+                let leader = record.node.flatMap({ state[$0]?.leader }).flatMap({ state[$0] }),
+                leader.readRound != nil, !state.canReachMajority(leader)
+            {
+                return [
+                    .waitsForConfirmation(request, leader: leader.id, isReplaced: recent.isReplaced(leader, in: state))
+                ]
             }
             let isUnknown = state.nodes.contains { $0.isUnseen }
             if state.leaders.isEmpty, !isUnknown, record.call.request.readMode?.isLinearizable != false {
@@ -125,19 +148,25 @@ extension ClusterView {
 
     private var repairs: [Picture.Claim] {
         guard let leader = state.leader, leader.isAwake, !state.isOnlyAsked else { return [] }
-        let reached = state.nodes.filter { $0.id != leader.id && state.reaches($0, from: leader) }
+        let reached = state.nodes.filter {
+            $0.id != leader.id && state.reaches($0, from: leader) && !state.link(from: leader.id, to: $0.id).isHeld
+        }
         let receivers = reached.filter { leader.peers[$0.id]?.installing != nil }
         var claims: [Picture.Claim] = receivers.map { .sendsSnapshot(leader.id, to: $0.id) }
         let behind = reached.filter { node in
             guard let progress = leader.peers[node.id], progress.installing == nil else { return false }
             // Without the consistency check, a follower acknowledges a conflict, and the leader never repairs it.
             let isAcknowledged = node.log.firstConflict(with: leader.log).map { $0 <= progress.match } ?? false
-            return !isAcknowledged && needsRepair(node, by: leader)
+            guard !isAcknowledged, needsRepair(node, by: leader) else { return false }
+            // A leader learns of a lost message only from the next refusal.
+            return progress.isProbing || state.isForeign
+                || state.requests(from: leader, to: node.id).contains(where: node.log.wouldChange)
         }
         if !behind.isEmpty, state.load == nil {
             claims.append(.repairs(leader.id, followers: NodeSet(behind.map { $0.id })))
         }
-        return claims + removals(for: leader) + heldBack(by: leader)
+        let wait = isBinding && claims.isEmpty ? waitForWrite(of: leader) : nil
+        return claims + removals(for: leader) + (wait.map { [$0] } ?? heldBack(by: leader))
     }
 
     private func removals(for leader: NodeState) -> [Picture.Claim] {

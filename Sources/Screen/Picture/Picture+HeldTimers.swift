@@ -10,7 +10,7 @@ extension Picture {
         case console, tap
 
         /// Returns the advice for one node, or for any.
-        fileprivate func words(for node: NodeID?) -> String {
+        func words(for node: NodeID?) -> String {
             switch self {
             case .key(let selected):
                 node.map { $0 == selected ? "press t" : "press \($0.rawValue) and t" } ?? "select a node, and press t"
@@ -27,10 +27,12 @@ extension Picture {
         package let reason: Reason
         /// The nodes that have refused for this reason.
         package let refusers: NodeSet
+        /// True if so many running nodes have newer logs that a later term won't help.
+        let isHopeless: Bool
 
         package enum Reason: Hashable, Sendable {
             case alreadyVoted, laterTerm, newerLog
-            /// Too few nodes have answered.
+            /// Too few nodes have granted their votes, and no refusal alone explains that.
             case silence
         }
 
@@ -42,15 +44,23 @@ extension Picture {
                 case .alreadyVoted: "\(who) had voted in it"
                 case .laterTerm: "\(who) \(isOne ? "was" : "were") in a later term"
                 case .newerLog: "\(who) \(isOne ? "has a newer log" : "have newer logs")"
-                case .silence: "too few nodes answered"
+                case .silence: "it got too few votes"
                 }
-            let advice = reason == .newerLog ? "Try another node." : "To try again, \(input.words(for: candidate))."
+            let advice = isHopeless ? "Try another node." : "To try again, \(input.words(for: candidate))."
             return "\(candidate) lost\(isShort ? "" : " term \(term)"): \(why). \(advice)"
         }
     }
 }
 
 extension Picture.ElectionInput {
+    var writing: String {
+        switch self {
+        case .key: "press ="
+        case .console: "enter set x 1"
+        case .tap: "tap write"
+        }
+    }
+
     var waitingText: String { "Timers are held. To start an election, \(words(for: nil))." }
 }
 
@@ -64,25 +74,35 @@ extension ClusterView {
                     || !state.hasMajority(around: node.id)
             })
         else { return nil }
-        guard let campaign = recent.campaign, let candidate = state[campaign.node], candidate.isAwake else {
-            return .waitsForUser(nil, input)
+        let isAnyFree = state.nodes.contains { $0.isAwake && $0.role != .leader && !$0.isTimerHeld && !$0.isOutside }
+        guard let campaign = recent.campaign, let candidate = state[campaign.node], candidate.isAwake,
+            candidate.isTimerHeld
+        else {
+            let able = state.nodes.filter {
+                $0.isAwake && $0.role != .leader && !$0.isOutside && state.hasMajority(around: $0.id)
+            }
+            guard isAnyFree, let best = able.max(by: { $0.log.end < $1.log.end }) else {
+                return .waitsForUser(nil, input)
+            }
+            return .majorityWaitsForUser(best.id, input)
         }
         let isUnderway = state.inFlight.all.contains { [.voteRequest, .voteResponse].contains($0.sent.message.kind) }
         guard !isUnderway, context.now - campaign.at > state.roundTrip else { return nil }
         return .waitsForUser(defeat(in: campaign, of: candidate), input)
     }
 
-    /// A voter checks the term before the log. But if the log is the obstacle, a later term won't help.
+    /// Names only refusals that have happened. If the log is the obstacle, a later term won't help, so that comes first.
     private func defeat(in campaign: RecentEvents.Campaign, of candidate: NodeState) -> Picture.Defeat {
-        func defeat(_ reason: Picture.Defeat.Reason, _ refusers: some Sequence<NodeID>) -> Picture.Defeat {
-            Picture.Defeat(candidate: candidate.id, term: campaign.term, reason: reason, refusers: NodeSet(refusers))
-        }
         let awake = state.nodes.filter { $0.isAwake }
         let newer = NodeSet(awake.filter { $0.log.end > candidate.log.end }.map { $0.id })
-        if !newer.isEmpty, !members(accordingTo: candidate).isMajority(NodeSet(awake.map { $0.id }).subtracting(newer))
-        {
-            return defeat(.newerLog, newer)
+        let isHopeless = !members(accordingTo: candidate).isMajority(NodeSet(awake.map { $0.id }).subtracting(newer))
+        func defeat(_ reason: Picture.Defeat.Reason, _ refusers: some Sequence<NodeID>) -> Picture.Defeat {
+            Picture.Defeat(
+                candidate: candidate.id, term: campaign.term, reason: reason, refusers: NodeSet(refusers),
+                isHopeless: isHopeless)
         }
+        let asked = newer.filter { campaign.refusals[$0] == .newerLog }
+        if isHopeless, !asked.isEmpty { return defeat(.newerLog, asked) }
         for (rejection, reason) in [
             (VoteCast.Rejection.earlierTerm, Picture.Defeat.Reason.laterTerm), (.alreadyVoted, .alreadyVoted),
         ] {

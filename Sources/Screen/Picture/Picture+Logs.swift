@@ -236,8 +236,10 @@ extension ClusterView {
         guard index <= node.log.last else { return .empty }
         guard let term = node.log.term(at: index) else { return node.snapshot == nil ? .unknown : .compacted }
         var content = contents[LogPosition(term: term, index: index)]
-        // With a broken property, two entries at the same position may differ.
-        if !context.findings.isEmpty { content = node.log.entry(at: index).map { (state.name(of: $0) ?? "", $0.kind) } }
+        // With a broken property, or after a salvage, two entries at the same position may differ.
+        if !context.findings.isEmpty || recent.hasSalvage {
+            content = node.log.entry(at: index).map { (state.name(of: $0) ?? "", $0.kind) }
+        }
         return .entry(
             Picture.Entry(
                 term: term, words: content?.words ?? "?", kind: content?.kind ?? .blank,
@@ -267,7 +269,7 @@ extension ClusterView {
 
     /// Returns the entries that a node has just removed.
     func recentRemoval(by node: NodeID) -> RecentEvents.Removal? {
-        guard let removal = recent.removals[node] else { return nil }
+        guard let removal = recent.removals[node], removal.index >= context.storyStart else { return nil }
         guard let since = context.removalsSince else { return context.now - removal.at < heartbeat * 8 ? removal : nil }
         return removal.index > since && context.now - removal.at < heartbeat * 16 ? removal : nil
     }

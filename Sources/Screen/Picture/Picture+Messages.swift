@@ -66,7 +66,9 @@ extension ClusterView {
     /// - Parameter focus: The messages that have words; `nil` for all.
     func messages(in focus: Focus?) -> [Picture.Message] {
         var byLink: [ClusterState.LinkID: [Picture.Message]] = [:]
-        let latest = context.isStepping ? state.inFlight.all.map { $0.at }.max() : nil
+        // A step that sends nothing has no label. That of an earlier step would seem to belong to its sentence.
+        let tellsStep = if case .subtitle = context.sentence { recent.isStepping } else { false }
+        let latest = !context.isStepping ? nil : tellsStep ? state.now : state.inFlight.all.map { $0.at }.max()
         func add(_ flight: ClusterState.InFlight, _ progress: Picture.Progress) {
             let recorded = flight.sent.message
             let id = ClusterState.LinkID(from: recorded.from, to: recorded.to)
@@ -119,13 +121,14 @@ extension ClusterView {
             }
         }
         let isRetold = if case .recalled = context.sentence { focus != nil } else { false }
-        let refusal = recent.traffic.refusals[number]
+        let refusal = recent.traffic.refusals[number].map { names.put(into: $0) }
         let ownWords = isLatest ? wording.steppingWords(refusal: refusal) : nil
         if isLatest { content = ownWords.map { .words($0) } ?? wording.content }
         let hasDetail = isLatest ? ownWords == nil : context.isStill && content.hasWords && !isRetold
         return Picture.Message(
             number: number, from: message.from, to: message.to, term: message.term, content: content,
-            detail: hasDetail ? refusal ?? wording.detail : nil, isLatest: isLatest, progress: progress,
+            detail: hasDetail ? refusal ?? wording.detail.map({ names.put(into: $0) }) : nil, isLatest: isLatest,
+            progress: progress,
             travelTime: travelTime)
     }
 

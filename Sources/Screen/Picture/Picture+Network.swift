@@ -44,9 +44,11 @@ extension Picture {
 extension ClusterView {
     func side(of group: NodeSet) -> Picture.Side {
         let quorum = state.quorum(in: group)
+        // Cut links within a side can make its numbers worthless.
+        let isDivided = quorum.isMajority && context.plannedSide == nil && !state.hasMajority
         return Picture.Side(
             nodes: group, working: quorum.voters.count, voters: quorum.members.electorate.count,
-            hasMajority: context.keepsSecrets ? nil : quorum.isMajority)
+            hasMajority: context.keepsSecrets || isDivided ? nil : quorum.isMajority)
     }
 
     func links(within groups: [NodeSet]) -> [Picture.Link] {

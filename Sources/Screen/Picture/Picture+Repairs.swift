@@ -59,7 +59,11 @@ extension ClusterView {
             node.log.last > leader.log.last || needsRepair(node, by: leader)
         else { return nil }
         let delivery = state.requests(from: leader, to: node.id).first { node.log.wouldChange(by: $0) }
-        let previous = delivery?.previous?.index ?? progress.next.previous
+        // While the user steps, the latest message has the label. Otherwise, repeated questions have none.
+        let compared = comparisons(between: leader, and: node)
+        let previous =
+            (context.isStepping ? compared.last : nil) ?? delivery?.previous?.index
+            ?? (progress.isProbing ? nil : compared.first) ?? progress.next.previous
         // The outcome would answer a lesson's question.
         let isSecret = context.keepsSecrets
         return Picture.Repair(
@@ -67,6 +71,16 @@ extension ClusterView {
             check: isSecret ? nil : check(at: previous, of: node, by: leader),
             crossedOut: delivery.flatMap { isSecret ? nil : state.entriesRemoved(by: $0, on: node) } ?? .zero ..< .zero,
             agreed: node.log.firstConflict(with: leader.log)?.previous ?? min(node.log.last, leader.log.last))
+    }
+
+    /// Returns the index that each request or refusal between two nodes is about, the oldest message first.
+    private func comparisons(between leader: NodeState, and node: NodeState) -> [LogIndex] {
+        state.inFlight.all.sorted { ($0.at, $0.sent.number) < ($1.at, $1.sent.number) }.compactMap { flight in
+            if let original = flight.sent.original, original.to != node.id, original.from != node.id { return nil }
+            let message = flight.sent.message
+            guard message.term == leader.term else { return nil }
+            return message.to == node.id ? message.previous?.index : message.from == node.id ? message.rejected : nil
+        }
     }
 
     private func check(at index: LogIndex, of node: NodeState, by leader: NodeState) -> Picture.Check? {

@@ -5,7 +5,7 @@ import RaftCore
 extension Picture {
     /// The sentence, the sides, the faulty links, each node with its log, and the calls.
     package var spokenLines: [String] {
-        let sentence = claims.isEmpty ? [] : [claims.map { $0.text }.joined(separator: " ")]
+        let sentence = claims.isEmpty ? [] : [claims.map { names.texts(of: $0).long }.joined(separator: " ")]
         let sides = sides.map {
             "Side of \($0.nodes): \($0.share) voters" + ($0.verdict.isEmpty ? "" : ", \($0.verdict)")
         }
@@ -20,7 +20,7 @@ extension Picture {
 
     private func spoken(_ card: Card) -> String {
         let parts = [
-            card.role.words.first, card.term.map { "term \($0)" }, card.condition?.words.first, card.fact?.words.first,
+            card.role.words.first, card.term.map { "term \($0)" }, card.condition?.words.first, card.factWords.first,
         ]
         return "\(card.id) " + (card.name.map { "(\($0)) " } ?? "") + parts.compactMap { $0 }.joined(separator: ", ")
     }

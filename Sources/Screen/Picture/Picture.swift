@@ -28,6 +28,7 @@ package struct Picture: Sendable {
     package let clients: [Client]
     /// The sentence that says what is going on, in parts. The most important one is first.
     package let claims: [Claim]
+    package let names: NodeNames
     /// The turning points so far, the oldest first.
     package let story: [StoryLine]
 
@@ -47,10 +48,12 @@ package struct Picture: Sendable {
         package var removalsSince: Int?
         /// The timeline index at which the story ends.
         package var storyEnd = Int.max
-        /// The timeline index at which the story begins.
+        /// The timeline index at which the story begins. What a typed board did before is unseen.
         package var storyStart: Int = 0
         /// The first index of a typed board; `nil` for other clusters. A board's entries are all in sight.
         package var boardStart: LogIndex?
+        /// The time at which a typed board was set up.
+        package var boardOpening: Instant?
         /// The user's names for the nodes.
         package var names: [NodeID: String] = [:]
         /// `nil` if the user isn't expected to start elections.
@@ -81,6 +84,7 @@ package struct Picture: Sendable {
     package init(_ state: ClusterState, _ recent: RecentEvents, _ context: Context) {
         let view = ClusterView(state: state, recent: recent, context: context)
         let groups = state.groups(cuttingOff: context.plannedSide)
+        names = view.names
         isPreview = context.plannedSide != nil
         cards = state.nodes.map { view.card(of: $0) }
         sides = groups.count > 1 ? groups.map { view.side(of: $0) } : []
@@ -93,7 +97,9 @@ package struct Picture: Sendable {
         calls = view.calls
         clients = view.clients
         heldLogs = context.heldLogs
-        story = recent.story.lines.filter { $0.index >= context.storyStart && $0.index <= context.storyEnd }
+        story = recent.story.lines.filter { $0.index >= context.storyStart && $0.index <= context.storyEnd }.map {
+            [names] in $0.with(names)
+        }
     }
 }
 
@@ -103,6 +109,8 @@ struct ClusterView {
     let recent: RecentEvents
     let context: Picture.Context
 
+    var names: NodeNames { NodeNames(context.names) }
+
     /// The time between two heartbeats. It is the measure for how long passing things are shown.
     var heartbeat: Interval { state.settings?.heartbeat ?? .milliseconds(50) }
 
@@ -111,7 +119,7 @@ struct ClusterView {
     var longestPause: Interval { heartbeat * (state.isDerived ? 7 : 2) }
 
     /// The latest term that has or had a leader.
-    var latestLedTerm: Term { max(state.leaders.first?.term ?? .zero, recent.lastLeader?.term ?? .zero) }
+    var latestLedTerm: Term { recent.latestLedTerm(in: state) }
 
     /// Returns the members according to a node's log.
     func members(accordingTo node: NodeState) -> Configuration { node.members ?? state.members }

@@ -1,5 +1,6 @@
 import Explanations
 import KeyValue
+import RaftAudit
 import RaftCore
 import RaftEvents
 
@@ -19,7 +20,7 @@ struct RecentCalls: Sendable {
         var result: ClientResult?
         /// True if another call or a fault has followed the result.
         var isOutdated = false
-        /// An earlier call that was still open when this one began, preferably a write.
+        /// An earlier call on the same key that was still open when this one began, preferably a write.
         var overlapped: Request?
 
         var entry: LogPosition? { entries.last }
@@ -52,7 +53,7 @@ struct RecentCalls: Sendable {
                     doubtful = doubtful.suffix(RecentCalls.doubtfulMax - 1) + [old]
                 }
             }
-            let open = records.filter { $0.result == nil }.map { $0.call.request }
+            let open = records.filter { $0.result == nil }.map { $0.call.request }.filter { $0.canAffect(call.request) }
             let overlapped = open.last { !$0.isRead } ?? open.last
             records.append(Record(call: call, node: call.via, at: event.at, overlapped: overlapped))
         case .command(let command) where command.changesCluster: outdateResults()
@@ -84,6 +85,11 @@ struct RecentCalls: Sendable {
                     && entry.contains(record.call.request)
             }
             guard let index else { continue }
+            // A leader that was paused appends an attempt that its client has given up.
+            if entry.term < records[index].entry?.term ?? .zero {
+                records[index].entries = [position] + records[index].entries.suffix(7)
+                continue
+            }
             records[index].node = leader
             records[index].entries = records[index].entries.suffix(7) + [position]
         }
@@ -100,6 +106,13 @@ extension RecentCalls.Record {
         } else if entry == nil || node == attempt.to || node.flatMap({ state[$0] })?.isRunning != true {
             node = nil
         }
+    }
+}
+
+extension Request {
+    /// Whether the order of two requests can change a result.
+    fileprivate func canAffect(_ other: Request) -> Bool {
+        !(isRead && other.isRead) && (singleKey == nil || other.singleKey == nil || singleKey == other.singleKey)
     }
 }
 

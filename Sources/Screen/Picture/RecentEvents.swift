@@ -37,16 +37,23 @@ package struct RecentEvents: Sendable {
     private(set) var traffic = Traffic()
     private(set) var calls = RecentCalls()
     private(set) var retries = Retries()
+    package private(set) var peaks: Peaks = Peaks()
     private(set) var story = Story()
     package private(set) var rules = RuleChanges()
     /// The latest removal of each node.
     private(set) var removals: [NodeID: Removal] = [:]
     private(set) var stepDown: StepDown?
     private(set) var campaign: Campaign?
-    /// The node that was elected last, and its term.
+    /// The winner of the latest term that has had one.
     private(set) var lastLeader: (node: NodeID, term: Term)?
     /// The candidate that each node has refused last, and the term that it asked about.
     private(set) var refusedVotes: [NodeID: (candidate: NodeID, term: Term)] = [:]
+    /// For each node, the voters that have refused it because they hear a leader, since the last command or win.
+    private(set) var loyalVoters: [NodeID: NodeSet] = [:]
+    /// The last node that has started an election after its removal.
+    private(set) var removedCandidate: NodeID?
+    /// True once a node has left the others for a new cluster.
+    private(set) var hasSalvage = false
     /// True from a step of the frozen clock until the clock runs again.
     package private(set) var isStepping: Bool = false
     /// The highest commit index that a node had when it stopped.
@@ -62,18 +69,33 @@ package struct RecentEvents: Sendable {
         return state.nodes.contains { $0.log.term(at: resumed.index) == resumed.term } ? resumed.index : known
     }
 
+    /// Whether a later term has or had a leader.
+    package func isReplaced(_ leader: NodeState, in state: ClusterState) -> Bool {
+        leader.term < latestLedTerm(in: state)
+    }
+
+    func latestLedTerm(in state: ClusterState) -> Term {
+        state.nodes.reduce(lastLeader?.term ?? .zero) { $1.standing == .leader ? max($0, $1.term) : $0 }
+    }
+
     /// Applies the event at a timeline index. `state` doesn't include it yet.
     package mutating func apply(_ event: Event, index: Int, before state: ClusterState) {
         if case .began = event.kind { self = RecentEvents() }
         if case .stepped = event.kind { isStepping = true }
         if case .clock(let rate) = event.kind, rate > 0 { isStepping = false }
+        if case .command(let command) = event.kind, command.changesCluster {
+            stepDown = nil
+            loyalVoters = [:]
+        }
         traffic.apply(event, index: index, before: state)
         rules.apply(event, index: index)
         calls.apply(event, before: state)
         retries.apply(event, before: state)
         story.apply(event, index: index, before: state, calls)
         guard case .node(let id, let term, let nodeEvent) = event.kind else { return }
+        peaks.apply(nodeEvent, of: id, in: term, before: state)
         switch nodeEvent {
+        case .salvaged: hasSalvage = true
         case .stopped, .started:
             forgottenCommit = max(forgottenCommit, state[id]?.commit ?? .zero)
             refusedVotes[id] = nil
@@ -86,11 +108,15 @@ package struct RecentEvents: Sendable {
         case .raft(.skipped(let skipped)) where rules.firstSkips[skipped.rule]?.index == index:
             story.add(skipped, of: id, index: index)
         case .raft(.roleChanged(let change)) where change.role == .leader:
-            lastLeader = (id, term)
+            if term >= lastLeader?.term ?? .zero { lastLeader = (id, term) }
+            loyalVoters = [:]
             campaign = nil
         case .raft(.roleChanged(let change)) where change.role == .candidate:
             campaign = Campaign(node: id, term: term, at: event.at)
-        case .raft(.voteCast(let cast)) where !cast.isGranted && !cast.isPreVote:
+            if !state.members.contains(id) { removedCandidate = id }
+        case .raft(.voteCast(let cast)) where !cast.isGranted:
+            if cast.reason == .leaderAlive { loyalVoters[cast.candidate, default: []].insert(id) }
+            guard !cast.isPreVote else { break }
             refusedVotes[id] = (cast.candidate, cast.forTerm)
             if campaign?.node == cast.candidate, campaign?.term == cast.forTerm { campaign?.refusals[id] = cast.reason }
         case .raft(.roleChanged(let change)) where change.role == .follower && state[id]?.role == .leader:

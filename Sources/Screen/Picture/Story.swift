@@ -12,6 +12,17 @@ extension Picture {
         package let tone: Tone
         /// The timeline index of its event.
         package let index: Int
+
+        /// In a call, the words after the first are a user's text. In most faults and repairs, each digit is a node.
+        func with(_ names: NodeNames) -> StoryLine {
+            guard !names.isEmpty else { return self }
+            let isOnNodes = CommandDone(text: text).changesCluster && !text.contains("%") && !text.contains("latency")
+            let named =
+                isOnNodes
+                ? names.put(into: text.map { $0.isNumber ? "n\($0)" : "\($0)" }.joined())
+                : names.put(into: text, keeping: [String(text.drop { $0 != " " })])
+            return StoryLine(text: named, section: section, tone: tone, index: index)
+        }
     }
 
     package enum Tone: Hashable, Sendable {
@@ -63,7 +74,12 @@ struct Story: Sendable {
         case .command(let command) where isRepair(command):
             (command.text + (command.takesBack.map { " \($0)" } ?? ""), nil, .plain)
         case .returned(let answer):
-            calls[answer.call].map { ("\($0.call.request.abridged.line): \(answer.result.words)", nil, .plain) }
+            calls[answer.call].map {
+                (
+                    "\($0.call.request.abridged.line): \(answer.result.words(isOfRead: $0.call.request.isRead))", nil,
+                    .plain
+                )
+            }
         case .node(let node, let term, let event): line(about: event, of: node, in: term, state)
         default: nil
         }

@@ -25,6 +25,8 @@ package struct LastRun: Codable {
         var undoStack: [CommandPlanner.Fault]?
         var hasOwnWrite: Bool?
         var look: BoardLook?
+        /// See ``ClusterState/lastBareTerm``.
+        var lastBareTerm: Term?
         /// The arguments of the run that this cluster is from, if a later run has added its lesson.
         var arguments: [String]?
     }

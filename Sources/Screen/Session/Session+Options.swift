@@ -23,6 +23,7 @@ package struct ClusterRequest {
     /// The contents of a resumed cluster, and its last committed entry.
     package var contents: LastRun.Contents?
     package var committed: LogPosition?
+    package var lastBareTerm: Term?
 
     /// Throws if the user would go on without the data directory, and lose what seems to be kept there.
     package func check(dataDirectory: String?) throws {

@@ -53,7 +53,8 @@ extension Session.Options {
         }
         let isForScript = if case .script = cluster.contents { true } else { false }
         return ClusterRequest(
-            nodes: cluster.nodes, isForScript: isForScript, contents: cluster.contents, committed: cluster.committed)
+            nodes: cluster.nodes, isForScript: isForScript, contents: cluster.contents, committed: cluster.committed,
+            lastBareTerm: cluster.lastBareTerm)
     }
 }
 
@@ -148,7 +149,7 @@ extension Session {
         return LastRun.Cluster(
             nodes: run.present.began?.nodes ?? run.present.nodes.count, contents: contents, faults: own.faults,
             console: run.console.entries, ended: run.ended, committed: run.lastCommitted, undoStack: live?.undoStack,
-            hasOwnWrite: run.hasOwnWrite, look: run.look)
+            hasOwnWrite: run.hasOwnWrite, look: run.look, lastBareTerm: run.present.lastBareTerm)
     }
 
     private static func contents(of cluster: LiveCluster, wiped: [NodeID]) throws -> LastRun.Contents {

@@ -54,7 +54,9 @@ package struct ConsoleView: View {
         }
         var keys = ["Esc: leave"]
         if upper.count < rows.count { keys.append("Ctrl-V: later") }
-        if moment.setup.limits[.clock] == nil { keys.append(moment.isFrozen ? "Ctrl-S: run" : "Ctrl-S: freeze") }
+        if moment.setup.limits[.clock] == nil, !moment.activity.isTask {
+            keys.append(moment.isFrozen ? "Ctrl-S: run" : "Ctrl-S: freeze")
+        }
         keys.append(moment.isPast ? "Shift-Right: forward" : "Shift-Left: back")
         if upper.count > height { keys.append("Page Up: more") }
         let note = moment.loadNote.isEmpty ? [] : [(moment.loadNote, Style.plain)] as StyledText

@@ -43,7 +43,8 @@ extension JSON {
             "name": JSON(card.id), "alias": card.name.map { JSON($0) }, "look": JSON(look),
             "role": JSON(strings: card.role.words),
             "term": card.term.map { JSON("\($0)") }, "ink": JSON(inkOf: card.term ?? .zero),
-            "fact": card.fact.map { JSON(strings: $0.words) }, "isFactFault": JSON(card.fact?.isFault ?? false),
+            "fact": card.fact.map { _ in JSON(strings: card.factWords) },
+            "isFactFault": JSON(card.fact?.isFault ?? false),
             "condition": card.condition.map { JSON($0.words[0]) }, "missedTerm": card.missedTerm.map { JSON("\($0)") },
         ])
     }

@@ -12,10 +12,11 @@ extension Scene {
         var picture: Picture?
         var logs: JSON?
         var lens: JSON?
-        var sentence = claims.map { JSON(strings: [$0.text, $0.shortText]) }
+        var sentence: [JSON] = []
         switch content {
         case .picture(let shown):
             picture = shown
+            sentence = claims.map { shown.names.texts(of: $0) }.map { JSON(strings: [$0.long, $0.short]) }
             logs = JSON(shown.logs, shown.cards, held: shown.heldLogs)
         case .time(let diagram): lens = JSON(fields: ["diagram": JSON(diagram)])
         case .viewpoint(let view):
@@ -68,6 +69,9 @@ extension JSON {
             case .green: "green"
             case .yellow: "yellow"
             case .purple: "purple"
+            case .teal: "teal"
+            case .pink: "pink"
+            case .lime: "lime"
             case .plain, .red, .grey, .shade: "plain"
             }
         self.init(name)

@@ -90,7 +90,14 @@ package struct Canvas: Hashable, Sendable {
             write(text, row: row, column: column, style: style, limit: limit)
             return
         }
-        let end = write(text, row: row, column: column, style: style, limit: limit - Glyph.width(of: mark))
+        var end = write(text, row: row, column: column, style: style, limit: limit - Glyph.width(of: mark))
+        // The first digits of a number would read as another number.
+        while (0..<size.rows).contains(row), (max(0, column)..<max(column, size.columns)).contains(end - 1),
+            Int(self[row, end - 1].text) != nil
+        {
+            end -= 1
+            put(" ", row, end, style)
+        }
         write(mark, row: row, column: end, style: style, limit: column + limit - end)
     }
 

@@ -47,7 +47,7 @@ extension Key {
         }
     }
 
-    private static let names: [String: Key] = [
+    static let names: [String: Key] = [
         "Space": .character(" "), "Left": .left, "Right": .right, "Up": .up, "Down": .down, "Home": .home, "End": .end,
         "Page Up": .pageUp, "Page Down": .pageDown, "Enter": .enter, "Esc": .escape, "Tab": .tab,
         "Shift-Tab": .backTab, "Backspace": .backspace, "Delete": .delete, "Shift-Left": .shiftLeft,

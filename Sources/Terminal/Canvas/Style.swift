@@ -13,6 +13,8 @@ package enum Ink: UInt8, Hashable, Sendable, CaseIterable {
     case grey
     /// For lines in the background. It is too weak for text.
     case shade
+    /// For terms, so that eight in a row differ.
+    case teal, pink, lime
 }
 
 package struct Style: Hashable, Sendable {

@@ -3,7 +3,7 @@
 /// With 256 colours, text has a contrast of at least 4.5:1 (WCAG 2, level AA) on black, or on white if the theme is
 /// `light` or the terminal is known to be light.
 package enum Theme: String, Hashable, Sendable, CaseIterable {
-    /// For dark backgrounds. The hues follow Okabe and Ito, so that colour-blind people can tell them apart.
+    /// For dark backgrounds. The first five terms' hues follow Okabe and Ito, so that colour-blind people can tell them apart.
     case dark
     /// For light backgrounds: darker versions of these colours.
     case light
@@ -72,17 +72,20 @@ package enum Theme: String, Hashable, Sendable, CaseIterable {
         .plain: Color(-1, -1, "#e6e6e6"), .sky: Color(75, 6, "#5fafff"), .orange: Color(214, 3, "#ffaf00"),
         .green: Color(42, 2, "#00d787"), .purple: Color(177, 5, "#d787ff"), .yellow: Color(227, 3, "#ffff5f"),
         .red: Color(203, 1, "#ff5f5f"), .grey: Color(247, -1, "#9e9e9e"), .shade: Color(240, -1, "#585858"),
+        .teal: Color(87, 6, "#5fffff"), .pink: Color(218, 5, "#ffafd7"), .lime: Color(148, 2, "#afd700"),
     ]
 
     private static let lightColors: [Ink: Color] = [
         .plain: Color(-1, -1, "#1a1a1a"), .sky: Color(25, 4, "#005faf"), .orange: Color(94, 5, "#875f00"),
         .green: Color(29, 2, "#00875f"), .purple: Color(91, 5, "#8700af"), .yellow: Color(58, -1, "#5f5f00"),
         .red: Color(160, 1, "#d70000"), .grey: Color(241, -1, "#626262"), .shade: Color(249, -1, "#b2b2b2"),
+        .teal: Color(23, 4, "#005f5f"), .pink: Color(162, 5, "#d70087"), .lime: Color(22, 2, "#005f00"),
     ]
 
     private static let strongColors: [Ink: Color] = [
         .plain: Color(-1, -1, "#ffffff"), .sky: Color(51, 6, "#00ffff"), .orange: Color(220, 3, "#ffd700"),
         .green: Color(46, 2, "#00ff00"), .purple: Color(213, 5, "#ff87ff"), .yellow: Color(229, 3, "#ffffaf"),
         .red: Color(196, 1, "#ff0000"), .grey: Color(-1, -1, "#ffffff"), .shade: Color(244, -1, "#808080"),
+        .teal: Color(111, 6, "#87afff"), .pink: Color(224, 5, "#ffd7d7"), .lime: Color(154, 2, "#afff00"),
     ]
 }

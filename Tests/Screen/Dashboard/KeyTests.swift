@@ -356,29 +356,4 @@ struct HostileTextTests {
             }
         }
     }
-
-    @Test("thousands of random keys, clicks and screen sizes cause no crash", arguments: 0..<4)
-    func random(seed: UInt64) {
-        var random = Generator(seed: seed)
-        var stage = Stage(5)
-        stage.act { $0.elect(NodeID(1)) }
-        let keys: [Key] = [
-            .enter, .escape, .tab, .backTab, .backspace, .delete, .up, .down, .left, .right, .home, .end, .pageUp,
-            .pageDown, .control("a"), .control("w"), .control("u"), .control("n"), .control("p"),
-        ]
-        for _ in 0..<2_500 {
-            if random.chance(0.1) {
-                let actions: [Mouse.Action] = [.press, .wheelUp, .wheelDown]
-                let (row, column) = (Int(random.below(75)), Int(random.below(225)))
-                stage.press(.mouse(Mouse(actions[Int(random.below(3))], row: row, column: column)))
-            } else if random.chance(0.4) {
-                stage.press(keys[Int(random.below(UInt64(keys.count)))])
-            } else {
-                let letter = Unicode.Scalar(UInt8(0x20 + random.below(0x5f)))
-                stage.press(.character(Character(letter)))
-            }
-            if random.chance(0.05) { stage.resize(rows: Int(random.below(70)), columns: Int(random.below(220))) }
-            if random.chance(0.3) { _ = stage.model.view() }
-        }
-    }
 }

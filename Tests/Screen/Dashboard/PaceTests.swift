@@ -27,7 +27,7 @@ struct PaceTests {
             let expected = [
                 keys == "=" || leader == 1
                     ? "The client asked n\(leader) to write." : "n1 redirected the client to n\(leader).",
-                "n\(leader) sends x←1.", "stored x←1.", "\(nodes / 2 + 1) of \(nodes) have x←1: committed.",
+                "n\(leader) sends x←1.", "stored x←1 in its log.", "\(nodes / 2 + 1) of \(nodes) have x←1: committed.",
                 "n\(leader) answered the client: ok.", "n\(leader) leads term",
             ]
             let shown = film.sentences[count...].map(\.text)
@@ -85,10 +85,10 @@ struct PaceTests {
         let old = film.leader
         film.type("M||", andWait: 20)
         film.type("\(old)@", andWait: 10)
-        #expect(film.sentence == "x←1 waits: n\(old) knows of 2 copies, and needs 3.")
+        #expect(film.sentence == "x←1 waits: the replaced leader n\(old) knows of 2 copies, and can't get 3.")
         for _ in 1...laterWrites { film.type("=", andWait: 20) }
         film.type("H")
-        film.wait { $0.sentence.hasPrefix("n\(old) removed its entry 2, x←1") }
+        film.wait { $0.sentence.contains("removed its entry 2, x←1") }
         #expect(film.wait { $0.sentence.contains("client") } > 3)
         #expect(film.sentence == "The client never got ok for the overwritten x←1.")
         #expect(film.model.moment.picture.clients.contains { $0.request == "set x 1" && $0.words[0] == "→ no answer" })

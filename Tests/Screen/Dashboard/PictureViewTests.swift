@@ -72,14 +72,14 @@ struct PictureViewTests {
         #expect(Set(rows).count == 3)
     }
 
-    @Test("the first line gives each leader its own term, whatever term other nodes have")
+    @Test("the first line has the highest term, and says if a leader is in an earlier one")
     func terms() {
         var stage = Stage(5, columns: 120)
         stage.act { $0.elect(NodeID(1)) }
         stage.emit(.node(NodeID(2), Term(7), .raft(.roleChanged(RoleChange(role: .candidate, reason: .requested)))))
-        #expect(firstLine(stage).contains("leader n1 │ term 1 │"))
+        #expect(firstLine(stage).contains("leader n1 t1 │ term 7 │ commit 1 │ t7 has no leader"))
         stage.emit(.node(NodeID(2), Term(7), .raft(.roleChanged(RoleChange(role: .leader, reason: .electionWon)))))
-        #expect(firstLine(stage).contains(/leader n2 │ term 7 │.*also n1 in term 1/))
+        #expect(firstLine(stage).contains(/leader n2  │ term 7 │.*n1 replaced/))
     }
 
     @Test("the first line says when no majority runs")

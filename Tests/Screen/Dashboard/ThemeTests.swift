@@ -2,6 +2,7 @@ import TestSupport
 import Canvas
 import KeyValue
 import Explanations
+import Painter
 import RaftCore
 import RaftEvents
 import Script
@@ -86,6 +87,15 @@ struct ThemeTests {
         let isSelected = looks(stage, row: line, columns: 1..<8)
         stage.type("4")
         #expect(looks(stage, row: line, columns: 1..<8) != isSelected, "the events of the selected node stand out")
+    }
+
+    @Test(
+        "eight terms in a row have eight of 256 colours, and neighbours differ among 8",
+        arguments: [Theme.dark, .light, .contrast])
+    func terms(theme: Theme) {
+        let colors = (1...9).map { theme.color(of: Ink(Term($0))) }
+        #expect(Set(colors.prefix(8).map(\.full)).count == 8)
+        #expect(zip(colors, colors.dropFirst()).allSatisfy { $0.eight != $1.eight })
     }
 
     @Test("T switches through the themes, also on pages, and a lesson keeps the chosen one")

@@ -68,9 +68,9 @@ struct RepairTests {
         let story = film.sentences.drop { !$0.contains("won") }.dropFirst()
         #expect(
             Array(story.prefix(3)) == [
-                "n3 compared entry 10, and said no: its term is 3, but n1's is 6.",
-                "n1 moved nextIndex (↑) back to 10, to compare entry 9.",
-                "n3 said no again: its entry 9 differs. n1 tries entry 8.",
+                "n3 said no: its entry 10 is of term 3, but n1's is of term 6.",
+                "n1 moved nextIndex (↑) for n3 back to 10, to compare entry 9.",
+                "n3 said no again: its entry 9 differs. n1 checks entry 8.",
             ])
         #expect(Set(story).count == story.count, "a sentence comes twice")
         let elected = try film.frame("won").screen
@@ -95,7 +95,7 @@ struct RepairTests {
         let film = Film("futures 1,1,2 1,1,2 1")
         film.enter("timeout 1", andWait: 40)
         _ = try film.frame("n3 said no: it has no entry 3 to compare with n1's.")
-        _ = try film.frame("Entry 1 matches, so n1 sends entries 2 to 3, which n3 lacks.")
+        _ = try film.frame("n1 sends entries 2 to 3, which n3 lacks. Entry 1 matches.")
         _ = try film.frame("n3 caught up.")
         #expect(!film.frames.contains { $0.sentence.contains("conflict") || row(3, of: $0.screen).contains("✕") })
     }
@@ -163,7 +163,10 @@ struct RepairTests {
             film.session.press(.shiftLeft)
             told += film.session.model.moment.picture.claims.map(\.text).joined()
         }
-        let steps = (3...8).map { "tries entry \($0)" } + ["back to 10", "compared entry 10", "must go", "removed its"]
+        let steps =
+            (3...8).map { "checks entry \($0)" } + [
+                "back to 10", "its entry 10 is of term 3", "must go", "removed its",
+            ]
         #expect(steps.filter { !told.contains($0) }.isEmpty, "\(told)")
     }
 

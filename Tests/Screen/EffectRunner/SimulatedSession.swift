@@ -20,11 +20,14 @@ final class SimulatedSession: EffectRunner {
     /// The reasons of all lessons' failures that the screen has shown.
     private(set) var failures: [String] = []
     private(set) var hasQuit: Bool = false
+    /// The number of effects that a terminal would have answered, such as saving a file.
+    private(set) var requestCount: Int = 0
     var keptScripts: [String: String] = [:]
     var scripts: [String: Script] = [:]
     /// Runs after each change of the cluster or the screen.
     var onLook: (SimulatedSession) -> Void = { _ in }
     private let seed: UInt64
+    private var isPaced = false
     /// The real time in nanoseconds.
     private(set) var time: Int64 = 10_000_000_000
 
@@ -32,10 +35,14 @@ final class SimulatedSession: EffectRunner {
 
     /// Starts the nodes, and waits until they have committed their first entry.
     ///
+    /// - Parameter age: The term and the number of entries on the nodes' disks.
     /// - Parameter isPaced: True for the automatic pace, false for real time.
-    init(seed: UInt64 = 1, nodes: Int = 5, size: Size = Size(rows: 24, columns: 80), isPaced: Bool = false) {
+    init(
+        seed: UInt64 = 1, nodes: Int = 5, age: Int = 0, size: Size = Size(rows: 24, columns: 80), isPaced: Bool = false
+    ) {
         _ = setlocale(LC_CTYPE, "C.UTF-8")
         self.seed = seed
+        self.isPaced = isPaced
         let timing: ClusterTiming = isPaced ? .textbook : .standard
         let settings = timing.applied(to: Settings())
         stage = Stage(SteppedCluster(.init(nodes: nodes, seed: seed, latency: timing.latency, settings: settings)))
@@ -43,6 +50,11 @@ final class SimulatedSession: EffectRunner {
         model.setup.limits = stage.cluster.limits
         model.setup.hasAutomaticPace = isPaced
         model.setup.slowsTo = isPaced ? 0.1 : nil
+        let term = Term(UInt64(age))
+        let log = Array(repeating: Entry(term: term, payload: .noop), count: age)
+        for node in 1...nodes where age > 0 {
+            try? stage.cluster.prepare(Boot(node: NodeID(node), term: term, log: log))
+        }
         stage.cluster.start()
         wait { self.present.leader?.commit ?? .zero > .zero }
     }
@@ -58,6 +70,8 @@ final class SimulatedSession: EffectRunner {
         if isRestoring { present(script, start) } else { present(script, named: "saved.raft", from: 1) }
     }
 
+    /// The nodes on the screen; `nil` in a task.
+    var cluster: SimulatedCluster? { (stage.cluster as? SteppedCluster)?.cluster }
     var screen: String { model.view().text }
     var presentation: Presentation? { model.run.presentation }
     var line: String? { model.screen.typedLine?.text }
@@ -72,6 +86,11 @@ final class SimulatedSession: EffectRunner {
         update(.typed(key, at: time))
         look()
         wait(seconds)
+    }
+
+    func send(_ message: DashboardMessage) {
+        update(message)
+        look()
     }
 
     /// Enters lines at the prompt, and waits for their answers.
@@ -110,10 +129,10 @@ final class SimulatedSession: EffectRunner {
         wait { presentation.map { $0.ending != nil || $0.isPresenting && present.rate == 0 } ?? true }
     }
 
-    private func look() {
+    func look() {
         readEvents()
         advanceLesson()
-        if model.setup.hasAutomaticPace { _ = model.keepPace(at: time) }
+        if isPaced { _ = model.keepPace(at: time) }
         onLook(self)
         if let ending = presentation?.ending, ending.isTrouble, failures.last != ending.text {
             failures.append(ending.text)
@@ -133,7 +152,12 @@ final class SimulatedSession: EffectRunner {
     func adoptCluster(after former: any RunningCluster) {}
     func keptScript(ofTask name: String) -> String? { keptScripts[name] }
     func keep(_ script: String, ofTask name: String) { keptScripts[name] = script }
-    func carryOut(_ effect: SessionEffect) { hasQuit = hasQuit || effect == .quit }
+
+    func carryOut(_ effect: SessionEffect) {
+        if case .screen(.remember) = effect { return }
+        requestCount += 1
+        hasQuit = hasQuit || effect == .quit
+    }
 
     func script(ofLesson name: String) throws(CommandError) -> Script {
         guard let script = try? scripts[name] ?? Lesson(named: name)?.script() else { throw CommandError("no lesson") }

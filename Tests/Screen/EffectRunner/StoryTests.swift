@@ -92,7 +92,8 @@ struct StoryTests {
         session.press(.control("s"), andWait: 1)
         #expect(session.present.rate == 0)
         let told = [
-            "n1 learned that 2 of 3 have x←1: committed. n1 answered the client: ok.", "stored x←1.", "n1 sends x←1.",
+            "n1 learned that 2 of 3 have x←1: committed. n1 answered the client: ok.", "stored x←1 in its log.",
+            "n1 sends x←1.",
         ]
         for words in told {
             session.press(.shiftLeft)
@@ -112,7 +113,7 @@ struct StoryTests {
         var told: [String] = []
         enter("kill leader", wait: 0.5)
         session.wait {
-            if told.last != sentence { told.append(sentence) }
+            if case .news? = session.model.run.pace.subtitle, told.last != sentence { told.append(sentence) }
             return sentence.contains("no-op")
         }
         #expect(told.count >= 5)

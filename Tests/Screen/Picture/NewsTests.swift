@@ -26,6 +26,6 @@ struct NewsTests {
                 }
             }
         }
-        #expect(kinds.count == 14, "\(kinds)")
+        #expect(kinds.count == 15, "\(kinds)")
     }
 }

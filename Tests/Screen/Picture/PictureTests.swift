@@ -22,7 +22,7 @@ struct PictureTests {
         #expect(card.missedTerm == Term(2))
         #expect(session.picture.sides.map(\.hasMajority) == [false, true])
         let sentence =
-            "n4 leads term 2. n1 still leads term 1, but can't commit. x←2 waits: n1 knows of 2 copies, and needs 3."
+            "n4 leads term 2. The replaced leader n1 still leads term 1, but can't commit. x←2 waits: the replaced leader n1 knows of 2 copies, and can't get 3."
         #expect(session.sentence.hasPrefix(sentence))
         #expect(session.picture.calls.suffix(2).map(\.words) == ["set x 2 at n1", "set x 3 at n4"])
     }
@@ -115,9 +115,9 @@ struct PictureTests {
     @Test(
         "the sentence gives the true reason why nothing can commit",
         arguments: [
-            (["cut 1-4 1-5 2-4 2-5", "kill 3"], "No node reaches a majority"),
-            (["wipe 3 4 5", "revive 3 4 5"], "Only 2 of 5 can vote"),
-            (["kill 2 3", "remove 4 5"], "The old or the new members lack a majority"),
+            (["cut 1-4 1-5 2-4 2-5", "kill 3"], "No node has two-way links to a majority"),
+            (["wipe 3 4 5", "revive 3 4 5"], "Only 2 of 5 can take part"),
+            (["kill 2 3", "remove 4 5"], "The old and the new voters don't both have a majority"),
         ])
     func shortage(commands: [String], reason: String) throws {
         var session = try Session.led()

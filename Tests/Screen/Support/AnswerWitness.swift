@@ -41,7 +41,7 @@ package struct AnswerWitness {
         if says("empty disk") { return wiped.contains(node) }
         if says("is paused", "are paused", "paused: ") { return replica.isPaused }
         if says("runs again", "run again") { return raft != nil && !replica.isPaused }
-        if says("starts an election", "start elections") { return raft?.role.name != .follower }
+        if says("starts an election", "start elections"), !says("can start") { return raft?.role.name != .follower }
         if says("leads term") { return raft.map { $0.role.name == .leader && says("term \($0.currentTerm)") } ?? false }
         if says("running: ") { return raft != nil && !replica.isPaused && raft?.violation == nil && isMember(node) }
         if says("removed or not added") { return !isMember(node) }

@@ -65,7 +65,8 @@ package struct NetworkFrame {
         }
         let sides = picture.sides.flatMap { [$0.share + $0.verdict, $0.verdict] }
         let notes = picture.cards.compactMap { card in card.missedTerm.map { "\(card.id) hasn't heard of term \($0)" } }
-        let cuts = picture.links.filter(\.isFaulty).flatMap { ["\($0.one) \($0.other)", "\($0.one) \($0.other) cut"] }
+        let cuts = picture.links.filter(\.isFaulty).flatMap { ["\($0.one) \($0.other)", "\($0.other) \($0.one)"] }
+            .flatMap { [$0, $0 + " cut"] }
         return tags + sides + notes + cuts
     }
 

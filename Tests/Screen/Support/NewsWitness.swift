@@ -33,7 +33,9 @@ package struct NewsWitness {
         case .stored(let node, let name, _): return names(in: after[node]).contains(name)
         case .committed(let node, let entry, _, let stored, let voters):
             return before[node]?.commitIndex ?? .zero < entry.index && entry.index <= after[node]?.commitIndex ?? .zero
-                && (stored ?? voters) * 2 > voters
+                && ((stored ?? voters) * 2 > voters || after[node]?.settings.rules[.majorityCommits] == false)
+        case .committedOlder(let node, let entry, _):
+            return after[node].map { entry.index < $0.commitIndex && entry.term < $0.currentTerm } ?? false
         case .won(let node, let term, let voters):
             return after[node]?.role.name == .leader
                 && voters.compactMap { after[$0] }.allSatisfy { $0.currentTerm != term || $0.votedFor == node }
@@ -43,7 +45,7 @@ package struct NewsWitness {
         case .caughtUp(let node):
             return after.values.contains { $0.role.name == .leader && $0.log.last == log(node)?.last }
         case .overwritten(let entries, let name, let node):
-            return name.map(names(in: before[node]).contains) != false
+            return name.map { name in names(in: before[node]).contains(where: name.hasSuffix) } != false
                 && hasRemoved(entries, before: before[node], after: after[node])
         case .alsoRemoved(let node, let entries): return hasRemoved(entries, before: before[node], after: after[node])
         case .alsoRepaired(let nodes, _):
@@ -53,7 +55,9 @@ package struct NewsWitness {
             }
         case .askedForPreVotes(let node): return after[node]?.role.name != .follower
         case .askedForVotes(let node, let term, _):
-            return after[node]?.currentTerm == term && after[node]?.votedFor == node
+            // A node whose disk fails at this vote is gone within its turn.
+            return after[node].map { $0.currentTerm == term && $0.votedFor == node }
+                ?? (before[node]?.currentTerm.next == term)
         case .steppedDown(let node, _): return before[node]?.role.name == .leader && after[node]?.role.name != .leader
         case .askedToWrite(let node, _), .checkedLeadership(let node), .confirmedLeader(let node, _, _):
             return after[node]?.role.name == .leader

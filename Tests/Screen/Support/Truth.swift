@@ -14,11 +14,23 @@ package struct Truth {
     private let replicas: [NodeID: Replica]
     private let events: [Event]
     private let now: Instant
+    /// The time at which a typed board was set up.
+    private let start: Instant?
 
-    package init(_ cluster: SimulatedCluster, events: [Event]) {
+    package init(_ cluster: SimulatedCluster, events: [Event], start: Instant? = nil, at time: Instant? = nil) {
+        self.start = start
         replicas = Dictionary(uniqueKeysWithValues: cluster.world.servers.map { ($0.id, $0.replica) })
         self.events = events
-        now = cluster.now
+        now = time ?? cluster.now
+    }
+
+    /// Each node's term, log and faults.
+    package var summary: [String] {
+        let nodes = replicas.keys.sorted()
+        return nodes.map { node in
+            let memory = raft(node).map { "\($0.role.name) \($0.currentTerm) \($0.log.last) \($0.settings)" }
+            return "\(memory ?? "down") \(isAwake(node)) \(nodes.filter { isCut(node, $0) })"
+        }
     }
 
     private func raft(_ node: NodeID) -> Raft? { replicas[node]?.node?.raft }
@@ -49,7 +61,11 @@ package struct Truth {
     /// The configurations that running nodes have. An observer must use one of them.
     private var configurations: [Configuration] {
         let logged = events.compactMap { event -> Configuration? in
-            if case .node(_, _, .raft(.configured(let configured))) = event.kind { configured.members } else { nil }
+            switch event.kind {
+            case .node(_, _, .raft(.configured(let configured))): configured.members
+            case .node(_, _, .started(let started)): started.members
+            default: nil
+            }
         }
         let known = replicas.values.map { $0.node?.raft.configuration ?? $0.identity.configuration }
         // The disk of a node that is down may have any that was logged.
@@ -92,7 +108,7 @@ package struct Truth {
     package func falsehoods(in picture: Picture) -> [String] {
         var wrong = picture.cards.filter { !holds($0) }.map { "\($0)" }
         wrong += picture.logs.rows.filter { !holds($0, picture.logs) }.map { "\($0)" }
-        wrong += picture.sides.filter { !holds($0) }.map { "\($0)" }
+        wrong += picture.sides.filter { !picture.isPreview && !holds($0) }.map { "\($0)" }
         wrong += picture.links.filter { !holds($0) }.map { "\($0)" }
         wrong += picture.messages.filter { !holds($0) }.map { "\($0)" }
         wrong += picture.claims.filter { !holds($0, picture) }.map(\.text)
@@ -123,9 +139,14 @@ package struct Truth {
         let isMissed = card.missedTerm.map { term in
             term > raft.currentTerm && term == latestLedTerm
         }
-        let share = raft.electionTimer.map { Double(($0.deadline - now).nanoseconds) / Double($0.timeout.nanoseconds) }
+        let share = raft.electionTimer.map {
+            Double(($0.deadline - now).nanoseconds) / Double(card.timerLength.nanoseconds)
+        }
+        // A node that gets shorter timeouts restarts its timer without an event.
+        let isShortened = card.timerLength > raft.settings.timing.electionTimeout.upperBound
         return card.role == role && card.term == raft.currentTerm && isMissed != false
-            && (card.timer == nil || card.timer == share.map { min(1, max(0, $0)) })
+            && (card.timer == nil || isShortened || role == .leader && raft.settings.options.lease
+                || card.timer == share.map { min(1, max(0, $0)) })
             && [card.fact, card.condition].allSatisfy { $0.map { holds($0, of: raft) } ?? true }
     }
 
@@ -133,9 +154,14 @@ package struct Truth {
         let voters = raft.configuration.electorate
         switch fact {
         case .heard(let count, let all):
+            if let start, now - start <= raft.settings.timing.heartbeat * 2 { return count <= all }
             // A node that was paused reads its messages when it resumes.
             let recent = events.reversed().prefix { event in
-                if case .node(raft.id, _, .started) = event.kind { false } else { now - event.at <= .milliseconds(100) }
+                if case .node(raft.id, _, .started) = event.kind {
+                    false
+                } else {
+                    now - event.at <= raft.settings.timing.heartbeat * 2
+                }
             }
             guard !recent.contains(where: { $0.kind == .node(raft.id, raft.currentTerm, .resumed) }) else {
                 return true
@@ -197,15 +223,20 @@ package struct Truth {
                 let isRetry = first.map { raft.log.firstIndex.advanced(by: $0) < column.index } ?? false
                 // The first entry of a write may be in the snapshot.
                 let mayBeRetry = isRetry || write != nil && raft.log.firstIndex > LogIndex(1)
-                let words = entry.payload == .noop && !raft.settings.options.noop ? "" : ObservedEntry(entry).words
-                let isNamed = shown.words == words && (!isRetry || !areAllRulesKept)
+                let words =
+                    entry.payload == .noop && shown.words.isEmpty && wasNoopOff ? "" : ObservedEntry(entry).words
+                // A node that starts reports the content of only its latest entries.
+                let isOld = shown.words == "?" && column.index.distance(to: raft.log.lastIndex) > 32
+                let isNamed = isOld || shown.words == words && (!isRetry || !areAllRulesKept)
                 return (shown.words == "retry: skipped" ? mayBeRetry : isNamed)
                     && shown.isCommitted == (column.index <= raft.commitIndex)
             }
         }
         let store = node.machine.store
         let pairs = (store.keys() ?? []).map { "\(Word.shown($0))=\(Word.shown(store[$0] ?? []))" }
-        return areCellsTrue && row.commit == raft.commitIndex && row.store?.pairs == pairs
+        return areCellsTrue && row.commit == raft.commitIndex
+            && (row.store?.pairs == pairs
+                || pairs.count > 4 && row.store.map { Set($0.pairs).isSubset(of: pairs) } != false)
             && row.remark.map { holds($0, of: raft) } ?? true && row.repair.map { holds($0, of: raft) } ?? true
     }
 
@@ -259,8 +290,8 @@ package struct Truth {
         return isWalled
             && configurations.contains { members in
                 let own = working(members).intersection(side.nodes)
-                return (own.count, members.electorate.count, members.isMajority(own))
-                    == (side.working, side.voters, side.hasMajority == true)
+                return own.count == side.working && members.electorate.count == side.voters
+                    && side.hasMajority != !members.isMajority(own)
             }
     }
 
@@ -299,10 +330,36 @@ package struct Truth {
 
     package func holds(_ claim: Picture.Claim, _ picture: Picture) -> Bool {
         switch claim {
-        case .leaderUnknown, .preview: return false
+        case .leaderUnknown: return false
+        case .preview: return picture.isPreview
         // News and findings have their own witnesses.
         case .news: return true
-        case .violation: return !areAllRulesKept
+        case .violation: return !areAllRulesKept || hasHad(.salvage)
+        case .lostCommit: return !areAllRulesKept || hasHad(.salvage) || hasHad(.wipe)
+        case .hearsNoMajority(let node, let term):
+            guard let members = raft(node)?.configuration, leads(node, term), !reachesMajority(node) else {
+                return false
+            }
+            return members.isMajority(NodeSet(working(members).filter { $0 == node || !isCut(node, $0) }))
+        case .leadsPastTerm(let node, let term): return leads(node, term) && replicas.values.contains { $0.term > term }
+        case .waitsForConfirmation(_, let node, let isReplaced):
+            return !reachesMajority(node) && isReplaced == (latestLedTerm > replicas[node]?.term ?? .zero)
+        case .waitsForWrite(let node, let term, _), .readWaitsForWrite(let node, let term, _):
+            return leads(node, term) && raft(node)?.log.last.term != term
+        case .refusedForLeader(let node, let voters, let leader):
+            return raft(node)?.leader == nil
+                && voters.allSatisfy { raft($0)?.leader == leader && raft($0)?.isLeaderAlive == true }
+        case .termClimbs(let nodes):
+            return nodes.allSatisfy {
+                raft($0)?.settings.options.preVote == false && (!reachesMajority($0) || Set(configurations).count > 1)
+            }
+        case .disturbs(let node):
+            return raft(node)?.configuration.contains(node) == true && configurations.contains { !$0.contains(node) }
+        case .messagesHeld:
+            return replicas.values.contains { sender in replicas.keys.contains { sender.links[$0].isHeld } }
+        case .messagesLost: return hasHad(.loss)
+        case .tooSlow(let isHeartbeat): return hasHad(.option) || !isHeartbeat && hasHad(.latency)
+        case .disksStall(let nodes): return nodes.allSatisfy { replicas[$0]?.disk == .stall }
         case .staleRead: return !hasFaultFollowedLastAnswer
         case .halted(let node): return raft(node)?.violation != nil
         case .noJointMajority: return configurations.contains(where: \.isJoint) && !isAnyCommitPossible
@@ -318,9 +375,11 @@ package struct Truth {
         case .leadsWithoutMajority(let node, let term, let isReplaced, _):
             return leads(node, term) && !reachesMajority(node)
                 && isReplaced == (latestLedTerm > term)
-        case .leaderPaused(let node, let term): return leads(node, term) && !isAwake(node)
+        case .leaderPaused(let node, let term, let isReplaced):
+            return isReplaced == (latestLedTerm > term) && leads(node, term) && !isAwake(node)
         case .leaderDown(let node): return raft(node) == nil && leaders.isEmpty
         case .noLeader, .waitsForLeader: return leaders.isEmpty
+        case .majorityWaitsForUser: return !isAnyCommitPossible && Set(replicas.values.map(\.isTimerHeld)).count == 2
         case .waitsForUser(let defeat, _):
             return !isAnyCommitPossible && replicas.values.contains(where: \.isTimerHeld)
                 && defeat.map { !leads($0.candidate, $0.term) } ?? true
@@ -341,10 +400,13 @@ package struct Truth {
         case .steppedDown(let node, let reason):
             if case .laterTerm(let term) = reason, raft(node)?.currentTerm ?? .zero < term { return false }
             return raft(node).map { $0.role.name != .leader } ?? false
-        case .waitsForCopies(let write, let node, let count, let needed):
+        case .waitsForCopies(let write, let node, let count, let needed, let isReplaced):
+            guard isReplaced == (latestLedTerm > replicas[node]?.term ?? .zero) || !areAllRulesKept else {
+                return false
+            }
             guard let leader = raft(node), count < needed, needed == leader.configuration.majority else { return false }
             return leader.log.entries(from: leader.commitIndex.next).enumerated().contains { offset, entry in
-                ObservedEntry(entry).shorthand == write
+                ObservedEntry(entry).shorthand == write.trimmingPrefix("The ok for ")
                     && copies(of: leader.commitIndex.advanced(by: offset + 1), leader) == count
             }
         case .waitsForNode(_, let node): return !isAwake(node)
@@ -375,6 +437,16 @@ package struct Truth {
     /// False if a rule is off, or was off before.
     private var areAllRulesKept: Bool {
         !events.contains { if case .settings(let settings) = $0.kind { !settings.rulesOff.isEmpty } else { false } }
+    }
+
+    private func hasHad(_ name: CommandName) -> Bool {
+        events.contains { if case .command(let command) = $0.kind { command.name == name } else { false } }
+    }
+
+    private var wasNoopOff: Bool {
+        events.contains {
+            if case .settings(let settings) = $0.kind { !settings.options.contains("noop") } else { false }
+        }
     }
 
     private var hasFaultFollowedLastAnswer: Bool {

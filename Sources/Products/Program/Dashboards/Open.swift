@@ -126,6 +126,7 @@ struct DashboardOptions: ParsableArguments {
         }
         if request.needsOtherPorts { options.basePort = nil }
         options.committed = request.committed
+        options.lastBareTerm = request.lastBareTerm
         switch request.contents {
         case .disks(let disks):
             (options.dataDirectory, options.disks) = (nil, disks)

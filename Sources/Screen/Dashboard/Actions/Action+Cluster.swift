@@ -58,7 +58,9 @@ extension Action {
                 digits move nodes across the wall.
                 """
         ) { PartitionPreview.open(in: &$0) }
-        .label(.bar) { $0.isLive && $0.clusterState.groups.count < 2 ? "partition" : nil }
+        .label(.bar) {
+            $0.isLive && $0.clusterState.nodes.count > 1 && $0.clusterState.groups.count < 2 ? "partition" : nil
+        }
         .label(.help, text: "Partition: cut the leader off from the majority")
         .button(.browser) { Button("partition", isEnabled: $0.clusterState.nodes.count > 1) },
         Action(
@@ -72,7 +74,7 @@ extension Action {
         Action("isolate", keys: "i", needs: .faults, does: "Isolate the node: cut all its links.") {
             $0.order(.isolate(.node($0.moment.selected)))
         }
-        .label(.nodeBar, text: "isolate")
+        .label(.nodeBar) { $0.clusterState.groups.contains([$0.selected]) ? nil : "isolate" }
         .button(.nodeMenu) { $0.menuItem("isolate", as: "cut all its links") },
         Action("heal", keys: "H", needs: .faults, does: "Heal all links.") { $0.order(.links(.heal, [])) }
             .label(.bar) { $0.isLive && $0.hasCutLink ? "heal" : nil }
@@ -134,7 +136,9 @@ extension Moment {
     var killOrRevive: NodeAction { selectedNode?.isRunning == false ? .revive : .kill }
     fileprivate var pauseOrResume: NodeAction { selectedNode?.isPaused == true ? .resume : .pause }
     fileprivate var isNodeAwake: Bool { selectedNode.map { $0.isRunning && !$0.isPaused } ?? false }
-    fileprivate var canCampaign: Bool { isNodeAwake && selectedNode?.role != .leader }
+    fileprivate var canCampaign: Bool {
+        isNodeAwake && selectedNode?.role != .leader && selectedNode?.members?.electorate.contains(selected) != false
+    }
 
     /// `kill n2` or `revive n2`; `nil` if the task forbids the revival.
     fileprivate var killOrReviveLabel: String? {

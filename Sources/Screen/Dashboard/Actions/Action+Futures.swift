@@ -18,7 +18,10 @@ extension Action {
         }
         .label(.help, text: "Show who can win, and what is safe")
         .button(.views) { Button("futures", isPrimary: $0.run.viewport.lens == .futures) },
-        inFutures("next-entry", key: "Tab", does: "There: choose the next entry.", label: { _ in "next entry" }) {
+        inFutures(
+            "next-entry", key: "Tab", does: "There: choose the next entry.",
+            label: { $0.hasFutures ? "next entry" : nil }
+        ) {
             $0.chooseEntry(by: 1)
         },
         Action("previous-entry", keys: "Shift-Tab", does: "Choose the previous entry.", while: { $0.lens == .futures })
@@ -28,7 +31,9 @@ extension Action {
         inFutures(
             "show-me", key: "Enter", does: "Watch the chosen node's election, or how the chosen entry gets lost.",
             label: {
-                $0.chosenEntry == nil ? "watch \($0.selected)'s election" : $0.chosenFate == .safe ? nil : "lose it"
+                guard $0.hasFutures else { return nil }
+                return $0.chosenEntry == nil
+                    ? "watch \($0.selected)'s election" : $0.chosenFate == .safe ? nil : "lose it"
             }
         ) { $0.demonstrate(isCommitted: false) },
         inFutures(
@@ -59,6 +64,8 @@ extension Action {
 }
 
 extension Moment {
+    fileprivate var hasFutures: Bool { (try? outlook()) != nil }
+
     fileprivate var historyLabel: String? { presentation?.typed?.origin.verdict == .yes ? "how they arose" : nil }
 
     fileprivate var chosenFate: Outlook.Fate? { chosenEntry.flatMap { try? outlook().fate(of: $0) } }

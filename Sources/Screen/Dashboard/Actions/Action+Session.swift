@@ -28,7 +28,12 @@ extension Action {
         ) {
             $0.order(.undo)
         }
-        .label(.bar) { $0.isLive && ($0.clusterState.hasFaults || $0.activity.isTask) ? "undo" : nil }
+        .label(.bar) {
+            $0.isLive
+                && ($0.activity.task?.canUndo ?? $0.clusterState.nodes.contains { $0.isPaused || $0.disk != .ok }
+                    || $0.hasCutLink)
+                ? "undo" : nil
+        }
         .label(.help, text: "Take the last step back")
         .label(.task, text: "undo"),
         Action("old-cluster", shownAs: "u u") { $0.order(.undo) }.label(.browser) {

@@ -39,7 +39,11 @@ extension Action {
         ) {
             if $0.run.viewport.focus == .logs { return $0.run.scrollLogs(by: -1) }
             if !$0.moment.isPast, $0.moment.isFrozen { return $0.perform(.step(1)) }
-            $0.moment.lens?.isChecks == true ? $0.run.goToLaterDecision() : $0.run.goForward(by: 1)
+            guard $0.moment.isPast else {
+                let canStep = $0.setup.limits[.steps] == nil && !$0.run.activity.isTask
+                return $0.say(Run.presentNotice + (canStep ? ": Space freezes it, and then Right makes steps" : ""))
+            }
+            $0.moment.lens?.isChecks == true ? $0.run.goToLaterDecision() : $0.goForward()
         }
         .label(.bar) { $0.isPast ? "forward" : $0.activity.isTrace ? "next event" : nil }
         .label(.help) { $0.isPast ? "Go forward by one event" : "Go to the next event" }
@@ -47,22 +51,27 @@ extension Action {
         Action(
             "earlier-sentence", keys: "Shift-Left", in: .everywhere,
             does: "Go back to the previous sentence, also in the console."
-        ) { $0.run.goToEarlierSentence() }
+        ) { if !$0.run.goToEarlierSentence(), !$0.moment.hasConsole { $0.say("there is no earlier sentence") } }
         .label(.bar) { $0.isPast ? "previous sentence" : nil }
         .label(.help, text: "Show the previous sentence again"),
         Action(
             "later-sentence", keys: "Shift-Right", in: .everywhere,
             does: "Go to the next sentence, and at last to the present."
         ) {
+            if !$0.moment.isPast, !$0.moment.hasConsole { $0.say(Run.presentNotice) }
             $0.run.goToLaterSentence()
         },
         Action("first", keys: "Home", does: "Go to the first event that is kept.") {
+            if $0.run.past?.index == $0.run.chronicle.firstIndex { $0.say("this is the first event") }
             $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: Int($0.run.longestLog)) : $0.run.showMoment(after: 0)
         }
         .label(.bar) { $0.isPast ? "first" : nil }
         .label(.help, text: "Go to the first event"),
         Action("now", keys: "End", does: "Return to the present. In a replay, go to its end.") {
             if $0.run.activity.isTrace, !$0.moment.isPast { return $0.perform(.step(.max)) }
+            if !$0.moment.isPast, $0.run.viewport.entriesBack + $0.run.viewport.eventsBack == 0 {
+                $0.say(Run.presentNotice)
+            }
             $0.run.viewport.entriesBack = 0
             $0.run.returnToPresent()
         }
@@ -75,8 +84,6 @@ extension Action {
     private static func speed(_ word: String, key: String, does sentence: String, _ change: Shorthand) -> Action {
         Action(word, keys: key, needs: .clock, in: .pages(areClosed: true), does: sentence) {
             $0.order(change)
-            // The first line shows the speed, so only a refusal needs a notice.
-            $0.say($0.run.notice.isTrouble ? $0.run.notice.text : "")
         }
         .label(.bar) { $0.isPast || $0.activity.isTask ? nil : word }
         .button(.clock) { Button(word, isEnabled: !$0.activity.isTask) }

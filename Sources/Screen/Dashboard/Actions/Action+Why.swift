@@ -86,7 +86,8 @@ extension Action {
     static func switchMode(in model: inout Model) {
         let isOn = model.present.settings?.mode == .paper
         let advice =
-            model.present.groups.count > 1 ? ": a new partition leaves two leaders" : ": a cut-off leader stays leader"
+            model.present.groups.count > 1 && model.present.leader != nil && model.present.hasMajority
+            ? ": a new partition leaves two leaders" : ": a cut-off leader stays leader"
         model.say("PreVote and CheckQuorum are " + (isOn ? "on" : "off" + advice))
         // Watched processes may be of an earlier version, which rejects the other options.
         let changes: [OptionChange] =

@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import Moment
+import Picture
 import Script
 
 /// Something that the user can do, with its keys, its condition, its effect, and its label on each ``Surface``.
@@ -89,6 +90,7 @@ struct Action: Sendable {
         guard var button = labels[surface]?(moment), exists(moment), refusal(in: moment.setup) == nil else {
             return nil
         }
+        button.effect = moment.run.spokenNames.put(into: button.effect)
         guard button.line == nil else { return button }
         if button.name.isEmpty { button.name = name }
         // The button of the view on the screen would close that view.
@@ -101,7 +103,7 @@ struct Action: Sendable {
 package struct Button: Hashable, Sendable {
     /// The name of the key; empty if there is none.
     package fileprivate(set) var name: String
-    package let effect: String
+    package fileprivate(set) var effect: String
     /// The ID of the action that a click triggers; `nil` if it triggers none.
     package fileprivate(set) var action: String?
     /// The command that a click carries out instead. Unlike a toggle, it still means the same when the cluster has changed.

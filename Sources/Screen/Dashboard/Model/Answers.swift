@@ -18,16 +18,28 @@ extension Command {
             return "\(sides.count.of("group", "groups")): " + sides.map { $0.description }.joined(separator: " | ")
         case .isolate(let node): return state.node(node).map { "all links of \($0) are cut" }
         case .links(.heal, []): return "no link is cut any more"
-        case .links(.heal, let links): return links.count == 1 ? "the link works again" : "the links work again"
+        case .links(.heal, let links):
+            guard links.count == 1 else { return "these links are no longer cut" }
+            guard !links[0].isBothWays, let from = state.node(links[0].from), let to = state.node(links[0].to) else {
+                return "the link is no longer cut"
+            }
+            return "the link from \(from) to \(to) is no longer cut"
         case .links(.cut, let links):
-            guard links.count == 1 else { return "\(links.count) links are cut" }
+            guard links.count == 1 else { return "these links are cut" }
             guard let from = state.node(links[0].from), let to = state.node(links[0].to) else { return nil }
             return links[0].isBothWays ? "\(from) and \(to) can't hear each other" : "\(to) can't hear \(from)"
+        case .align where state.leader != nil: return "aligned until the next heartbeat: stop the leader first"
+        case .align: return "their timers run out together, unless a message resets them"
+        case .timer: return "the timer is set, until a heartbeat or a vote resets it"
         case .freeze: return "the clock stands still"
         case .thaw: return "the clock runs"
         case .members([], let removed):
             let nodes = NodeSet(removed.compactMap { state.node($0) }).inWords
-            return "the leader begins to remove \(nodes); a removed node keeps running"
+            return "the leader begins to remove \(nodes); that doesn't stop a node"
+        case .members: return "the leader begins to change the members"
+        case .transfer(let target): return state.node(target).map { "the leader begins to hand over to \($0)" }
+        case .speed(let rate) where state.rate == 0:
+            return "the frozen clock will run at \(RateText.text(of: rate)) times real time"
         case .speed(1): return "the clock runs in real time"
         case .speed(let rate): return "the clock runs at \(RateText.text(of: rate)) times real time"
         case .reset: return "the nodes start again with empty disks"
@@ -77,9 +89,11 @@ extension NodeAction {
 }
 
 extension ClusterState {
-    /// The answer to `status`: the nodes by their roles, and the sides of a partition.
-    var summary: String {
-        var parts = leaders.map { "\($0.id) leads term \($0.term)" }
+    /// Returns the answer to `status`: the nodes by their roles, and the sides of a partition.
+    func summary(after recent: RecentEvents) -> String {
+        var parts = leaders.map {
+            "\($0.id) leads term \($0.term)" + (recent.isReplaced($0, in: self) ? ", but was replaced" : "")
+        }
         if leaders.isEmpty { parts = [nodes.contains { $0.isUnseen } ? "the leader is unknown" : "no leader"] }
         let members = members
         let kinds = nodes.map { (node: $0.id, kind: $0.kind(among: members)) }

@@ -1,6 +1,7 @@
 import ClusterControl
 import KeyValue
 import Moment
+import Picture
 import RaftEvents
 import Script
 import ScriptPlayer
@@ -13,7 +14,7 @@ extension Model {
     mutating func order(_ shorthand: Shorthand) {
         if shorthand == .automaticPace { return resumeAutomaticPace() }
         do { order(try shorthand.command(in: run.clusterState, speed: setup.speed)) } catch {
-            reject(error.description)
+            reject(run.spokenNames.put(into: error.description))
         }
     }
 
@@ -23,9 +24,20 @@ extension Model {
             setup.speed = rate
             setup.slowsTo = nil
         }
-        let effect = command.effect(in: run.clusterState)
+        if command == .thaw, run.activity.isTask {
+            say("a second has passed")
+            return perform(command)
+        }
+        let effect = command.effect(in: run.clusterState).map { run.spokenNames.put(into: $0) }
         let echo = command.description + (effect.map { " \(moment.symbols.arrow) \($0)" } ?? "")
-        if !deletesData(.perform(command)) { say(overlays.hasConsole ? effect ?? "accepted" : echo) }
+        // A command has the nodes' numbers, which would seem to contradict names such as S0.
+        let notice = run.spokenNames.isEmpty ? echo : effect ?? echo
+        if !deletesData(.perform(command)) { say(overlays.hasConsole ? effect ?? "accepted" : notice) }
+        if OpenCommands.names.contains(command.name) {
+            run.awaitedCommands[command.description] = min(
+                run.awaitedCommands[command.description] ?? .max, run.clusterState.sequence)
+            if overlays.hasConsole { run.console.awaitOutcome(of: command.description) }
+        }
         perform(command)
     }
 

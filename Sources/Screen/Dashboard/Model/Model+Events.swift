@@ -22,11 +22,10 @@ extension Model {
             }
             run.fold(event)
             note(event)
-            // The audit knows only about the last read, and a script can make several between two frames.
-            if run.activity.isTask || run.activity.isScript { run.noteStaleRead(among: [event]) }
+            for outcome in run.openCommands.apply(event, given: present) { note(outcome) }
             if run.presentation?.isPreparing == false { classroom.plan.story.apply(event) }
         }
-        run.noteStaleRead(among: events)
+        run.noteStaleReads(among: events)
         if run.audit.findings.count > run.reportedFindings { return reportFindings() }
         run.reportedFindings = run.audit.findings.count
         run.viewport.selectExisting(among: run.clusterState.nodes)
@@ -34,7 +33,7 @@ extension Model {
         // The first leader is elected. Slow down, so that events can be followed by eye.
         (setup.slowsTo, setup.speed) = (nil, slower)
         // The first election is over, so slow motion would only delay the start.
-        run.pace = Pace()
+        if present.rate > 0 { run.pace = Pace() }
         effects.append(.perform(.speed(slower)))
     }
 
@@ -70,11 +69,14 @@ extension Model {
             run.openCall = nil
             guard !overlays.hasConsole else { return }
             let hint = call.hint.map { " (\($0))" } ?? ""
-            let words = answer.result.isAnswer ? answer.result.description : answer.result.wordsWithLeader
+            let words =
+                answer.result.isAnswer
+                ? answer.result.description
+                : run.spokenNames.put(into: answer.result.wordsWithLeader(for: present.lastAnswered))
+            let isStale = run.audit.clients.staleRead == answer.call
             let overlap = CallReport.overlap(of: answer, run.chronicle.recent) ?? ""
-            run.notice = Notice(
-                "\(call.line) \(moment.symbols.arrow) \(words)\(overlap)\(hint)",
-                isTrouble: !answer.result.isOK && !answer.result.isRedirect)
+            let isTrouble = isStale || !answer.result.isOK && !answer.result.isRedirect
+            show(Notice(words + (isStale ? ": STALE" : "") + overlap + hint, isTrouble: isTrouble), asEndOf: call.line)
             showKeys(answer.result)
         case .called(let call) where !call.request.isRead && run.activity.savesCluster:
             run.isUsed = true
@@ -91,15 +93,22 @@ extension Model {
         case .node(let node, _, .raft(.roleChanged(let change)))
         where change.reason == .majorityLost && moment.canKeepTwoLeaders && present.groups.count > 1
             && !overlays.isTyping:
+            let node = run.spokenNames.put(into: "\(node)")
             say(
                 setup.display.hasButtons
                     ? "\(node) heard no majority, and stepped down. A partition offers \"Keep two leaders\"."
                     : "CheckQuorum made \(node) step down. For two leaders: press M, and partition again.")
             // The failure of a write at that node would replace the advice at once.
             run.openCall = nil
+        case .node(_, _, .raft(.roleChanged(let change))) where change.role == .leader:
+            if run.notice.text.hasPrefix(CommandError.noLeader.description) { say("") }
         case .command(let command):
             guard let before = command.takesBack, !isAtPrompt || overlays.hasConsole else { return }
             say("\(command.text): reverts \(before)")
+        // Other views have no sentence, and two steps of a timer may have the same one.
+        case .stepped(let step) where step.message == nil || moment.lens != nil || moment.needsCells:
+            guard !overlays.hasConsole, run.presentation?.isWorking != true else { return }
+            say("\(event.at.clockText) " + run.spokenNames.put(into: step.sentence))
         case .began:
             run.openCall = nil
             run.staleReads = []
@@ -114,6 +123,20 @@ extension Model {
         case .clock(let rate) where rate > 0 && !run.activity.isScript && !run.activity.isTask: setup.speed = rate
         default: break
         }
+    }
+
+    private mutating func note(_ outcome: OpenCommands.Outcome) {
+        guard let start = run.awaitedCommands[outcome.command], outcome.sequence > start else { return }
+        run.awaitedCommands[outcome.command] = nil
+        let notice = Notice(run.spokenNames.put(into: outcome.text), isTrouble: outcome.isFailure)
+        run.console.end(outcome.command, with: notice)
+        if !overlays.hasConsole { show(notice, asEndOf: outcome.command) }
+    }
+
+    /// Shows the result of an earlier line above the keys.
+    private mutating func show(_ result: Notice, asEndOf line: String) {
+        let text = "\(moment.isPast ? "in the present: " : "")\(line) \(moment.symbols.arrow) \(result.text)"
+        run.notice = Notice(text, isTrouble: result.isTrouble)
     }
 
     /// Points to the first step in which a rule that is off has made a difference.

@@ -20,10 +20,10 @@ extension Model {
 
     /// Ends the script of a board. The way to its leader isn't news.
     mutating func open(_ board: StagedBoard, after script: Script) {
-        guard board.isLed, let leader = board.leader else { return }
         run.pace = Pace()
+        run.chronicle.endPrologue()
+        guard board.isLed, let leader = board.leader else { return }
         run.chronicle.transcript.endPrologue(script)
-        run.prologueEnd = run.chronicle.timeline.endIndex
         if run.viewport.lens == nil { run.viewport.selected = leader.node }
     }
 
@@ -39,8 +39,9 @@ extension Model {
 
     /// Moves to another entry. The first one is the open one with the most copies, if there is any.
     mutating func chooseEntry(by step: Int) {
-        guard let outlook = try? moment.outlook() else { return }
+        guard let outlook = try? moment.outlook() else { return say("without a verdict, no entry can be chosen") }
         let entries = outlook.board.entries
+        if entries.allSatisfy({ $0 == run.viewport.entry }) { return say("there is no other entry") }
         guard let index = entries.firstIndex(where: { $0 == run.viewport.entry }) else {
             let open = entries.filter { outlook.fate(of: $0) == .open }
             run.viewport.entry =

@@ -1,6 +1,7 @@
 import ClusterControl
 import Explanations
 import Moment
+import Picture
 import Script
 import Views
 
@@ -38,7 +39,7 @@ extension Model {
             if case .speed = command, !moment.isInLesson { setup.hasAutomaticPace = false }
             order(command)
         case .shorthand(let shorthand): order(shorthand)
-        case .status(nil): say(run.clusterState.summary)
+        case .status(nil): say(run.spokenNames.put(into: run.clusterState.summary(after: run.shownRecent)))
         case .status(let node?):
             run.viewport.selected = node
             return .node(node)
@@ -69,7 +70,7 @@ extension Model {
                 break
             }
             effects.append(.screen(.audience(.presenter(code))))
-        case .live: run.returnToPresent()
+        case .live: moment.isPast ? run.returnToPresent() : say(Run.presentNotice)
         case .screenshot(let path): effects.append(.screen(.screenshot(path)))
         case .save(let path): effects.append(.session(.save(path)))
         case .record(let path): effects.append(.screen(.record(path)))

@@ -85,6 +85,8 @@ extension Model {
         (run.console, run.ended) = (console, ended)
         guard !run.activity.isScript else { return }
         run.isUsed = true
+        // The faults that were just restored are no news.
+        run.pace = Pace()
         let notice = run.notice
         defer { if notice.isTrouble { run.notice = notice } }
         // The clock would otherwise slow down only for a leader.

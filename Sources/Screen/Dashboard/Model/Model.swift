@@ -1,4 +1,5 @@
 import Canvas
+import ClusterControl
 import Explanations
 import Moment
 import Picture
@@ -88,11 +89,17 @@ package struct Model: Sendable {
         case .progress(let progress): apply(progress)
         case .refused(let reason):
             keyboard.letters.noteRefusal()
-            reject(reason)
+            reject(run.spokenNames.put(into: explained(reason)))
             run.chronicle.log.add(reason, at: run.presentNow, weight: .normal)
         }
         run.updateLens()
         return effects
+    }
+
+    /// Commands don't take a node for the leader once half of the nodes are in a later term, but its card still says so.
+    private func explained(_ refusal: String) -> String {
+        guard refusal == CommandError.noLeader.description, let old = present.leaders.first else { return refusal }
+        return "\(refusal) in the latest term: \(old.id) is still in term \(old.term)"
     }
 
     /// Shows a notice: in the console while that is open, and otherwise above the keys. An empty one removes the last.
@@ -106,7 +113,23 @@ package struct Model: Sendable {
     mutating func reject(_ reason: String) { show(Notice(reason, isTrouble: true)) }
 
     /// Goes back by some events, or says why that isn't possible.
-    mutating func goBack(by count: Int) { if let reason = run.goBack(by: count) { say(reason) } }
+    mutating func goBack(by count: Int) {
+        let before = run.now
+        if let reason = run.goBack(by: count) { say(reason) } else { nameEvent(ifAt: before) }
+    }
+
+    mutating func goForward() {
+        let before = run.now
+        run.goForward(by: 1)
+        nameEvent(ifAt: before)
+    }
+
+    /// Events of the same instant may have the same picture. The details have their own pane for events.
+    private mutating func nameEvent(ifAt time: Instant) {
+        guard moment.isPast, time.clockText == run.now.clockText, !moment.needsCells else { return }
+        guard moment.lens?.hidesCluster != true else { return say("another event at the same time") }
+        say(run.shownLines.last { !$0.isAside }?.text ?? "")
+    }
 
     // MARK: - Real time
 
@@ -121,6 +144,7 @@ package struct Model: Sendable {
         var context = Picture.Context(now: run.presentNow)
         context.findings = run.audit.findings
         context.staleReads = run.staleReads.map { $0.call }
+        context.storyStart = run.prologueEnd
         context.plannedSide = moment.plannedSide
         context.electionInput = moment.electionInput
         var circumstances = Pace.Circumstances(control: moment.paceControl)

@@ -90,8 +90,11 @@ extension PageOverlay {
         case (.rules, _):
             [
                 letter("w", "watch why it exists") { self.playStory(layout.cursor.index, in: &$0) },
-                letter("x", "on or off", needs: .rules) { self.switchRule(layout.cursor.index, in: &$0) },
+                letter("x", "on or off", needs: .rules) { self.switchRule(layout.cursor.index, in: &$0) }
+                    .label(.bar, text: RulesPage.rows[layout.cursor.index]?.rule == nil ? nil : "on or off"),
             ]
+                + (RulesPage.rows[layout.cursor.index]?.rule == nil
+                    ? [.legend("Down", "choose a rule to switch off")] : [])
         case (.audience, _):
             [
                 letter("u", "use the cluster or not") { $0.order(.play($0.classroom.audience?.canPlay != true)) },

@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import Moment
+import Picture
 import RaftCore
 import RaftEvents
 import Script
@@ -26,7 +27,15 @@ final class PartitionPreview: Overlay {
     var traits: OverlayTraits { OverlayTraits(passes: .allKeys, choosesNodes: true, plannedSide: side) }
 
     func question(at moment: Moment) -> String? {
-        "Partition \(side) | \(NodeSet(moment.clusterState.nodes.map { $0.id }).subtracting(side))? Press | again."
+        if isInForce(at: moment) { return "This partition is in force already. A digit moves a node." }
+        return
+            "Partition \(side) | \(NodeSet(moment.clusterState.nodes.map { $0.id }).subtracting(side))? Press | again."
+    }
+
+    private func isInForce(at moment: Moment) -> Bool {
+        moment.clusterState.links.values.count { $0.isCut } == 2 * side.count
+            * (moment.clusterState.nodes.count - side.count)
+            && moment.clusterState.groups == moment.clusterState.groups(cuttingOff: side)
     }
 
     func actions(at moment: Moment) -> [Action] {
@@ -38,7 +47,10 @@ final class PartitionPreview: Overlay {
         return [
             Action("close", keys: "Esc", body: close).closing(as: "cancel"),
             Action("accept", keys: "|", "Enter", body: apply)
-                .label(.bar, text: "apply")
+                .label(
+                    .bar,
+                    text: isInForce(at: moment) ? nil : "apply"
+                )
                 .button(.browser) { _ in Button("cut the network here", name: "Enter", isPrimary: true) },
             .legend(moment.digitRange, "move a node"),
             Action("mode", keys: "M", needs: .options) {

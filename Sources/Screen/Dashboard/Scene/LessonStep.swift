@@ -1,5 +1,6 @@
 import Lessons
 import Moment
+import Picture
 import Script
 
 /// The step of a lesson on the screen, in words.
@@ -46,14 +47,14 @@ package struct LessonStep: Hashable, Sendable {
             remark = "Preparing step \(number) on a fresh cluster …"
         } else if presentation.isAtLatest, let ending = presentation.ending {
             let score = ending.isTrouble ? nil : moment.plan.score(of: presentation)
-            text = ending.text + (score.map { " " + $0 } ?? "")
+            text = moment.run.spokenNames.put(into: ending.text) + (score.map { " " + $0 } ?? "")
             isTrouble = ending.isTrouble
             let next =
                 presentation.isSilent || presentation.subject.isAnswer || ending.isTrouble
                 ? nil : moment.nextItem
             remark = next.map { "The next \($0.kind) is \"\($0.title)\"." } ?? ""
         } else {
-            text = presentation.slide?.text ?? ""
+            text = moment.run.spokenNames.put(into: presentation.slide?.text ?? "")
             remark = LessonStep.remark(on: presentation, at: moment)
             if case .question(let question, let isAnswered)? = presentation.slide {
                 choices = question.choices.enumerated().map { index, text in

@@ -29,7 +29,7 @@ package struct Ruler: Hashable, Sendable {
 extension Screen {
     /// `nil` before the first event, and beside a node's own view.
     package var ruler: Ruler? {
-        guard moment.lens?.hidesCluster != true, let first = moment.run.chronicle.timeline.first?.at else { return nil }
+        guard moment.lens?.hidesCluster != true, let first = moment.run.chronicle.firstMoment else { return nil }
         let axis = TimeAxis(from: first, to: moment.run.presentNow, columns: Ruler.places)
         var bands: [Ruler.Band] = []
         for band in moment.run.chronicle.bar.bands {

@@ -1,5 +1,7 @@
+import Explanations
 import Picture
 import RaftAudit
+import RaftCore
 import RaftEvents
 import ScriptPlayer
 
@@ -28,6 +30,25 @@ package struct Chronicle: Sendable {
     /// The number of findings that ``history`` has.
     private var markedFindings = 0
 
+    /// The timeline index at which the script that has set up a typed board had ended; otherwise 0.
+    private(set) var prologueEnd = 0
+
+    /// The index of the first event to which the user can go back.
+    package var firstIndex: Int { max(timeline.startIndex, prologueEnd - 1) }
+    /// The time of that event; `nil` if there is none.
+    package var firstMoment: Instant? { timeline.isEmpty ? nil : timeline[firstIndex].at }
+
+    /// Removes the marks of the events so far, which have only set up a typed board.
+    package mutating func endPrologue() {
+        prologueEnd = timeline.endIndex
+        log = EventLog()
+        log.add("the nodes have the typed logs", at: auditedState.clusterState.now, weight: .normal, index: firstIndex)
+        news.clear()
+        bar.restart(at: auditedState.clusterState.now)
+        calls = CallHistory()
+        history = nil
+    }
+
     /// An empty chronicle with the same audited state, for a replay that returns to the start of its trace.
     package var restarted: Chronicle {
         var chronicle = Chronicle()
@@ -41,7 +62,7 @@ package struct Chronicle: Sendable {
         let findings = auditedState.audit.findings
         // A finding may be about an earlier event.
         if history.map({ $0.endIndex < timeline.startIndex }) ?? true || findings.count != markedFindings {
-            history = History(after: timeline.startIndex, timeline.moment(after: timeline.startIndex).clusterState)
+            history = History(after: firstIndex, timeline.moment(after: firstIndex).clusterState)
         }
         markedFindings = findings.count
         history?.catchUp(with: timeline.window, findings: findings)
@@ -66,7 +87,7 @@ package struct Chronicle: Sendable {
         auditedState.apply(event)
         transcript.apply(event, given: auditedState.clusterState)
         calls.apply(event, index: index, given: auditedState.clusterState)
-        if !isInLesson || !event.isAboutClock { log.apply(event, index: index) }
+        if !isInLesson || !event.isAboutClock { log.apply(event, index: index, given: auditedState.clusterState) }
         rulesAtWork.apply(event, index: index)
         statistics.apply(event)
         bar.apply(event)

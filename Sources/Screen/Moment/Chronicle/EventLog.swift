@@ -40,12 +40,12 @@ package struct EventLog: Sendable {
     private static let routineMax = 500
 
     /// Adds a line for an event, unless the event is unimportant.
-    mutating func apply(_ event: Event, index: Int) {
+    mutating func apply(_ event: Event, index: Int, given state: ClusterState) {
         if case .load(let load) = event.kind { isLoaded = load != nil }
         if case .began = event.kind { isLoaded = false }
         if preVoteRepeats.apply(event) { return }
         if case .sent(let sent) = event.kind {
-            if !isLoaded { add(sent, at: event.at, index: index) }
+            if !isLoaded { add(sent, at: event.at, index: index, state) }
             return
         }
         // Skip violations in a trace: the dashboard's own audit reports them, too.
@@ -57,16 +57,17 @@ package struct EventLog: Sendable {
         guard explanation.weight >= (isLoaded && event.isOfNode ? .important : .normal) else { return }
         append(
             Line(
-                at: event.at, index: index, nodes: explanation.nodes, text: event.screenLine,
+                at: event.at, index: index, nodes: explanation.nodes, text: event.screenLine(given: state),
                 weight: explanation.weight, section: explanation.section, isAside: event.isAboutClock))
     }
 
     /// Adds a line for a message, unless it is routine. Copies that a node sends to several others at the same time
     /// share a line.
-    private mutating func add(_ sent: MessageSent, at moment: Instant, index: Int) {
-        let message = sent.message
+    private mutating func add(_ sent: MessageSent, at moment: Instant, index: Int, _ state: ClusterState) {
+        var message = sent.message
         // The voter's own event already reports the answer.
         if message.isRoutine || message.kind == .voteResponse { return addRoutine(sent, at: moment, index: index) }
+        message.entries = message.entries.map(state.described)
         let summary = message.summary
         var line = Line(at: moment, index: index, nodes: [message.from], text: "", weight: .normal, message: summary)
         if let last = lines.last, last.message == summary, last.nodes.first == message.from, last.at == moment {
@@ -158,10 +159,15 @@ extension EventLog.Line {
 }
 
 extension Event {
-    /// The event's sentence. Programs read the result of a call in its own terms, and people in plain words.
-    package var screenLine: String {
+    /// Returns the event's sentence. Programs read the result of a call in its own terms, and people in plain words.
+    package func screenLine(given state: ClusterState) -> String {
+        if case .node(let node, let term, .raft(.appended(var appended))) = kind {
+            appended.entries = state.described(appended.entries)
+            return Event(at: at, sequence: sequence, kind: .node(node, term, .raft(.appended(appended)))).explanation
+                .line
+        }
         guard case .returned(let answer) = kind, !answer.result.isAnswer else { return explanation.line }
-        return "\(answer.client): \(answer.result.wordsWithLeader)"
+        return "\(answer.client): \(answer.result.wordsWithLeader(for: nil))"
     }
 
     /// Whether the event reports a change of the clock, or a command that changes it.
@@ -174,6 +180,17 @@ extension Event {
     }
 
     fileprivate var isOfNode: Bool { if case .node = kind { true } else { false } }
+}
+
+extension ClusterState {
+    /// The entries of a typed board are empty, but they aren't no-ops.
+    fileprivate func described(_ entries: [ObservedEntry]) -> [ObservedEntry] {
+        entries.map { entry in
+            var entry = entry
+            if entry.term <= lastBareTerm, name(of: entry) == nil { entry.content = .text("empty") }
+            return entry
+        }
+    }
 }
 
 extension Instant {

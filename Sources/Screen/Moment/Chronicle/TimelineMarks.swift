@@ -44,6 +44,12 @@ package struct TimelineMarks: Sendable {
         if let kind = TimelineMarks.kind(of: event) { add(kind, at: event.at) }
     }
 
+    /// Keeps only the present term.
+    mutating func restart(at moment: Instant) {
+        marks = []
+        bands = bands.suffix(1).map { Band(at: moment, term: $0.term) }
+    }
+
     package mutating func addViolation(at moment: Instant) { add(.violation, at: moment) }
 
     private mutating func add(_ kind: Kind, at moment: Instant) {

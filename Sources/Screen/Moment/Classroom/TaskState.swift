@@ -18,6 +18,7 @@ package struct TaskState: Sendable {
     package var writes: [(key: Bytes, value: Bytes)] = []
 
     package var script: String = ""
+    package var canUndo: Bool = false
     /// A goal is met if `grade` gives its point.
     package var goals: [(text: String, isMet: Bool)] = []
     /// True if `grade` passes the script.

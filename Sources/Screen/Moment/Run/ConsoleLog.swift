@@ -16,6 +16,8 @@ package struct ConsoleLog: Sendable {
         package var isTrouble: Bool = false
         /// The number of the call while it has no answer.
         package var openCall: UInt64?
+        /// The text of a command that ends later, until it has its outcome.
+        fileprivate var openCommand: String?
         /// The call's place in a task's script; `nil` outside a task.
         fileprivate var place: Place?
     }
@@ -96,18 +98,33 @@ package struct ConsoleLog: Sendable {
     package mutating func endAnswer() { isAnswering = false }
 
     /// Completes the entry of a call, and moves it to the end, where it is in sight. `chronicle` must include the answer.
-    mutating func apply(_ answer: ClientReturn, _ chronicle: Chronicle) {
+    mutating func apply(_ answer: ClientReturn, _ chronicle: Chronicle, _ names: NodeNames) {
         guard let index = entries.lastIndex(where: { $0.openCall == answer.call }) else { return }
         let report = CallReport(answer, chronicle.auditedState.clusterState, chronicle.recent)
         let isStale = chronicle.auditedState.audit.clients.staleRead == answer.call
         let rest = report.result.dropFirst(ConsoleLog.resultMax).count
         entries[index].result =
             String(report.result.prefix(ConsoleLog.resultMax)) + (rest > 0 ? " … and \(rest) more letters" : "")
-        entries[index].detail = (isStale ? "STALE, " : "") + report.detail
+        if answer.result.isRedirect { entries[index].result = names.put(into: report.result) }
+        let overlap = CallReport.overlap(of: answer, chronicle.recent) ?? ""
+        entries[index].detail = (isStale ? "STALE, " : "") + names.put(into: report.detail, keeping: [overlap])
         entries[index].isTrouble = isStale || !answer.result.isOK && !answer.result.isRedirect
         entries[index].openCall = nil
         entries[index].place?.answer = script?.count
         entries.append(entries.remove(at: index))
+    }
+
+    /// Notes that the command that was just entered ends later.
+    package mutating func awaitOutcome(of command: String) {
+        if isAnswering { entries[entries.count - 1].openCommand = command }
+    }
+
+    /// Completes the entry of such a command, and moves it to the end.
+    package mutating func end(_ command: String, with outcome: Notice) {
+        let index = entries.lastIndex { $0.openCommand == command && !$0.isTrouble }
+        begin(index.map { entries.remove(at: $0).line } ?? command)
+        add(outcome)
+        endAnswer()
     }
 
     /// Ends the open calls, because their client is gone.
@@ -125,7 +142,8 @@ extension Run {
             guard let call = entry.openCall else { return entry }
             let report = CallReport(waiting: call, present, chronicle.recent)
             var entry = entry
-            (entry.result, entry.detail) = (report.result, report.detail)
+            entry.result = report.result
+            entry.detail = spokenNames.put(into: report.detail)
             return entry
         }
     }

@@ -1,3 +1,4 @@
+import ClusterControl
 import Picture
 import RaftAudit
 import RaftEvents
@@ -8,6 +9,8 @@ import ScriptPlayer
 extension Run {
     /// The notice for a command that would change an earlier moment.
     package static let pastNotice: String = "this is the past: press End or Esc to return to now"
+    /// The notice for a key that would go forward from the present.
+    package static let presentNotice: String = "this is the present already"
 
     /// The lines of the events pane: up to the moment on the screen, and matching the filter. While a lesson's question
     /// is open, events since the previous step are hidden, because they would reveal the answer.
@@ -38,10 +41,10 @@ extension Run {
         let here = past?.index ?? (viewport.filter.isEmpty ? stops.last ?? 0 : .max)
         let earlier = stops.prefix { $0 < here }
         guard !earlier.isEmpty else {
-            return chronicle.log.lines.count > 1 ? "earlier events are no longer kept" : "this is the first event"
+            return chronicle.log.lines.first?.index ?? 0 > chronicle.firstIndex || chronicle.timeline.startIndex > 0
+                ? "earlier events are no longer kept" : "this is the first event"
         }
-        showMoment(after: earlier[max(0, earlier.count - count)])
-        past?.isAtEvent = true
+        showEvent(at: earlier[max(0, earlier.count - count)])
         return nil
     }
 
@@ -50,13 +53,19 @@ extension Run {
         guard let past else { return }
         let later = stops.drop { $0 <= past.index }
         guard later.count > (viewport.filter.isEmpty ? count : count - 1) else { return returnToPresent() }
-        showMoment(after: later[later.startIndex + count - 1])
-        self.past?.isAtEvent = true
+        showEvent(at: later[later.startIndex + count - 1])
     }
 
-    /// Goes back to the moment of the previous sentence. At the first one, the screen stays as it is.
-    package mutating func goToEarlierSentence() {
-        if let stop = chronicle.news.stop(before: past?.index ?? .max, in: chronicle.timeline.window) { show(stop) }
+    private mutating func showEvent(at index: Int) {
+        showMoment(after: index)
+        past?.isAtEvent = true
+    }
+
+    /// Goes back to the moment of the previous sentence. Returns false if there is none.
+    package mutating func goToEarlierSentence() -> Bool {
+        let stop = chronicle.news.stop(before: past?.index ?? .max, in: chronicle.timeline.window)
+        if let stop { show(stop) }
+        return stop != nil
     }
 
     /// Goes to the moment of the next sentence, or else to the present.
@@ -77,7 +86,9 @@ extension Run {
     /// Shows the moment after the event at `index`, or after the first event that is kept.
     package mutating func showMoment(after index: Int) {
         guard !chronicle.timeline.isEmpty else { return }
-        let index = min(max(index, chronicle.timeline.startIndex), chronicle.timeline.endIndex - 1)
+        let index = min(max(index, chronicle.firstIndex), chronicle.timeline.endIndex - 1)
+        // The last answer belongs to the present.
+        if past == nil { notice = Notice("") }
         past = chronicle.timeline.moment(after: index)
         viewport.eventsBack = 0
         viewport.selectExisting(among: clusterState.nodes)
@@ -96,12 +107,14 @@ extension Run {
         guard let index = past?.index else { return }
         let events = Array(chronicle.timeline[...index])
         presentationEnd = min(presentationEnd, index + 1)
-        var origin = chronicle.transcript.origin
-        if index + 1 < prologueEnd { (origin.prologue, prologueEnd) = (nil, 0) }
+        let origin = chronicle.transcript.origin
+        let prologueEnd = prologueEnd
+        openCommands = OpenCommands()
         (chronicle, past, openCall) = (Chronicle(), nil, nil)
         for event in events {
             chronicle.findNews(in: event)
             chronicle.fold(event, isInLesson: activity.isScript)
+            if chronicle.timeline.endIndex == prologueEnd { chronicle.endPrologue() }
         }
         chronicle.transcript.origin = origin
         presentNow = present.now

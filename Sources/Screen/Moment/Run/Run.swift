@@ -1,3 +1,4 @@
+import ClusterControl
 import Futures
 import KeyValue
 import Lessons
@@ -33,6 +34,9 @@ package struct Run: Sendable {
     package var notice: Notice = Notice("")
     /// The client command that was typed last, and the number of its call; `nil` once it has its result.
     package var openCall: (call: UInt64, line: String, hint: String?)?
+    package var openCommands: OpenCommands = OpenCommands()
+    /// The user's commands that end later, each with the sequence number of the last event before it.
+    package var awaitedCommands: [String: UInt64] = [:]
     package var console: ConsoleLog = ConsoleLog()
     /// The number that a key has written last.
     package var lastWritten: Int64 = 0
@@ -45,8 +49,6 @@ package struct Run: Sendable {
     @Indirect package var activity: Activity = .freeUse
     /// The number of a task's hints that the student has asked for.
     package var shownHints: Int = 0
-    /// The timeline index at which the script that has elected the leader of a typed board had ended.
-    package var prologueEnd: Int = 0
     /// The lesson that ended last. Page Down leads on from there.
     @Indirect package var ended: EndedLesson?
     /// The timeline index at which the latest lesson ended. Earlier events belong to a cluster with the lesson's faults
@@ -63,6 +65,9 @@ package struct Run: Sendable {
     package var look: BoardLook? { chronicle.transcript.origin.look }
     /// The user's names for the nodes.
     package var names: [NodeID: String] { look?.nodeNames ?? [:] }
+    package var spokenNames: NodeNames { NodeNames(names) }
+    /// The timeline index at which the script that has set up a typed board had ended.
+    package var prologueEnd: Int { chronicle.prologueEnd }
 
     /// The audit of Raft's safety properties and of the clients' results.
     package var audit: Audit { chronicle.auditedState.audit }
@@ -101,7 +106,7 @@ package struct Run: Sendable {
     /// Discards all events.
     package mutating func restart(as activity: Activity) {
         if let task = activity.task { console.follow(script: task.script) } else { console.leaveTask() }
-        (self.activity, prologueEnd) = (activity, 0)
+        self.activity = activity
         (chronicle, past, openCall, reportedFindings, viewport.eventsBack) = (Chronicle(), nil, nil, 0, 0)
     }
 
@@ -114,7 +119,9 @@ package struct Run: Sendable {
         pace.apply(event, with: news, before: present, chronicle.recent, boardStart: boardStart)
         chronicle.fold(event, isInLesson: activity.isScript)
         if case .began = event.kind, !activity.isTask { console.endCalls() }
-        if case .returned(let answer) = event.kind, event.answeredCall != nil { console.apply(answer, chronicle) }
+        if case .returned(let answer) = event.kind, event.answeredCall != nil {
+            console.apply(answer, chronicle, spokenNames)
+        }
         guard case .script(var presentation) = activity, presentation.promises != nil else { return }
         // Without a second reference, the counts grow in place.
         activity = .freeUse
@@ -122,12 +129,12 @@ package struct Run: Sendable {
         activity = .script(presentation)
     }
 
-    package mutating func noteStaleRead(among events: [Event]) {
-        guard let last = events.last(where: { $0.answeredCall != nil }), let read = audit.clients.staleRead,
-            !staleReads.contains(where: { $0.call == read })
-        else { return }
-        if staleReads.count > 8 { staleReads.remove(at: 1) }
-        staleReads.append((read, (events.first { $0.answeredCall == read } ?? last).sequence))
+    package mutating func noteStaleReads(among events: [Event]) {
+        guard let last = events.last(where: { $0.answeredCall != nil }) else { return }
+        for read in audit.clients.finished.staleReads where !staleReads.contains(where: { $0.call == read }) {
+            if staleReads.count > 8 { staleReads.remove(at: 1) }
+            staleReads.append((read, (events.first { $0.answeredCall == read } ?? last).sequence))
+        }
     }
 }
 

@@ -51,26 +51,40 @@ extension ClusterView {
         case .subtitle(let claim): return [claim]
         case .recalled:
             let standing = Array(standingClaims.prefix(1))
-            return context.news.isEmpty || standing.first?.isAlarming == true
+            return context.news.isEmpty || standing.first?.isAlarming == true && context.news.first?.isFault != true
                 ? standing : context.news.map { .news($0) }
         }
+    }
+
+    private var isCallLate: Bool {
+        recent.calls.records.contains { $0.result == nil && context.now - $0.at > state.roundTrip }
+    }
+
+    /// True if a call or an election is overdue, although enough nodes run, and their links aren't cut.
+    private var isOtherwiseUnexplained: Bool {
+        state.hasMajority && state.leaders.allSatisfy(state.canReachMajority) && (isCallLate || state.leaders.isEmpty)
     }
 
     /// Trouble comes before calm, and what lasts before what would vanish unread.
     private func rank(of claim: Picture.Claim) -> Int {
         switch claim {
-        case .violation, .staleRead, .halted, .preview, .news: 0
-        case .waitsForUser, .waitsForNode, .waitsForLeader: 1
-        case .waitsForCopies:
-            recent.calls.records.contains { $0.result == nil && context.now - $0.at > state.roundTrip } ? 1 : 9
-        case .tooFewWork, .noJointMajority, .noSideHasMajority, .noNodeReachesMajority: 2
-        case .leadsWithoutMajority, .leaderPaused: 3
-        case .leaderDown, .noLeader, .leaderUnknown: 4
-        case .steppedDown, .asksForVotes, .askForPreVotes, .compete: state.leaders.isEmpty ? 5 : 9
-        case .holdsBack, .repairs, .sendsSnapshot: 6
-        case .cutOneWay, .cut, .cutLinks, .cutOff, .absent: 7
-        case .leads: 8
-        case .removed: 9
+        case .violation, .staleRead, .lostCommit, .halted, .preview, .news: 0
+        case .hearsNoMajority, .disturbs: 1
+        case .messagesHeld, .disksStall, .messagesLost, .tooSlow: isOtherwiseUnexplained ? 1 : 7
+        case .waitsForUser, .majorityWaitsForUser, .waitsForNode, .waitsForConfirmation: 2
+        case .waitsForCopies: isCallLate ? 2 : 13
+        case .tooFewWork, .noJointMajority, .noSideHasMajority, .noNodeReachesMajority: 3
+        case .waitsForLeader, .leadsWithoutMajority, .leadsPastTerm, .leaderPaused: 4
+        case .leaderDown, .noLeader, .leaderUnknown: 5
+        // The news has told this, and a second time would seem to be a second step down.
+        case .steppedDown(_, .laterTerm): 13
+        case .steppedDown, .asksForVotes, .askForPreVotes, .compete: state.leaders.isEmpty ? 6 : 13
+        case .holdsBack, .waitsForWrite, .readWaitsForWrite, .repairs, .sendsSnapshot: 8
+        case .refusedForLeader, .termClimbs: 9
+        case .cutOff, .absent: 10
+        case .cutOneWay, .cut, .cutLinks: 11
+        case .leads: 12
+        case .removed: 13
         }
     }
 }

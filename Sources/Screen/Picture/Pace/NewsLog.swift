@@ -3,13 +3,19 @@ import RaftEvents
 
 /// The news of a cluster so far. The present reads it as subtitles, and the past looks it up by the timeline's index.
 package struct NewsLog: Sendable {
-    /// What is told about one moment, such as a commit and the client's answer. A command of the user is a passage
-    /// without news: its sentence is the state that it leads to.
+    /// What is told about one moment, such as a commit and the client's answer. A command of the user begins a
+    /// passage. If it has no news, its sentence is the state that it leads to.
     private struct Passage: Sendable {
         /// The timeline index and the time of the first event.
         let index: Int
         let at: Instant
         var news: [(news: News, index: Int)]
+
+        /// The news of a fault or a loss includes the earlier news of its kind.
+        mutating func add(_ item: News, index: Int) {
+            news.removeAll { $0.news.isStep || $0.news.isFault && item.isFault || $0.news.isLoss && item.isLoss }
+            news.insert((item, index), at: item.isFault ? 0 : news.count)
+        }
     }
 
     private var passages: [Passage] = []
@@ -29,11 +35,7 @@ package struct NewsLog: Sendable {
         let news = reporter.news(in: event, before: state, recent)
         let isCommand = if case .command(let command) = event.kind { command.changesCluster } else { false }
         guard isCommand || !news.isEmpty else { return [] }
-        let isContinued = passages.last.map { last in
-            event.at - last.at < NewsLog.settling
-                && (last.news.last.map { news.first?.completes($0.news) == true } ?? true)
-        }
-        if isContinued != true {
+        if !continuesPassage(with: news.first, at: event.at) {
             // Two leaders and a waiting call have had their own sentence during the pause before this event.
             let isAfterPause = passages.last.map { state.now - $0.at > state.freshness } ?? false
             if isAfterPause, isCommand, state.leaders.count > 1 || !state.openCalls.isEmpty {
@@ -42,9 +44,20 @@ package struct NewsLog: Sendable {
             if passages.count >= NewsLog.passagesMax { passages.removeFirst(NewsLog.passagesMax / 4) }
             passages.append(Passage(index: index, at: event.at, news: []))
         }
-        passages[passages.count - 1].news += news.map { ($0, index) }
+        for item in news { passages[passages.count - 1].add(item, index: index) }
         return news
     }
+
+    /// - Parameter news: `nil` for a command.
+    private func continuesPassage(with news: News?, at time: Instant) -> Bool {
+        guard let last = passages.last,
+            time - last.at < (news?.isFault == true ? Reporter.Effects.gapMax : NewsLog.settling)
+        else { return false }
+        return last.news.last.map { news?.completes($0.news) == true } ?? true
+    }
+
+    /// Forgets the news so far.
+    package mutating func clear() { passages = [] }
 
     /// Returns the news that is fresh after the event at `index`, which has led to `state`.
     package func news(at index: Int, _ state: ClusterState) -> [News] {
@@ -83,10 +96,13 @@ extension ClusterState {
 }
 
 extension News {
-    /// Whether this is the answer that the earlier news has made possible.
+    /// Whether this belongs to the earlier news, like the answer that a commit has made possible.
     fileprivate func completes(_ earlier: News) -> Bool {
         switch (earlier, self) {
         case (.committed, .answered(_, _, _, during: nil)), (.confirmedLeader, .answered(_, _, _, during: nil)): true
+        case (.fault, .fault), (.fault, .lost), (.lost, .fault), (.lost, .lost): true
+        case (.step, .step(.got)), (.step, .step(.ignoredRefusal)): false
+        case (.step, _): true
         default: false
         }
     }

@@ -43,7 +43,13 @@ package struct Pace: Sendable {
     /// The cluster time of the latest news on each subject whose messages may still be on their way.
     private var followed: [News.Subject: Instant] = [:]
 
+    /// True from a step of the frozen clock until its news has an outcome. Each piece of news replaces the one before.
+    private var isTellingStep = false
+    /// True if the last command has only one part, so that its sentence needn't wait for others.
+    private var isOnOneNode = false
+
     private enum Input: Sendable {
+        case answer(News, at: Instant)
         case news(News, at: Instant)
         case command, call
         case result(ClientResult)
@@ -71,6 +77,11 @@ package struct Pace: Sendable {
     ) {
         switch event.kind {
         case .began: self = Pace()
+        case .command(let command):
+            isTellingStep = false
+            let isOnNodes = command.has(.stopsNodes) || command.name == .pause || command.name == .resume
+            isOnOneNode = isOnNodes && command.text.count { $0 == " " } == 1
+        case .stepped: isTellingStep = true
         case .called(let call) where Load.number(of: call.client) == nil:
             add(.call)
             // The logs make room for the next entry before it appears.
@@ -79,7 +90,11 @@ package struct Pace: Sendable {
         default: break
         }
         guard !news.isEmpty else { return }
-        for item in news { add(.news(item, at: event.at)) }
+        for item in news {
+            let isOfStep = isTellingStep || item.isStep
+            add(item.isFault || isOfStep ? .answer(item, at: event.at) : .news(item, at: event.at))
+            isTellingStep = isOfStep && item.weight == .step
+        }
         // A repair needs columns that may have been hidden until then.
         let beginsRepair = news.contains { $0.holdsClock } && heldLogs?.logs.columns.contains { $0.isInRepair } != true
         guard heldLogs == nil || beginsRepair else { return }
@@ -108,6 +123,7 @@ package struct Pace: Sendable {
         for input in inputs {
             // A replay or a rehearsal has jumped past this.
             if case .news(_, let moment) = input, state.now - moment > .seconds(1) { continue }
+            if case .answer(_, let moment) = input, state.now - moment > .seconds(1) { continue }
             take(input, at: time, rate: state.rate, circumstances)
         }
         inputs = []
@@ -115,7 +131,8 @@ package struct Pace: Sendable {
         let view = ClusterView(state: state, recent: recent, context: context)
         let crossing = followed.compactMap { view.shortestCrossing(of: $0.key, after: $0.value) }.min()
         if crossing != nil {
-            if state.rate > 0 { subtitles.expectNews(at: time) }
+            // On very slow links, the wait for the next news is the thing to explain.
+            if state.rate > 0, view.slowness == nil { subtitles.expectNews(at: time) }
         } else if !followed.isEmpty {
             followed = followed.filter { context.now <= $0.value + state.roundTrip }
         }
@@ -141,6 +158,7 @@ package struct Pace: Sendable {
         case .command:
             subtitles.interrupt(at: time)
             bursts.noteCommand(at: time)
+        case .answer(let news, _): subtitles.answer(with: news, at: time, isWhole: isOnOneNode)
         case .call:
             bursts.noteCall(at: time)
             followed = [:]

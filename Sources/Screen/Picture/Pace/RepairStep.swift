@@ -53,10 +53,10 @@ package enum RepairStep: Hashable, Sendable {
             return "\(node) said no: it has no entry \(position.index) to compare with \(leader)'s."
         case .refused(let position, let own?):
             return
-                "\(node) compared entry \(position.index), and said no: its term is \(own), but \(leader)'s is \(position.term)."
+                "\(node) said no: its entry \(position.index) is of term \(own), but \(leader)'s is of term \(position.term)."
         case .wentBack(let next, .one):
             let purpose = next > LogIndex(1) ? ", to compare entry \(next.previous)" : ""
-            return "\(leader) moved nextIndex (↑) back to \(next)\(purpose)."
+            return "\(leader) moved nextIndex (↑) for \(node) back to \(next)\(purpose)."
         case .wentBack(let next, .hint):
             return "\(leader) used \(node)'s hint, and moved nextIndex (↑) back to \(next)."
         case .wentBack(let next, .far):
@@ -66,11 +66,11 @@ package enum RepairStep: Hashable, Sendable {
             return "\(leader) jumped back to \(next): it has compacted the entries that \(node) needs."
         case .refusedAgain(let index, let isMissing, _):
             let reason = isMissing ? "it lacks entry \(index)" : "its entry \(index) differs"
-            let step = index > LogIndex(1) ? "tries entry \(index.previous)" : "sends its whole log"
+            let step = index > LogIndex(1) ? "checks entry \(index.previous)" : "sends its whole log"
             return "\(node) said no again: \(reason). \(leader) \(step)."
         case .sendsMissing(let entries):
-            let match = entries.lowerBound > LogIndex(1) ? "Entry \(entries.lowerBound.previous) matches, so " : ""
-            return "\(match)\(leader) sends \(entries.inWords), which \(node) lacks."
+            let match = entries.lowerBound > LogIndex(1) ? " Entry \(entries.lowerBound.previous) matches." : ""
+            return "\(leader) sends \(entries.inWords), which \(node) lacks.\(match)"
         case .findsConflict(let entries, let previous):
             let match = previous > .zero ? "Entry \(previous) matches, but " : ""
             let conflict = "\(match)\(node)'s entry \(entries.lowerBound) conflicts"

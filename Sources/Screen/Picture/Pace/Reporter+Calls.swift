@@ -59,12 +59,14 @@ extension Reporter {
         if entry.isNoop { return isNew(.noop, in: state) ? sending : [] }
         guard entry.isCommand else { return sending }
         let record = calls.records.last { $0.result == nil && entry.contains($0.call.request) }
-        // A client that waits sends its write again and again.
-        guard record?.entries.contains(where: { $0.term == entry.term }) != true else { return [] }
+        // A client that waits sends its write again and again, and a leader that was paused reads an old attempt.
+        guard record?.entries.contains(where: { $0.term >= entry.term }) != true else { return [] }
         if let record, calls.isOvertaken(record) { return [] }
         if Retries.isSkipped(entry, after: leader.log, in: state) { return [.retried(leader.id, entry.subject)] }
         unconfirmed = (position, entry.subject)
-        return (record.map { [.askedToWrite(leader.id, redirectedBy: $0.redirectedBy)] } ?? []) + sending
+        return
+            (record.map { [.askedToWrite(leader.id, redirectedBy: $0.node == leader.id ? $0.redirectedBy : nil)] } ?? [])
+            + sending
     }
 
     private func news(in committed: Committed, of leader: NodeState, _ state: ClusterState, _ recent: RecentEvents)
@@ -87,6 +89,9 @@ extension Reporter {
                 // An entry of an earlier term is committed with a later one, and not by its copies (paper §5.4.2).
                 let isCounted = entry.term == leader.term && leader.members?.isJoint != true
                 let position = LogPosition(term: entry.term, index: index)
+                if entry.term < leader.term, leader.log.term(at: committed.to) == leader.term {
+                    return [.committedOlder(leader.id, position, entry.subject)]
+                }
                 let stored = isCounted ? committed.stored : nil
                 return [.committed(leader.id, position, entry.subject, stored: stored, voters: committed.voters)]
             }
@@ -117,7 +122,7 @@ extension ObservedEntry {
     fileprivate var subject: String {
         switch content {
         case .payload(.noop): "an empty entry: no-op"
-        case .payload(.configuration(let members)) where members.isJoint: "the old and new members"
+        case .payload(.configuration(let members)) where members.isJoint: "the joint list of old and new voters"
         case .payload(.configuration(let members)) where !members.learners.isEmpty:
             "\"learner \(members.learners)\""
         case .payload(.configuration(let members)): "the list of \(members.voters.count.of("voter", "voters"))"

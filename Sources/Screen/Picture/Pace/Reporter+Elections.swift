@@ -4,8 +4,13 @@ import RaftEvents
 // The news of elections.
 
 extension Reporter {
-    mutating func electionNews(in event: NodeEvent, of node: NodeState, term: Term, _ state: ClusterState) -> [News] {
+    mutating func electionNews(
+        in event: NodeEvent, of node: NodeState, term: Term, _ state: ClusterState, _ recent: RecentEvents
+    ) -> [News] {
         switch event {
+        case .raft(.roleChanged(let change)) where change.role == .candidate && state.canDisturb(node, recent):
+            voters[node.id] = nil
+            return isNew(.disturbance, in: state) ? [.disturbed(node.id)] : []
         case .raft(.roleChanged(let change)): return news(in: change, of: node, term: term, state)
         case .raft(.voteCounted(let vote)) where vote.isGranted && !vote.isPreVote && vote.voter != node.id:
             voters[node.id, default: NodeSet()].insert(vote.voter)
@@ -16,6 +21,8 @@ extension Reporter {
             return isNew(.refusal, in: state) ? [.refusedOlderLog(node.id, candidate: cast.candidate)] : []
         case .raft(.transfer(let step)) where step.stage == .timeoutNowSent:
             return isNew(.transfer, in: state) ? [.handedOver(node.id, to: step.target)] : []
+        case .raft(.transfer(let step)) where step.stage == .cancelled:
+            return [.gaveUpTransfer(node.id, to: step.target)]
         default: return []
         }
     }
@@ -23,8 +30,10 @@ extension Reporter {
     private mutating func news(in change: RoleChange, of node: NodeState, term: Term, _ state: ClusterState) -> [News] {
         switch change.role {
         case .precandidate:
+            // A removed node asks until it knows that its removal is committed (thesis §4.2.2).
+            guard !node.isOutside || step != nil else { return [] }
             // After many failed elections, their pre-votes are no news either.
-            guard election.map({ $0 >= term }) ?? true else { return [] }
+            guard step != nil || election.map({ $0 >= term }) ?? true else { return [] }
             let topic: Topic = state.hasMajority(around: node.id) ? .preVote(term) : .hopelessElection
             return change.reason == .electionTimeout && isNew(topic, in: state) ? [.askedForPreVotes(node.id)] : []
         case .candidate:
@@ -34,6 +43,9 @@ extension Reporter {
         case .leader:
             election = nil
             winner = (term, node.log)
+            // The repairs of the leader before it will never end.
+            refusals = [:]
+            waitingOutcomes = []
             let voters = voters.removeValue(forKey: node.id) ?? NodeSet()
             return isNew(.victory, in: state) ? [.won(node.id, term, voters: voters)] : []
         case .follower:

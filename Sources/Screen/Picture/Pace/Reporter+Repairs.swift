@@ -51,7 +51,8 @@ extension Reporter {
             return finish(with: .removed(node.id, Removal(truncated, in: node.log)), state, calls)
         case .raft(.appended(let appended)) where refusals[node.id] != nil || node.id == repair?.follower:
             let end = appended.first.advanced(by: appended.entries.count)
-            guard let leader = state.leader, leader.id != node.id, end > leader.log.last else { return [] }
+            guard let leader = state.leader, node.leader == leader.id, leader.id != node.id, end > leader.log.last
+            else { return [] }
             return finish(with: .caughtUp(node.id), state, calls)
         default: return []
         }
@@ -114,7 +115,9 @@ extension Reporter {
         guard state.isRepairing(node, leader) else { return false }
         // A conflict shows more than a gap does.
         let hasConflict = { (node: NodeState) in node.log.firstConflict(with: leader.log) != nil }
-        guard hasConflict(node) || !state.nodes.contains(where: { hasConflict($0) && state.isRepairing($0, leader) }),
+        guard
+            step != nil || hasConflict(node)
+                || !state.nodes.contains(where: { hasConflict($0) && state.isRepairing($0, leader) }),
             isNew(.repair(leader.term), in: state)
         else { return false }
         repair = Repair(leader: leader.id, term: leader.term, follower: node.id)
@@ -134,7 +137,7 @@ extension Reporter {
             if waitingOutcomes.count < state.nodes.count { waitingOutcomes.append(outcome) }
             return []
         }
-        let isFollowed = repair?.follower == outcome.node
+        let isFollowed = repair?.follower == outcome.node || step != nil
         let waiting = waitingOutcomes
         repair = nil
         waitingOutcomes = []
@@ -155,7 +158,10 @@ extension Reporter {
                     if !isFirst { others.append(each) }
                     continue
                 }
-                results.append(.overwritten(removal.entries, removal.name, on: node))
+                // The leader's log may have the same write, from the client's next attempt.
+                let isResent = calls.record(of: removal.position).map { $0.entry != removal.position } ?? false
+                let name = removal.name.map { isResent ? "a first try of \($0)" : $0 }
+                results.append(.overwritten(removal.entries, name, on: node))
                 if let fate = fate(of: removal, on: node, state, calls) { fates.append(fate) }
             }
         }
@@ -184,7 +190,7 @@ extension Reporter {
             switch record.result {
             case let result? where result.isAnswer: record.entries.count > 1 ? .answeredAfterRetry : .answered
             case .some: .neverAnswered
-            case nil: isHopeless ? .neverAnswered : .stillWaiting
+            case nil: isHopeless ? .neverAnswered : record.entries.count > 1 ? .retrying : .stillWaiting
             }
         return .clientOfOverwritten(removal.name ?? "entry \(removal.position.index)", fate)
     }

@@ -1,15 +1,13 @@
 import RaftCore
 import RaftEvents
 
-// The news of restarts and snapshots (paper §7).
+// The news of snapshots (paper §7).
 
 extension Reporter {
     mutating func snapshotNews(in event: NodeEvent, of node: NodeState, _ state: ClusterState, _ calls: RecentCalls)
         -> [News]
     {
         switch event {
-        case .started(let started) where !node.isStarting && started.isSeenAgain != true:
-            return isNew(.restart, in: state) ? [.restarted(node.id)] : []
         case .snapshot(let step) where step.stage == .taken:
             return isNew(.snapshot, in: state) ? [.tookSnapshot(node.id, step.last.index)] : []
         case .raft(.snapshotInstalled(let installed)):

@@ -10,7 +10,8 @@ struct Reporter: Sendable {
         case hopelessElection, transfer, refusal, victory, stepDown, noop
         /// The beginning of an election, and the parts of the election of one term.
         case election, preVote(Term), firstCandidate(Term), rival(Term), splitVote(Term)
-        case restart, snapshot, snapshotSent, snapshotInstalled
+        case loss(String), disturbance
+        case snapshot, snapshotSent, snapshotInstalled
         /// The steps of a repair by the leader of a term, and the end of a repair whose steps weren't reported.
         case repair(Term), catchingUp(NodeID)
         case overwriting(LogPosition)
@@ -41,6 +42,11 @@ struct Reporter: Sendable {
     var winner: (term: Term, log: LogState)?
     /// The latest write that a leader has sent, until the first follower confirms it.
     var unconfirmed: (position: LogPosition, name: String)?
+    var effects: Effects = Effects()
+    /// The messages that were on their way at the latest fault.
+    private(set) var messagesAtFault: Set<UInt64> = []
+    /// `nil` unless the user's last command was a step.
+    var step: Step?
     var repair: Repair?
     /// The latest refusal of each follower whose log isn't repaired yet.
     var refusals: [NodeID: AppendRejected] = [:]
@@ -54,14 +60,34 @@ struct Reporter: Sendable {
 
     /// Returns the news in an event that `state` and `recent` don't include yet.
     mutating func news(in event: Event, before state: ClusterState, _ recent: RecentEvents) -> [News] {
+        noteUser(in: event, state)
+        let news = faultNews(in: event, state) + raftNews(in: event, before: state, recent)
+        guard step?.isTold == false, !state.isForeign else { return news }
+        step?.isTold = !news.isEmpty
+        return news.isEmpty ? stepNews(in: event, state).map { [.step($0)] } ?? [] : news
+    }
+
+    /// After a command or a step, everything is new again.
+    private mutating func noteUser(in event: Event, _ state: ClusterState) {
+        switch event.kind {
+        case .command(let command):
+            step = command.name == .deliver && state.rate == 0 ? Step() : nil
+            if !command.has(.changesClock) { effects = Effects(of: command.name, at: event.at) }
+            if command.isFault { messagesAtFault = Set(state.inFlight.all.map { $0.sent.number }) }
+            guard command.changesCluster || step != nil else { return }
+        case .stepped(let stepped): step = Step(message: stepped.message)
+        default: return
+        }
+        repeats = [:]
+        repair = nil
+        waitingOutcomes = []
+    }
+
+    private mutating func raftNews(in event: Event, before state: ClusterState, _ recent: RecentEvents) -> [News] {
         let calls = recent.calls
         isLoaded = state.load != nil || isLoaded && state.openCalls.contains { Load.number(of: $0.client) != nil }
         switch event.kind {
-        case .command(let command) where command.changesCluster:
-            repeats = [:]
-            repair = nil
-            waitingOutcomes = []
-        case .link(let link): return link.endsLastCut(in: state) ? [.healed] : []
+        case .lost(let lost) where !isLoaded: return news(in: lost, at: event.at, state)
         case .returned(let answer): return news(in: answer, state, calls)
         case .sent(let sent) where !isLoaded:
             let message = sent.message
@@ -69,7 +95,7 @@ struct Reporter: Sendable {
         case .node(let id, let term, let event):
             guard let node = state[id] else { break }
             if winner == nil, state.began?.running == nil { inherited = max(inherited, node.log.last) }
-            let news = electionNews(in: event, of: node, term: term, state)
+            let news = electionNews(in: event, of: node, term: term, state, recent)
             guard !isLoaded else { return news }
             return news + callNews(in: event, of: node, state, recent) + repairNews(in: event, of: node, state, calls)
                 + snapshotNews(in: event, of: node, state, calls)
@@ -95,11 +121,5 @@ extension CommandDone {
     /// False for the commands of clients and of the clock.
     var changesCluster: Bool {
         name == .snapshot || name?.traits.subtracting([.changesClock]).isEmpty == false
-    }
-}
-
-extension LinkState {
-    fileprivate func endsLastCut(in state: ClusterState) -> Bool {
-        !isCut && state.link(from: from, to: to).isCut && state.links.values.count { $0.isCut } == 1
     }
 }

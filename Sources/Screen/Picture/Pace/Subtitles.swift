@@ -10,6 +10,8 @@ struct Subtitles: Sendable {
     /// The time until which ``current`` stays if no news replaces it.
     private var staysUntil = Instant.zero
     private var queue: [(news: News, isAwaited: Bool)] = []
+    /// The news of a fault or a step, and the time at which it counts as whole. It comes before all other news.
+    private var answer: (news: News, dueAt: Instant)?
     /// The time of the user's last command, until a new sentence answers it.
     private var commandAt: Instant?
     /// The last alarm or preview that has interrupted the news.
@@ -35,11 +37,12 @@ struct Subtitles: Sendable {
     }
 
     /// True while news is on the screen, or waits for its place.
-    var hasNews: Bool { if case .news? = current { true } else { !queue.isEmpty } }
+    var hasNews: Bool { if case .news? = current { true } else { !queue.isEmpty || answer != nil } }
 
     /// Returns the next time at which the sentence may change without an event.
     func deadline(after time: Instant) -> Instant? {
-        [readAt, staysUntil, (commandAt ?? .zero) + Subtitles.settling].filter { $0 > time }.min()
+        [readAt, staysUntil, answer?.dueAt ?? .zero, (commandAt ?? .zero) + Subtitles.settling].filter { $0 > time }
+            .min()
     }
 
     /// Frees the place for the effect of a user's command.
@@ -50,10 +53,22 @@ struct Subtitles: Sendable {
         staysUntil = time + Subtitles.expectation
     }
 
+    /// Puts news first, as soon as no further part of it follows. Older news would be out of order after it.
+    mutating func answer(with news: News, at time: Instant, isWhole: Bool) {
+        queue.removeAll { !$0.news.isLoss }
+        // A held key makes steps faster than they settle.
+        let earlier = news.isFault ? nil : answer?.dueAt
+        answer = (news, isWhole ? time : earlier ?? time + Subtitles.settling)
+    }
+
     /// - Parameter isAwaited: Whether the clock waits for the news. If not, it replaces older news, which would lag.
     mutating func add(_ news: News, isAwaited: Bool) {
         guard queue.last?.news.text != news.text else { return }
-        if !isAwaited { queue.removeAll { $0.news.weight <= min(news.weight, .outcome) } }
+        if news.isLoss {
+            queue.removeAll { $0.news.isLoss }
+            if case .news(.lost)? = current, commandAt == nil { return current = .news(news) }
+        }
+        if !isAwaited { queue.removeAll { !$0.news.isLoss && $0.news.weight <= min(news.weight, .outcome) } }
         queue.append((news, isAwaited))
         guard queue.count > (isAwaited ? Subtitles.queueMax : 2) else { return }
         queue.remove(at: queue.indices.min { queue[$0].news.weight < queue[$1].news.weight } ?? 0)
@@ -74,15 +89,25 @@ struct Subtitles: Sendable {
     /// - Parameter claims: What is true of the cluster now. The first one is shown while there is no news.
     mutating func advance(to time: Instant, claims: [Picture.Claim], _ state: ClusterState) {
         queue.removeAll { !$0.news.isTrue(in: state) }
-        let urgent = claims.first.flatMap { $0.isAlarming || $0 == .preview ? $0 : nil }
+        let urgent = claims.first.flatMap { $0.interruptsNews ? $0 : nil }
         defer { lastUrgent = urgent }
         if let urgent, urgent != lastUrgent || urgent == .preview {
             queue = []
+            answer = nil
             return show(urgent, at: time)
         }
-        if let commandAt, time < commandAt + Subtitles.settling, queue.isEmpty { return }
+        if let (news, dueAt) = answer {
+            guard time >= dueAt else { return }
+            answer = nil
+            if news.isTrue(in: state) { return show(.news(news), at: time) }
+        }
+        if let commandAt, time < commandAt + Subtitles.settling, queue.allSatisfy({ $0.news.isLoss }) { return }
         let isTrue =
-            if case .news(let news)? = current { news.isTrue(in: state) } else { claims.contains { $0 == current } }
+            switch current {
+            case .news(let news)?: news.isTrue(in: state)
+            case .staleRead? where time < readAt: true
+            default: claims.contains { $0 == current }
+            }
         // A lecturer who freezes the clock wants to talk about this sentence, unless it lags behind the picture.
         let lags = queue.contains { !$0.isAwaited && $0.news.weight > .step }
         if isTrue, state.rate == 0, commandAt == nil, !lags { return }

@@ -163,7 +163,7 @@ package struct History: Sendable {
         guard let index = calls.lastIndex(where: { $0.number == answer.call && $0.end == nil }) else { return }
         calls[index].end = moment
         calls[index].node = answer.node ?? calls[index].node
-        calls[index].outcome = answer.result.outcome
+        calls[index].outcome = answer.result.outcome(isOfRead: calls[index].isRead)
     }
 
     private mutating func forget(before first: Int) {

@@ -17,28 +17,42 @@ package struct StatusLine: View {
     /// A part of the first line. If there isn't enough room, those with the highest rank are left out first.
     private typealias StatusItem = (text: String, rank: Int, style: Style)
 
-    /// Draws the first line: the leader with its term and commit index, the audit's verdict, and the clock's rate.
+    /// The rank of the items that always keep their place, and that of trouble.
+    private static let fixed = -3
+    private static let alarming = -2
+    private static let notable = -1
+
+    /// Draws the first line: the leader, the highest term and commit index, the audit's verdict, and the clock's rate.
     package func draw(on canvas: inout Canvas) {
         let clock = clockStatus
         // The automatic rate changes its width, which must not rearrange the line.
         let room = moment.size.columns - max(Glyph.width(of: clock.text), moment.paceControl == .none ? 0 : 12)
         var items = statusItems
-        func text(separatedBy separator: String) -> StyledText {
-            Array(items.map { [($0.text, $0.style)] as StyledText }.joined(separator: [(separator, .faint)]))
+        func text(isTight: Bool) -> StyledText {
+            items.enumerated().flatMap { place, item -> StyledText in
+                let separator = isTight && item.rank != Self.fixed ? "  " : " \(symbols.separator) "
+                return (place == 0 ? [] : [(separator, .faint)]) + [(item.text, item.style)]
+            }
         }
-        func fits(gap: Int) -> Bool { items.reduce(2 - gap) { $0 + Glyph.width(of: $1.text) + gap } <= room }
-        // Before an important item is left out, the separators become narrower.
-        while let rank = items.map({ $0.rank }).max(), rank > 0, !fits(gap: rank > 2 ? 3 : 2),
+        func fits(isTight: Bool) -> Bool {
+            items.reduce(-2) { $0 + Glyph.width(of: $1.text) + (isTight && $1.rank != Self.fixed ? 2 : 3) } <= room
+        }
+        // Before an important item is left out, the separators become narrower, and the verdict shorter.
+        while let rank = items.map({ $0.rank }).max(), rank > Self.fixed, !fits(isTight: rank <= 2),
             let last = items.lastIndex(where: { $0.rank == rank })
         {
             if items[last].text == "\(safe) linearizable \(symbols.tick)" {
                 items[last].text = safe
+            } else if let verdict = items.firstIndex(where: { $0.rank < 0 && $0.text.hasPrefix(safe + " ") }), rank <= 0
+            {
+                items[verdict].text.removeFirst(safe.count + 1)
+            } else if rank == Self.alarming, items.count(where: { $0.rank == rank }) == 1 {
+                break
             } else {
                 items.remove(at: last)
             }
         }
-        let separator = fits(gap: 3) ? " \(symbols.separator) " : "  "
-        canvas.write(text(separatedBy: separator), row: 0, column: 1, limit: room - 2, cutMark: "…")
+        canvas.write(text(isTight: !fits(isTight: false)), row: 0, column: 0, limit: room - 1, cutMark: "…")
         canvas.writeRight(clock.text, row: 0, before: moment.size.columns, style: clock.style)
     }
 
@@ -63,28 +77,42 @@ package struct StatusLine: View {
         return (" FROZEN " + hint, .plain.bold.reversed)
     }
 
+    private var isTitleFirst: Bool { moment.size.columns >= 120 && !isScript && !clusterState.isForeign }
+
+    /// The first item includes the margin.
     private var statusItems: [StatusItem] {
-        if moment.lens?.hidesCluster == true { return [("only what \(viewport.selected) knows", 0, .plain.bold)] }
+        if moment.lens?.hidesCluster == true {
+            return [(" only what \(viewport.selected) knows", Self.fixed, .plain.bold)]
+        }
         let count = clusterState.nodes.count
-        var items: [StatusItem] = clusterState.began?.engine.map { [($0, 2, .faint)] } ?? []
+        var title: [StatusItem] = clusterState.began?.engine.map { [($0, 2, .faint)] } ?? []
         // In a lesson, these would come and go with the items that a question hides.
         if !moment.activity.isScript {
-            items += (items.isEmpty ? [("raft-tui", 5, .faint)] : []) + [(count.of("node", "nodes"), 4, .faint)]
+            title +=
+                (isTitleFirst ? [("raft-tui", 5, .faint)] : []) + [(count.of("node", "nodes"), 4, .faint)]
         }
-        if case .checks(let node?) = moment.lens { items.append(("only \(node)", 0, .plain.bold)) }
-        items += leaderItems
+        // Nothing that may be left out comes before the term and the commit index.
+        if isTitleFirst { title[0].text = " " + title[0].text }
+        var items = isTitleFirst ? title.map { ($0.text, Self.fixed, $0.style) } + leaderItems : leaderItems + title
+        if case .checks(let node?) = moment.lens { items.append(("only \(node)", Self.notable, .plain.bold)) }
         if let reason = moment.display.asciiReason { items.append(("ASCII: \(reason)", 1, .faint)) }
         if moment.canBranch { items.append(("SIMULATED", 1, .faint)) }
         if audit.isMidway { items.append(("WATCHED", 3, .faint)) }
         items += modeText.map { ($0.text, $0.rank, .faint) }
         if let loss = clusterState.links.values.map({ $0.loss }).max(), loss > 0, !moment.display.showsDetails {
-            items.append(("loss \(PercentText.text(of: loss))", 1, .fault))
+            let isEven = clusterState.links.values.count { $0.loss == loss } == count * (count - 1)
+            items.append(("loss \(isEven ? "" : "up to ")\(PercentText.text(of: loss))", 1, .fault))
         }
-        items += switches.map { ($0, moment.size.columns < 60 ? 1 : 0, .fault) }
+        items += switches.map { ($0, moment.size.columns < 60 ? 1 : Self.notable, .fault) }
         // There is no verdict before the cluster has started.
         guard count > 0 else { return items }
         let isBad = wasFound(audit.findings) || isStale || !alarms.isEmpty
-        if !verdict.isEmpty { items.append((verdict, isBad || wasStale ? 0 : 2, isBad ? .fault.reversed : .faint)) }
+        let isLost = moment.run.shownRecent.peaks.lostCommit(in: clusterState) != nil
+        if isLost { items.append(("COMMIT LOST", isBad ? Self.notable : Self.alarming, .fault.reversed)) }
+        if !verdict.isEmpty, isBad || !isLost {
+            items.append(
+                (verdict, isBad ? Self.alarming : wasStale ? Self.notable : 2, isBad ? .fault.reversed : .faint))
+        }
         if !moment.isAsking, presentation?.hasSaid("majorit") != false { items.append(majority) }
         return items
     }
@@ -106,27 +134,41 @@ package struct StatusLine: View {
         return count < 2 ? nil : count == 2 ? "two leaders" : "\(count) leaders"
     }
 
-    /// The leader of the latest term with its own term and commit index, and then each other leader with its term.
+    /// The leader, and the highest term and commit index so far. Then what is unusual about the leaders.
     private var leaderItems: [StatusItem] {
-        let leaders = leaders
-        let running = clusterState.nodes.filter { $0.isRunning }
-        // If no node runs, use the terms on the disks.
-        let term =
-            leaders.first?.term ?? (running.isEmpty ? clusterState.nodes : running).map { $0.term }.max() ?? .zero
-        let commit = leaders.first?.commit ?? moment.run.shownRecent.committed(in: clusterState)
-        let none = clusterState.nodes.contains { $0.isUnseen } ? "leader unknown" : "no leader"
-        let name = leaders.first.map { "\(symbols.star) leader \($0.id)" + ($0.isPaused ? " (paused)" : "") } ?? none
+        let recent = moment.run.shownRecent
+        let names = moment.run.spokenNames
+        let replaced = NodeSet(leaders.filter { recent.isReplaced($0, in: clusterState) }.map { $0.id })
+        let leader = leaders.first { !replaced.contains($0.id) }
+        let term = recent.peaks.term
+        // A leader of an earlier term has that term in the place of its star, and of the line's margin.
+        let margin = isTitleFirst ? "" : " "
+        var name = margin + (clusterState.nodes.contains { $0.isUnseen } ? "leader unknown" : "no leader")
+        if let leader {
+            let words = names.put(into: "leader \(leader.id)")
+            name = leader.term < term ? "\(words) t\(leader.term)" : "\(margin)\(symbols.star) \(words)"
+        }
+        let longest =
+            names.isEmpty ? 2 : clusterState.nodes.map { Glyph.width(of: names.put(into: "\($0.id)")) }.max() ?? 0
+        let width = longest + "leader  t\(term)".count
         // A phone has room only for the leader.
-        let rank = moment.size.columns < 60 ? 3 : 1
-        return [(name, 0, .plain), ("term \(term)", rank, Style(Ink(term))), ("commit \(commit)", rank, .faint)]
-            + (isScript ? [] : leaderCount.map { [($0, rank - 1, .plain.bold)] } ?? [])
-            + leaders.dropFirst().map { ("also \($0.id) in term \($0.term)", isScript ? 1 : 3, .faint) }
+        let rank = moment.size.columns < 60 ? 3 : Self.fixed
+        var items: [StatusItem] = [
+            (name + String(repeating: " ", count: max(0, width - Glyph.width(of: name))), Self.fixed, .plain),
+            ("term \(term)", rank, Style(Ink(term))), ("commit \(recent.committed(in: clusterState))", rank, .faint),
+        ]
+        func remark(_ text: String, _ rank: Int) { items.append((names.put(into: text), rank, .plain.bold)) }
+        if let leaderCount, !isScript { remark(leaderCount, moment.size.columns < 60 ? 2 : Self.notable) }
+        if let leader, leader.term < term { remark("t\(term) has no leader", 3) }
+        if let leader, leader.isPaused { remark("\(leader.id) paused", Self.notable) }
+        if !replaced.isEmpty { remark("\(replaced) replaced", leader == nil ? Self.notable : isScript ? 1 : 3) }
+        return items
     }
 
     /// The number of voters that are a majority, or that there is none. During joint consensus, each configuration
     /// needs one.
     private var majority: StatusItem {
-        guard clusterState.hasMajority else { return ("no majority", moment.isStaged ? 5 : 0, .fault) }
+        guard clusterState.hasMajority else { return ("no majority", moment.isStaged ? 5 : Self.notable, .fault) }
         let members = clusterState.members
         let sets = members.isJoint ? [members.voters, members.outgoing] : [members.voters]
         let shares = sets.map { "\(Configuration.majority(of: $0)) of \($0.count)" }

@@ -12,7 +12,7 @@ package struct TimelineBar: View {
 
     /// Returns the axis from the first event that is kept to the present.
     private func timelineAxis(columns: Int) -> TimeAxis? {
-        timeline.first.map { TimeAxis(from: $0.at, to: moment.run.presentNow, columns: columns) }
+        moment.run.chronicle.firstMoment.map { TimeAxis(from: $0, to: moment.run.presentNow, columns: columns) }
     }
 
     /// Returns the timeline index of the last event that had happened by this column of a bar.
@@ -69,11 +69,15 @@ package struct TimelineBar: View {
         // importance would draw leaders before their elections.
         let write = TimelineMarks.Kind.write.rawValue
         var free = Array(repeating: true, count: moment.size.columns)
+        // Two terms side by side would read as one number.
+        var lastTermEnd = -1
         for item in items.filter({ $0.rank != write }) + items.filter({ $0.rank == write }) {
             let start = axis.column(of: item.at)
             let width = item.text.count
+            let isTerm = item.rank == .max
             let column = (start..<start + 4).first { column in
                 column + width <= moment.size.columns && free[column..<column + width].allSatisfy { $0.self }
+                    && (!isTerm || column > lastTermEnd)
             }
             guard let column else {
                 // Draw a violation even if it covers other marks.
@@ -82,6 +86,7 @@ package struct TimelineBar: View {
                 }
                 continue
             }
+            if isTerm { lastTermEnd = column + width }
             for covered in column..<column + width { free[covered] = false }
             canvas.write(item.text, row: row, column: column, style: item.style)
         }

@@ -2,6 +2,7 @@ import Canvas
 import Futures
 import Moment
 import Painter
+import Picture
 import RaftCore
 import RaftEvents
 import Script
@@ -94,7 +95,9 @@ package struct LessonText: View {
         }
         if presentation.isAtLatest, let ending = presentation.ending {
             let score = ending.isTrouble ? nil : moment.plan.score(of: presentation)
-            return lines(ending.text + (score.map { " " + $0 } ?? ""), ending.isTrouble ? .fault : .plain.bold)
+            return lines(
+                moment.run.spokenNames.put(into: ending.text) + (score.map { " " + $0 } ?? ""),
+                ending.isTrouble ? .fault : .plain.bold)
                 + lines(afterEnding(of: presentation), .faint)
         }
         let work =
@@ -107,7 +110,7 @@ package struct LessonText: View {
 
     private func lines(of slide: Slide, columns: Int) -> [StyledText] {
         switch slide {
-        case .sentence(let text): Self.wrapped(text, columns: columns, .plain.bold)
+        case .sentence(let text): Self.wrapped(moment.run.spokenNames.put(into: text), columns: columns, .plain.bold)
         case .question(let question, let isAnswered):
             Self.wrapped(question.sentence, columns: columns, .plain.bold)
                 + lines(ofChoicesOf: question, isAnswered: isAnswered, columns: columns)

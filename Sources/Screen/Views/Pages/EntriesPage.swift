@@ -2,6 +2,7 @@ import Canvas
 import Explanations
 import Moment
 import Painter
+import Picture
 import RaftCore
 import RaftEvents
 
@@ -31,7 +32,8 @@ struct EntriesPage: View {
         let terms = Set(clusterState.nodes.compactMap { $0.log.term(at: index) })
         return terms.sorted(by: >).map { term in
             let holders = clusterState.nodes.filter { $0.log.term(at: index) == term }
-            let what = holders.lazy.compactMap { $0.log.entry(at: index)?.summary }.first ?? "?"
+            let entry = holders.lazy.compactMap { $0.log.entry(at: index) }.first
+            let what = entry.map { clusterState.name(of: $0) == nil ? "" : $0.summary } ?? "?"
             let waiting = clusterState.isDerived ? [] : holders.filter { $0.durable < index }
             let committed = holders.filter { $0.isRunning && $0.commit >= index }
             let style =
@@ -39,18 +41,20 @@ struct EntriesPage: View {
                 ? Style(.red, isBold: true, isReversed: true, isUnderlined: true)
                 : Style(Ink(term), isReversed: !committed.isEmpty)
             let stored =
-                Self.names(clusterState.isDerived ? holders : holders.filter { $0.durable >= index })
+                names(clusterState.isDerived ? holders : holders.filter { $0.durable >= index })
                 + (waiting.isEmpty ? "" : " (+\(waiting.count) not yet)")
             return Page.Line([
                 (Page.padded("\(index)", to: 8), .plain), (" \(term) ", style), (Page.padded("", to: 3), .plain),
                 (Page.padded(stored, to: 22), .plain),
-                (Page.padded(committed.isEmpty ? "none" : Self.names(committed), to: 22), .plain),
+                (Page.padded(committed.isEmpty ? "none" : names(committed), to: 22), .plain),
                 (what, committed.isEmpty ? .plain : .plain.bold),
             ])
         }
     }
 
-    private static func names(_ nodes: [NodeState]) -> String {
-        nodes.isEmpty ? "none" : "n" + nodes.map { "\($0.id.rawValue)" }.joined(separator: ",")
+    private func names(_ nodes: [NodeState]) -> String {
+        let typed = moment.run.spokenNames
+        if !typed.isEmpty, !nodes.isEmpty { return typed.put(into: "\(NodeSet(nodes.map { $0.id }))") + " " }
+        return nodes.isEmpty ? "none" : "n" + nodes.map { "\($0.id.rawValue)" }.joined(separator: ",")
     }
 }

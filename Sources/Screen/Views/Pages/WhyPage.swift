@@ -38,7 +38,7 @@ package struct WhyPage: View {
             let head = event.at.clockText + (step == 0 ? "  " : "  because ")
             let style: Style = event.isCommand ? Style(.green, isBold: true) : step == 0 ? .plain.bold : .plain
             let room = max(20, columns - Glyph.width(of: head))
-            for (number, text) in Glyph.wrapped(event.screenLine, columns: room).enumerated() {
+            for (number, text) in Glyph.wrapped(event.screenLine(given: clusterState), columns: room).enumerated() {
                 let start = number == 0 ? head : String(repeating: " ", count: Glyph.width(of: head))
                 lines.append(Page.Line([(start, .faint), (text, style)], link: .showMoment(index)))
             }

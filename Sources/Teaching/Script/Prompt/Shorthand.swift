@@ -55,7 +55,7 @@ package enum Shorthand: Hashable, Sendable {
             $0 != node && (state.link(from: node, to: $0).isCut || state.link(from: $0, to: node).isCut)
         }
         guard !others.isEmpty else {
-            let advice = state[node]?.isRunning == false ? ": revive \(node.rawValue) starts it" : ""
+            let advice = state[node]?.standing == .down ? ": revive \(node.rawValue) starts it" : ""
             throw CommandError("no link of \(node) is cut" + advice)
         }
         return .links(.heal, others.map { LinkReference(from: .node(node), to: .node($0)) })

@@ -25,10 +25,11 @@ final class Viewer {
     /// The length of the longest log in the previous frame, and the number of the latest write.
     private var lastLength: UInt64 = 0
     private var lastWrite: UInt64 = 0
+    private var lastRepairs = 0
     private let commitLabel: Regex<(Substring, Substring?)> = /committed( up to \d+|: \d+)?/
 
     func look(at session: SimulatedSession) {
-        guard let cluster = (session.stage.cluster as? SteppedCluster)?.cluster else { return }
+        guard let cluster = session.cluster else { return }
         let newest = session.model.run.clusterState.openCalls.last { !$0.request.isRead }?.call ?? 0
         if newest > lastWrite { (lastWrite, heading) = (newest, nil) }
         guard session.time >= nextFrame, cluster.isSettled else { return }
@@ -56,7 +57,7 @@ final class Viewer {
         if worded.contains(where: { $0.content == .words(["pre-vote?"]) }) { return ["a pre-vote has words"] }
         let text = picture.claims.first?.text ?? ""
         let hasHub = picture.cards.contains { card in worded.allSatisfy { $0.from == card.id || $0.to == card.id } }
-        let isAboutVotes = ["vote", "won", "refused", "take over"].contains { text.contains($0) }
+        let isAboutVotes = ["vote", "won", "refused", "take over", "election"].contains { text.contains($0) }
         let isAstray = !hasHub || !isAboutVotes && worded.contains { $0.content == .words(["vote?"]) }
         return isAstray ? ["a message has words, but the sentence isn't about it"] : []
     }
@@ -67,7 +68,11 @@ final class Viewer {
         let (state, line) = (moment.clusterState, canvas.text)
         let facts = [
             "leaders": state.leaders.count > 1, "no majority": !state.hasMajority,
-            "paper": state.settings?.mode == .paper,
+            // In a full line, the mode gives way to trouble.
+            "paper": state.settings?.mode == .paper
+                && (line.contains("paper")
+                    || line.matches(of: /leaders|paused|replaced|majority|stale|STALE|LOST/).count < 2)
+                ,
         ]
         return facts.filter { line.contains($0.key) != $0.value }.map { "the first line is wrong about '\($0.key)'" }
     }
@@ -85,6 +90,10 @@ final class Viewer {
     /// While news is told and at most one entry is added, each index and each title must stay in its column.
     private func haveColumnsJumped(in painter: Painter, length: UInt64) -> Bool {
         defer { lastLength = length }
+        // A repair borrows columns that were hidden or narrow, and returns them.
+        let repairs = painter.picture.logs.rows.count { $0.repair != nil }
+        if repairs != lastRepairs { heading = nil }
+        lastRepairs = repairs
         guard case .news? = painter.picture.claims.first else {
             heading = nil
             return false

@@ -1,0 +1,38 @@
+import RaftCore
+import RaftEvents
+
+/// Links in a sentence: `the link from n1 to n2`, `the links n1–n2 and n3→n2`, or `4 links`.
+package struct LinkWords: Hashable, Sendable, CustomStringConvertible {
+    package let description: String
+    private let count: Int
+
+    init(_ links: Set<ClusterState.LinkID>, in state: ClusterState) {
+        let senders = NodeSet(links.map { $0.from })
+        let receivers = NodeSet(links.map { $0.to })
+        let names = links.filter { $0.from < $0.to || !links.contains($0.back) }
+            .map { "\($0.from)\(links.contains($0.back) ? "–" : "→")\($0.to)" }.sorted()
+        count = names.count
+        if senders.count == 1 || receivers.count == 1 {
+            description = "the \(count == 1 ? "link" : "links") from \(senders.inWords) to \(receivers.inWords)"
+        } else if count == 1 {
+            description = "the link between \(senders.inWords)"
+        } else if links.count == 2 * (state.nodes.count - 1),
+            let hub = senders.first(where: { node in links.allSatisfy { $0.from == node || $0.to == node } })
+        {
+            description = "the links of \(hub)"
+        } else if count == 2 {
+            description = "the links \(names[0]) and \(names[1])"
+        } else {
+            description = links.count == state.nodes.count * (state.nodes.count - 1) ? "all links" : "\(count) links"
+        }
+    }
+
+    /// The beginning of a sentence, up to its `was` or `were`.
+    var were: String {
+        "\(description.prefix(1).uppercased())\(description.dropFirst()) \(count == 1 ? "was" : "were")"
+    }
+}
+
+extension ClusterState.LinkID {
+    var back: ClusterState.LinkID { ClusterState.LinkID(from: to, to: from) }
+}

@@ -1,0 +1,153 @@
+import Explanations
+import RaftCore
+import RaftEvents
+
+// The news of faults and repairs, and of the messages that they lose. Each node reports its own part of a command. The
+// news of each part describes all parts so far, and replaces the news before it.
+
+extension Reporter {
+    /// The effects of the latest command so far.
+    struct Effects: Sendable {
+        var command: CommandName?
+        /// The time of the command, or of its latest effect.
+        var at: Instant = .zero
+        fileprivate var news: FaultNews?
+        fileprivate var links: Set<ClusterState.LinkID> = []
+        fileprivate var loss: (news: News, at: Instant)?
+
+        /// Faults that are further apart have different causes.
+        static let gapMax: Interval = .milliseconds(100)
+
+        init(of command: CommandName? = nil, at time: Instant = .zero) {
+            self.command = command
+            at = time
+        }
+    }
+
+    mutating func faultNews(in event: Event, _ state: ClusterState) -> [News] {
+        var next = event.at - effects.at > Effects.gapMax ? Effects() : effects
+        let news: FaultNews?
+        switch event.kind {
+        case .node(let id, _, let change): news = state[id].flatMap { FaultNews(change, of: $0, after: next.news) }
+        case .link(let link):
+            next.links.insert(ClusterState.LinkID(from: link.from, to: link.to))
+            var after = state
+            after.apply(event)
+            news = FaultNews(state.link(from: link.from, to: link.to), becoming: link, next, after)
+        case .settings(let settings):
+            let changed = Set(settings.rulesOff).symmetricDifference(state.settings?.rulesOff ?? []).min()
+            news = changed.map { .rule($0, isOn: !settings.rulesOff.contains($0)) }
+        default: return []
+        }
+        // What a script prepares before the nodes start isn't news.
+        guard let news, state.nodes.contains(where: { !$0.isStarting }) else { return [] }
+        next.news = news
+        next.at = event.at
+        effects = next
+        return [.fault(news)]
+    }
+
+    /// Heartbeats are news only if the user has chosen them. Neither is what a node keeps sending into a known fault.
+    mutating func news(in lost: MessageLost, at time: Instant, _ state: ClusterState) -> [News] {
+        guard let flight = state.inFlight[lost.number] else { return [] }
+        let wording = MessageWording(flight.sent.message, in: state)
+        let noun = wording.noun
+        if lost.reason != .dropped, lost.number != step?.message {
+            guard wording.content.hasWords, !state.isRepeat(flight.sent.message), flight.sent.message.isPreVote != true,
+                lost.reason == .chance ? isNew(.loss(noun), in: state) : messagesAtFault.contains(lost.number)
+            else { return [] }
+        }
+        var news = News.lost(noun, from: lost.from, to: [lost.to], others: 0)
+        if let earlier = effects.loss, time - earlier.at < state.roundTrip,
+            case .lost(let first, let sender, let receivers, let others) = earlier.news
+        {
+            let isCopy = first == noun && sender == lost.from && !receivers.contains(lost.to)
+            news = .lost(
+                first, from: sender, to: isCopy ? receivers.with(lost.to) : receivers, others: others + (isCopy ? 0 : 1)
+            )
+        }
+        effects.loss = (news, time)
+        return [news]
+    }
+}
+
+extension ClusterState {
+    /// Whether a request's receiver has all of its entries already.
+    fileprivate func isRepeat(_ request: RecordedMessage) -> Bool {
+        guard !request.isHeartbeat, let log = self[request.to]?.log else { return false }
+        return log.accepts(request) && !log.wouldChange(by: request)
+    }
+}
+
+extension FaultNews {
+    fileprivate init?(_ event: NodeEvent, of node: NodeState, after earlier: FaultNews?) {
+        let id = node.id
+        switch (event, earlier) {
+        case (.stopped(let stop), _) where stop.unreachable != nil || stop.hasLeft == true: return nil
+        case (.stopped(let stop), .stopped(let others, let how, _)?) where how == stop.how:
+            self = .stopped(others.with(id), how, wasLeader: false)
+        case (.stopped(let stop), _): self = .stopped([id], stop.how, wasLeader: node.role == .leader)
+        case (.raft(.halted), _): self = .halted(id)
+        case (.failed, _): self = .failed(id)
+        case (.started(let start), _) where node.isStarting || start.isSeenAgain == true: return nil
+        case (.salvaged, _), (.started, .salvaged(id)?): self = .salvaged(id)
+        case (.started, .started(let others, let empty)?):
+            self = .started(others.with(id), empty: node.isWiped ? empty.with(id) : empty)
+        case (.unwiped, .gotDiskBack(let others)?), (.started, .gotDiskBack(let others)?):
+            self = .gotDiskBack(others.with(id))
+        case (.started, _): self = .started([id], empty: node.isWiped ? [id] : [])
+        case (.unwiped, _): self = .gotDiskBack([id])
+        case (.paused, .paused(let others)?): self = .paused(others.with(id))
+        case (.paused, _): self = .paused([id])
+        case (.resumed, .resumed(let others)?): self = .resumed(others.with(id))
+        case (.resumed, _): self = .resumed([id])
+        case (.disk(let condition), _) where condition != node.disk: self = .disk(id, condition)
+        case (.timerHeld, .timers(let others, true)?): self = .timers(others.with(id), areHeld: true)
+        case (.timerHeld, _): self = .timers([id], areHeld: true)
+        case (.timerFreed, .timers(let others, false)?): self = .timers(others.with(id), areHeld: false)
+        case (.timerFreed, _): self = .timers([id], areHeld: false)
+        default: return nil
+        }
+    }
+
+    /// - Parameter state: The cluster with the changed link.
+    fileprivate init?(_ old: LinkState, becoming new: LinkState, _ effects: Reporter.Effects, _ state: ClusterState) {
+        if old.isCut != new.isCut {
+            self.init(cuttingOrHealing: effects.links, isPartition: effects.command == .partition, state)
+        } else if old.isHeld != new.isHeld {
+            self =
+                new.isHeld ? .held(LinkWords(effects.links, in: state)) : .released(LinkWords(effects.links, in: state))
+        } else if old.loss != new.loss || effects.command == .loss {
+            self = .loss(LinkWords(effects.links, in: state), share: new.loss)
+        } else if old != new, effects.command == .latency || effects.command == .undo {
+            let links = effects.links.map { state.link(from: $0.from, to: $0.to) }
+            self = .latency(
+                LinkWords(effects.links, in: state), shortest: links.map { $0.latencyMin }.min() ?? .zero,
+                longest: links.map { $0.latencyMax }.max() ?? .zero)
+        } else {
+            return nil
+        }
+    }
+
+    private init(cuttingOrHealing changed: Set<ClusterState.LinkID>, isPartition: Bool, _ state: ClusterState) {
+        let all = Set(state.links.filter { $0.value.isCut }.keys)
+        let cut = changed.intersection(all)
+        let groups = state.groups
+        let isAlongWalls = cut.allSatisfy { link in !groups.contains { $0.contains(link.from) && $0.contains(link.to) }
+        }
+        let loners = groups.filter { $0.count == 1 }.flatMap { $0 }.filter { node in
+            changed.allSatisfy { $0.from == node || $0.to == node }
+        }
+        if all.isEmpty {
+            self = .healed
+        } else if isPartition, groups.count > 1 {
+            self = .split(groups)
+        } else if cut.isEmpty {
+            self = .healedSome(LinkWords(changed, in: state), rest: LinkWords(all, in: state))
+        } else if isAlongWalls {
+            self = loners.count == 1 ? .isolated(loners[0]) : .split(groups)
+        } else {
+            self = .cut(LinkWords(cut, in: state), isOneWay: !cut.contains { all.contains($0.back) })
+        }
+    }
+}

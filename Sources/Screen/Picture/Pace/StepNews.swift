@@ -1,0 +1,42 @@
+import RaftCore
+
+/// The news of a step of the frozen clock that has no other. The `String` of a case is a message's noun.
+package enum StepNews: Hashable, Sendable {
+    case nothingDue
+    case woke(NodeID)
+    case sentHeartbeats(NodeID)
+    case got(NodeID, String, from: NodeID)
+    /// The receiver is paused or has halted.
+    case unread(NodeID, String, from: NodeID)
+    case voted(NodeID, for: NodeID, isPreVote: Bool)
+    case refused(NodeID, NodeID, reason: String)
+    case stored(NodeID, Range<LogIndex>)
+    case learnedMatch(NodeID, of: NodeID, LogIndex)
+    /// `stored` is the number of copies that a leader has counted; `nil` for a follower.
+    case committed(NodeID, LogIndex, stored: Int?, voters: Int)
+    /// The leader has gone back further already.
+    case ignoredRefusal(NodeID, from: NodeID)
+
+    var text: String {
+        switch self {
+        case .nothingDue: "There is no next step: no message travels, and no timer runs."
+        case .woke(let node): "\(node) checked its timers, and had nothing to do."
+        case .sentHeartbeats(let node): "\(node)'s heartbeat was due, so it sent AppendEntries."
+        case .got(let node, let noun, let sender): "\(node) got \(sender)'s \(noun)."
+        case .unread(let node, let noun, let sender):
+            "\(sender)'s \(noun) reached \(node), which is paused or has halted."
+        case .voted(let node, let candidate, isPreVote: true): "\(node) told \(candidate) that it would vote for it."
+        case .voted(let node, let candidate, isPreVote: false): "\(node) voted for \(candidate)."
+        case .refused(let node, let sender, let reason): "\(node) said no to \(sender): \(reason)."
+        case .stored(let node, let entries): "\(node) appended \(entries.inWords)."
+        case .learnedMatch(let node, let follower, let index):
+            "\(node) learned that \(follower)'s log matches its own up to entry \(index)."
+        case .committed(let node, let index, let stored?, let voters):
+            "\(node) learned that \(stored) of \(voters) \(stored == 1 ? "has" : "have") entry \(index): committed up to there."
+        case .committed(let node, let index, nil, _):
+            "\(node) learned from its leader that entry \(index) is committed."
+        case .ignoredRefusal(let node, let follower):
+            "\(node) ignored \(follower)'s no, which was a reply to an older request."
+        }
+    }
+}

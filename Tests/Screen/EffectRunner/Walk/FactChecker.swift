@@ -1,0 +1,217 @@
+import Canvas
+import Dashboard
+import EffectRunner
+import Homework
+import Moment
+import Picture
+import RaftAudit
+import RaftCore
+import RaftEvents
+import RaftSimulator
+import ScreenSupport
+
+/// Watches a session, and collects every statement that the nodes contradict, at once or by what they do next.
+final class FactChecker {
+    /// For each kind of falsehood, the first one with its screen.
+    private(set) var falsehoods: [String: String] = [:]
+    private(set) var sightings: Sightings = Sightings()
+    /// The events since the cluster's start, and the timeline index of the next one.
+    private var events: [Event] = []
+    private var nextIndex = 0
+    private var clusterNumber: Int?
+    private var eventWitness = EventWitness()
+    private var newsWitness = NewsWitness()
+    private var sentence: Picture.Claim?
+    /// The sentences since the last command.
+    private var sentences = ""
+    private var announced: Set<LogPosition> = []
+    private var reportedFindings = 0
+    /// The nodes that were said to have no majority since the last command, and the first time of that.
+    private var denied: [NodeID: Instant] = [:]
+    /// The real time of the next look at the whole picture, in nanoseconds.
+    private var nextFrame: Int64 = 0
+    private var settledAt: Int64 = 0
+
+    /// Checks the new events, each new sentence, and one picture a second.
+    func look(at session: SimulatedSession) {
+        guard let cluster = session.cluster else { return }
+        let run = session.model.run
+        if clusterNumber != session.model.classroom.clusterNumber {
+            clusterNumber = session.model.classroom.clusterNumber
+            nextIndex = 0
+        }
+        var new = Array(run.chronicle.timeline[nextIndex...])
+        nextIndex += new.count
+        if let start = new.lastIndex(where: { if case .began = $0.kind { true } else { false } }) {
+            new.removeFirst(start)
+            begin()
+        }
+        if !new.isEmpty {
+            events += new
+            newsWitness.observe(cluster)
+            // A script gives its next command before the events are read, so the nodes are a step ahead of them.
+            if run.activity.isScript, run.presentation?.ending == nil { skipTurns() }
+            report(eventWitness.falsehoods(among: new, in: cluster).map { "event \($0)" }, in: session)
+            report(new.compactMap { brokenPromise(in: $0, run.present) } + falseFindings(of: run), in: session)
+        }
+        // The sentence waits for the effects of a command, for less than two frames.
+        if new.contains(where: { $0.command != nil }) {
+            settledAt = session.time + 100_000_000
+            sentences = ""
+        }
+        guard cluster.isSettled, session.time >= settledAt, session.time >= nextFrame || run.pace.subtitle != sentence
+        else { return }
+        nextFrame = session.time + 1_000_000_000
+        check(session, against: cluster)
+        guard let claim = run.pace.subtitle, claim != sentence else { return sentence = run.pace.subtitle }
+        sentence = claim
+        if case .news(let news) = claim { report(falsehoods(in: news, claim.text), in: session) }
+        read(session)
+    }
+
+    /// Checks the whole screen after a move.
+    func lookClosely(at session: SimulatedSession) {
+        if let draft = session.stage.workbench?.draft {
+            var played: SimulatedCluster?
+            func cluster(nodes: Int, seed: UInt64) -> SimulatedCluster {
+                let cluster = SimulatedCluster.forHomework(nodes: nodes, seed: seed)
+                played = cluster
+                return cluster
+            }
+            clusterNumber = nil
+            events = []
+            _ = try? draft.play(on: cluster) { events.append($0) }
+            if let played { check(session, against: played) }
+            return read(session)
+        }
+        guard let cluster = session.cluster, cluster.isSettled, session.time >= settledAt else { return }
+        check(session, against: cluster)
+        read(session)
+        guard session.model.moment.paceControl == .waits, session.model.moment.plannedSide == nil,
+            let last = events.lastIndex(where: { $0.command != nil })
+        else { return }
+        report(FactChecker.silences(in: events[last...], session.present, sentences: sentences), in: session)
+    }
+
+    /// Notes that the next events span several turns, so that the nodes' memory can't confirm each.
+    func skipTurns() { eventWitness = EventWitness() }
+
+    private func begin() {
+        events = []
+        eventWitness = EventWitness()
+        announced = []
+        denied = [:]
+        reportedFindings = 0
+    }
+
+    func report(_ found: [String], in session: SimulatedSession) {
+        for falsehood in found {
+            let kind = String(falsehood.prefix { $0 != "(" }.filter { !$0.isNumber })
+            if falsehoods[kind] == nil { falsehoods[kind] = falsehood + "\n" + session.screen }
+        }
+    }
+
+    /// Compares the picture's data with the nodes' memory, which has only the present.
+    private func check(_ session: SimulatedSession, against cluster: SimulatedCluster) {
+        sentences += session.model.run.pace.subtitle?.text ?? ""
+        guard !session.model.moment.isPast else { return }
+        let picture = session.model.moment.picture
+        for node in picture.sides.filter({ $0.hasMajority == false }).flatMap(\.nodes) where !picture.isPreview {
+            denied[node] = denied[node] ?? cluster.now
+        }
+        let run = session.model.run
+        let start = run.prologueEnd > 0 ? run.chronicle.firstMoment : nil
+        report(Truth(cluster, events: events, start: start, at: run.now).falsehoods(in: picture), in: session)
+    }
+
+    /// Reads the screen's words, if it shows the picture at a usual size.
+    private func read(_ session: SimulatedSession) {
+        let moment = session.model.moment
+        let screen = session.screen
+        let state = moment.clusterState
+        guard moment.lens == nil, !moment.needsCells, moment.size.columns >= 80, moment.size.rows >= 24,
+            let first = events.first, state.sequence > first.sequence
+        else { return }
+        let events = moment.isPast ? events.filter { $0.sequence <= state.sequence } : events
+        report(Proofreader(screen, at: moment, after: events).flaws, in: session)
+        let commands = events.compactMap(\.command).filter { !$0.has(.changesClock) }.suffix(8).map(\.text)
+        let traits =
+            state.nodes.map { "\($0.standing) \($0.isPaused)" } + (state.settings?.options ?? []) + [
+                "\(state.nodes.count) nodes", "\(state.leaders.count) leaders", "\(state.groups.count) groups",
+                "cut \(moment.hasCutLink)", "past \(moment.isPast)", "frozen \(moment.isFrozen)",
+                "calls \(state.openCalls.count)", "task \(moment.activity.isTask)",
+            ]
+        for claim in moment.picture.claims {
+            let texts = moment.run.spokenNames.texts(of: claim)
+            guard let text = [texts.long, texts.short].first(where: { screen.contains($0.prefix(60)) }) else {
+                continue
+            }
+            let words = text.split { !$0.isLetter }.map(String.init)
+            sightings.add(
+                .init(sentence: text, screen: screen, commands: commands, traits: Set(traits + words)), of: claim)
+        }
+    }
+
+    private func falsehoods(in news: News, _ text: String) -> [String] {
+        switch news {
+        case .committed(_, let entry, _, _, _), .committedOlder(_, let entry, _):
+            if !announced.insert(entry).inserted { return ["an entry is announced as committed twice"] }
+        default: break
+        }
+        return newsWitness.hasSeen(news) ? [] : [text]
+    }
+
+    /// Without a command, a side that has no majority can't elect a leader. Votes that were on their way still count.
+    private func brokenPromise(in event: Event, _ state: ClusterState) -> String? {
+        if case .command = event.kind { denied = [:] }
+        guard case .node(let node, _, .raft(.roleChanged(let change))) = event.kind, change.role == .leader,
+            let since = denied[node], event.at - since > .milliseconds(60), state.settings?.rulesOff.isEmpty == true
+        else { return nil }
+        return "a side had no majority, and then elected \(node)"
+    }
+
+    /// A violation must name only nodes, entries and terms that have existed.
+    private func falseFindings(of run: Run) -> [String] {
+        let findings = run.audit.findings.dropFirst(reportedFindings)
+        reportedFindings += findings.count
+        let state = run.present
+        return findings.filter { finding in
+            let nodes = finding.sentence.matches(of: /\bn(\d)\b/).compactMap { Int($0.1).map { NodeID($0) } }
+            let entries = finding.sentence.matches(of: /entry (\d+) of term (\d+)/).compactMap { match in
+                UInt64(match.1).flatMap { index in
+                    UInt64(match.2).map { LogPosition(term: Term($0), index: LogIndex(index)) }
+                }
+            }
+            let isPairTrue = finding.sentence.firstMatch(of: /n(\d) and n(\d) both(?: lead in term (\d+))?/).map {
+                pair in
+                pair.1 != pair.2 && pair.3.map { hasLed(pair.1, in: $0) && hasLed(pair.2, in: $0) } ?? true
+            }
+            return !(nodes + finding.nodes).allSatisfy { state[$0] != nil } || !entries.allSatisfy(hasExisted)
+                || isPairTrue == false
+        }.map { "finding \($0.sentence)" }
+    }
+
+    private func hasLed(_ node: Substring, in term: Substring) -> Bool {
+        events.contains { event in
+            guard case .node(let id, let own, .raft(.roleChanged(let change))) = event.kind else { return false }
+            return change.role == .leader && "\(id.rawValue)" == node && "\(own)" == term
+        }
+    }
+
+    private func hasExisted(_ entry: LogPosition) -> Bool {
+        events.contains { event in
+            switch event.kind {
+            case .node(_, _, .raft(.appended(let appended))) where appended.first <= entry.index:
+                appended.entries.dropFirst(appended.first.distance(to: entry.index)).first?.term == entry.term
+            case .node(_, _, .started(let started)):
+                LogState(runs: started.log, after: started.base ?? .zero, knowing: LogState()).term(at: entry.index)
+                    == entry.term
+            default: false
+            }
+        }
+    }
+}
+
+extension Event {
+    fileprivate var command: CommandDone? { if case .command(let command) = kind { command } else { nil } }
+}

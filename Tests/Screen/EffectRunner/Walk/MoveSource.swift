@@ -1,0 +1,111 @@
+import Lessons
+import Moment
+import RaftCore
+import RaftEvents
+import Script
+
+@testable import Canvas
+@testable import Dashboard
+
+/// Draws moves from the table of actions and from the catalogue of commands.
+///
+/// Each walk favours a few commands. If all were equally likely, no walk would stay with one subject for long enough.
+struct MoveSource {
+    private var random: Generator
+    private var writer: LineWriter
+    private var favourites: [String] = []
+
+    /// The names of all keys of a keyboard.
+    private static let keyNames: [String] =
+        Key.names.keys.sorted() + (0x21...0x7e).map { String(Unicode.Scalar(UInt8($0))) }
+        + (0x41...0x5a).map { "Ctrl-\(Unicode.Scalar(UInt8($0)))" }
+
+    static let callForms: [String] = LineWriter.forms.filter { $0.contains("KEY") }
+
+    static func forms(with traits: Set<CommandName.Trait>) -> [String] {
+        LineWriter.forms.filter { traits.contains(where: CommandDone(text: $0).has) }
+    }
+
+    init(seed: UInt64) {
+        random = Generator(seed: seed)
+        writer = LineWriter(seed: ~seed)
+        let kinds: [Set<CommandName.Trait>] = [[.fault], [.cutsLinks], [.repair], [.decidesLeader, .changesMembers]]
+        let pools = kinds.map(MoveSource.forms) + [MoveSource.callForms, MoveSource.callForms, LineWriter.forms]
+        favourites = pools.map { random.choice($0) }
+    }
+
+    /// Returns the beginning of a walk: free use, or a change to the user's cluster and then another activity.
+    mutating func opening(seed: UInt64) -> Walk {
+        var walk = Walk(nodes: random.choice([3, 3, 4, 5, 5]), seed: seed, age: random.choice([0, 0, 8, 98, 998]))
+        if random.chance(0.2) { walk.moves.append(.resize(Size(rows: 36, columns: 120))) }
+        if random.chance(0.5) { walk.moves.append(.key("M")) }
+        walk.moves += [.key("="), .wait(random.choice([1, 2, 6]))]
+        let items = Course.items(among: Lesson.all, hasExercises: true).map(\.name)
+        let stories = items.filter { Course.rule(ofItem: $0) != nil }
+        let tasks = items.filter { !stories.contains($0) && !Lesson.names.contains($0) }
+        switch seed % 10 {
+        case 1, 6: walk.moves.append(.prompt("futures " + writer.board()))
+        case 3: walk.moves.append(.open(random.choice(Lesson.names)))
+        case 5: walk.moves.append(.open(random.choice(stories)))
+        case 8: walk.moves.append(.open(random.choice(tasks)))
+        default: break
+        }
+        if [3, 5].contains(seed % 10) {
+            for _ in 0..<random.below(5) { walk.moves += [.wait(8), .key("n")] }
+        }
+        return walk
+    }
+
+    /// Returns what the user does next, and the pause after it.
+    mutating func moves(in model: Model) -> [Move] {
+        let pause = Move.wait(random.choice([0.5, 1.5, 4, 12]))
+        if model.moment.isFrozen, !model.moment.isStaged, model.overlays.top == nil, random.chance(0.5) {
+            return Array(repeating: .key("Right"), count: 6)
+        }
+        switch random.below(100) {
+        case ..<3 where model.run.activity.isFreeUse:
+            let lines = model.present.nodes.map { "get x local via \($0.id) as c\($0.id.rawValue)" }
+            return [.burst(lines.joined(separator: ", ")), pause]
+        case ..<35: return [line(of: random.choice(favourites), in: model), pause]
+        case ..<45: return [line(of: random.choice(LineWriter.forms), in: model), pause]
+        case ..<60: return keys(among: Action.nodes + Action.links + Action.writes, in: model) + [pause]
+        case ..<78: return keys(among: model.offeredActions, in: model) + [pause]
+        case ..<90: return keys(among: Action.all, in: model)
+        case ..<94: return [.key(random.choice(MoveSource.keyNames))]
+        case ..<97: return [.click(row: Int(random.below(26)), column: Int(random.below(85)))]
+        case ..<99:
+            let size = Size(rows: Int(random.below(70)), columns: Int(random.below(220)))
+            return [.resize(size)] + moves(in: model) + [.resize(model.setup.size)]
+        default: return [.leave]
+        }
+    }
+
+    mutating func line(of form: String, in model: Model) -> Move {
+        let line = writer.line(of: form, in: model.present)
+        return random.chance(0.4) ? .console(line) : .prompt(line)
+    }
+
+    /// Returns the keys of one action, as the help shows them: `x`, `r r`, or `c` and digits.
+    private mutating func keys(among actions: [Action], in model: Model) -> [Move] {
+        let escape: [Move] = model.overlays.isTyping ? [.key("Esc")] : []
+        let possible = actions.filter { !$0.keys.isEmpty && $0.exists(model.moment) }
+        guard !possible.isEmpty else { return escape }
+        let action = random.choice(possible)
+        let key = random.choice(action.keys)
+        let press = MoveSource.keyNames.filter { Key(named: $0) == key }.map(Move.key)
+        if action.help.form.hasSuffix(" 1-9") {
+            let digit: [Move] = [.key("\(random.choice([1, 2, 3, 5]))"), .wait(0.5)]
+            return escape + press + Array(repeating: digit, count: random.choice([1, 2, 3, 4])).joined()
+        }
+        return escape + press + (action.help.form.wholeMatch(of: /(.) \1/) == nil ? [] : press)
+    }
+}
+
+extension Model {
+    /// The actions whose keys are in the last two rows of the screen.
+    var offeredActions: [Action] {
+        let bar = screen.footer.keyBar
+        let ids = (bar.lower + bar.upper).compactMap(\.button.action)
+        return (overlays.top?.actions(at: moment) ?? Action.all).filter { ids.contains($0.id) }
+    }
+}
