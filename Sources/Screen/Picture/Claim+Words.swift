@@ -64,8 +64,7 @@ extension Picture.Claim {
         case .asksForVotes(let node, let term, let votes, let needed):
             return "\(node) asks for votes in term \(term): it has \(votes), and needs \(needed)."
         case .askForPreVotes(let nodes):
-            return
-                "\(nodes.inWords) \(nodes.count == 1 ? "asks whether it" : "ask whether they") could win an election."
+            return nodes.doing("asks whether it", "ask whether they") + " could win an election."
         case .compete(let nodes, let term, isSplit: false): return "\(nodes.inWords) ask for votes in term \(term)."
         case .compete(let nodes, let term, isSplit: true):
             return "Split vote: \(nodes.inWords) ask in term \(term), and none can get a majority."
@@ -112,7 +111,7 @@ extension Picture.Claim {
         case .cutOneWay(let from, let to): return "\(to) can't hear \(from): their link is cut in one direction."
         case .cut(let one, let other): return "The link between \(one) and \(other) is cut."
         case .cutLinks(let count): return "\(count) links are cut."
-        case .cutOff(let nodes): return "\(nodes.inWords) \(nodes.count == 1 ? "is" : "are") cut off from the majority."
+        case .cutOff(let nodes): return nodes.doing("is", "are") + " cut off from the majority."
         case .absent(let nodes, let working, let all):
             return "Without \(nodes.inWords), \(working) of \(all) are still a majority."
         }

@@ -17,7 +17,7 @@ package struct NodeNames: Hashable, Sendable {
 
     package var isEmpty: Bool { names.isEmpty }
 
-    /// Returns a text with the names in the place of `n1`, `n2` and so on.
+    /// Replaces `n1`, `n2` and so on with the typed names.
     ///
     /// - Parameter quotes: Parts of the text that come from a user, such as `set x n1`. They stay as they are.
     package func put(into text: String, keeping quotes: [String] = []) -> String {

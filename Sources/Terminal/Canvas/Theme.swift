@@ -3,7 +3,7 @@
 /// With 256 colours, text has a contrast of at least 4.5:1 (WCAG 2, level AA) on black, or on white if the theme is
 /// `light` or the terminal is known to be light.
 package enum Theme: String, Hashable, Sendable, CaseIterable {
-    /// For dark backgrounds. The first five terms' hues follow Okabe and Ito, so that colour-blind people can tell them apart.
+    /// For dark backgrounds. Terms 1 to 5 use hues from Okabe and Ito's palette for colour-blind people.
     case dark
     /// For light backgrounds: darker versions of these colours.
     case light

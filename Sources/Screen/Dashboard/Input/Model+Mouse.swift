@@ -36,13 +36,7 @@ extension Model {
         case .node(let node):
             // After an edit of the logs, the nodes may not have started yet.
             if moment.lens == .futures { return run.viewport.select(node) }
-            guard run.clusterState[node] != nil else {
-                guard case .question(let question, isAnswered: false)? = run.presentation?.slide else {
-                    return reject("there is no \(node): \(moment.digitRange) select a node")
-                }
-                if node.rawValue > question.choices.count { reject("the choices are 1-\(question.choices.count)") }
-                return
-            }
+            guard run.clusterState[node] != nil else { return }
             // While a partition or a link is chosen, the node belongs to that choice.
             overlays.top != nil ? click(.node(node, nil)) : select(node)
         case .entry(let node, let offset):

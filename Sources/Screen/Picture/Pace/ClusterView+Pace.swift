@@ -76,7 +76,7 @@ extension ClusterView {
         case .tooFewWork, .noJointMajority, .noSideHasMajority, .noNodeReachesMajority: 3
         case .waitsForLeader, .leadsWithoutMajority, .leadsPastTerm, .leaderPaused: 4
         case .leaderDown, .noLeader, .leaderUnknown: 5
-        // The news has told this, and a second time would seem to be a second step down.
+        // The reporter has announced this step down already. A repeat would look like a second one.
         case .steppedDown(_, .laterTerm): 13
         case .steppedDown, .asksForVotes, .askForPreVotes, .compete: state.leaders.isEmpty ? 6 : 13
         case .holdsBack, .waitsForWrite, .readWaitsForWrite, .repairs, .sendsSnapshot: 8

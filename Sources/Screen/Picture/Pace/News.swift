@@ -4,7 +4,7 @@ import RaftEvents
 
 /// A fault, or a phase of a write, a read, an election or a repair, which gets a subtitle. The `String` of a case names an entry.
 package enum News: Hashable, Sendable {
-    // What the user has done.
+    // The user's faults, repairs and steps.
     case fault(FaultNews)
     /// The copies of one message, by its noun, and the number of other messages that were lost with them.
     case lost(String, from: NodeID, to: NodeSet, others: Int)

@@ -3,7 +3,7 @@ import RaftEvents
 
 /// The news of a cluster so far. The present reads it as subtitles, and the past looks it up by the timeline's index.
 package struct NewsLog: Sendable {
-    /// What is told about one moment, such as a commit and the client's answer. A command of the user begins a
+    /// The news of one moment, such as a commit and the client's answer. A command of the user begins a
     /// passage. If it has no news, its sentence is the state that it leads to.
     private struct Passage: Sendable {
         /// The timeline index and the time of the first event.

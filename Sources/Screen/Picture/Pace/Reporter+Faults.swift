@@ -39,7 +39,7 @@ extension Reporter {
             news = changed.map { .rule($0, isOn: !settings.rulesOff.contains($0)) }
         default: return []
         }
-        // What a script prepares before the nodes start isn't news.
+        // The reporter skips commands that a script gives before the nodes start.
         guard let news, state.nodes.contains(where: { !$0.isStarting }) else { return [] }
         next.news = news
         next.at = event.at

@@ -141,7 +141,7 @@ package struct StatusLine: View {
         let replaced = NodeSet(leaders.filter { recent.isReplaced($0, in: clusterState) }.map { $0.id })
         let leader = leaders.first { !replaced.contains($0.id) }
         let term = recent.peaks.term
-        // A leader of an earlier term has that term in the place of its star, and of the line's margin.
+        // If the leader's term isn't the highest, the line shows it. The star and the margin make room for it.
         let margin = isTitleFirst ? "" : " "
         var name = margin + (clusterState.nodes.contains { $0.isUnseen } ? "leader unknown" : "no leader")
         if let leader {
