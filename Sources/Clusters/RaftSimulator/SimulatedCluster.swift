@@ -62,11 +62,6 @@ package final class SimulatedCluster: Cluster {
         layLinks()
     }
 
-    /// Returns a cluster as it plays students' scripts, in the terminal and in the browser.
-    package static func forHomework(nodes: Int, seed: UInt64) -> SimulatedCluster {
-        SimulatedCluster(Options(nodes: nodes, seed: seed))
-    }
-
     /// Sets all links to their initial state.
     private func layLinks() {
         world.setUntouchedLatency(planner.untouchedLatency)
@@ -155,7 +150,7 @@ package final class SimulatedCluster: Cluster {
 
 extension SimulatedCluster {
     /// Returns a copy that continues independently.
-    func copy() -> SimulatedCluster { SimulatedCluster(world: world, planner: planner, hasStarted: hasStarted) }
+    package func copy() -> SimulatedCluster { SimulatedCluster(world: world, planner: planner, hasStarted: hasStarted) }
 
     /// Seconds of cluster time per real second; zero while frozen.
     var rate: Double { planner.rate }

@@ -13,7 +13,7 @@ extension Screen {
         let lessons = plan.parts.map { part in
             JSON(fields: [
                 "name": JSON(part.name), "title": JSON(part.title), "isFinished": JSON(plan.isFinished(part)),
-                "chapter": JSON(part.chapter), "kind": JSON(part.kind),
+                "chapter": JSON(part.chapter), "kind": JSON(part.kind.rawValue),
             ])
         }
         let questions = listedQuestions.map { questions, chosen in
@@ -57,7 +57,24 @@ extension JSON {
             })
     }
 
-    init(menu: Draft.Menu) {
+    /// The goals, the verdict and the hints of a task, which `goals.js` shows.
+    init?(taskAt moment: Moment) {
+        guard let task = moment.activity.task else { return nil }
+        let goals = task.goals.map { goal, isMet in
+            let log = goal.log.map { JSON(fields: ["text": JSON("t\($0)"), "ink": JSON(inkOf: $0)]) }
+            return JSON(fields: ["text": JSON(goal.text), "log": JSON(list: log), "isMet": JSON(isMet)])
+        }
+        self.init(fields: [
+            "goals": JSON(list: goals), "score": task.score.map { JSON($0) },
+            "verdict": moment.verdictOnTask.map { JSON($0) }, "sequel": moment.sequelOfTask.map { JSON($0) },
+            "isSolved": JSON(task.isSolved), "hasTrouble": JSON(task.hasTrouble),
+            "isPlaying": JSON(task.progress.phase != .resting), "hints": JSON(strings: moment.hintsOfTask),
+            "newHint": (moment.stepOfTask ?? task.hints.newIdea).map { JSON($0) },
+            "hintLabel": task.hintLabel.map { JSON($0) }, "offersSolution": JSON(task.offersSolution),
+        ])
+    }
+
+    init(menu: Assignment.Menu) {
         let items = menu.items.map { JSON(strings: [$0.name, $0.command.description]) }
         self.init(list: [JSON(menu.title), JSON(list: items)])
     }

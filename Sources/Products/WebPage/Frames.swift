@@ -79,9 +79,10 @@ struct Frames {
     private mutating func state(of screen: Screen, at link: PageLink?, on bench: Workbench?) -> JSON {
         let events = screen.spokenEvents(after: announced)
         announced = events.last?.index ?? announced
-        let goals = screen.moment.activity.task?.goals.map { JSON(list: [JSON($0.text), JSON($0.isMet)]) }
         return JSON(fields: [
-            "goals": goals.map { JSON(list: $0) }, "isOpen": JSON(screen.isAnythingOpen), "wantsLink": JSON(wantsLink),
+            "task": JSON(taskAt: screen.moment), "item": screen.moment.courseItem.map { JSON($0) },
+            "beforeReset": bench?.draft.beforeReset.map { JSON($0) }, "isOpen": JSON(screen.isAnythingOpen),
+            "wantsLink": JSON(wantsLink),
             "isLesson": JSON(screen.presentation != nil), "link": link.map { JSON($0.description) },
             "typed": screen.typedLine.map { JSON(fields: ["purpose": JSON($0.purpose), "text": JSON($0.text)]) },
             "events": JSON(strings: events.map { $0.text }), "notice": JSON(screen.moment.run.notice.text),

@@ -20,6 +20,8 @@ final class PageSession: EffectRunner {
     var frames = Frames()
     /// The time of day, for the first line of saved scripts.
     var date = ""
+    /// The script that the browser has kept from before the open task's last reset.
+    var scriptBeforeReset: String?
     var stage: Stage
     var workbench: Workbench? { stage.workbench }
     /// The link that the session was opened with, and its script.
@@ -72,7 +74,7 @@ final class PageSession: EffectRunner {
     /// The user's own cluster as a script; `nil` if there is none.
     var ownPlay: String? {
         guard model.run.activity.acceptsInput else { return resumed }
-        return stage.suspended[.questioned]?.workbench ?? workbench == nil
+        return stage.suspended[.questioned]?.occupant.workbench ?? workbench == nil
             ? ownCluster?.view.run.savedScript(savedAt: date) : nil
     }
 
@@ -103,9 +105,9 @@ final class PageSession: EffectRunner {
     /// The link that opens what is on the screen: a lesson at its step, or else the task, the script or a cluster.
     var link: PageLink? {
         var content = origin.link.content
-        if let workbench = stage.suspended[.questioned]?.workbench ?? workbench {
-            let isLinked = workbench.draft.task == origin.script
-            return try? isLinked ? PageLink(content, origin.link.variant) : PageLink(.task(workbench.name))
+        if let workbench = stage.suspended[.questioned]?.occupant.workbench ?? workbench {
+            let isLinked = workbench.assignment.task == origin.script
+            return try? isLinked ? PageLink(content, origin.link.variant) : PageLink(.task(workbench.assignment.name))
         }
         if case .script = content, origin.script?.isOnlyTask == false {} else { content = .cluster }
         guard model.run.activity.acceptsInput else { return origin.link }
@@ -123,13 +125,13 @@ final class PageSession: EffectRunner {
     func advance() -> Int64? {
         if let deadline = model.keyDeadline, RealTime.now >= deadline { update(.silence) }
         let keys = model.keyDeadline.map { max(0, $0 - RealTime.now) }
-        guard workbench == nil else { return keys }
         readEvents()
         advanceLesson()
+        advanceTask(to: RealTime.now)
         if model.keepPace(at: RealTime.now) { frames.noteChange() }
         stage.slowdown = model.slowdown
         let subtitle = model.paceDeadline.map { max(0, $0 - RealTime.now) }
-        return [keys, subtitle, stage.delay(at: model.present.rate)].compactMap { $0 }.min()
+        return [keys, subtitle, stage.delay(at: model.present.rate, pace: pace)].compactMap { $0 }.min()
     }
 
     /// Moves the cards that change their seats. In a scene, the browser does that.
@@ -148,7 +150,7 @@ final class PageSession: EffectRunner {
     var hasSlowMotion: Bool { true }
     var dashboard: Model? { model }
 
-    func readEvents() { if workbench == nil { update(.events(takeEvents(), now: stage.cluster.now)) } }
+    func readEvents() { if let cluster = stage.cluster { update(.events(takeEvents(), now: cluster.now)) } }
 
     func settle() { readEvents() }
 
@@ -169,11 +171,11 @@ final class PageSession: EffectRunner {
         return PageSession.cluster(nodes: nodes, seed: origin.link.seed, isLesson: isLesson)
     }
 
-    func adoptCluster(after former: any RunningCluster) {}
+    func adoptCluster(after former: (any RunningCluster)?) {}
 
     /// The page keeps a task's script itself, and sends it when the task has opened.
-    func keptScript(ofTask name: String) -> String? { nil }
-    func keep(_ script: String, ofTask name: String) {}
+    func keptScript(ofTask name: String) -> String? { name == workbench?.nameBeforeReset ? scriptBeforeReset : nil }
+    func keep(_ script: String, ofTask name: String) -> Bool { true }
 
     func carryOut(_ effect: SessionEffect) throws(CommandError) {
         switch effect {

@@ -34,8 +34,8 @@ struct Requests {
         case node, command, choice, lesson, moment, event, entry, logs
         /// Output.
         case frame, isRushing, spoken, keys, actions, wallActions, message, script, link
-        /// A task: replace its script, and three questions.
-        case work, menus, check, workLink
+        /// A task: an edit of its script, the scripts that the browser has kept, and three questions.
+        case work, kept, beforeReset, menus, check, workLink
     }
 
     /// Returns the answer as JSON: `null` if there is none, or an object with `error`.
@@ -112,14 +112,16 @@ struct Requests {
             let groups = session?.model.screen.allButtons ?? []
             return JSON(list: groups.map { JSON(list: [JSON($0.title), JSON(buttons: $0.buttons)]) })
         case .script: return session.map { JSON($0.script(named: text)) }
-        case .work: session?.rewriteTask(to: text)
+        case .work: session?.execute(.task(.edit(text)))
+        case .kept: session?.continueTask(with: text, isFromOtherWindow: numbers.first == 1)
+        case .beforeReset: session?.scriptBeforeReset = text.isEmpty ? nil : text
         case .menus:
-            guard let session, let menus = session.workbench?.draft.menus(for: session.model.present) else {
-                return nil
-            }
+            guard let workbench = session?.workbench else { return nil }
+            let menus = workbench.assignment.menus(for: workbench.attempt.state)
             return JSON(list: menus.map(JSON.init(menu:)))
         case .check:
-            guard let assessment = try session?.workbench?.assess() else { return nil }
+            guard let workbench = session?.workbench else { return nil }
+            let assessment = try Assessment(of: workbench.draft.script(), by: workbench.assignment.task)
             return JSON(fields: ["isPassed": JSON(assessment.isPassed), "lines": JSON(strings: assessment.lines)])
         case .workLink:
             guard let link = session?.link, let work = session?.workbench?.draft.text else { return nil }
@@ -145,11 +147,12 @@ struct Requests {
         if case .task(let builtIn) = link.content { name = builtIn }
         if case .script(let text) = link.content { own = text }
         guard let script, let name else { return JSON(fields: ["script": own.map { JSON($0) }]) }
+        let assignment = Assignment(script, named: name)
         let task = JSON(fields: [
             "name": JSON(name), "title": JSON(script.title ?? "A task"), "text": JSON(strings: script.instructions),
-            "hints": JSON(strings: script.hints),
+            "isExercise": JSON(assignment.isExercise),
             "comment": link.variant.map { JSON(Draft.variantMark + $0.word + "\n") },
-            "start": JSON(Draft(for: script).text),
+            "start": JSON(assignment.firstText),
             "work": link.work.map { JSON($0) }, "link": JSON(try PageLink(link.content, link.variant).description),
         ])
         return JSON(fields: ["task": task, "isForeign": JSON(own != nil)])

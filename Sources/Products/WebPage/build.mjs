@@ -116,7 +116,7 @@ const program = make('raft-tui.wasm', objects, 'wasm-ld', [
 const scripts = (...names) => "'use strict'\n" + names.map(name => read(`${here}/Browser/${name}.js`)).join('\n')
 const scene = ['elements', 'ring', 'space', 'network', 'motion', 'logs', 'diagram', 'lenses', 'futures', 'scene'].map(name => read(`${picture}/${name}.js`))
 const script = [
-  scripts('engine', 'signs', 'screen', 'speech', 'keys', 'pointers', 'controls', 'console', 'lessons', 'dialogs', 'homework', 'address', 'welcome'),
+  scripts('engine', 'signs', 'screen', 'speech', 'keys', 'pointers', 'controls', 'console', 'lessons', 'dialogs', 'homework', 'goals', 'address', 'welcome'),
   ...scene, read(`${here}/Browser/main.js`),
 ].join('\n')
 

@@ -1,11 +1,11 @@
 import ClusterControl
 import Dashboard
 import Futures
+import Homework
 import KeyValue
 import Lessons
 import Moment
 import RaftEvents
-import RaftSimulator
 import Script
 
 // Replacing the cluster, setting it aside, and bringing it back.
@@ -24,14 +24,22 @@ extension EffectRunner {
     /// Starts an activity on a new cluster.
     package func begin(_ start: Start) throws(CommandError) {
         let (script, isDemonstration) = (try script(of: start.subject), start.subject.isDemonstration)
+        if start.subject.isInCourseOnly, dashboard?.moment.hasOwnNodes != true {
+            throw CommandError("stories and tasks need the dashboard: start raft-tui without --plain and --on")
+        }
         if isDemonstration || start.subject.isTask, dashboard?.moment.canSetAside == false {
             throw CommandError("stories and tasks need raft-tui's own nodes: start raft-tui without --trace and phones")
         }
         if !isDemonstration { endDemonstration() }
         let slot = isDemonstration && stage.suspended[.questioned] == nil ? .questioned : slotDuringLesson
+        if case .task(_, let name) = start.subject {
+            let workbench = Workbench(Assignment(script, named: name))
+            if let slot { suspend(stage.occupant, with: freeze(), in: slot) }
+            replaceOccupant(by: .task(workbench))
+            return open(workbench)
+        }
         let isBesideOwn = isDemonstration || slot == .own || stage.suspended[.own] != nil
         try replaceCluster(nodes: script.nodes, for: .script(start.subject, isBesideOwn: isBesideOwn), keepingIn: slot)
-        if case .task(_, let name) = start.subject { return open(script, named: name) }
         var start = start
         start.step = min(start.step, max(1, script.slideCount))
         present(script, start)
@@ -40,7 +48,7 @@ extension EffectRunner {
     /// The slot for the present cluster while a lesson plays; `nil` if it isn't worth keeping.
     private var slotDuringLesson: SuspensionSlot? {
         guard let dashboard, dashboard.moment.canSetAside else { return nil }
-        let (run, hasFixedPlace) = (dashboard.run, stage.cluster.hasFixedPlace)
+        let (run, hasFixedPlace) = (dashboard.run, stage.cluster?.hasFixedPlace == true)
         let isOwn =
             run.isUsed || dashboard.setup.isServed || !stage.replaced.isEmpty || hasFixedPlace && run.ended == nil
         if run.activity.isFreeUse, isOwn { return .own }
@@ -68,11 +76,11 @@ extension EffectRunner {
     func resize(to nodes: Int) throws(CommandError) {
         endDemonstration()
         let chosen = dashboard?.run.activity.isFreeUse == true && !present.isForeign ? present.settings : nil
-        try replaceCluster(nodes: nodes, for: .resize, keepingIn: dashboard?.slotAfterReplacement)
+        let cluster = try replaceCluster(nodes: nodes, for: .resize, keepingIn: dashboard?.slotAfterReplacement)
         stage.endLesson(given: present)
-        update(.newCluster(limits: stage.cluster.limits))
+        update(.newCluster(limits: cluster.limits))
         adopt(chosen)
-        stage.cluster.start()
+        cluster.start()
     }
 
     /// Carries out `reset` by starting a new cluster with the same settings, so that it can be undone. Returns false if
@@ -84,11 +92,11 @@ extension EffectRunner {
             return false
         }
         let before = present
-        try replaceCluster(nodes: before.began?.nodes, for: .reset, keepingIn: slot)
-        update(.newCluster(limits: stage.cluster.limits))
+        let cluster = try replaceCluster(nodes: before.began?.nodes, for: .reset, keepingIn: slot)
+        update(.newCluster(limits: cluster.limits))
         adopt(before.settings)
         if before.rate == 0 { attempt([.freeze]) }
-        stage.cluster.start()
+        cluster.start()
         return true
     }
 
@@ -99,36 +107,33 @@ extension EffectRunner {
     }
 
     /// Puts a new cluster on the stage. If that fails, the present one continues.
+    @discardableResult
     private func replaceCluster(nodes: Int?, for purpose: ClusterPurpose, keepingIn slot: SuspensionSlot?)
-        throws(CommandError)
+        throws(CommandError) -> any RunningCluster
     {
         let faults = slot.map { _ in freeze() }
         let fresh: any RunningCluster
         do throws(CommandError) {
-            if case .replaced = slot, stage.cluster.hasFixedPlace { try vacate() }
+            if case .replaced = slot, stage.cluster?.hasFixedPlace == true { try vacate() }
             readEvents()
-            if case .script(.task, _) = purpose {
-                fresh = PacedCluster(SimulatedCluster.Options())
-            } else {
-                fresh = try openCluster(nodes: nodes, for: purpose)
-            }
+            fresh = try openCluster(nodes: nodes, for: purpose)
         } catch {
             if let faults { try thaw(to: faults) }
             throw error
         }
-        if let slot, let faults { suspend(stage.cluster, with: faults, in: slot) }
-        replaceCluster(by: fresh)
+        if let slot, let faults { suspend(stage.occupant, with: faults, in: slot) }
+        replaceOccupant(by: .cluster(fresh))
+        return fresh
     }
 
-    private func suspend(_ cluster: any RunningCluster, with faults: Faults, in slot: SuspensionSlot) {
+    private func suspend(_ occupant: Stage.Occupant, with faults: Faults, in slot: SuspensionSlot) {
         guard let view = dashboard.map({ SuspendedRun($0.moment) }) else { return }
         stage.put(
-            Stage.SuspendedCluster(
-                cluster: cluster, presenter: stage.presenter, workbench: stage.workbench, faults: faults, view: view),
+            Stage.SuspendedCluster(occupant: occupant, presenter: stage.presenter, faults: faults, view: view),
             in: slot)
     }
 
-    package func replaceCluster(by fresh: any RunningCluster) {
+    package func replaceOccupant(by fresh: Stage.Occupant) {
         let former = stage.cluster
         stage.replace(by: fresh)
         reportStage()
@@ -141,8 +146,8 @@ extension EffectRunner {
         readEvents()
         guard let frozen = stage.take(from: slot) else { throw CommandError("the old cluster is gone after a write") }
         let former = stage.cluster
-        stage.replace(by: frozen.cluster)
-        (stage.presenter, stage.workbench) = (frozen.presenter, frozen.workbench)
+        stage.replace(by: frozen.occupant)
+        stage.presenter = frozen.presenter
         update(.broughtBack(frozen.view, from: slot))
         adoptCluster(after: former)
         try thaw(to: frozen.faults)
@@ -150,7 +155,7 @@ extension EffectRunner {
 
     /// Returns to the moment on the screen, and carries out a command there.
     func branch(after sequence: UInt64, restoring restores: Bool, then command: Command) throws(CommandError) {
-        guard let cluster = stage.cluster.branching, let dashboard else {
+        guard let cluster = stage.cluster?.branching, let dashboard else {
             throw CommandError("these nodes can't go back")
         }
         if dashboard.setup.isTraced {
@@ -162,7 +167,7 @@ extension EffectRunner {
             given: dashboard.run.clusterState)
         if let copy {
             _ = try? copy.perform(.freeze, given: present)
-            suspend(copy, with: Faults(present), in: .typing)
+            suspend(.cluster(copy), with: Faults(present), in: .typing)
         }
         stage.presenter = nil
         update(.branched)
@@ -187,7 +192,7 @@ extension EffectRunner {
     }
 
     private func thaw(to faults: Faults) throws(CommandError) {
-        try stage.cluster.reoccupy()
+        try stage.cluster?.reoccupy()
         revert(to: faults)
     }
 
@@ -195,12 +200,11 @@ extension EffectRunner {
     private func vacate() throws(CommandError) {
         let running = present.nodes.filter { $0.isRunning }.map { NodeReference.node($0.id) }
         if !running.isEmpty { attempt([.nodes(.kill, running)]) }
-        try stage.cluster.vacate()
+        try stage.cluster?.vacate()
     }
 
     /// Carries out commands that fail only if their effect is there already.
     private func attempt(_ commands: [Command]) {
-        guard stage.workbench == nil else { return }
-        for command in commands { _ = try? stage.cluster.perform(command, given: present) }
+        for command in commands { _ = try? stage.cluster?.perform(command, given: present) }
     }
 }

@@ -13,7 +13,7 @@ extension EffectRunner {
         stage.suspended[.questioned]
             ?? dashboard.map {
                 Stage.SuspendedCluster(
-                    cluster: stage.cluster, presenter: nil, faults: Faults(present), view: SuspendedRun($0.moment))
+                    occupant: stage.occupant, presenter: nil, faults: Faults(present), view: SuspendedRun($0.moment))
             }
     }
 

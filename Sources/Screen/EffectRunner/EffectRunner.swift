@@ -31,10 +31,11 @@ package protocol EffectRunner: AnyObject {
     /// Returns a new cluster whose nodes haven't started.
     func openCluster(nodes: Int?, for purpose: ClusterPurpose) throws(CommandError) -> any RunningCluster
     /// Connects the session to the cluster that is now on the stage: a new one, or one that has returned.
-    func adoptCluster(after former: any RunningCluster)
+    func adoptCluster(after former: (any RunningCluster)?)
     /// Returns the script with which the student has left a built-in task; `nil` if there is none.
     func keptScript(ofTask name: String) -> String?
-    func keep(_ script: String, ofTask name: String)
+    /// Returns false if the script can't be kept.
+    func keep(_ script: String, ofTask name: String) -> Bool
     func carryOut(_ effect: SessionEffect) throws(CommandError)
 }
 
@@ -42,7 +43,10 @@ extension EffectRunner {
     package var present: ClusterState { auditedState.clusterState }
 
     /// Shows a message, and carries out its effects.
-    package func update(_ message: DashboardMessage) { for effect in show(message) { execute(effect) } }
+    package func update(_ message: DashboardMessage) {
+        finishMove(before: message)
+        for effect in show(message) { execute(effect) }
+    }
 
     /// Brings the dashboard's knowledge of the clusters up to date.
     func reportStage() {
@@ -61,16 +65,14 @@ extension EffectRunner {
             case .hurry: stage.presenter?.hurry()
             case .choose(let number): stage.presenter?.choose(number)
             case .endLesson: stage.endLesson(given: present)
-            case .restore: stage.cluster.restore(given: present)
+            case .restore: stage.cluster?.restore(given: present)
             case .newCluster(let nodes): try resize(to: nodes)
             case .revert(let faults, let onlyRepairs): revert(to: faults, onlyRepairs: onlyRepairs)
             case .bringBack(let slot): try bringBack(from: slot)
             case .discard(let slot): stage.put(nil, in: slot)
             case .branch(let sequence, let restores, let command):
                 try branch(after: sequence, restoring: restores, then: command)
-            case .rewrite(let text):
-                rewriteTask(to: text)
-                if let workbench = stage.workbench, workbench.isBuiltIn { keep(text, ofTask: workbench.name) }
+            case .task(let order): try carryOut(order)
             case .session(let effect): try carryOut(effect)
             }
         } catch {
@@ -79,14 +81,14 @@ extension EffectRunner {
     }
 
     private func perform(_ command: Command) throws(CommandError) {
-        guard stage.workbench == nil else { return try addToTask(command) }
+        guard let cluster = stage.cluster else { return try carryOut(.move([command])) }
         if command == .reset, try resetByReplacing() { return }
         if command == .undo, dashboard?.run.activity.isFreeUse == true, let slot = stage.slotToUndo {
             return try bringBack(from: slot)
         }
         if case .speed(let rate) = command, stage.presenter?.play(at: rate) == true { return }
         let timeout = stage.presenter?.subject.callTimeout ?? Client.callTimeout
-        if let call = try stage.cluster.perform(
+        if let call = try cluster.perform(
             command.withClient(timeout: timeout, isPatient: dashboard != nil), given: present)
         {
             update(.called(call, line: command.description))
@@ -108,14 +110,14 @@ extension EffectRunner {
 
     /// Returns the cluster's new events, after passing them to the lesson.
     package func takeEvents() -> [Event] {
-        let events = stage.cluster.takeEvents()
+        let events = stage.cluster?.takeEvents() ?? []
         stage.presenter?.handle(events, after: auditedState)
         return events
     }
 
     /// Plays the lesson as far as possible.
     package func advanceLesson() {
-        let cluster = stage.cluster
+        guard let cluster = stage.cluster else { return }
         let messages = stage.presenter?.advance(on: cluster, given: auditedState) ?? []
         for message in messages { update(message) }
         // The dashboard may have turned the page, and no event follows while the clock is frozen.

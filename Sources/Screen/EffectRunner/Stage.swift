@@ -5,10 +5,17 @@ import RaftEvents
 
 /// The owner of all clusters: the one on the screen with its lesson, and those that are set aside.
 package struct Stage {
-    package private(set) var cluster: any RunningCluster
+    /// The source of the events on the screen.
+    package enum Occupant {
+        case cluster(any RunningCluster)
+        case task(Workbench)
+
+        package var cluster: (any RunningCluster)? { if case .cluster(let cluster) = self { cluster } else { nil } }
+        package var workbench: Workbench? { if case .task(let workbench) = self { workbench } else { nil } }
+    }
+
+    package private(set) var occupant: Occupant
     package internal(set) var presenter: Presenter?
-    /// The task that is being solved; `nil` without one. The cluster never starts while there is one.
-    package internal(set) var workbench: Workbench?
     /// The clusters that are set aside.
     package private(set) var suspended: [SuspensionSlot: SuspendedCluster] = [:]
     /// True if the user has asked for the paper's Raft.
@@ -17,43 +24,50 @@ package struct Stage {
     package var boardSetup: [Command] = Stage.boardSetup(setsLatency: true)
     /// The number by which slow motion divides the clock's rate.
     package var slowdown: Int = 1 {
-        didSet { if slowdown != oldValue { cluster.slowDown(by: slowdown) } }
+        didSet { if slowdown != oldValue { cluster?.slowDown(by: slowdown) } }
     }
 
     /// A cluster that was frozen to be set aside.
     package struct SuspendedCluster {
-        package let cluster: any RunningCluster
+        package let occupant: Occupant
         let presenter: Presenter?
-        package var workbench: Workbench?
         /// The state before it was frozen.
         package var faults: Faults
         package var view: SuspendedRun
+
+        package var cluster: (any RunningCluster)? { occupant.cluster }
     }
 
-    package init(_ cluster: any RunningCluster) { self.cluster = cluster }
+    package init(_ cluster: any RunningCluster) { occupant = .cluster(cluster) }
+
+    /// `nil` during a task.
+    package var cluster: (any RunningCluster)? { occupant.cluster }
+    package var workbench: Workbench? { occupant.workbench }
 
     /// - Parameter setsLatency: False if the user has chosen a latency.
     package static func boardSetup(setsLatency: Bool) -> [Command] {
         [.option(.backByOne(true))] + (setsLatency ? [.links(.latency(ClusterTiming.textbook.latency), [])] : [])
     }
 
-    /// Nanoseconds until the cluster or the lesson is due, at this rate of the clock; `nil` if neither will be.
-    package func delay(at rate: Double) -> Int64? {
-        guard workbench == nil else { return nil }
+    /// Nanoseconds until the cluster, the lesson or the task is due; `nil` if none will be.
+    ///
+    /// - Parameter rate: The rate of the cluster's clock.
+    /// - Parameter pace: The rate at which a task's moves are shown.
+    package func delay(at rate: Double, pace: Double?) -> Int64? {
+        guard let cluster else { return workbench?.delay(at: (pace ?? 1) / Double(slowdown)) }
         return [cluster.delay, presenter?.delay(at: cluster.now, rate: rate / Double(slowdown))].compactMap { $0 }.min()
     }
 
     /// Continues with another cluster. The present one is closed unless it is in a slot.
-    mutating func replace(by other: any RunningCluster) {
+    mutating func replace(by other: Occupant) {
         slowdown = 1
-        workbench = nil
-        if !suspended.values.contains(where: { $0.cluster === cluster }) { cluster.close() }
-        cluster = other
+        if !suspended.values.contains(where: { $0.cluster === cluster }) { cluster?.close() }
+        occupant = other
     }
 
     /// Puts a cluster in a slot, or empties the slot. The cluster that was there is closed.
     mutating func put(_ frozen: SuspendedCluster?, in slot: SuspensionSlot) {
-        suspended[slot]?.cluster.close()
+        suspended[slot]?.cluster?.close()
         suspended[slot] = frozen
     }
 
@@ -65,7 +79,9 @@ package struct Stage {
     }
 
     /// The cluster that `undo` brings back; `nil` if there is none, or if a later fault comes first.
-    var slotToUndo: SuspensionSlot? { replaced.last.flatMap { cluster.canUndo || presenter != nil ? nil : $0 } }
+    var slotToUndo: SuspensionSlot? {
+        replaced.last.flatMap { cluster?.canUndo != false || presenter != nil ? nil : $0 }
+    }
 
     var summary: StageSummary {
         var summary = StageSummary()
@@ -76,13 +92,14 @@ package struct Stage {
 
     /// Closes all clusters.
     package func close() {
-        cluster.close()
-        for frozen in suspended.values { frozen.cluster.close() }
+        cluster?.close()
+        for frozen in suspended.values { frozen.cluster?.close() }
     }
 
     package mutating func endLesson(given present: ClusterState) {
         let isRestored = presenter?.subject.isRestoring == true
         presenter = nil
+        guard let cluster else { return }
         // For the lesson's `when` lines, nodes have paused after each step. These lines are gone now.
         cluster.isWatched = false
         // A script runs without these options, and the settings of one without slides aren't restored after it.

@@ -27,6 +27,14 @@ extension Moment {
     /// The way in which the user starts an election; `nil` while a script does that.
     package var electionInput: Picture.ElectionInput? {
         guard !isStaged, presentation?.isWorking != true, !activity.isTrace else { return nil }
+        if let task = activity.task {
+            // The advice to elect or to write could lead away from the goals.
+            if !clusterState.leaders.isEmpty && !run.shownRecent.hasOpenCampaign || task.showing != nil
+                || task.isDeadEnd
+            {
+                return nil
+            }
+        }
         return hasConsole ? .console : display.hasButtons ? .tap : .key(selected: selected)
     }
 

@@ -56,7 +56,10 @@ extension Moment {
     }
 
     /// Seconds of the cluster's time in a second of real time, with slow motion.
-    package var actualRate: Double { clusterState.rate / Double(run.pace.slowdown) }
+    package var actualRate: Double {
+        let rate = activity.isBetweenMoves ? 0 : activity.isTask ? setup.speed : clusterState.rate
+        return rate / Double(run.pace.slowdown)
+    }
 
     /// The running clock in the first line: `AUTO 1/60×`, `LIVE 1×`.
     package var rateText: String {
@@ -70,7 +73,7 @@ extension Moment {
     /// Whether the screen changes by itself as time passes: a timer drains, a message is on its way, or a card glides.
     package var isMoving: Bool {
         if run.glide.way != nil { return true }
-        guard run.past == nil, clusterState.rate > 0, !activity.isTask else { return false }
+        guard run.past == nil, clusterState.rate > 0, !activity.isBetweenMoves else { return false }
         if clusterState.isForeign { return showsSilence || !clusterState.inFlight.isEmpty }
         let hasTimer = clusterState.nodes.contains { $0.isRunning && !$0.isPaused && $0.halted == nil }
         return hasTimer || !clusterState.inFlight.isEmpty

@@ -1,3 +1,4 @@
+import Lessons
 import Script
 
 // The lesson's question and its votes: from the audience's phones, or a show of hands that the lecturer has typed.
@@ -72,7 +73,7 @@ extension Moment {
     package var wayBack: (place: Bookmark, title: String)? {
         guard let ended = run.ended, activity.isFreeUse else { return nil }
         if plan.origin == nil, ended.isFinished, let next = plan.part(after: ended.name) {
-            return (Bookmark(lesson: next.name, number: 1), next.kind == "lesson" ? "lesson \(next.name)" : next.label)
+            return (Bookmark(lesson: next.name, number: 1), next.kind == .lesson ? "lesson \(next.name)" : next.label)
         }
         let place = plan.origin ?? Bookmark(lesson: ended.name, number: ended.step)
         return (place, "step \(place.number) of \(place.lesson)")

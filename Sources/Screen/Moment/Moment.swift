@@ -61,7 +61,7 @@ package final class Moment: Sendable {
 
     /// Whether a leader without a majority steps down, and `M` can change that.
     package var canKeepTwoLeaders: Bool {
-        !activity.isScript && setup.limits[.options] == nil
+        !activity.isScript && setup.limits[.options] == nil && allows(.option(.checkQuorum(false)))
             && run.present.settings?.options.contains("checkquorum") == true
     }
 
@@ -77,7 +77,7 @@ package final class Moment: Sendable {
 
     package var picture: Picture {
         var context = Picture.Context(now: run.now)
-        context.isStill = clusterState.rate == 0 || run.past != nil || activity.isTask
+        context.isStill = clusterState.rate == 0 || run.past != nil || activity.isBetweenMoves
         // The way to a typed board is no part of the lecture.
         context.keepsSecrets = isAsking || presentation.map { $0.typed != nil && $0.ending == nil } == true
         context.findings = run.audit.findings.filter(isShown)

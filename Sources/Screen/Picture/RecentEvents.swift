@@ -44,6 +44,7 @@ package struct RecentEvents: Sendable {
     private(set) var removals: [NodeID: Removal] = [:]
     private(set) var stepDown: StepDown?
     private(set) var campaign: Campaign?
+    package var hasOpenCampaign: Bool { campaign != nil }
     /// The winner of the latest term that has had one.
     private(set) var lastLeader: (node: NodeID, term: Term)?
     /// The candidate that each node has refused last, and the term that it asked about.

@@ -183,9 +183,9 @@ final class AudienceHost {
     // MARK: - The audience's calls
 
     /// Runs the audience's client calls on the cluster.
-    func perform(on cluster: any Cluster, given clusterState: ClusterState) {
+    func perform(on cluster: (any Cluster)?, given clusterState: ClusterState) {
         for call in audience.takeCalls() {
-            guard clusterState.rate > 0 else {
+            guard let cluster, clusterState.rate > 0 else {
                 audience.answer(call.id, "The cluster's clock stands still. Try again later.")
                 continue
             }

@@ -99,7 +99,7 @@ final class PlainInterface: UserInterface {
         case .progress(let progress): print(plain.apply(progress))
         case .newCluster: plain.restart()
         case .key, .action, .pointed, .typed, .silence, .resized, .branched, .restarted, .phones, .audience, .planned,
-            .stage, .beganTask, .broughtBack, .resumed:
+            .stage, .beganTask, .task, .skipped, .broughtBack, .resumed:
             break
         }
         return []
@@ -129,6 +129,9 @@ final class PlainInterface: UserInterface {
 
     // MARK: - Input
 
+    /// Each line is taken alone, after a look at the signals.
+    func takeSignals() -> [UserInput] { [] }
+
     /// Returns a requested step of the lesson, or the effects of one line. The results are printed before the next one.
     func takeInput(_ standardInput: Int16, in situation: InputContext) throws -> [UserInput] {
         try signals.check()
@@ -149,7 +152,7 @@ final class PlainInterface: UserInterface {
         } else if openCall == nil, openChange == nil, !lines.isEmpty, situation.presenter?.isSettingUp != true {
             effects = enter(lines.removeFirst(), isInLesson: situation.presenter != nil)
             // Where scripts work, they have `wait` for this.
-            if waitsForResponses, situation.cluster.refusal(of: .armedCommands) != nil { awaitChange(in: effects) }
+            if waitsForResponses, situation.cluster?.refusal(of: .armedCommands) != nil { awaitChange(in: effects) }
         } else {
             mayContinue = false
         }
@@ -207,7 +210,9 @@ final class PlainInterface: UserInterface {
     /// Whether the input has ended, and nothing more can come of it: all client calls have their responses, and the
     /// lesson has ended or waits for a line. While the clock is frozen, neither can change.
     private func isDone(_ situation: InputContext) -> Bool {
-        guard input.isAtEnd, lines.isEmpty, openChange == nil, !situation.isStarting, situation.cluster.isSettled else {
+        guard input.isAtEnd, lines.isEmpty, openChange == nil, !situation.isStarting,
+            situation.cluster?.isSettled != false
+        else {
             return false
         }
         let isPlaying = situation.presenter.map { !$0.isOver && !$0.isWaiting } ?? false

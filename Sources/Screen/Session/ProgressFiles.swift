@@ -6,25 +6,43 @@ import Shell
 enum ProgressFiles {
     /// The names in the file `progress`, which has one on each line.
     static var finished: Set<String> {
-        Set((text(of: "progress") ?? "").split(whereSeparator: \.isNewline).map(String.init))
+        let lines = (text(of: "progress") ?? "").split(whereSeparator: \.isNewline)
+        return Set(lines.map { $0.split(whereSeparator: \.isWhitespace).joined(separator: " ") })
     }
 
     /// Adds a name. Another session may be adding one, too.
-    static func noteFinished(_ name: String) { StateDirectory.append(line: name, to: "progress") }
+    static func noteFinished(_ name: String) {
+        if let bytes = bytes(of: "progress"), Files.isLittleEndianUTF16(bytes) != nil, let path = path(of: "progress") {
+            try? Files.write(bytes: Files.inUTF8(bytes), to: path)
+        }
+        StateDirectory.append(line: name, to: "progress")
+    }
 
     static func script(ofTask name: String) -> String? { text(of: "task-\(name).raft") }
 
     static func keep(_ script: String, ofTask name: String) throws {
-        guard let directory = StateDirectory.path else { return }
+        let file = "task-\(name).raft"
+        guard let path = path(of: file) else { return }
+        guard access(path, F_OK) != 0 || bytes(of: file) != nil else { throw Failure("can't read \(path)") }
         StateDirectory.create()
-        try Files.write(script, to: "\(directory)/task-\(name).raft")
+        try Files.write(script, to: path)
     }
 
+    private static func path(of name: String) -> String? { StateDirectory.path.map { "\($0)/\(name)" } }
+
+    /// Returns a file's text without an editor's byte order mark and line ends.
     private static func text(of name: String) -> String? {
-        guard let path = StateDirectory.path.map({ "\($0)/\(name)" }) else { return nil }
+        guard let bytes = bytes(of: name).map(Files.inUTF8) else { return nil }
+        let text = String(decoding: bytes.trimmingPrefix([0xef, 0xbb, 0xbf]), as: UTF8.self)
+        guard bytes.contains(UInt8(ascii: "\r")) else { return text }
+        return String(text.map { $0 == "\r" || $0 == "\r\n" ? "\n" : $0 })
+    }
+
+    private static func bytes(of name: String) -> [UInt8]? {
+        guard let path = path(of: name) else { return nil }
         // Reading a pipe would wait for ever.
         var status = stat()
         guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return nil }
-        return (try? Files.bytes(path, max: 1 << 20)).map { String(decoding: $0, as: UTF8.self) }
+        return try? Files.bytes(path, max: 1 << 20)
     }
 }

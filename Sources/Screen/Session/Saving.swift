@@ -1,5 +1,6 @@
 import ClusterControl
 import EffectRunner
+import Homework
 import Platform
 import ProgramCluster
 import RaftAudit
@@ -24,7 +25,8 @@ enum Saving {
     /// Writes the script of a task. Returns a message for the user.
     static func save(_ workbench: Workbench, to path: String) throws -> String {
         try write(to: path, workbench.file(savedAt:))
-        return "saved to \(path). Check it with raft-tui grade \(workbench.name) \(path)"
+        if workbench.assignment.isExercise { return "saved to \(path). Replay it with raft-tui run \(path)" }
+        return "saved to \(path). Check it with raft-tui grade \(workbench.assignment.name) \(path)"
     }
 
     /// - Parameter text: Returns the script, given the time of day.

@@ -125,14 +125,7 @@ final class ScreenInterface: UserInterface {
             isTraceOver = replay.isOver
         }
         if let status = updateAudience(of: situation.cluster) { inputs.append(.message(.audience(status))) }
-        for signalEvent in terminal.takeSignalEvents() {
-            switch signalEvent {
-            case .resized: inputs.append(.message(.resized(terminal.size)))
-            case .suspended: inputs.append(.suspension(suspend))
-            case .ended(let signal): throw Interruption(signal: signal)
-            }
-            nextDrawing = 0
-        }
+        inputs += try takeSignals()
         let now = RealTime.now
         let pressed = terminal.takeKeys()
         noteInterrupt(among: pressed, at: now)
@@ -155,6 +148,17 @@ final class ScreenInterface: UserInterface {
         return inputs + keys.map { .message($0) }
     }
 
+    func takeSignals() throws -> [UserInput] {
+        try terminal.takeSignalEvents().map { event in
+            nextDrawing = 0
+            switch event {
+            case .resized: return .message(.resized(terminal.size))
+            case .suspended: return .suspension(suspend)
+            case .ended(let signal): throw Interruption(signal: signal)
+            }
+        }
+    }
+
     /// Turns Ctrl-C back into the terminal's signal, unless it is meant for a line that is being typed.
     private func noteInterrupt(among keys: [Key], at time: Int64) {
         guard let last = keys.last else { return }
@@ -170,7 +174,7 @@ final class ScreenInterface: UserInterface {
 
     /// Updates the question on the audience's web page, and runs the audience's client calls. Returns the page's state
     /// if it has changed.
-    private func updateAudience(of cluster: any Cluster) -> AudienceStatus? {
+    private func updateAudience(of cluster: (any Cluster)?) -> AudienceStatus? {
         audience?.follow(model.moment)
         audience?.perform(on: cluster, given: model.present)
         return audience?.takeStatus()

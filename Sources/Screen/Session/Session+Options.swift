@@ -61,6 +61,8 @@ extension Session {
         /// The scripts to present, and the step of the first one to begin with.
         package var lecture: [Part] = []
         package var firstStep = 1
+        /// The name of an exercise, a story or a task to begin with.
+        package var firstItem: String?
         /// Whether the lecture has these parts only. Otherwise, the next lesson follows.
         package var isPlan = false
         /// The names of the lessons that the summary offers.

@@ -76,7 +76,7 @@ extension Session {
         }
         // No timer may expire before the faults are in place.
         execute(.perform(.freeze))
-        stage.cluster.start()
+        stage.cluster?.start()
         revert(to: saved.faults)
         settle()
         if let failure = present.nodes.compactMap(\.failure).first { throw Failure(failure) }
@@ -120,7 +120,7 @@ extension Session {
 
     /// Returns the step to continue at; `nil` if the class hasn't got beyond the first one.
     private func step(at moment: Moment) -> Bookmark? {
-        if let item = moment.activity.task?.item { return Bookmark(lesson: item, number: 1) }
+        if let item = moment.activity.task?.item { return Bookmark(lesson: item.name, number: 1) }
         if let board = moment.presentation?.typed?.given, moment.plan.origin == nil {
             return moment.run.isUsed || moment.hasOwnCluster ? Bookmark(lesson: board.lineWithNames, number: 1) : nil
         }

@@ -24,7 +24,7 @@ import TraceFiles
 @MainActor
 package final class Session: @MainActor EffectRunner {
     package var stage: Stage
-    private var cluster: any RunningCluster { stage.cluster }
+    private var cluster: (any RunningCluster)? { stage.cluster }
     private let interface: any UserInterface
     private let open: ClusterSource
     /// The scripts of the lecture that the program was started with, by name: lessons, and the user's own scripts.
@@ -102,10 +102,14 @@ package final class Session: @MainActor EffectRunner {
         while true {
             try handleEvents()
             advanceLesson()
+            advanceTask(to: RealTime.now)
             stage.slowdown = interface.keepPace()
             try interface.show()
             let situation = InputContext(cluster: cluster, presenter: stage.presenter, isStarting: isStarting)
-            try interface.takeInput(standardInput, in: situation).forEach(handle)
+            for input in try interface.takeInput(standardInput, in: situation) {
+                handle(input)
+                try interface.takeSignals().forEach(handle)
+            }
             if isOver { break }
             standardInput = wait()
         }
@@ -131,13 +135,14 @@ package final class Session: @MainActor EffectRunner {
             update(.done("to continue your previous run, press q, and start with --resume"))
         }
         if let warning = options.warning { update(.refused(warning)) }
-        if let http = options.http { update(.done(http.sentence(nodes: cluster.members.count))) }
+        if let http = options.http, let cluster { update(.done(http.sentence(nodes: cluster.members.count))) }
         if let run = options.launch?.resumed {
             try resume(run, ignoring: options.launch?.ignoredLesson)
         } else if let first = options.lecture.first {
             present(first.script, named: first.name, from: options.firstStep)
         } else {
-            cluster.start()
+            cluster?.start()
+            if let item = options.firstItem { try begin(Start(Subject(named: item), step: options.firstStep)) }
         }
         if let file = options.recordingPath { execute(.screen(.record(file))) }
         if options.opensAudience { update(.action("audience")) }
@@ -153,18 +158,18 @@ package final class Session: @MainActor EffectRunner {
     /// drawing. Returns what `poll` reports about standard input.
     private func wait() -> Int16 {
         let descriptors = interface.descriptors + [httpServers?.descriptor ?? -1]
-        if !cluster.isWatched, .now < busyUntil {
+        if cluster?.isWatched == false, .now < busyUntil {
             // During the pause, only the cluster's events are ignored.
             let results = RealTime.wait(forReadable: descriptors, nanoseconds: Session.busyPause)
             if results.contains(where: { $0 != 0 }) { return results[0] }
         }
-        let delays = [interface.delay, stage.delay(at: present.rate)]
+        let delays = [interface.delay, stage.delay(at: present.rate, pace: pace)]
         return RealTime.wait(
-            forReadable: descriptors + [cluster.eventDescriptor ?? -1], nanoseconds: delays.compactMap { $0 }.min())[0]
+            forReadable: descriptors + [cluster?.eventDescriptor ?? -1], nanoseconds: delays.compactMap { $0 }.min())[0]
     }
 
     package func settle() {
-        guard stage.workbench == nil else { return }
+        guard let cluster else { return }
         let deadline = ContinuousClock.now + .seconds(2)
         readEvents()
         while !cluster.isSettled, .now < deadline {
@@ -174,7 +179,7 @@ package final class Session: @MainActor EffectRunner {
     }
 
     package func readEvents() {
-        guard stage.workbench == nil else { return }
+        guard let cluster else { return }
         let events = takeEvents()
         if events.count >= Session.busyCount { busyUntil = .now + .seconds(1) }
         httpServers?.handle(events)
@@ -189,7 +194,7 @@ package final class Session: @MainActor EffectRunner {
 
     private func handleEvents() throws {
         readEvents()
-        guard isStarting, cluster.isSettled || stage.workbench != nil else { return }
+        guard isStarting, cluster?.isSettled != false else { return }
         isStarting = false
         // If a node can't start with the cluster, end the program.
         if let failure = present.nodes.compactMap(\.failure).first { throw Failure(failure) }
@@ -220,14 +225,14 @@ package final class Session: @MainActor EffectRunner {
     /// Runs `body`, which suspends this process, while the cluster's clock stands still. Otherwise the nodes' timers
     /// would all expire at once afterwards.
     private func withClockStopped(_ body: () -> DashboardMessage) -> DashboardMessage {
-        guard present.rate > 0, cluster.limits[.clock] == nil, isDone(.freeze) else { return body() }
+        guard let cluster, present.rate > 0, cluster.limits[.clock] == nil, isDone(.freeze) else { return body() }
         settle()
         defer { _ = isDone(.thaw) }
         return body()
     }
 
     private func isDone(_ command: Command) -> Bool {
-        do { _ = try cluster.perform(command, given: present) } catch { return false }
+        do { _ = try cluster?.perform(command, given: present) } catch { return false }
         return true
     }
 
@@ -257,11 +262,13 @@ package final class Session: @MainActor EffectRunner {
 
     package func keptScript(ofTask name: String) -> String? { ProgressFiles.script(ofTask: name) }
 
-    package func keep(_ script: String, ofTask name: String) {
+    package func keep(_ script: String, ofTask name: String) -> Bool {
         do { try ProgressFiles.keep(script, ofTask: name) } catch {
             if !hasLostProgress { update(.refused("your steps won't be kept when you leave, so use save: \(error)")) }
             hasLostProgress = true
+            return false
         }
+        return true
     }
 
     package func script(ofLesson name: String) throws(CommandError) -> Script {
@@ -277,26 +284,29 @@ package final class Session: @MainActor EffectRunner {
     }
 
     package func openCluster(nodes: Int?, for purpose: ClusterPurpose) throws(CommandError) -> any RunningCluster {
-        var request = ClusterRequest(nodes: nodes, isForScript: false, beginning: (present.sequence + 1, cluster.now))
+        var request = ClusterRequest(
+            nodes: nodes, isForScript: false, beginning: (present.sequence + 1, cluster?.now ?? present.now))
         switch purpose {
         case .script(let activity, let isBesideOwn):
             if case .lesson(let name) = activity, isOnPhones(name) { return try refusing(openPhones) }
             (request.isForScript, request.needsOtherPorts) = (true, isBesideOwn)
-        case .resize: if !hasPhones, let reason = cluster.limits[.reset] { throw CommandError(reason) }
+        case .resize: if !hasPhones, let reason = cluster?.limits[.reset] { throw CommandError(reason) }
         case .reset: request.inheritsDirectory = (cluster as? LiveCluster)?.directory.isTemporary == false
         }
         return try refusing { try open(request) }
     }
 
-    package func adoptCluster(after former: any RunningCluster) {
-        let running = cluster.hasStarted ? present.nodes.filter(\.isRunning).map(\.id) : []
+    package func adoptCluster(after former: (any RunningCluster)?) {
+        let running = cluster?.hasStarted == true ? present.nodes.filter(\.isRunning).map(\.id) : []
         if stage.suspended[.own] != nil || stage.suspended[.questioned] != nil {
             httpServers?.refuseRequests()
         } else {
             httpServers?.adopt(cluster as? LiveCluster, running: running)
         }
         let hadPhones = (former as? ProgramCluster)?.hasPhones == true
-        if !cluster.hasStarted, hadPhones || hasPhones { update(.phones(hasPhones, limits: cluster.limits)) }
+        if let cluster, !cluster.hasStarted, hadPhones || hasPhones {
+            update(.phones(hasPhones, limits: cluster.limits))
+        }
     }
 
     /// Runs `body`, and turns its error into a refusal.
@@ -315,15 +325,15 @@ package final class Session: @MainActor EffectRunner {
     private func openSeats() throws {
         endDemonstration()
         readEvents()
-        replaceCluster(by: try openPhones())
+        replaceOccupant(by: .cluster(try openPhones()))
         if isAboutPhones { return present(try Lesson.onPhones.script(), named: Lesson.onPhones.name, from: 1) }
         stage.endLesson(given: present)
-        cluster.start()
+        cluster?.start()
     }
 
     private func openPhones() throws -> ProgramCluster {
         var options = try ProgramCluster.Options(phones: seats)
-        options.beginning = (present.sequence + 1, cluster.now)
+        options.beginning = (present.sequence + 1, cluster?.now ?? present.now)
         return try ProgramCluster(options)
     }
 }

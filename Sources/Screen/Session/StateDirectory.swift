@@ -16,9 +16,12 @@ enum StateDirectory {
     static func append(line: String, to name: String) {
         guard let path, !line.contains("\n") else { return }
         create()
-        let file = open("\(path)/\(name)", O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC | O_NONBLOCK, 0o600)
+        let file = open("\(path)/\(name)", O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC | O_NONBLOCK, 0o600)
         guard file >= 0 else { return }
-        try? Files.append(lines: Array((line + "\n").utf8), to: file)
+        // Some editors leave the last line without its end.
+        var last: UInt8 = 0
+        let isOpen = pread(file, &last, 1, lseek(file, 0, SEEK_END) - 1) == 1 && last != UInt8(ascii: "\n")
+        try? Files.append(lines: Array(((isOpen ? "\n" : "") + line + "\n").utf8), to: file)
         close(file)
     }
 

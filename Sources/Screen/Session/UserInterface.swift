@@ -35,6 +35,8 @@ protocol UserInterface: AnyObject {
     ///
     /// - Parameter standardInput: What `poll` has reported about standard input.
     func takeInput(_ standardInput: Int16, in situation: InputContext) throws -> [UserInput]
+    /// Returns the effects of the signals since the last call, or throws an ``Interruption``.
+    func takeSignals() throws -> [UserInput]
     /// Carries out an action that concerns only the screen.
     func carryOut(_ effect: ScreenEffect) throws
     /// Ends the output. Returns true if it has reported a problem that a script should notice.
@@ -53,7 +55,8 @@ enum UserInput {
 
 /// The parts of a session on which the input depends.
 struct InputContext {
-    let cluster: any RunningCluster
+    /// `nil` during a task.
+    let cluster: (any RunningCluster)?
     let presenter: Presenter?
     /// True while the first nodes are starting.
     let isStarting: Bool

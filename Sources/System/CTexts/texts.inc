@@ -59,6 +59,36 @@
 {"two-crashes.raft", (const char[]){
 #embed "../../Teaching/Exam/Mistakes/two-crashes.raft"
 , 0}},
+{"blind-read.raft", (const char[]){
+#embed "../../Teaching/Homework/Exercises/blind-read.raft"
+, 0}},
+{"count-copies.raft", (const char[]){
+#embed "../../Teaching/Homework/Exercises/count-copies.raft"
+, 0}},
+{"half-enough.raft", (const char[]){
+#embed "../../Teaching/Homework/Exercises/half-enough.raft"
+, 0}},
+{"lone-commit.raft", (const char[]){
+#embed "../../Teaching/Homework/Exercises/lone-commit.raft"
+, 0}},
+{"lost-disk.raft", (const char[]){
+#embed "../../Teaching/Homework/Exercises/lost-disk.raft"
+, 0}},
+{"new-leader.raft", (const char[]){
+#embed "../../Teaching/Homework/Exercises/new-leader.raft"
+, 0}},
+{"old-log-wins.raft", (const char[]){
+#embed "../../Teaching/Homework/Exercises/old-log-wins.raft"
+, 0}},
+{"overwrite.raft", (const char[]){
+#embed "../../Teaching/Homework/Exercises/overwrite.raft"
+, 0}},
+{"rival-logs.raft", (const char[]){
+#embed "../../Teaching/Homework/Exercises/rival-logs.raft"
+, 0}},
+{"vote-twice.raft", (const char[]){
+#embed "../../Teaching/Homework/Exercises/vote-twice.raft"
+, 0}},
 {"figure-8c.raft", (const char[]){
 #embed "../../Teaching/Homework/Tasks/figure-8c.raft"
 , 0}},

@@ -1,6 +1,5 @@
 import Essentials
 import Homework
-import RaftSimulator
 import Script
 import Shell
 
@@ -29,7 +28,7 @@ package struct ChosenTask: Sendable {
     }
 
     package func assess(_ student: Script) throws -> Assessment {
-        do { return try Assessment(of: student, by: script, on: SimulatedCluster.forHomework) } catch {
+        do { return try Assessment(of: student, by: script) } catch {
             throw Failure("\(name): \(error)")
         }
     }

@@ -2,6 +2,7 @@ import Canvas
 import Essentials
 import Homework
 import RaftEvents
+import Script
 import Shell
 
 /// The marks of a class: a table for the screen, one for a spreadsheet, and a page for each student.

@@ -1,5 +1,4 @@
 import Homework
-import RaftSimulator
 import Script
 
 /// The result of one file.
@@ -47,7 +46,7 @@ struct Mark: Codable, Sendable {
     private static func otherTask(solvedBy text: String, besides task: ChosenTask) -> String? {
         func solves(_ other: Script?) -> Bool {
             guard let other, let script = try? Script(parsing: text, nodes: other.nodes) else { return false }
-            return (try? Assessment(of: script, by: other, on: SimulatedCluster.forHomework))?.isPassed == true
+            return (try? Assessment(of: script, by: other))?.isPassed == true
         }
         let named = text.split(whereSeparator: \.isNewline).first { $0.hasPrefix(Draft.variantMark) }
         if let word = named?.dropFirst(Draft.variantMark.count), (try? TaskVariant(String(word))) != task.variant {

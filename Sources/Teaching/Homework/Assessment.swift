@@ -14,16 +14,14 @@ package struct Assessment: Sendable {
 
     package static let seeds: ClosedRange<UInt64> = 1...5
 
-    /// - Parameter cluster: Returns a simulated cluster of a size, with a seed.
     /// - Throws: ``CommandError`` if the task itself can't be played.
-    package init(
-        of student: Script, by task: Script, on cluster: (Int, UInt64) -> some Cluster
-    ) throws(CommandError) {
-        let grader = Grader(task, for: student)
-        offences = grader.offences
+    package init(of student: Script, by task: Script) throws(CommandError) {
+        offences = task.offences(in: student)
         points = task.goals.map { [offences] _ in offences.isEmpty }
         for seed in Assessment.seeds where offences.isEmpty {
-            let next = try grader.grade(on: cluster(grader.nodes ?? Script.defaultNodes, seed))
+            var attempt = Attempt(student, at: task, seed: seed)
+            attempt.play()
+            let next = try attempt.grade()
             add(next, of: seed)
             // A script that stops early has no points left to lose.
             if next.verdicts.isEmpty { break }
@@ -63,6 +61,25 @@ package struct Assessment: Sendable {
 }
 
 extension Script {
+    private static let armedMax = 30
+
+    /// Returns the lines of a student's script that this task doesn't allow, each with the reason.
+    package func offences(in student: Script) -> [String] {
+        // Each armed line is checked after each event.
+        let armed = student.statements.filter { if case .when = $0.kind { true } else { false } }
+        if armed.count > Script.armedMax {
+            return ["a script can have \(Script.armedMax) lines with when, not \(armed.count)"]
+        }
+        let forbidden = forbidden
+        return student.statements.compactMap { statement in
+            if case .cluster(let count) = statement.kind, let nodes, count != nodes {
+                return "line \(statement.line): \(statement.kind): this task is for a cluster of \(nodes)"
+            }
+            guard let rule = forbidden.first(where: { $0.matches(statement.kind) }) else { return nil }
+            return "line \(statement.line): \(statement.kind): this task forbids \(rule.form)"
+        }
+    }
+
     /// True if the script only lets time pass: it has no command, and waits for no condition.
     fileprivate var isIdle: Bool {
         statements.allSatisfy { statement in

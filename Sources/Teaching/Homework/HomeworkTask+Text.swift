@@ -4,14 +4,18 @@ import Script
 // A task as its students read it.
 
 extension Script {
-    private static func prohibition(of forms: [String]) -> [String] {
-        forms.isEmpty ? [] : ["These commands are forbidden: \(forms.joined(separator: ", "))."]
-    }
-
-    /// The paragraphs of the task's text for a ``Draft``, without the goals. There, `undo` only removes a line.
+    /// The paragraphs of the task's text, without the goals.
     package var instructions: [String] {
         statements.compactMap { if case .say(let text) = $0.kind { text } else { nil } }
-            + Script.prohibition(of: forbidden.map { $0.form }.filter { $0 != "undo" })
+    }
+
+    /// The hints that students get on request, each with the line that it advises.
+    package var hints: [String] {
+        let guide = Guide(of: self)
+        let steps = guide.steps.map { step in
+            step.text + (step.move.map { " `\(Guide.line(for: $0))`" } ?? "")
+        }
+        return steps.reduce(into: guide.ideas) { if !$0.contains($1) { $0.append($1) } }
     }
 
     /// The task's text.
@@ -21,7 +25,7 @@ extension Script {
         var page = MarkdownPage(escapes: false)
         page.addHeading(title ?? name)
         if let source { page.add(source, after: "Source: ") }
-        for case .say(let sentence) in statements.map({ $0.kind }) { page.add(sentence, after: "") }
+        for sentence in instructions { page.add(sentence, after: "") }
         if let nodes { page.add("Write a script for a cluster of \(nodes).") }
         if !milestones.isEmpty {
             page.add("At some time before its end, this must be true:")
@@ -31,7 +35,13 @@ extension Script {
             page.add("At its end, this must be true:")
             page.addList(expectations.map { $0.sentence }, after: "- ")
         }
-        for sentence in Script.prohibition(of: forbidden.map { $0.form }) { page.add(sentence, after: "") }
+        if !forbidden.isEmpty {
+            page.add("These commands are forbidden: \(forbidden.map { $0.form }.joined(separator: ", ")).", after: "")
+        }
+        if showsHints, !Guide(of: self).steps.isEmpty {
+            page.add("The hints assume `\(Assignment.longPause)` after each command, and these first lines:", after: "")
+            page.addList(Assignment(self, named: name).firstText.split(separator: "\n").map { "`\($0)`" }, after: "- ")
+        }
         for hint in hints where showsHints { page.add(hint, after: "Hint: ", indent: 0) }
         return page.text
     }

@@ -19,7 +19,7 @@ struct Renaming {
         switch kind {
         case .title(let text): .title(sentence(text, keys: keys))
         case .say(let text): .say(sentence(text, keys: keys))
-        case .hint(let text): .hint(sentence(text, keys: keys))
+        case .guidance(let guidance): .guidance(self(guidance, keys: keys))
         case .once(let condition): .once(self(condition))
         case .expect(let condition): .expect(self(condition))
         case .wait(let condition, let timeout): .wait(self(condition), within: timeout)
@@ -29,6 +29,19 @@ struct Renaming {
         case .display(.view(let node)): .display(.view(self.node(node)))
         case .display(.checks(let node?)): .display(.checks(self.node(node)))
         case .source, .cluster, .display, .boot, .tolerate, .forbid, .ask, .sleep, .shorthand: kind
+        }
+    }
+
+    private func callAsFunction(_ guidance: Guidance, keys: Set<String>) -> Guidance {
+        switch guidance {
+        case .hint(var hint):
+            hint.text = sentence(hint.text, keys: keys)
+            hint.condition = hint.condition.map { self($0) }
+            hint.move = hint.move.map { self($0) }
+            return .hint(hint)
+        case .goal(let text, let log): return .goal(sentence(text, keys: keys), log: log)
+        case .solved(let text): return .solved(sentence(text, keys: keys))
+        case .begin(let kind): return .begin(self(kind))
         }
     }
 

@@ -25,11 +25,20 @@ package struct TaskVariant: Hashable, Sendable {
     package func of(_ task: HomeworkTask) throws(CommandError) -> Script {
         var script: Script
         do { script = try task.script() } catch { throw CommandError("\(error)") }
-        if script.writes.isEmpty {
-            let write = Condition.key(Bytes("x".utf8), isEqual: true, Bytes("1".utf8), .entry, on: .any)
-            script.statements.append(Statement(line: script.statements.count + 1, kind: .once(write)))
-        }
+        if script.writes.isEmpty { TaskVariant.addWrite(to: &script) }
         return try of(script)
+    }
+
+    /// The goal comes before all hints, so that none ends with it. Its own hint comes last, so that it wins.
+    private static func addWrite(to task: inout Script) {
+        let (key, value) = (Bytes("x".utf8), Bytes("1".utf8))
+        let isWritten = Condition.key(key, isEqual: true, value, .entry, on: .any)
+        var hint = Hint("Write x = 1.")
+        hint.condition = .and(.leader, .not(isWritten))
+        hint.move = .client(ClientCommand(.write(.set(key: key, value: value))))
+        let place = task.statements.firstIndex { if case .guidance = $0.kind { true } else { false } }
+        task.statements.insert(Statement(line: 0, kind: .once(isWritten)), at: place ?? task.statements.count)
+        task.statements.append(Statement(line: 0, kind: .guidance(.hint(hint))))
     }
 
     /// Returns a task in this variant.
@@ -47,8 +56,9 @@ package struct TaskVariant: Hashable, Sendable {
     package static func unchangedWords(in task: Script) -> [String] {
         let blank = Bytes("_".utf8)
         let masked = Renaming(node: { _ in NodeID(63) }, key: { _ in blank }, value: { _ in blank })(task)
-        let sentences = masked.statements.compactMap { if case .say(let text) = $0.kind { text } else { nil } }
-        let text = ([masked.title ?? ""] + masked.hints + sentences).joined(separator: " ")
+        let guide = Guide(of: masked)
+        let sentences = guide.ideas + guide.steps.map { $0.text } + guide.conclusions + masked.instructions
+        let text = ([masked.title ?? ""] + sentences).joined(separator: " ")
         let words = text.split { !$0.isASCII || !$0.isLetter && !$0.isNumber }.map { String($0) }
         let names = task.writes.flatMap { [$0.key, $0.value] }.map { String(decoding: $0, as: UTF8.self) }
         let found = zip([""] + words, words).compactMap { before, word -> String? in

@@ -1,13 +1,31 @@
 import RaftCore
 import Script
 
-/// The way through all lessons, stories and tasks, for a student alone.
+/// The way through all lessons, exercises, stories and tasks, for a student alone.
 package enum Course {
+    package enum Kind: String, Hashable, Sendable {
+        case lesson, exercise, story, task
+    }
+
     package struct Item: Hashable, Sendable {
-        /// The name by which it is started, and noted as finished: `commit`, `story logMatching` or `task two-down`.
-        package let name: String
-        package let title: String
+        package let kind: Kind
+        /// The name of its file, such as `two-down`. No two items have the same.
+        package let shortName: String
         package let chapter: String
+
+        /// The name by which it is noted as finished: `commit`, `story logMatching` or `task two-down`.
+        package var name: String { Course.name(of: shortName, kind) }
+        package var text: String { Lesson.text(ofFile: "\(shortName).raft") }
+
+        package var title: String {
+            (try? Script(parsing: String(text.prefix { $0 != "\n" }), nodes: nil))?.title ?? shortName
+        }
+
+        /// The rule of a story; `nil` for other items.
+        package var rule: Rule? { Rule.allCases.first { kind == .story && $0.name == shortName } }
+
+        /// The script of a task or an exercise; `nil` for other items.
+        package var task: Script? { kind == .task || kind == .exercise ? try? Script(parsing: text, nodes: nil) : nil }
     }
 
     private struct Chapter {
@@ -15,6 +33,14 @@ package enum Course {
         let lessons: [String]
         let rules: [Rule]
         let tasks: [String]
+
+        var items: [Item] {
+            func item(_ kind: Kind, _ name: String) -> Item { Item(kind: kind, shortName: name, chapter: title) }
+            let taught = lessons.flatMap { lesson in
+                [item(.lesson, lesson)] + exercises[lesson, default: []].map { item(.exercise, $0) }
+            }
+            return taught + rules.map { item(.story, $0.name) } + tasks.map { item(.task, $0) }
+        }
     }
 
     private static let chapters = [
@@ -47,50 +73,31 @@ package enum Course {
             tasks: []),
     ]
 
+    /// The exercises, by the lesson that prepares them.
+    private static let exercises = [
+        "basics": ["new-leader"], "election": ["vote-twice"], "split-vote": ["half-enough"], "commit": ["lone-commit"],
+        "minority": ["overwrite"], "who-may-lead": ["old-log-wins"], "figure-8": ["rival-logs", "count-copies"],
+        "stale-read": ["blind-read"], "nats": ["lost-disk"],
+    ]
+
     /// The lesson that assumes nothing.
     package static let firstLesson: String = "basics"
 
-    private static let (storyMark, taskMark) = ("story ", "task ")
+    /// All items in their order.
+    package static let items: [Item] = chapters.flatMap { $0.items }
 
-    /// Returns the items in their order.
-    ///
-    /// - Parameter lessons: The lessons that can be played.
-    /// - Parameter hasExercises: False to leave out the stories and the tasks.
-    package static func items(among lessons: [Lesson], hasExercises: Bool) -> [Item] {
-        chapters.flatMap { chapter in
-            var named = chapter.lessons.compactMap { name in lessons.first { $0.name == name }.map { (name, $0.title) }
-            }
-            if hasExercises {
-                named += chapter.rules.map { (name(ofStory: $0), title(ofFile: $0.name)) }
-                named += chapter.tasks.map { (name(ofTask: $0), title(ofFile: $0)) }
-            }
-            return named.map { Item(name: $0.0, title: $0.1, chapter: chapter.title) }
-        }
+    /// Returns the item with this name or short name.
+    package static func item(named name: String) -> Item? { items.first { $0.shortName == name || $0.name == name } }
+
+    /// The error for a name that no item has.
+    package static func unknown(_ name: String) -> String {
+        "no lesson is called '\(name)'" + Spelling.hint(for: name, among: items.map { $0.shortName })
+            + ": raft-tui lessons lists them"
     }
 
-    private static func title(ofFile name: String) -> String {
-        String(Lesson.text(ofFile: "\(name).raft").drop { $0 != "\"" }.dropFirst().prefix { $0 != "\"" })
-    }
+    package static func name(ofStory rule: Rule) -> String { name(of: rule.name, .story) }
 
-    package static func name(ofStory rule: Rule) -> String { storyMark + rule.name }
-    package static func name(ofTask task: String) -> String { taskMark + task }
-
-    /// Returns the rule of the story with this name; `nil` for any other item.
-    package static func rule(ofItem name: String) -> Rule? { Rule.allCases.first { name == Course.name(ofStory: $0) } }
-
-    /// Returns the built-in task with this name; `nil` for any other item.
-    package static func task(ofItem name: String) -> (name: String, script: Script)? {
-        guard let task = chapters.lazy.flatMap({ $0.tasks }).first(where: { name == Course.name(ofTask: $0) }) else {
-            return nil
-        }
-        return (try? Script(parsing: Lesson.text(ofFile: "\(task).raft"), nodes: nil)).map { (task, $0) }
-    }
-
-    /// Returns the goals of a built-in task in few words. Its file has them in comments that begin with `# goal: `.
-    package static func goals(ofTask name: String) -> [String] {
-        let mark = "# goal: "
-        return Lesson.text(ofFile: "\(name).raft").split(separator: "\n").filter { $0.hasPrefix(mark) }.map {
-            String($0.dropFirst(mark.count))
-        }
+    private static func name(of shortName: String, _ kind: Kind) -> String {
+        kind == .lesson ? shortName : "\(kind.rawValue) \(shortName)"
     }
 }

@@ -76,7 +76,10 @@ package struct PageLink: Hashable, Sendable, CustomStringConvertible {
             return String(decoding: bytes, as: UTF8.self)
         }
         let logs = field("futures").map { "futures " + String($0.map { $0 == "+" ? " " : $0 }) }
-        let named = (field("lesson") ?? logs).map { Content.lesson($0) } ?? field("task").map { .task($0) } ?? .cluster
+        var named = (field("lesson") ?? logs).map { Content.lesson($0) } ?? field("task").map { .task($0) } ?? .cluster
+        if case .lesson(let name) = named, let item = Course.item(named: name), item.task != nil {
+            named = .task(item.shortName)
+        }
         var variant: TaskVariant?
         guard field("variant") == nil || field("v") != nil else {
             throw CommandError("a variant can't be typed into a link: make it with raft-tui link --variant")
@@ -117,6 +120,7 @@ package struct PageLink: Hashable, Sendable, CustomStringConvertible {
             text = try PageLink.builtIn(name, among: Lesson(named: name).map { [$0] } ?? Lesson.all).textForStudent
         case .task(let name):
             if let variant, let task = HomeworkTask(named: name) { return try variant.of(task) }
+            if variant == nil, let task = Course.item(named: name)?.task { return task }
             text = try PageLink.builtIn(name, among: HomeworkTask.all).text
         case .script(let own): text = own
         }

@@ -67,7 +67,8 @@ package enum Catalogue {
 /// The name of a line that only the prompt has.
 enum PromptName: String, CaseIterable {
     case status, log, nodes, futures
-    case lesson, faq, next, previous, hands, presenter, summary, why, back, live, screenshot, save, record, help, quit
+    case lesson, hint, faq, next, previous, hands, presenter, summary
+    case why, back, live, screenshot, save, record, help, quit
 
     /// The line that begins with `word`, which may be a short form, such as `q` for `quit`. `nil` if there is none.
     init?(_ word: String) {
@@ -83,7 +84,7 @@ enum PromptName: String, CaseIterable {
 /// The name of a line that only scripts have.
 enum ScriptName: String, CaseIterable {
     case title, source, cluster, boot, say, display, ask, elect, choose, sleep, wait, expect, when, tolerate
-    case forbid, once, hint
+    case forbid, once, goal, hint, solved, begin
 }
 
 /// The first word of a condition.
@@ -231,7 +232,8 @@ extension PromptName {
         case .status: ["status [N]": "Say who leads and who is down, or show all about a node."]
         case .log: ["log": "List the entries of all logs, with the nodes that have each."]
         case .nodes: ["nodes COUNT": "Start a new cluster of 1 to 9 nodes. It asks before it deletes data."]
-        case .lesson: ["lesson [LESSON]": "Start a lesson, or list them."]
+        case .lesson: ["lesson [LESSON]": "Start a lesson, exercise, story or task by its name, or list the course."]
+        case .hint: ["hint": "In a task or an exercise: give a hint."]
         case .faq: ["faq [WORDS]": "List the questions that learners keep asking. A number plays its answer."]
         case .futures:
             [
@@ -314,7 +316,15 @@ extension ScriptName {
                     "In a task for students: refuse scripts with these commands, like boot or \"get KEY local\"."
             ]
         case .once: ["once CONDITION": "In a task for students: the condition was true at some time."]
-        case .hint: ["hint \"TEXT\"": "In a task for students: a sentence that they get only on request."]
+        case .goal: ["goal \"TEXT\" [1,1,2]": "In a task: the screen's words for the goals below, and a log to draw."]
+        case .hint:
+            [
+                "hint \"TEXT\"": "In a task: a sentence that students get only on request.",
+                "hint \"TEXT\" when CONDITION [do COMMAND]": "The next step in this situation.",
+                "hint warning|dead-end \"TEXT\" when CONDITION": "A hint that appears without a request.",
+            ]
+        case .solved: ["solved \"TEXT\"": "In a task: the sentence for a student who has solved it."]
+        case .begin: ["begin COMMAND": "In a task: a line with which the screen begins each new script."]
         }
     }
 }

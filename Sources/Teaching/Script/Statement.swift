@@ -31,8 +31,8 @@ package struct Statement: Hashable, Sendable {
         case forbid([ForbiddenCommand])
         /// In a task: the condition must have been true at some time.
         case once(Condition)
-        /// In a task: a sentence that students get only on request.
-        case hint(String)
+        /// In a task: help for its students.
+        case guidance(Guidance)
         /// A sentence for the audience.
         case say(String)
         /// The view for the next sentence or question; `nil` for the picture.
@@ -221,7 +221,7 @@ extension Statement.Kind {
         case .when(_, let command): [.armedCommands, command.capability]
         case .command(let command): [command.capability(isFirst: isFirst)]
         case .shorthand(let shorthand): [shorthand.name.capability]
-        case .title, .source, .cluster, .tolerate, .say, .display, .sleep, .wait, .expect, .forbid, .once, .hint: []
+        case .title, .source, .cluster, .tolerate, .say, .display, .sleep, .wait, .expect, .forbid, .once, .guidance: []
         }
     }
 
@@ -242,7 +242,7 @@ extension Statement.Kind {
     /// Whether the line can run before the nodes start.
     package var isPrologue: Bool {
         switch self {
-        case .title, .source, .cluster, .boot, .tolerate, .say, .display, .when, .forbid, .once, .hint: true
+        case .title, .source, .cluster, .boot, .tolerate, .say, .display, .when, .forbid, .once, .guidance: true
         case .ask(let question): question.commands.isEmpty
         case .command(let command): command.name.traits.contains(.preparesNodes)
         case .sleep, .wait, .expect, .shorthand: false
@@ -306,7 +306,10 @@ extension LineParser {
         case .expect: try .expect(condition())
         case .forbid: try .forbid(forbiddenCommands())
         case .once: try .once(condition())
-        case .hint: try .hint(text("a hint"))
+        case .hint: try .guidance(.hint(hint()))
+        case .goal: try .guidance(.goal(text("a goal"), log: next == nil ? nil : terms()))
+        case .solved: try .guidance(.solved(text("a sentence")))
+        case .begin: try .guidance(.begin(firstLine()))
         case .boot: try .boot(boot())
         case .tolerate: try .tolerate(choice("property"))
         case .when: try .when(condition(), armedCommand())
@@ -338,7 +341,7 @@ extension Statement.Kind: CustomStringConvertible {
         case .expect(let condition): "expect \(condition)"
         case .forbid(let commands): "forbid " + commands.map { $0.description }.joined(separator: " ")
         case .once(let condition): "once \(condition)"
-        case .hint(let text): "hint \(Statement.quoted(text))"
+        case .guidance(let guidance): guidance.description
         case .boot(let boot): boot.description
         case .tolerate(let property): "tolerate \(property.rawValue)"
         case .when(let condition, let command): "when \(condition) do \(command)"

@@ -29,6 +29,9 @@ package struct Player {
         /// The rejected command; `nil` for a `when` line that never ran, and for a short form.
         package var rejected: Command?
         package var sentence: String
+        /// The line, and the cluster's reason; 0 and `nil` for a `when` line.
+        package var line: Int = 0
+        package var refusal: CommandError?
     }
 
     /// The result of an `expect` line.
@@ -74,14 +77,14 @@ package struct Player {
     /// The number of transfers and changes of members that have failed. The script doesn't wait for them.
     package private(set) var failedCommands: Int = 0
     package private(set) var openCommands: OpenCommands = OpenCommands()
-    package let script: Script
+    package private(set) var script: Script
     var index = 0
     private var expectations = 0
     var state = State.ready
     private var armed = ArmedLines()
     /// The command that the audience has chosen, until it is carried out.
     var chosen: Command?
-    private var tolerated: Set<Property> = []
+    var tolerated: Set<Property> = []
 
     enum State {
         /// The next line can begin.
@@ -103,6 +106,16 @@ package struct Player {
     package init(_ script: Script, performance: Performance? = nil) {
         self.script = script
         self.performance = performance
+    }
+
+    /// Adds lines, also after the script's end. Returns false, and adds none, if they belong before the nodes' start.
+    mutating func add(_ statements: [Statement]) -> Bool {
+        let isPrologue = statements.first?.kind.mayPrecedeStart == true
+        if isPrologue, script.statements.allSatisfy({ $0.kind.mayPrecedeStart }) { return false }
+        script.statements += statements
+        // Armed lines can still run.
+        omissions.removeAll { $0.refusal == nil }
+        return true
     }
 
     private var isPresented: Bool { performance != nil }
@@ -257,8 +270,7 @@ package struct Player {
         let next = index < script.statements.count ? script.statements[index] : nil
         // If the script begins with `freeze`, the clock stands still while the nodes start, so that no timer fires
         // early.
-        let mayStartLater = next?.kind.isPrologue == true || next?.kind == .command(.freeze)
-        if !cluster.hasStarted, !mayStartLater || clusterState.rate == 0 {
+        if !cluster.hasStarted, next?.kind.mayPrecedeStart != true || clusterState.rate == 0 {
             if let warning = script.bootWarning(nodes: clusterState.nodes.count) {
                 lines.append(warning)
                 warnings.append(warning)
@@ -298,7 +310,7 @@ package struct Player {
             if question.isPrediction { lines.append("  answer: \(question.solution)") }
             if performance == nil { chosen = question.commands.first }
             present(.question(question, isAnswered: false))
-        case .forbid, .once, .hint:
+        case .forbid, .once, .guidance:
             return .unstartable(
                 "line \(line): this line is for tasks: raft-tui grade TASK FILE checks a script with a task")
         case .boot(let boot):
@@ -376,7 +388,8 @@ package struct Player {
 
     private mutating func refuse(_ text: String, _ command: Command? = nil, for refusal: CommandError) {
         note(refusal, of: text)
-        omissions.append(Omission(rejected: command, sentence: "line \(line): \(text) was refused: \(refusal)"))
+        let sentence = "line \(line): \(text) was refused: \(refusal)"
+        omissions.append(Omission(rejected: command, sentence: sentence, line: line, refusal: refusal))
     }
 
     private mutating func note(_ refusal: CommandError, of line: String) {
@@ -433,4 +446,8 @@ package struct Player {
             }
         }
     }
+}
+
+extension Statement.Kind {
+    fileprivate var mayPrecedeStart: Bool { isPrologue || self == .command(.freeze) }
 }

@@ -16,21 +16,31 @@ struct SlipsInTmux {
         try tmux.type(":set mine 7\n", until: "mine=7")
     }
 
-    @Test("a task's file passes grade, and its tick outlasts the run, also beside a damaged line")
+    @Test("a task's file passes grade, and its tick outlasts the run, also in a file with a damaged and an unended line")
     func progress() throws {
         try tmux.shell(
-            "mkdir -p ~/state/raft-tui; printf '\\377\\0x\\nbasics\\n' > ~/state/raft-tui/progress; \(Program.path)",
+            "mkdir -p ~/state/raft-tui; printf '\\377\\0x\\nbasics ' > ~/state/raft-tui/progress; \(Program.path)",
             until: "leader n")
-        try tmux.type("s", until: "1 of 10 finished")
+        try tmux.type("s", until: "1 of 13 finished")
         try tmux.press("Tab", "Up", "Up", "Enter", until: "kill n4 and n5")
-        try tmux.press("Enter", until: "of 7 goals")
+        try tmux.press("Enter", until: "of 4 goals")
         try tmux.type(":timeout 1\n:kill 4 5\n=", until: "Solved!")
         try tmux.type(":save ~/mine.raft\n", until: "saved to")
         try tmux.type(":quit\n", until: "To continue where you were")
         try Program.run(["grade", "two-down", tmux.homePath + "/mine.raft"])
         try tmux.shell("clear; \(Program.path) --resume", until: "Task: A commit")
         try tmux.press("Enter", until: "Solved!")
-        try tmux.type("s", until: "2 of 10 finished")
+        try tmux.type("s", until: "2 of 13 finished")
+    }
+
+    @Test("a task opens from the shell, and Ctrl-C ends it between two keys")
+    func interruptedTask() throws {
+        try tmux.shell("\(Program.path) lesson task two-down", until: "kill n4 and n5")
+        try tmux.type("\nt", until: "leader n1")
+        try tmux.type(String(repeating: " ", count: 500))
+        try tmux.press("C-c", until: "To continue where you were")
+        let script = try String(contentsOfFile: tmux.homePath + "/state/raft-tui/task-two-down.raft", encoding: .utf8)
+        #expect(script.contains("timeout 1") && script.ranges(of: "sleep 1s").count < 500)
     }
 
     @Test("Ctrl-C drops a line, closes the console, and quits only after another key")

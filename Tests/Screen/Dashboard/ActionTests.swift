@@ -12,7 +12,7 @@ struct ActionTests {
         replay.run.activity = .trace
         let tasks = [false, true].map { isSolved in
             var (model, task) = (Stage(3).model, TaskState())
-            task.isSolved = isSolved
+            task.progress.verdict = isSolved ? .solved : .open
             model.run.activity = .task(task)
             return model.moment
         }

@@ -16,19 +16,35 @@ import Testing
 struct CourseTests {
     private let session = SimulatedSession()
 
-    @Test("the course has each lesson, story and task once, and each goal has its words")
-    func items() throws {
-        let all = Lesson.names + Rule.allCases.map(Course.name(ofStory:)) + HomeworkTask.names.map(Course.name(ofTask:))
-        #expect(Course.items(among: Lesson.all, hasExercises: true).map(\.name).sorted() == all.sorted())
-        for task in HomeworkTask.all { #expect(try Course.goals(ofTask: task.name).count == task.script().goals.count) }
+    @Test("the course has each lesson, story and task once, and each chapter has an exercise")
+    func items() {
+        let all = Lesson.names + Rule.allCases.map(\.name) + HomeworkTask.names
+        #expect(Course.items.filter { $0.kind != .exercise }.map(\.shortName).sorted() == all.sorted())
+        #expect(Set(Course.items.filter { $0.kind == .exercise }.map(\.chapter)) == Set(Course.items.map(\.chapter)))
+    }
+
+    @Test(
+        "any item opens by its name, also without the colon",
+        arguments: [
+            ("lesson two-down", "task two-down"), ("task two-down", "task two-down"),
+            ("lesson task two-down", "task two-down"), ("exercise overwrite", "exercise overwrite"),
+            ("story logMatching", "story logMatching"),
+        ])
+    func names(line: String, item: String) {
+        session.type(line + "\n", every: 0.15)
+        #expect(session.model.moment.courseItem == item, "\(session.screen)")
     }
 
     @Test("the list selects the first unfinished item")
     func selection() {
-        session.update(.planned(LecturePlan(finished: ["basics", "election", "split-vote", "no such item"])))
+        session.update(
+            .planned(
+                LecturePlan(finished: [
+                    "basics", "exercise new-leader", "election", "exercise vote-twice", "split-vote", "no such item",
+                ])))
         session.type("s")
         #expect(session.model.screen.chosenLine?.hasPrefix("leader-crash") == true)
-        #expect(session.screen.contains("Elections  3 of 10 finished"))
+        #expect(session.screen.contains("Elections  5 of 13 finished"))
     }
 
     @Test("a lesson ends with its score, and with the next item")
@@ -44,7 +60,7 @@ struct CourseTests {
             session.press(.pageDown, andWait: 0.1)
         }
         #expect(session.screen.contains("You answered 1 of \(answers.count) question"), "\(session.screen)")
-        #expect(session.screen.contains("n: next story, \"Only a majority elects a leader\""))
+        #expect(session.screen.contains("n: next exercise, \"Break Raft: half"))
     }
 
     @Test("full-width characters are keys and syntax, but stay in keys and values")

@@ -47,15 +47,15 @@ final class SimulatedSession: EffectRunner {
         let settings = timing.applied(to: Settings())
         stage = Stage(SteppedCluster(.init(nodes: nodes, seed: seed, latency: timing.latency, settings: settings)))
         model = Model(Setup(size: size, speed: 1))
-        model.setup.limits = stage.cluster.limits
+        model.setup.limits = stage.cluster?.limits ?? [:]
         model.setup.hasAutomaticPace = isPaced
         model.setup.slowsTo = isPaced ? 0.1 : nil
         let term = Term(UInt64(age))
         let log = Array(repeating: Entry(term: term, payload: .noop), count: age)
         for node in 1...nodes where age > 0 {
-            try? stage.cluster.prepare(Boot(node: NodeID(node), term: term, log: log))
+            try? stage.cluster?.prepare(Boot(node: NodeID(node), term: term, log: log))
         }
-        stage.cluster.start()
+        stage.cluster?.start()
         wait { self.present.leader?.commit ?? .zero > .zero }
     }
 
@@ -65,7 +65,7 @@ final class SimulatedSession: EffectRunner {
         stage = Stage(
             SteppedCluster(.init(nodes: script.nodes ?? 5, seed: seed, latency: ClusterTiming.standard.latency)))
         model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
-        model.setup.limits = stage.cluster.limits
+        model.setup.limits = stage.cluster?.limits ?? [:]
         let start = Start(.restoring(script, then: nil, remark: nil))
         if isRestoring { present(script, start) } else { present(script, named: "saved.raft", from: 1) }
     }
@@ -74,6 +74,7 @@ final class SimulatedSession: EffectRunner {
     var cluster: SimulatedCluster? { (stage.cluster as? SteppedCluster)?.cluster }
     var screen: String { model.view().text }
     var presentation: Presentation? { model.run.presentation }
+    var task: TaskState? { model.run.activity.task }
     var line: String? { model.screen.typedLine?.text }
     var leader: Int { Int(present.leader?.id.rawValue ?? 0) }
 
@@ -107,14 +108,16 @@ final class SimulatedSession: EffectRunner {
     func wait(atMost seconds: Double = 600, until isDone: () -> Bool) -> Bool {
         let end = time + Int64(seconds * 1e9)
         while !isDone(), time < end {
-            guard stage.workbench == nil else {
-                time += SimulatedSession.frame
+            guard let cluster = stage.cluster else {
+                stage.slowdown = model.slowdown
+                time += max(1_000_000, stage.delay(at: 0, pace: pace) ?? SimulatedSession.frame)
                 if let deadline = model.keyDeadline, time >= deadline { update(.silence) }
+                look()
                 continue
             }
-            let (cluster, rate) = (stage.cluster, model.present.rate / Double(model.slowdown))
+            let rate = model.present.rate / Double(model.slowdown)
             let before = cluster.now
-            let step = max(1_000, min(SimulatedSession.frame, end - time, stage.delay(at: rate) ?? .max))
+            let step = max(1_000, min(SimulatedSession.frame, end - time, stage.delay(at: rate, pace: pace) ?? .max))
             cluster.waitForEvents(until: before + Interval(nanoseconds: Int64(Double(step) * rate) + 1))
             time += rate > 0 ? Int64(Double((cluster.now - before).nanoseconds) / rate) + 1 : 1_000_000 + step
             if let deadline = model.keyDeadline, time >= deadline { update(.silence) }
@@ -129,9 +132,13 @@ final class SimulatedSession: EffectRunner {
         wait { presentation.map { $0.ending != nil || $0.isPresenting && present.rate == 0 } ?? true }
     }
 
+    /// Waits until a task's picture has got to the end of its script, and has its verdict.
+    func awaitMove() { wait { stage.workbench == nil || stage.delay(at: 0, pace: pace) == nil } }
+
     func look() {
         readEvents()
         advanceLesson()
+        advanceTask(to: time)
         if isPaced { _ = model.keepPace(at: time) }
         onLook(self)
         if let ending = presentation?.ending, ending.isTrouble, failures.last != ending.text {
@@ -147,11 +154,15 @@ final class SimulatedSession: EffectRunner {
     var hasSlowMotion: Bool { true }
 
     func show(_ message: DashboardMessage) -> [Effect] { model.update(message) }
-    func readEvents() { if stage.workbench == nil { update(.events(takeEvents(), now: stage.cluster.now)) } }
+    func readEvents() { if let cluster = stage.cluster { update(.events(takeEvents(), now: cluster.now)) } }
     func settle() { readEvents() }
-    func adoptCluster(after former: any RunningCluster) {}
+    func adoptCluster(after former: (any RunningCluster)?) {}
     func keptScript(ofTask name: String) -> String? { keptScripts[name] }
-    func keep(_ script: String, ofTask name: String) { keptScripts[name] = script }
+
+    func keep(_ script: String, ofTask name: String) -> Bool {
+        keptScripts[name] = script
+        return true
+    }
 
     func carryOut(_ effect: SessionEffect) {
         if case .screen(.remember) = effect { return }

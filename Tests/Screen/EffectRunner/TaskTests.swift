@@ -5,7 +5,6 @@ import Lessons
 import Moment
 import RaftCore
 import RaftEvents
-import RaftSimulator
 import Script
 import TestSupport
 import Testing
@@ -16,10 +15,10 @@ import Testing
 struct TaskTests {
     private let session = SimulatedSession()
 
-    private var task: TaskState? { session.model.run.activity.task }
+    private var task: TaskState? { session.task }
 
     private func open(_ name: String) {
-        session.execute(.lesson(Course.name(ofTask: name), step: 1))
+        session.execute(.lesson("task \(name)", step: 1))
         session.press(.enter, andWait: 0.5)
     }
 
@@ -31,6 +30,7 @@ struct TaskTests {
             } else {
                 session.type(input, every: 2.1)
             }
+            session.awaitMove()
         }
     }
 
@@ -49,9 +49,9 @@ struct TaskTests {
     /// Returns what `grade` says about the file that `save` writes.
     private func grade() throws -> Assessment {
         let workbench = try #require(session.stage.workbench)
-        let task = try #require(HomeworkTask(named: workbench.name)).script()
+        let task = try #require(HomeworkTask(named: workbench.assignment.name)).script()
         let file = try Script(parsing: workbench.file(savedAt: "today"), nodes: task.nodes)
-        return try Assessment(of: file, by: task, on: SimulatedCluster.forHomework)
+        return try Assessment(of: file, by: task)
     }
 
     private static let solutions: [String: [String]] = [
@@ -73,30 +73,82 @@ struct TaskTests {
         open(name)
         #expect(task?.isSolved == false)
         let words = session.screen.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        #expect(Course.goals(ofTask: name).allSatisfy(words.contains), "\(session.screen)")
+        #expect(task?.goals.allSatisfy { words.contains("[ ] " + $0.goal.text) } == true, "\(session.screen)")
         play(try #require(TaskTests.solutions[name]))
         #expect(session.screen.contains("Solved!"), "\(task?.script ?? "")\(session.screen)")
         #expect(try grade().isPassed)
         let plan = session.model.classroom.plan
-        #expect(plan.parts.filter(plan.isFinished).map(\.name) == [Course.name(ofTask: name)])
+        #expect(plan.parts.filter(plan.isFinished).map(\.name) == ["task \(name)"])
     }
 
-    @Test("after random actions, the screen and grade agree", arguments: HomeworkTask.names)
-    func agreement(name: String) throws {
-        let solution = try #require(TaskTests.solutions[name])
-        let others = ["1t", "2t", "3t", "2x", "=", "@", "H", "i", " ", "u", "w", "z", "partition 1 | 2,3", "wipe 1"]
-        open(name)
-        for seed in Effort.rounds(3, thorough: 30) {
-            var random = Generator(seed: seed)
-            session.type("rr", every: 0.5)
-            // Actions near a solution reach both verdicts.
-            for input in solution {
-                play([input] + (random.below(4) == 0 ? [others[Int.random(in: others.indices, using: &random)]] : []))
-                let assessment = try grade()
-                #expect(session.screen.contains("Solved!") == assessment.isPassed, "seed \(seed)")
-                #expect(task?.goals.map(\.isMet) == assessment.points, "seed \(seed)")
-            }
+    @Test("a goal for the end waits for those before it, and a dead end replaces all")
+    func goals() {
+        open("lost-entry")
+        play(["t"])
+        #expect(session.screen.contains("0 of 3 goals"))
+        play(["="])
+        #expect(session.screen.contains("x = lost is committed, and can never be removed. Press u"))
+        #expect(!session.screen.contains("goals") && !session.screen.contains("[✓]"))
+        // After a restart, no node knows that the entry is committed.
+        play(["kill 1 2 3 4 5", "revive 1 2 3 4 5"])
+        #expect(task?.isDeadEnd == true)
+        play(["uuu||="])
+        #expect(session.screen.contains("1 of 3 goals") && session.screen.contains("[✓] first"))
+    }
+
+    @Test("a script that passes only with the first seed isn't called solved")
+    func luck() throws {
+        let verdicts = try (1...3).map { node in
+            let script = try Script(parsing: "cluster 3\nforbid hold-timer\nexpect leader \(node)", nodes: nil)
+            try session.begin(Start(.task(script, name: "own")))
+            play(["\n "])
+            return task?.progress.verdict
         }
+        #expect(Set(verdicts) == [.luck, .open])
+    }
+
+    @Test("u takes back a whole key or a reset, also in a later session", arguments: [false, true])
+    func wholeMoves(reopens: Bool) {
+        open("two-down")
+        play(["t"])
+        let script = task?.script
+        for keys in ["M", "rr"] {
+            play([keys])
+            #expect(task?.script != script)
+            if reopens { open("two-down") }
+            play(["u"])
+            #expect(task?.script == script && session.keptScripts["two-down"] == script)
+        }
+    }
+
+    @Test("a window shows the script of another one, and doesn't overwrite it", arguments: [" ", "u", "rr"])
+    func otherWindow(keys: String) {
+        open("two-down")
+        play(["t"])
+        let solution = "wait leader\nkill 4 5\nset x 1\n"
+        session.keptScripts["two-down"] = solution
+        play([keys])
+        #expect(session.keptScripts["two-down"] == solution)
+        #expect(session.screen.contains("another window") && task?.isSolved == true)
+    }
+
+    @Test("the first letters of a command leave nothing behind", arguments: ["undo", "timeout 2", "hint"])
+    func typedCommands(line: String) {
+        open("two-leaders")
+        play(["t5x"])
+        let script = task?.script
+        session.type(line, every: 0.15)
+        #expect(task?.script == script && session.line == line && session.model.moment.hintsOfTask.isEmpty)
+    }
+
+    @Test("a long script is played again in parts, and undo interrupts that")
+    func longScript() {
+        session.keptScripts["two-down"] = "timeout 1\nsleep 590s\n"
+        session.execute(.lesson("task two-down", step: 1))
+        session.look()
+        #expect(task?.progress.phase == .replaying)
+        session.type("u")
+        #expect(task?.progress.phase == .resting && task?.script == "timeout 1\n")
     }
 
     @Test("a forbidden or useless action is refused with its reason, and u takes a step back")
@@ -105,14 +157,13 @@ struct TaskTests {
         let start = task?.script
         #expect(session.screen.contains("x kill n1"))
         play(["4x"])
-        #expect(session.screen.contains("[✓] n4 stays down"))
         #expect(!session.screen.contains("x revive") && !session.screen.contains("t elect"))
         play(["x"])
         #expect(session.screen.contains("this task forbids revive"))
         play(["kill 4"])
         #expect(session.screen.contains("n4 is already down"))
         play(["u"])
-        #expect(session.screen.contains("[ ] n4 stays down") && task?.script == start)
+        #expect(session.present[NodeID(4)]?.isRunning == true && task?.script == start)
     }
 
     @Test("a kept script with a mistake is reported, and stays until the student resets it")
@@ -173,13 +224,17 @@ struct TaskTests {
         #expect(session.model.run.consoleEntries.isEmpty)
     }
 
-    @Test("h shows one more hint each time")
+    @Test("h gives the idea, and then the next step from where the student is")
     func hints() {
         open("two-leaders")
         play(["h"])
-        #expect(session.screen.contains("steps down by itself") && !session.screen.contains("Useful commands"))
+        #expect(session.screen.contains("A leader steps down") && !session.screen.contains("Press"))
         play(["h"])
-        #expect(session.screen.contains("Useful commands"))
+        #expect(session.screen.contains("Elect n1. Press t."))
+        play(["t||h"])
+        #expect(session.screen.contains("Elect n3. Press 3, then t."))
+        play(["4xh"])
+        #expect(session.screen.contains("no way to the goals. Press u."))
     }
 
     @Test("the user's cluster waits during a task, and the task's script waits for its return")

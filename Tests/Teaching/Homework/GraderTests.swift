@@ -1,5 +1,4 @@
 import Foundation
-import RaftSimulator
 import Testing
 
 @testable import Homework
@@ -8,9 +7,11 @@ import Testing
 /// Homework: the built-in tasks, their solutions, and the students' feedback.
 struct GraderTests {
     private func grade(_ task: Script, _ student: String, seed: UInt64 = 1) throws -> Grade {
-        let grader = Grader(task, for: try Script(parsing: student, nodes: task.nodes))
-        #expect(grader.offences.isEmpty)
-        return try grader.grade(on: SimulatedCluster(.init(nodes: grader.nodes ?? 5, seed: seed)))
+        let script = try Script(parsing: student, nodes: task.nodes)
+        #expect(task.offences(in: script).isEmpty)
+        var attempt = Attempt(script, at: task, seed: seed)
+        attempt.play()
+        return try attempt.grade()
     }
 
     private func grade(_ task: String, _ student: String) throws -> Grade {
@@ -30,7 +31,7 @@ struct GraderTests {
     func idle(name: String) throws {
         let task = try #require(HomeworkTask(named: name)).script()
         let student = try Script(parsing: "sleep 1s\nsleep 1ms", nodes: nil)
-        #expect(try !Assessment(of: student, by: task, on: SimulatedCluster.forHomework).points.contains(true))
+        #expect(try !Assessment(of: student, by: task).points.contains(true))
     }
 
     @Test("a wrong solution fails, with the actual state in the reason", arguments: Solution.all)
@@ -63,7 +64,7 @@ struct GraderTests {
     func tricks(name: String, trick: String) throws {
         let task = try #require(HomeworkTask(named: name)).script()
         let student = try Script(parsing: trick, nodes: task.nodes)
-        let assessment = try Assessment(of: student, by: task, on: SimulatedCluster.forHomework)
+        let assessment = try Assessment(of: student, by: task)
         #expect(!assessment.isPassed)
         #expect(assessment.error?.contains("stopped") != true, "the trick must be played to its end")
     }
@@ -100,10 +101,10 @@ struct GraderTests {
             get x
             get "a b" local
             """
-        let grader = Grader(task, for: try Script(parsing: student, nodes: nil))
+        let offences = task.offences(in: try Script(parsing: student, nodes: nil))
         let expected = [("line 1: ", "5"), ("line 2: ", "boot"), ("line 3: ", "rule"), ("line 5: ", "get KEY local")]
-        #expect(grader.offences.count == expected.count)
-        for (offence, (line, reason)) in zip(grader.offences, expected) {
+        #expect(offences.count == expected.count)
+        for (offence, (line, reason)) in zip(offences, expected) {
             #expect(offence.hasPrefix(line) && offence.hasSuffix(reason), "\(offence)")
         }
     }

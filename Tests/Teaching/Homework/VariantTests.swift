@@ -1,7 +1,6 @@
 import ClusterControl
 import PageLinks
 import RaftCore
-import RaftSimulator
 import Testing
 
 @testable import Homework
@@ -10,7 +9,7 @@ import Testing
 /// Tasks with other nodes, keys and values, and the points of a script.
 struct VariantTests {
     private func assess(_ student: Script, by task: Script) throws -> Assessment {
-        try Assessment(of: student, by: task, on: SimulatedCluster.forHomework)
+        try Assessment(of: student, by: task)
     }
 
     @Test(
@@ -63,18 +62,6 @@ struct VariantTests {
             let task = try Script(parsing: "expect leader \(node)\nexpect leader", nodes: 5)
             #expect(try assess(student, by: task).points == [false, true])
         }
-    }
-
-    @Test("a draft gets a line for each command, and undo removes it with its pause")
-    func draft() throws {
-        var draft = Draft(for: try Script(parsing: "cluster 3\nforbid wipe\nexpect leader 2", nodes: nil))
-        let start = draft.text
-        try draft.add(.nodes(.timeout, [.node(2)]))
-        #expect(try assess(draft.script(), by: draft.task).isPassed)
-        #expect(throws: CommandError.self) { try draft.add(.nodes(.wipe, [.node(2)])) }
-        try draft.add(.thaw)
-        for _ in 1...2 { try draft.add(.undo) }
-        #expect(draft.text == start)
     }
 
     @Test("a link keeps its variant and its work, and one that is cut is refused")

@@ -215,8 +215,20 @@ extension Generator {
         case .tolerate: .tolerate(pick(Property.allCases))
         case .forbid: .forbid([ForbiddenCommand(words: ["boot"]), ForbiddenCommand(words: ["get", "KEY", "local"])])
         case .once: .once(condition())
-        case .hint: .hint(text())
+        case .hint: .guidance(.hint(hint()))
+        case .goal: .guidance(.goal(text(), log: pick([nil, [], [Term(1), Term(3)]])))
+        case .solved: .guidance(.solved(text()))
+        case .begin: .guidance(.begin(.command(command(pick(CommandName.allCases)))))
         case .display: .display(pick([nil, .time, .view(node()), .checks(nil), .checks(node())]))
         }
+    }
+
+    private mutating func hint() -> Hint {
+        var hint = Hint(text())
+        guard chance(0.7) else { return hint }
+        hint.condition = condition()
+        hint.alert = pick([nil, nil, .warning, .deadEnd])
+        if hint.alert == nil, chance(0.5) { hint.move = command(pick(CommandName.allCases)) }
+        return hint
     }
 }

@@ -59,7 +59,10 @@ struct DashboardOptions: ParsableArguments {
 
     /// Opens the dashboard. Presents `lecture`, if it isn't empty, beginning at `step` of its first script.
     /// - Parameter isPlan: Whether the lecture ends with the last part. Otherwise, the next lesson follows.
-    func open(_ lecture: [Session.Part], from step: Int = 1, isPlan: Bool = false, encores: [String] = []) throws {
+    /// - Parameter item: The name of an exercise, a story or a task to begin with.
+    func open(
+        _ lecture: [Session.Part], from step: Int = 1, isPlan: Bool = false, encores: [String] = [], item: String? = nil
+    ) throws {
         _ = allocator_keep_little()
         let source: ClusterSource =
             switch on {
@@ -69,6 +72,7 @@ struct DashboardOptions: ParsableArguments {
             }
         var options = screen.session(on: source, trace: trace)
         (options.lecture, options.firstStep) = (lecture, step)
+        options.firstItem = item
         options.dataDirectory = clusterOptions.dataDir
         options.isPaperMode = clusterOptions.paper
         options.boardSetup = boardSetup

@@ -17,5 +17,6 @@ struct ListLessons: ParsableCommand {
             let note = others.isEmpty ? "" : " (also with --on \(others.joined(separator: " or ")))"
             Console.print("\(lesson.name)  \(lesson.title)\(note)")
         }
+        Console.print(heading: "The course also has exercises, stories and tasks: start raft-tui, and press s.")
     }
 }

@@ -56,8 +56,14 @@ struct PresentLesson: DashboardCommand {
             presents several.
             """)
 
-    @Argument(help: "The lesson.", completion: .list(Lesson.names))
+    @Argument(
+        help: "A lesson, or an exercise, story or task of the course.", completion: .list(Course.items.map(\.shortName))
+    )
     var name: String
+
+    /// The second word of a name as the course lists it, such as `task two-down`.
+    @Argument(help: .private)
+    var rest: String?
 
     @OptionGroup var start: FirstStep
 
@@ -68,7 +74,7 @@ struct PresentLesson: DashboardCommand {
 
     @OptionGroup var dashboard: DashboardOptions
 
-    var lessonNames: [String] { [name] }
+    var lessonNames: [String] { [name] + (rest.map { [$0] } ?? []) }
 
     func run() throws {
         if printsScript, paper.worksheet || paper.answers {
@@ -77,10 +83,21 @@ struct PresentLesson: DashboardCommand {
         if dashboard.on == .etcd, paper.worksheet {
             throw ValidationError("A worksheet shows simulated nodes: leave out --on etcd.")
         }
+        let name = lessonNames.joined(separator: " ")
+        if let item = Course.item(named: name), item.kind != .lesson { return try open(item) }
+        guard Lesson(named: name) != nil else { throw Failure(Course.unknown(name)) }
         if printsScript { return try Console.print(page: Lesson.find(name, on: dashboard.on).text) }
         let script = try Lesson.read(name, on: dashboard.on)
         if try paper.print(script, lesson: name) { return }
         try dashboard.open([(name, script)], from: start.checked(for: script))
+    }
+
+    private func open(_ item: Course.Item) throws {
+        if printsScript { return try Console.print(page: item.text) }
+        guard !paper.worksheet, !paper.answers, start.step == 1, dashboard.on == .raft else {
+            throw ValidationError("The \(item.name) is no lesson: leave out --worksheet, --answers, --step and --on.")
+        }
+        try dashboard.open([], item: item.name)
     }
 }
 

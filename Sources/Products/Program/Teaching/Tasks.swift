@@ -9,7 +9,8 @@ import Shell
 struct Tasks: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "List tasks for students, or print one.",
-        discussion: "raft-tui grade checks a student's script with a task.")
+        discussion:
+            "raft-tui lesson TASK opens one in the dashboard. raft-tui grade checks a student's script with a task.")
 
     @Argument(help: "A task's name, or a file with a task of your own.", completion: .list(HomeworkTask.names))
     var task: String?
@@ -31,6 +32,7 @@ struct Tasks: ParsableCommand {
         if let task { return try print(ChosenTask(task, variant)) }
         Console.print(heading: "task  what to build")
         for task in HomeworkTask.all { Console.print("\(task.name)  \(try task.script().title ?? "")") }
+        Console.print(heading: "To solve one in the dashboard: raft-tui lesson two-down")
     }
 
     private func print(_ task: ChosenTask) throws {
@@ -38,6 +40,9 @@ struct Tasks: ParsableCommand {
         if !hints, !task.script.hints.isEmpty { ending.append("For hints: raft-tui tasks \(task.arguments) --hints") }
         // A link to a file's task contains the whole file, so it is printed only on request.
         let isBuiltIn = HomeworkTask(named: task.name) != nil
+        if isBuiltIn, task.variant == nil {
+            ending.append("Or solve it in the dashboard: raft-tui lesson \(task.name)")
+        }
         if isBuiltIn || page.page != nil && task.original.isOnlyTask {
             let link = try PageLink(isBuiltIn ? .task(task.name) : .script(task.original.description), task.variant)
             ending.append("Or solve it in a browser: \(page.address(of: link))")

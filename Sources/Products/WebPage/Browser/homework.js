@@ -2,29 +2,46 @@
 
 /** A wide window has room for the task beside the cluster. In a narrow one it is a dialog. */
 const wide = matchMedia('(min-width: 1000px)')
-let typingTimer, shownHints = 0
+let typingTimer
 
 /** The script that this browser has kept for the open task. Private windows and some frames have no storage. */
 const kept = {
+  /** The kept script as this tab has last read or written it. */
+  seen: null,
+  /** The dashboard's script when it was last kept. Only a change of it is written. */
+  own: null,
+  /** The end of the key of the script that the last reset has removed. */
+  beforeReset: ' before reset',
   get key() { return `raft-tui ${opened.task.link}` },
-  read() { try { return localStorage.getItem(this.key) } catch { return null } },
-  write(text) {
-    try { localStorage.setItem(this.key, text) } catch { return false }
+  read(suffix = '') { try { return localStorage.getItem(this.key + suffix) } catch { return null } },
+  write(text, suffix = '') {
+    try { localStorage.setItem(this.key + suffix, text) } catch { return false }
+    return true
+  },
+  /** Passes the kept script to the dashboard if this tab hasn't seen it. Returns whether it has done so. */
+  adopt({ isFromOtherTab }) {
+    const text = this.read()
+    if (text === null || text === this.seen) return false
+    this.seen = this.own = text
+    engine.send('beforeReset', this.read(this.beforeReset) ?? '')
+    engine.send(`kept ${Number(isFromOtherTab)}`, text)
     return true
   },
 }
+addEventListener('storage', () => state.task && opened.task && kept.adopt({ isFromOtherTab: true }))
 
 /** Shows the task of a link that was just opened, with the link's script or the one that was kept. */
 async function openTask() {
-  const { title, text, hints, work } = opened.task, earlier = kept.read(), started = engine
+  const { title, text, work, start, isExercise } = opened.task, earlier = kept.read(), started = engine
   $('taskTitle').textContent = title
   $('taskText').textContent = text.join('\n\n')
-  $('hints').replaceChildren()
-  $('showHint').hidden = !hints.length
+  $('homework').hidden = isExercise
+  $('showTask').textContent = isExercise ? 'Exercise' : 'Task and script'
   $('verdict').textContent = $('workMessage').textContent = ''
-  shownHints = 0
-  if (earlier ?? work) engine.send('work', earlier ?? work)
-  if (work && earlier && work !== earlier && await showNote('Two scripts',
+  showKeeping(true)
+  Object.assign(kept, { seen: null, own: start })
+  if (!kept.adopt({ isFromOtherTab: false }) && work) engine.send('work', work)
+  if (work && earlier !== null && work !== earlier && await showNote('Two scripts',
     'This browser has kept another script for this task. The one from the link replaces it:', 'Replace it', work)) {
     if (engine === started) engine.send('work', work)
   }
@@ -48,7 +65,7 @@ async function followTask() {
 /** Follows the dashboard. The field stays as it is while the student types. */
 function showWork(before, isLatest) {
   const isTask = state.work !== undefined && !!opened.task
-  $('strip').hidden = !isTask
+  $('strip').hidden = !isTask || opened.task.isExercise
   $('side').hidden = !isTask || !wide.matches
   document.body.classList.toggle('inTask', isTask)
   document.body.classList.toggle('beside', !$('side').hidden)
@@ -56,8 +73,6 @@ function showWork(before, isLatest) {
   const place = wide.matches ? $('side') : $('task')
   if ($('work').parentNode !== place) place.append($('work'))
   if (!isTask || !isLatest) return
-  $('goals').replaceChildren(...state.goals.map(([text, isMet]) => htmlOf('li', isMet ? 'met' : '',
-    htmlOf('b', '', isMet ? '✓' : '○'), ' ', text, isMet && htmlOf('span', 'unseen', ' (met)'))))
   $('workProblem').textContent = state.workProblem ?? ''
   if (typingTimer || $('workText').value === state.work && before.work !== undefined) return keepWork()
   $('workText').value = state.work
@@ -66,10 +81,17 @@ function showWork(before, isLatest) {
   keepWork()
 }
 
+/** The work of another tab comes first, so that no script is overwritten unseen. */
 function keepWork() {
-  $('lastLines').textContent = state.work.split('\n').filter(line => line && line !== 'sleep 100ms').slice(-2).join('\n')
-  // An untouched script must not replace the one that another tab is writing.
-  const isKept = state.work === opened.task.start && !kept.read() || kept.write(state.work)
+  $('lastLines').textContent = state.work.split('\n').filter(line => line && !/^sleep \d+ms$/.test(line)).slice(-2).join('\n')
+  if (state.work === kept.own || kept.adopt({ isFromOtherTab: true })) return
+  kept.own = state.work
+  const isKept = (!state.beforeReset || kept.write(state.beforeReset, kept.beforeReset)) && kept.write(state.work)
+  if (isKept) kept.seen = state.work
+  showKeeping(isKept)
+}
+
+function showKeeping(isKept) {
   $('keeping').textContent = isKept
     ? 'This browser keeps your script, but may delete it at any time. A file or a link is safe.'
     : "This browser doesn't keep your script. Save a file, or copy a link."
@@ -89,10 +111,6 @@ $('workText').oninput = () => {
 }
 $('workText').onblur = sendWork
 $('showTask').onclick = () => showDialog('task')
-$('showHint').onclick = () => {
-  $('hints').append(make('p', opened.task.hints[shownHints++]))
-  $('showHint').hidden = shownHints >= opened.task.hints.length
-}
 
 $('check').onclick = async () => {
   sendWork()
@@ -142,5 +160,5 @@ $('addLine').onclick = async () => {
 
 wide.onchange = () => {
   $('task').close()
-  showWork(state, true)
+  showWork(state, false)
 }

@@ -54,7 +54,7 @@ function lessonList(lessons, chosenLesson) {
   const item = lesson => {
     const { name, title, kind, isFinished } = lesson, index = lessons.indexOf(lesson)
     return startingLesson(name, htmlOf('button', classesOf('', { chosen: index === chosenLesson, finished: isFinished }),
-      htmlOf('b', '', isFinished ? '✓' : index + 1), ' ', kind === 'lesson' ? title : `${kind === 'task' ? 'Task' : 'Story'}: ${title}`,
+      htmlOf('b', '', isFinished ? '✓' : index + 1), ' ', kind === 'lesson' ? title : `${capitalized(kind)}: ${title}`,
       isFinished && htmlOf('span', 'unseen', ' (finished)')))
   }
   const group = (title, own) => [
@@ -73,11 +73,7 @@ $('showQuestions').onclick = showQuestions
 
 /** Names the place in the course. */
 function showPlace() {
-  const [, kind, name] = state.link?.match(/&(lesson|task)=([\w-]+)/) ?? []
-  // While a story plays, the link still names the lesson that waits for it.
-  const { step } = scene.parts, shown = step?.name ?? (kind === 'task' ? `task ${name}` : name)
-  const isShown = item => item.kind === 'story' ? step?.title.endsWith(`: ${item.title}`) : item.name === shown
-  const item = controls.lessons.find(isShown), items = item && itemsOf(item.chapter)
+  const item = controls.lessons.find(({ name }) => name === state.item), items = item && itemsOf(item.chapter)
   // The numbers come first, because a phone cuts off the end.
   setText($('place'), item ? `${items.indexOf(item) + 1}/${items.length} ${item.chapter.split(' ')[0]}` : 'Raft')
 }

@@ -52,6 +52,7 @@ function showFrame(frame, isLatest) {
   document.body.classList.toggle('inLens', !!scene.parts.lens)
   showPlace()
   showWork(before, isLatest)
+  showGoals()
   if (isLatest) showField()
   if (isLatest || state.link !== before.link) followState(before)
   if (state.copied) copy(state.copied)

@@ -4,6 +4,7 @@ import Moment
 import Picture
 import RaftCore
 import RaftEvents
+import Script
 
 // The actions on nodes, links and the store.
 
@@ -20,6 +21,7 @@ extension Action {
         Action("kill-leader", keys: "X", needs: .faults, does: "Kill the leader.") {
             $0.order(.nodes(.kill, [.leader]))
         }
+        .giving { _ in .nodes(.kill, [.leader]) }
         .label(.help, text: "Kill the leader")
         .button(.browser) { Button("kill the leader", isEnabled: $0.clusterState.leader != nil) },
         command("revive-all", on: .browser) { moment in
@@ -33,7 +35,9 @@ extension Action {
         ) { _ in .power },
         onNode("wipe", key: "w", does: "Wipe the node's disk. Until the node starts again, u brings it back.") { _ in
             .wipe
-        },
+        }
+        .label(.bar) { $0.isAdvised(.wipe) && $0.selectedNode?.isWiped == false ? "wipe \($0.selected)" : nil }
+        .button(.nodeMenu) { $0.isAdvised(.wipe) ? $0.menuItem("wipe", as: "wipe its disk") : nil },
         onNode("pause", key: "z", does: "Pause the node, or resume it.") { $0.pauseOrResume }
             .label(.nodeBar) { $0.selectedNode?.isRunning == true ? $0.pauseOrResume.rawValue : nil }
             .button(.nodeMenu) { $0.selectedNode?.isRunning == true ? $0.menuItem($0.pauseOrResume.rawValue) : nil },
@@ -58,8 +62,11 @@ extension Action {
                 digits move nodes across the wall.
                 """
         ) { PartitionPreview.open(in: &$0) }
+        .giving { $0.clusterState.partition(cuttingOff: [$0.selected]) }
+        .label(.task, text: "partition")
         .label(.bar) {
-            $0.isLive && $0.clusterState.nodes.count > 1 && $0.clusterState.groups.count < 2 ? "partition" : nil
+            let isWanted = $0.clusterState.groups.count < 2 || $0.activity.isTask
+            return $0.isLive && $0.clusterState.nodes.count > 1 && isWanted ? "partition" : nil
         }
         .label(.help, text: "Partition: cut the leader off from the majority")
         .button(.browser) { Button("partition", isEnabled: $0.clusterState.nodes.count > 1) },
@@ -70,13 +77,18 @@ extension Action {
                 Esc ends.
                 """
         ) { $0.moment.isPast ? $0.reject(Run.pastNotice) : $0.overlays.show(LinkChoice()) }
+        .giving { _ in .links(.cut, []) }
         .label(.nodeBar, text: "cut a link"),
         Action("isolate", keys: "i", needs: .faults, does: "Isolate the node: cut all its links.") {
             $0.order(.isolate(.node($0.moment.selected)))
         }
+        .giving { .isolate(.node($0.selected)) }
+        .label(.bar) { $0.isLive && !$0.clusterState.groups.contains([$0.selected]) ? "isolate \($0.selected)" : nil }
         .label(.nodeBar) { $0.clusterState.groups.contains([$0.selected]) ? nil : "isolate" }
         .button(.nodeMenu) { $0.menuItem("isolate", as: "cut all its links") },
         Action("heal", keys: "H", needs: .faults, does: "Heal all links.") { $0.order(.links(.heal, [])) }
+            .giving { _ in .links(.heal, []) }
+            .button(.task) { Button("heal", isEnabled: $0.hasCutLink) }
             .label(.bar) { $0.isLive && $0.hasCutLink ? "heal" : nil }
             .label(.help, text: "Heal the network")
             .label(.wallMenu, text: "heal")
@@ -87,15 +99,27 @@ extension Action {
         Action("write", keys: "=", needs: .calls, does: "Write the next value at the leader: x←1, x←2, and so on.") {
             writeNext(at: $0.run.clusterState.leader?.id, in: &$0)
         }
+        .giving { $0.write(at: nil) }
+        .label(.task) { "write \($0.nextWriteText)" }
         .label(.bar) { $0.isLive ? "write \($0.nextWriteText)" : nil }
         .label(.help, text: "Write the next value of x at the leader")
         .button(.browser) { Button("write \($0.nextWriteText)", isPrimary: true) },
         Action("write-here", keys: "@", needs: .calls, does: "Write the next value at the selected node.") {
             writeNext(at: $0.moment.selected, in: &$0)
         }
+        .giving { $0.write(at: $0.selected) }
+        .label(.bar) { $0.isLive && $0.clusterState.leaders.count > 1 ? "write at \($0.selected)" : nil }
         .label(.help) { "Write the next value of x at \($0.selected)" }
         .label(.nodeBar) { $0.isNodeAwake ? "write here" : nil }
         .label(.nodeMenu) { $0.isNodeAwake ? "write \($0.nextWriteText) here" : nil },
+        Action("read-here", keys: "<", does: "In a task: read at the selected node.", while: { $0.activity.isTask }) {
+            $0.order($0.moment.call($0.moment.offeredRead, at: $0.moment.selected))
+        }
+        .giving { $0.call($0.offeredRead, at: $0.selected) }
+        .label(.bar) { $0.isAdvised(.get) ? $0.offeredReadText : nil }
+        .label(.help) { $0.offeredReadText.asTitle }
+        .label(.task) { $0.offeredReadText }
+        .label(.nodeMenu) { $0.isNodeAwake ? $0.offeredReadText : nil },
         command("read", on: .browser) { _ in Button("read x", line: "get x &") },
     ]
 
@@ -116,6 +140,7 @@ extension Action {
         Action(id, keys: key, needs: capability, does: sentence) {
             $0.order(.nodes(action($0.moment), [.node($0.moment.selected)]))
         }
+        .giving { .nodes(action($0), [.node($0.selected)]) }
     }
 
     /// Returns an action without a key, whose button has the command.
@@ -125,10 +150,9 @@ extension Action {
 
     /// Sends the next write to this node, or else to any.
     private static func writeNext(at node: NodeID?, in model: inout Model) {
-        let (key, value) = model.moment.nextWrite
+        let write = model.moment.write(at: node)
         model.run.lastWritten = model.moment.nextValue
-        let request = Request.write(.set(key: key, value: value))
-        model.order(.client(ClientCommand(request, via: node.map { .node($0) }, isBackground: true)))
+        model.order(write)
     }
 }
 
@@ -140,9 +164,24 @@ extension Moment {
         isNodeAwake && selectedNode?.role != .leader && selectedNode?.members?.electorate.contains(selected) != false
     }
 
-    /// `kill n2` or `revive n2`; `nil` if the task forbids the revival.
-    fileprivate var killOrReviveLabel: String? {
-        killOrRevive == .revive && activity.task?.allowsRevival == false ? nil : "\(killOrRevive.rawValue) \(selected)"
+    /// `kill n2` or `revive n2`.
+    fileprivate var killOrReviveLabel: String { "\(killOrRevive.rawValue) \(selected)" }
+
+    /// Whether a hint of the task on the screen advises a command of this name.
+    func isAdvised(_ name: CommandName) -> Bool { !isPast && activity.task?.guide.advises(name) == true }
+
+    fileprivate func call(_ request: Request, at node: NodeID?) -> Command {
+        .client(ClientCommand(request, via: node.map { .node($0) }, isBackground: true))
+    }
+
+    fileprivate func write(at node: NodeID?) -> Command {
+        let (key, value) = nextWrite
+        return call(.write(.set(key: key, value: value)), at: node)
+    }
+
+    /// Returns the buttons whose commands aren't forbidden.
+    private func allowed(_ buttons: [Button]) -> [Button] {
+        buttons.filter { (try? Command.reading($0.line ?? "", nodes: nil)).map { allows($0) } ?? true }
     }
 
     /// Returns the button of a command for the selected node.
@@ -155,11 +194,13 @@ extension Moment {
         let ways = [(one, other), (other, one)].filter { !clusterState.link(from: $0, to: $1).isCut }
         let both = "\(one.rawValue)-\(other.rawValue)"
         guard ways.count == 2 else {
-            return [Button("heal", line: "heal \(both)")]
-                + ways.map { _ in Button("cut both ways", line: "cut \(both)") }
+            return allowed(
+                [Button("heal", line: "heal \(both)")]
+                    + ways.map { _ in Button("cut both ways", line: "cut \(both)") })
         }
-        return [Button("cut", line: "cut \(both)")]
-            + ways.map { Button("cut only \($0) → \($1)", line: "cut \($0.rawValue)>\($1.rawValue)") }
+        return allowed(
+            [Button("cut", line: "cut \(both)")]
+                + ways.map { Button("cut only \($0) → \($1)", line: "cut \($0.rawValue)>\($1.rawValue)") })
     }
 
     /// Returns a browser's menu for a message, which may cover its link.
@@ -169,34 +210,8 @@ extension Moment {
         }
         // A lesson repeats an earlier step with other numbers.
         guard clusterState.inFlight[number] != nil, !activity.isScript || !isPast else { return link }
-        return ["drop", "deliver", "duplicate"].map { Button("\($0) it", line: "\($0) #\(number)") } + link
-    }
-
-    fileprivate static let writtenKey = Bytes("x".utf8)
-
-    /// The next number for the key `x`. In a task: the first of its writes that no leader has accepted.
-    fileprivate var nextWrite: (key: Bytes, value: Bytes) {
-        let accepted = run.shownCalls.operations.filter {
-            $0.answer.map { $0.result.isOK || $0.result == .unknown } ?? true
-        }
-        let wanted = activity.task?.writes ?? []
-        let open = wanted.first { write in
-            !accepted.contains { $0.call.request == .write(.set(key: write.key, value: write.value)) }
-        }
-        return open ?? wanted.last ?? (Self.writtenKey, Bytes("\(nextValue)".utf8))
-    }
-
-    fileprivate var nextWriteText: String { Word.quoted(nextWrite.key) + "←" + Word.quoted(nextWrite.value) }
-
-    /// The number after the highest one that was written to the key `x`.
-    fileprivate var nextValue: Int64 {
-        let key = Self.writtenKey
-        let sent = run.shownCalls.operations.suffix(20).compactMap { operation -> Bytes? in
-            if case .write(.set(key, let value)) = operation.call.request { value } else { nil }
-        }
-        let values = sent + clusterState.nodes.compactMap { $0.store[key] }
-        let numbers = values.compactMap { Int32(String(decoding: $0, as: UTF8.self)) }.map { Int64($0) }
-        // The events of the last press may not have arrived yet.
-        return max(run.lastWritten, numbers.max() ?? 0) + 1
+        // A click finishes a task's move first, and the message is gone by then.
+        guard activity.task?.progress.phase != .moving else { return link }
+        return allowed(["drop", "deliver", "duplicate"].map { Button("\($0) it", line: "\($0) #\(number)") }) + link
     }
 }

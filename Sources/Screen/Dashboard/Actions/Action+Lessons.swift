@@ -1,4 +1,5 @@
 import ClusterControl
+import Lessons
 import Moment
 import Script
 
@@ -8,15 +9,14 @@ extension Action {
     static let lessons: [Action] = steps + guesses + room
 
     private static let steps: [Action] = [
-        opening("lessons", key: "s", does: "List the course: its lessons, the stories of Raft's rules, and its tasks.")
-        {
+        opening("lessons", key: "s", does: "List the course: its lessons, exercises, stories and tasks.") {
             $0.moment.hasLessons ? $0.overlays.show(LessonList(at: $0.moment)) : $0.reject("there are no lessons here")
         }
-        .label(.bar) { $0.isLive && $0.hasLessons ? "lessons" : nil }
+        .label(.bar) { !$0.isLive || !$0.hasLessons ? nil : $0.plan.hasAnswers ? "course" : "lessons" }
         .label(.help) {
-            !$0.activity.isScript && $0.hasLessons ? "Take a lesson, watch a rule's story, or solve a task" : nil
+            !$0.activity.isScript && $0.hasLessons ? "Open the course: lessons, exercises, stories, tasks" : nil
         }
-        .button(.lesson) { $0.wayOn == .lessons ? Button("all lessons", isPrimary: true) : nil },
+        .button(.lesson) { $0.wayOn == .lessons ? Button("the course", isPrimary: true) : nil },
         opening(
             "questions", key: "F",
             does: "List the questions that learners keep asking. After an answer, your cluster or lesson returns."
@@ -36,7 +36,7 @@ extension Action {
         }
         .button(.task) { _ in Button("next", isPrimary: true) }
         .label(.bar) {
-            if let task = $0.activity.task { return task.isSolved ? "next" : nil }
+            if let task = $0.activity.task { return task.isOver ? "next" : nil }
             guard let presentation = $0.presentation else {
                 return $0.activity.isTrace && !$0.isPast ? "1,000 events on" : nil
             }
@@ -49,7 +49,9 @@ extension Action {
         Action(
             "hint", keys: "h", does: "In a task: show its text, with the next hint.", while: { $0.activity.isTask }
         ) { $0.showHint() }
-        .label(.bar, text: "hint").label(.help, text: "Show the task, with its next hint"),
+        .label(.bar) { $0.activity.task?.hintLabel ?? "text" }
+        .button(.task) { Button($0.activity.task?.hintLabel ?? "hint", isEnabled: $0.activity.task?.hintLabel != nil) }
+        .label(.help, text: "Show the task, with its next hint"),
         Action("answer") { _ in }.button(.bar) { moment in
             guard case .question(let question, isAnswered: false)? = moment.presentation?.slide, question.isPrediction,
                 moment.plan.chosen.isEmpty
@@ -165,8 +167,13 @@ extension Moment {
     fileprivate var effectOfNext: String {
         guard let presentation, presentation.isAtLatest, !isPast else { return "next" }
         if presentation.ending?.isTrouble == true { return "repeat the step" }
-        if presentation.ending != nil { return "next \(nextItem?.kind ?? "lesson")" }
+        if presentation.ending != nil { return "next \(nextItem?.kind.rawValue ?? "lesson")" }
         if presentation.isWorking { return isFrozen ? "continue" : "skip ahead" }
         return isAsking && chosenCommand == nil ? "show the answer" : "next"
     }
+}
+
+extension TaskState {
+    /// `nil` if no hint is left.
+    package var hintLabel: String? { hasHint ? "hint" : offersSolution ? "play a solution" : nil }
 }

@@ -29,13 +29,11 @@ extension Action {
             $0.order(.undo)
         }
         .label(.bar) {
-            $0.isLive
-                && ($0.activity.task?.canUndo ?? $0.clusterState.nodes.contains { $0.isPaused || $0.disk != .ok }
-                    || $0.hasCutLink)
-                ? "undo" : nil
+            let hasFault = $0.hasCutLink || $0.clusterState.nodes.contains { $0.isPaused || $0.disk != .ok }
+            return $0.isLive && $0.activity.task?.canUndo ?? hasFault ? "undo" : nil
         }
         .label(.help, text: "Take the last step back")
-        .label(.task, text: "undo"),
+        .button(.task) { $0.activity.task.map { Button("undo", isEnabled: $0.canUndo, isPrimary: $0.hasTrouble) } },
         Action("old-cluster", shownAs: "u u") { $0.order(.undo) }.label(.browser) {
             $0.canUndoReplacement ? "undo" : nil
         },
@@ -45,7 +43,7 @@ extension Action {
             warning: {
                 if $0.isPast { return nil }
                 if $0.activity.isTrace { return "press r again to return to the start of the trace" }
-                if $0.activity.isTask { return "press r again to take back all your steps, for good" }
+                if $0.activity.isTask { return "press r again to take back all your moves" }
                 let advice = $0.killOrRevive == .revive ? "; x revives \($0.selected)" : ""
                 return "press r again to delete all data and restart the cluster" + advice
             }

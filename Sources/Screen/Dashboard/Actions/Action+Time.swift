@@ -10,6 +10,7 @@ extension Action {
             "freeze", keys: "Space", ".", needs: .clock, in: .pages(areClosed: false),
             does: "Freeze the clock, or start it again."
         ) { $0.order($0.moment.isFrozen || $0.run.activity.isTask ? .thaw : .freeze) }
+        .giving { _ in .thaw }
         .label(.bar) { $0.isPast ? nil : $0.activity.isTask ? "wait 1 s" : $0.isFrozen ? "continue" : "freeze" }
         .label(.statusLine) { $0.isFrozen ? "continue" : nil }
         .label(.help) {

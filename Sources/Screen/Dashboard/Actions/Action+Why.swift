@@ -38,6 +38,7 @@ extension Action {
 
     static let pages: [Action] = [
         opening("explain", key: "e", does: "Why did this happen? Show what led to the last event.") { $0.explain() }
+            .label(.bar, text: "why")
             .label(.help, text: "Explain the last event"),
         Action(
             "inspect", keys: "Enter",
@@ -67,6 +68,7 @@ extension Action {
             "mode", keys: "M", needs: .options,
             does: "Switch to the paper's Raft, or back: no PreVote, no CheckQuorum, and refused candidates stay."
         ) { switchMode(in: &$0) }
+        .giving { _ in .option(.checkQuorum(false)) }
         .label(.bar) {
             guard $0.isLive else { return nil }
             if $0.canKeepTwoLeaders { return $0.clusterState.groups.count > 1 ? "two leaders" : nil }
@@ -92,6 +94,9 @@ extension Action {
         // Watched processes may be of an earlier version, which rejects the other options.
         let changes: [OptionChange] =
             model.run.audit.isMidway ? [.preVote(isOn), .checkQuorum(isOn)] : OptionChange.paperMode(!isOn)
+        if model.run.activity.isTask, !model.moment.isPast {
+            return model.effects.append(.task(.move(changes.map { .option($0) })))
+        }
         for change in changes { model.perform(.option(change)) }
     }
 }

@@ -33,6 +33,8 @@ struct Action: Sendable {
     let warning: Reading<String?>
     private let body: Body
     private(set) var labels: [Surface: Reading<Button?>] = [:]
+    /// The command that the action gives. A task that forbids it doesn't offer the action.
+    private var command: Reading<Command>?
 
     /// - Parameters:
     ///   - keys: Names such as `x` or `Page Down`; `r r` for a key that is always pressed twice.
@@ -85,11 +87,19 @@ struct Action: Sendable {
         return action
     }
 
+    /// Returns the action with the command that it gives.
+    func giving(_ command: @escaping Reading<Command>) -> Action {
+        var action = self
+        action.command = command
+        return action
+    }
+
     /// Returns the button that a surface shows for the action; `nil` if it shows none now.
     func button(on surface: Surface, at moment: Moment) -> Button? {
         guard var button = labels[surface]?(moment), exists(moment), refusal(in: moment.setup) == nil else {
             return nil
         }
+        if let command, !moment.allows(command(moment)) { return nil }
         button.effect = moment.run.spokenNames.put(into: button.effect)
         guard button.line == nil else { return button }
         if button.name.isEmpty { button.name = name }

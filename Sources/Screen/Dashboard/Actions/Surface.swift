@@ -44,11 +44,12 @@ package enum Surface: Hashable, Sendable, CaseIterable {
                 "continue-lesson",
             ]
         case .futures: ["futures"] + Surface.futuresBar
-        case .task: moment.activity.task?.isSolved == true ? ["undo", "next"] : ["kill", "elect", "freeze", "undo"]
+        case .task: Surface.taskButtons(for: moment.activity.task)
         case .lesson: ["quit", "end-lesson", "back", "questions", "lessons", "next"]
         case .clock: ["freeze", "slower", "faster", "earlier", "later", "now"]
         case .views: ["picture", "diagram", "node-view", "checks", "futures", "details"]
-        case .nodeMenu: ["kill", "pause", "isolate", "elect", "write-here", "node-view", "inspect"]
+        case .nodeMenu:
+            ["kill", "pause", "isolate", "elect", "write-here", "read-here", "wipe", "node-view", "inspect"]
         case .wallMenu: ["heal"]
         }
     }
@@ -63,10 +64,14 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     ]
 
     private static let taskBar = [
-        "next", "elect", "write", "undo", "hint", "console", "kill", "partition", "heal", "freeze", "lessons",
-        "earlier",
-        "later", "now",
+        "next", "hint", "undo", "elect", "write", "kill", "read-here", "wipe", "partition", "heal", "isolate", "freeze",
+        "write-here", "explain", "console", "lessons", "earlier", "later", "now",
     ]
+
+    private static func taskButtons(for task: TaskState?) -> [String] {
+        if task?.isOver == true { return ["undo", "next"] }
+        return ["elect", "kill", "write", "read-here", "partition", "heal", "freeze", "undo", "hint"]
+    }
 
     private static let futuresBar = ["next-entry", "show-me", "show-commit", "edit-logs", "show-history"]
 
@@ -89,7 +94,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             ids += ["now", "earlier", "later", "earlier-sentence", "first"]
         } else if moment.activity.isTask {
             ids += [
-                "hint", "next-node", "elect", "write", "write-here", "console", "kill", "partition", "heal", "freeze",
+                "hint", "next-node", "elect", "write", "write-here", "read-here", "console", "kill", "partition",
+                "heal", "freeze",
                 "undo", "reset",
             ]
         } else if moment.activity.isTrace {

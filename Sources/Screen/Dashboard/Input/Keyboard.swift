@@ -184,7 +184,9 @@ extension Model {
 
     private mutating func add(_ letter: Character) {
         keyboard.word.append(letter)
-        guard keyboard.waiting.isEmpty, !Keyboard.waitingLetters.contains(letter) || isIdle(letter) else {
+        // In a task, nothing is left of a letter that is reverted.
+        let waits = Keyboard.waitingLetters.contains(letter) && !isIdle(letter) && !run.activity.isTask
+        guard keyboard.waiting.isEmpty, !waits else {
             return keyboard.waiting.append(.character(letter))
         }
         act(.character(letter))

@@ -18,7 +18,6 @@ struct RecentLetters: Sendable {
         let plan: LecturePlan
         let viewport: Viewport
         let past: Past?
-        let shownHints: Int
         let activity: Activity
     }
 
@@ -39,7 +38,7 @@ struct RecentLetters: Sendable {
             clusterNumber: model.classroom.clusterNumber, faults: Faults(run.present), leader: run.present.leader?.id,
             isUsed: run.isUsed, overlays: model.overlays, setup: model.setup, plan: model.classroom.plan,
             viewport: run.viewport,
-            past: run.past, shownHints: run.shownHints, activity: run.activity)
+            past: run.past, activity: run.activity)
         letters = letters.suffix(1) + [Letter(letter: letter, before: model.isAtPrompt ? nil : before)]
     }
 
@@ -88,11 +87,11 @@ struct RecentLetters: Sendable {
     }
 
     private func revertCommands(among done: [Effect], to before: Snapshot, in model: inout Model) -> Faults? {
-        guard done.contains(where: { $0.command != nil }) else { return nil }
         if let task = before.activity.task {
-            model.effects.append(.rewrite(task.script))
+            model.effects.append(.task(.revert(to: task.revision)))
             return nil
         }
+        guard done.contains(where: { $0.command != nil }) else { return nil }
         let hasRepair = done.contains { before.lastingEffects(of: $0) == [.repair] }
         model.effects.append(.revert(before.faults, onlyRepairs: hasRepair))
         var lasting = done.flatMap { before.lastingEffects(of: $0) }
@@ -125,7 +124,6 @@ extension RecentLetters.Snapshot {
     func restoreView(of run: inout Run) {
         run.viewport = viewport
         run.past = past
-        run.shownHints = shownHints
         run.isUsed = isUsed || run.isUsed && run.hasData && !activity.isScript
         guard let presentation = activity.presentation else { return }
         if !run.activity.isScript || presentation.ending != nil {

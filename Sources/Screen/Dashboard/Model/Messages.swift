@@ -41,6 +41,9 @@ package enum DashboardMessage: Sendable {
     case beganTask
     /// The cluster begins again. Its events replace all earlier ones.
     indirect case restarted(Activity)
+    indirect case task(TaskState)
+    /// Events of a task that aren't watched, and the cluster's time after them.
+    case skipped([Event], now: Instant)
     /// The state of the audience's web page; `nil` if it is closed.
     case audience(AudienceStatus?)
     /// The lessons to present, in their order.
@@ -74,8 +77,7 @@ package enum Effect: Hashable, Sendable {
     case bringBack(SuspensionSlot)
     /// Close the cluster in this slot.
     case discard(SuspensionSlot)
-    /// Replace the student's script for the task.
-    case rewrite(String)
+    case task(TaskOrder)
     case session(SessionEffect)
 
     package static let quit: Effect = .session(.quit)
@@ -87,6 +89,19 @@ package enum Effect: Hashable, Sendable {
     package static func screen(_ effect: ScreenEffect) -> Effect { .session(.screen(effect)) }
 
     var command: Command? { if case .perform(let command) = self { command } else { nil } }
+}
+
+/// A student's request in a task.
+package enum TaskOrder: Hashable, Sendable {
+    /// The commands of one key. `thaw` lets a second pass, `undo` takes back a move, and `reset` all.
+    case move([Command])
+    /// Replace the script.
+    case edit(String)
+    case hint
+    /// Play an exercise's moves again, with its rule on.
+    case playWithRule
+    /// Return to the state that had this ``TaskState/revision``.
+    case revert(to: Int)
 }
 
 /// A request that a terminal and a browser carry out differently.

@@ -25,7 +25,7 @@ extension Model {
             setup.slowsTo = nil
         }
         if command == .thaw, run.activity.isTask {
-            say("a second has passed")
+            say(moment.noticeOfWait)
             return perform(command)
         }
         let effect = command.effect(in: run.clusterState).map { run.spokenNames.put(into: $0) }

@@ -1,6 +1,8 @@
+import Lessons
 import Moment
 import Picture
-import ScriptPlayer
+import RaftCore
+import RaftEvents
 
 // Tasks, and the student's progress through the course.
 
@@ -8,26 +10,47 @@ extension Model {
     /// Makes room for a task, whose script follows. A browser has the task's text beside the screen.
     mutating func beginTask() {
         leaveCluster()
-        if !setup.display.hasButtons, overlays.top == nil { overlays.show(TaskSheet()) }
+        if !setup.display.hasButtons, overlays.top == nil || overlays.hasConsole { overlays.push(TaskSheet()) }
     }
 
     /// Discards the events, which the task's script repeats.
     mutating func restart(as activity: Activity) {
+        if activity.task?.showing != run.activity.task?.showing { run.console = ConsoleLog() }
         run.restart(as: activity)
+    }
+
+    mutating func apply(_ task: TaskState) {
+        if task.script != run.activity.task?.script { run.console.follow(script: task.script) }
+        run.activity = .task(task)
+        if task.isSolved, let item = task.item { noteFinished(item.name) }
+    }
+
+    /// Applies events that nobody watches, so they get no sentences. Those of a replay get no notices either.
+    mutating func skip(_ events: [Event], to now: Instant) {
+        let notice = run.notice
+        apply(events, at: now)
         run.pace = Pace()
-        if let task = activity.task, task.isSolved, let item = task.item { noteFinished(item) }
+        if run.activity.task?.progress.phase == .replaying { run.notice = notice }
     }
 
     mutating func showHint() {
-        let count = run.activity.task?.hints.count ?? 0
-        if run.shownHints == count { say(count == 0 ? "this task has no hints" : "these are all the hints") }
-        run.shownHints = min(count, run.shownHints + 1)
-        overlays.show(TaskSheet(top: .max))
+        guard let task = run.activity.task else {
+            return reject("only exercises and tasks have hints: s lists the course")
+        }
+        run.returnToPresent()
+        effects.append(.task(.hint))
+        overlays.closeAll()
+        guard !task.offersSolution else { return }
+        if !setup.display.hasButtons { overlays.show(TaskSheet(top: .max)) }
+        if !task.hasHint { say("there is no further hint here") }
     }
 
     /// Leads on from a solved task.
     mutating func leaveTask(_ task: TaskState) {
-        guard task.isSolved else { return say("the task isn't solved yet: h gives a hint, and s lists the course") }
+        guard task.isOver else {
+            return say("the \(task.kind.rawValue) isn't solved yet: h gives a hint, and s lists the course")
+        }
+        if task.hasRuleOff, task.showing == nil { return effects.append(.task(.playWithRule)) }
         guard let next = moment.nextItem else { return overlays.show(LessonList(at: moment)) }
         effects.append(.lesson(next.name, step: 1))
     }

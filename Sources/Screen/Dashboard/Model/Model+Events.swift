@@ -49,7 +49,8 @@ extension Model {
             }
         }
         if let first = run.audit.findings[run.reportedFindings...].min(by: { $0.sequence < $1.sequence }) {
-            reject("\(first)")
+            // In a task, the picture's sentence is enough, and the keys must stay in sight.
+            if !run.activity.isTask { reject("\(first)") }
             if let entry = first.entry, setup.display.showsDetails,
                 let back = BodyView(moment).details.entriesBack(toShow: entry)
             {
@@ -57,8 +58,10 @@ extension Model {
             }
         }
         run.reportedFindings = run.audit.findings.count
-        // A cluster that is only watched can't be frozen, and a lesson stops at its next sentence.
-        if present.rate > 0, !run.audit.isMidway, !run.activity.isScript { effects.append(.perform(.freeze)) }
+        // A cluster that is only watched can't be frozen, and a lesson or a task stops by itself.
+        if present.rate > 0, !run.audit.isMidway, !run.activity.isScript, !run.activity.isTask {
+            effects.append(.perform(.freeze))
+        }
     }
 
     /// Updates the notice with the result of the last typed command or the failure of a node, and updates the speed.

@@ -61,6 +61,12 @@ extension Model {
         {
             record(slide, in: presentation)
         }
+        // A student who leaves at the last step has seen all of the lesson.
+        if case .lesson(let name) = presentation.subject, classroom.plan.chosen.isEmpty, isNew,
+            presentation.slides.count == presentation.allSlides.count
+        {
+            noteFinished(name)
+        }
         if progress.ending?.isTrouble == false { finish(presentation) }
         if let sequel = presentation.start.sequel, presentation.isPresenting, !presentation.isPreparing {
             run.presentation?.start.sequel = nil
@@ -120,7 +126,7 @@ extension Model {
     /// Starts a lesson. One outside the lecture is a detour, which returns to the step on the screen.
     mutating func visit(_ name: String) {
         if let left = classroom.stage.suspended[.questioned]?.bookmark ?? run.presentation?.bookmark,
-            left.lesson != name, !classroom.plan.isChosen(name)
+            left.lesson != name, !Subject(named: name).isInCourseOnly, !classroom.plan.isChosen(name)
         {
             classroom.plan.origin = classroom.plan.origin ?? left
         }
@@ -215,7 +221,7 @@ extension Model {
             if run.viewport.eventsBack == 0, !run.activity.isTrace {
                 say(
                     setup.display.showsDetails
-                        ? "these are the latest events; s lists the lessons" : "s lists the lessons")
+                        ? "these are the latest events; s lists the course" : "s lists the course")
             }
             scrollEvents(by: -10)
             return

@@ -56,6 +56,7 @@ extension Model {
             run.show(lens)
         case .lesson(let name):
             if let name { visit(name) } else { overlays.show(LessonList(at: moment)) }
+        case .hint: showHint()
         case .faq(let words): listQuestions(matching: words)
         case .next: turnForward()
         case .previous: turnBack()

@@ -80,6 +80,8 @@ package struct Model: Sendable {
             if present.rate > 0 { setup.speed = present.rate }
         case .beganTask: beginTask()
         case .restarted(let activity): restart(as: activity)
+        case .task(let task): apply(task)
+        case .skipped(let events, let now): skip(events, to: now)
         case .phones(let isOn, let limits): replaceNodes(byPhones: isOn, limits: limits)
         case .audience(let status):
             classroom.audience = status
@@ -138,8 +140,6 @@ package struct Model: Sendable {
     /// - Parameter time: The real time in nanoseconds.
     /// - Returns: Whether the screen has changed.
     package mutating func keepPace(at time: Int64) -> Bool {
-        // A task's screen shows the end of its script, and nothing moves there.
-        guard !run.activity.isTask else { return false }
         let moment = moment
         var context = Picture.Context(now: run.presentNow)
         context.findings = run.audit.findings

@@ -1,4 +1,5 @@
 import Canvas
+import Lessons
 import Moment
 import Views
 
@@ -31,7 +32,8 @@ final class LessonList: Overlay {
             choice("top", key: "Home", 0),
             choice("bottom", key: "End", cursor.count - 1),
             Action("accept", keys: "Enter", "Page Down", body: start)
-                .label(.bar, text: "start the \(parts[chosen].kind)").label(.browser, text: "start", isPrimary: true),
+                .label(.bar, text: "start the \(parts[chosen].kind.rawValue)").label(
+                    .browser, text: "start", isPrimary: true),
             choice("chapter", key: "Tab", nextChapter ?? 0).label(
                 .bar, text: parts.last?.chapter == "" ? nil : "next chapter"),
             // Otherwise the Enter after a typed command would start a lesson.
@@ -42,7 +44,7 @@ final class LessonList: Overlay {
     private func start(in model: inout Model) {
         let part = model.classroom.plan.parts[chosen]
         model.overlays.pop()
-        let isDetour = !model.classroom.plan.chosen.isEmpty && part.kind == "lesson"
+        let isDetour = !model.classroom.plan.chosen.isEmpty && part.kind == .lesson
         isDetour ? model.visit(part.name) : model.effects.append(.lesson(part.name, step: 1))
     }
 
@@ -68,8 +70,8 @@ final class LessonList: Overlay {
                 items.append((part.chapter, "\(own.count(where: plan.isFinished)) of \(own.count) finished"))
                 places.append(nil)
             }
-            let title = isNarrow && part.kind != "lesson" ? "\(part.kind): \(part.title)" : part.title
-            items.append((isNarrow ? "\(index + 1)" : part.kind == "story" ? part.kind : part.name, title))
+            let title = isNarrow && part.kind != .lesson ? "\(part.kind.rawValue): \(part.title)" : part.title
+            items.append((isNarrow ? "\(index + 1)" : part.kind == .story ? part.kind.rawValue : part.name, title))
             places.append(index)
         }
         let box = ListBox(
@@ -80,7 +82,9 @@ final class LessonList: Overlay {
 
     func draw(_ moment: Moment, on canvas: inout Canvas) {
         let ((box, places), parts) = (box(at: moment), moment.plan.parts)
-        box.draw(title: "Lessons", note: moment.fateOfCluster ?? "", on: &canvas) { item in
+        // The names of stories are too long for their column.
+        let note = parts[chosen].kind == .story && !moment.isNarrow ? parts[chosen].name : moment.fateOfCluster ?? ""
+        box.draw(title: moment.plan.hasAnswers ? "The course" : "Lessons", note: note, on: &canvas) { item in
             places[item].map { moment.plan.isFinished(parts[$0]) } ?? false
         }
     }

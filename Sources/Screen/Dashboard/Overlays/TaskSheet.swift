@@ -1,5 +1,7 @@
 import Canvas
+import ClusterControl
 import Moment
+import Script
 import Views
 
 /// A task's text, the way to play it, and the hints that the student has asked for.
@@ -11,15 +13,13 @@ final class TaskSheet: Overlay {
     init(top: Int = 0) { self.top = top }
 
     private static let manual = """
-        The clock stands still, and the nodes' timers are held. A digit selects a node, and t starts its election. \
-        = writes, x kills, | partitions, Space lets a second pass, and u takes a step back. After > you can type any command.
+        Time passes only during your moves, and no election starts by itself. A digit selects a node, and t starts its \
+        election. The other keys are listed below the nodes. You needn't wait for a move to end.
         """
 
     private func lines(at moment: Moment) -> [StyledText] {
         guard let task = moment.activity.task else { return [] }
-        let hints = task.hints.prefix(moment.run.shownHints).map {
-            ("Hint: " + $0.filter { $0 != "`" }, Style.plain.bold)
-        }
+        let hints = moment.hintsOfTask.map { ("Hint: " + $0, Style.plain.bold) }
         let paragraphs = task.paragraphs.map { ($0, Style.plain) } + [(TaskSheet.manual, .faint)] + hints
         return Array(
             paragraphs.map { text, style in
@@ -32,14 +32,17 @@ final class TaskSheet: Overlay {
     }
 
     func actions(at moment: Moment) -> [Action] {
-        let hasHint = moment.run.shownHints < moment.activity.task?.hints.count ?? 0
-        return [
+        [
             Action("accept", keys: "Enter") { $0.overlays.pop() }.label(.bar, text: "go to the nodes"),
-            Action("hint", keys: "h") { $0.showHint() }.label(.bar, .browser, text: hasHint ? "next hint" : nil),
+            Action("hint", keys: "h") { $0.showHint() }.label(.bar, .browser, text: moment.activity.task?.hintLabel),
             Action("up", keys: "Up") { self.scroll(by: -1, in: &$0) }.label(
                 .bar, text: firstLine(at: moment) > 0 ? "more" : nil),
             Action("down", keys: "Down") { self.scroll(by: 1, in: &$0) },
-            Action("close", keys: "Esc", "Space") { $0.overlays.pop() }.closing(),
+            Action("close", keys: "Esc") { $0.overlays.pop() }.closing(),
+            Action("go-on", keys: "Space") {
+                $0.overlays.pop()
+                if $0.run.activity.task?.hints.step?.move == .thaw { $0.order(.thaw) }
+            },
         ]
     }
 
@@ -48,7 +51,7 @@ final class TaskSheet: Overlay {
     }
 
     func draw(_ moment: Moment, on canvas: inout Canvas) {
-        let title = "Task: \(moment.activity.task?.title ?? "")"
+        let title = moment.activity.task?.heading ?? ""
         canvas.draw(moment.framed(nil, moment.body, title: title, note: ""), row: 1, column: 0)
         for (offset, line) in lines(at: moment).dropFirst(firstLine(at: moment)).prefix(moment.body.rows - 2)
             .enumerated()

@@ -52,7 +52,7 @@ package struct LessonStep: Hashable, Sendable {
             let next =
                 presentation.isSilent || presentation.subject.isAnswer || ending.isTrouble
                 ? nil : moment.nextItem
-            remark = next.map { "The next \($0.kind) is \"\($0.title)\"." } ?? ""
+            remark = next.map { "The next \($0.kind.rawValue) is \"\($0.title)\"." } ?? ""
         } else {
             text = moment.run.spokenNames.put(into: presentation.slide?.text ?? "")
             remark = LessonStep.remark(on: presentation, at: moment)

@@ -46,11 +46,7 @@ extension Screen {
         if moment.isPast {
             return "This is the past." + (moment.canBranch ? " What you do here replaces all later events." : "")
         }
-        guard let task = moment.activity.task else {
-            return "Choose a node, a link or a message to see what you can do to it."
-        }
-        let open = task.goals.first { !$0.isMet }.map { " Still open: \($0.text)." } ?? ""
-        return moment.verdictOnTask ?? "\(task.goals.count { $0.isMet }) of \(task.goals.count) goals." + open
+        return moment.activity.isTask ? "" : "Choose a node, a link or a message to see what you can do to it."
     }
 
     /// The index of the chosen lesson; `nil` while their list is closed.

@@ -15,10 +15,12 @@ struct Footer: View {
     /// True while the row of the prompt has a line that is being typed, or a question.
     var isAsking: Bool { overlay?.traits.field != nil || question != nil }
 
+    private var isNoticeRaised: Bool { overlay == nil && moment.hasNoticeAboveKeys }
+
     /// The row of the timeline bar; `nil` while the prompt, a notice or keys have that row.
     var timelineRow: Int? {
         if moment.lens?.hidesCluster == true { return nil }
-        if moment.hasTimelineBar { return size.rows - 3 }
+        if moment.hasTimelineBar { return isNoticeRaised ? nil : size.rows - 3 }
         // With buttons, a short notice has the last line.
         let hasNotice = Glyph.width(of: notice.text) > (moment.display.hasButtons ? size.columns : 0)
         return isAsking || hasNotice || overlay == nil && !keyBar.upper.isEmpty ? nil : size.rows - 2
@@ -40,7 +42,7 @@ struct Footer: View {
         } else {
             // An overlay needs the row of the keys, so the notice has one line there.
             let lines = overlay == nil ? notice.lines(in: size) : [notice.text]
-            write(lines[0], row: size.rows - 2, notice.style)
+            write(lines[0], row: size.rows - (isNoticeRaised ? 3 : 2), notice.style)
             let room = (keyBar.lower.first?.columns.lowerBound ?? size.columns) - 1
             if lines.count > 1 { write(lines[1], row: size.rows - 1, notice.style, limit: room) }
         }
@@ -81,6 +83,14 @@ struct Footer: View {
         let tail = String(line.text[line.cursor...])
         canvas.write(tail, row: row, column: cursor, limit: size.columns - cursor)
         canvas.showCursor(row: row, column: min(cursor, size.columns - 1))
+    }
+}
+
+extension Moment {
+    /// True if the notice covers the timeline. A student in a task needs both rows of keys.
+    var hasNoticeAboveKeys: Bool {
+        activity.isTask && hasTimelineBar && !display.hasButtons && !run.notice.text.isEmpty
+            && run.notice.lines(in: size).count == 1
     }
 }
 

@@ -16,6 +16,9 @@ package enum Activity: Sendable {
     package var task: TaskState? { if case .task(let task) = self { task } else { nil } }
     package var presentation: Presentation? { if case .script(let presentation) = self { presentation } else { nil } }
 
+    /// True for a task between two moves. Its clock stands still.
+    package var isBetweenMoves: Bool { task.map { $0.progress.phase != .moving } ?? false }
+
     /// True if the user's commands alone change the cluster.
     package var takesOwnCommands: Bool { isFreeUse || isTask }
 

@@ -11,19 +11,15 @@ package struct LecturePlan: Sendable {
         package var title: String
         /// The heading in the list; empty without one.
         package var chapter: String = ""
+        package var kind: Course.Kind = .lesson
 
         package init(name: String, title: String) {
             self.name = name
             self.title = title
         }
 
-        /// `lesson`, `story` or `task`.
-        package var kind: String {
-            chapter.isEmpty || !name.contains(" ") ? "lesson" : String(name.prefix { $0 != " " })
-        }
-
         /// `the task "A stale read"`.
-        package var label: String { "the \(kind) \"\(title)\"" }
+        package var label: String { "the \(kind.rawValue) \"\(title)\"" }
     }
 
     /// The parts that the user chose for this lecture; empty for all lessons in their usual order.
@@ -58,9 +54,13 @@ package struct LecturePlan: Sendable {
             self.lessons = lessons.map { Part(name: $0.name, title: $0.title) }
             return
         }
-        self.lessons = Course.items(among: lessons, hasExercises: hasExercises).map { item in
+        self.lessons = Course.items.compactMap { item in
+            guard item.kind == .lesson ? lessons.contains(where: { $0.name == item.name }) : hasExercises else {
+                return nil
+            }
             var part = Part(name: item.name, title: item.title)
             part.chapter = item.chapter
+            part.kind = item.kind
             return part
         }
     }
@@ -127,7 +127,7 @@ package struct LecturePlan: Sendable {
         let place = order.firstIndex { $0.name == name } ?? order.firstIndex { $0.name == latest }
         let next = order.dropFirst(place.map { $0 + 1 } ?? 0)
         return chosen.isEmpty
-            ? next.first { $0.kind == "lesson" || !isFinished($0) } : next.first { !isFinished($0) && $0.name != name }
+            ? next.first { $0.kind == .lesson || !isFinished($0) } : next.first { !isFinished($0) && $0.name != name }
     }
 
     /// Returns the chosen part before `name`; `nil` if `name` is the first or wasn't chosen.

@@ -49,12 +49,14 @@ package enum Subject: Hashable, Sendable {
 
     /// Reads the name that a subject has in links, on the command line, and in the file of `--resume`.
     package init(named name: String) {
+        // A short name may be that of a user's file.
+        let item = Course.items.first { $0.name == name }
         if let board = Board(line: name) {
             self = .givenLogs(StagedBoard(board))
-        } else if let rule = Course.rule(ofItem: name) {
+        } else if let rule = item?.rule {
             self = .story(RuleStory(of: rule, keepsRule: false), isInCourse: true)
-        } else if let task = Course.task(ofItem: name) {
-            self = .task(task.script, name: task.name)
+        } else if let item, let task = item.task {
+            self = .task(task, name: item.shortName)
         } else {
             self = FrequentQuestion.isAnswer(name) ? .answer(name) : .lesson(name)
         }
@@ -79,6 +81,7 @@ package enum Subject: Hashable, Sendable {
     }
 
     package var isTask: Bool { if case .task = self { true } else { false } }
+    package var isInCourseOnly: Bool { if case .story(_, isInCourse: true) = self { true } else { isTask } }
     package var isAnswer: Bool { if case .answer = self { true } else { false } }
     package var isRestoring: Bool { if case .restoring = self { true } else { false } }
     package var isDemonstration: Bool { demonstration != nil }

@@ -47,8 +47,6 @@ package struct Run: Sendable {
     package var hasOwnWrite: Bool = false
 
     @Indirect package var activity: Activity = .freeUse
-    /// The number of a task's hints that the student has asked for.
-    package var shownHints: Int = 0
     /// The lesson that ended last. Page Down leads on from there.
     @Indirect package var ended: EndedLesson?
     /// The timeline index at which the latest lesson ended. Earlier events belong to a cluster with the lesson's faults

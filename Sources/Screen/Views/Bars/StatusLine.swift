@@ -68,7 +68,7 @@ package struct StatusLine: View {
             )
         }
         guard clusterState.rate == 0 else {
-            return (moment.activity.isTask ? "TASK " : moment.rateText + " ", .plain)
+            return ((moment.activity.task?.clockWord ?? moment.rateText) + " ", .plain)
         }
         // In a lesson, the clock is frozen while the presenter speaks. That needs no warning.
         if presentation?.isPresenting == true { return (isShort ? "n: next " : "n or Page Down ", .plain) }
@@ -224,4 +224,10 @@ package struct StatusLine: View {
 
     /// The alarms of all nodes, without duplicates.
     private var alarms: [String] { Set(clusterState.nodes.flatMap { $0.report?.alarms ?? [] }).sorted() }
+}
+
+extension TaskState {
+    fileprivate var clockWord: String {
+        progress.phase != .resting ? "PLAYING" : showing == nil && !isSolved ? "YOUR MOVE" : "DONE"
+    }
 }

@@ -1,35 +1,60 @@
 import Canvas
 import Moment
 import Painter
+import RaftCore
+import Script
 
-/// A task's title and its goals, below the status line.
+/// A task's title, its verdict and its goals, below the status line.
 struct GoalsView: View {
     let moment: Moment
 
     init(_ moment: Moment) { self.moment = moment }
 
     /// The height of the view; 0 without a task, and in a browser, which has the goals beside the screen.
-    var rows: Int { lines.isEmpty ? 0 : 1 + min(lines.count, max(2, moment.body.rows - 8)) }
+    var rows: Int {
+        let count = lines.count
+        return count == 0 ? 0 : 1 + min(count, max(2, moment.body.rows - 8))
+    }
 
-    /// The verdict, and then the goals, as many in a line as fit.
+    private var width: Int { moment.size.columns - 2 }
+
     private var lines: [StyledText] {
         guard let task = moment.activity.task, !moment.display.hasButtons else { return [] }
-        let columns = moment.size.columns - 2
-        let style: Style = task.isSolved ? Style(.green, isBold: true) : .fault
-        var lines: [StyledText] =
-            moment.verdictOnTask.map { Glyph.wrapped($0, columns: columns).map { [($0, style)] } } ?? []
+        let words =
+            wrapped(moment.verdictOnTask, style(of: task)) + wrapped(moment.sequelOfTask, .plain)
+            + wrapped(moment.stepOfTask.map { "Hint: " + $0 }, .plain.bold)
+        // In a low window, the picture needs the rows more than a list in which all is ticked.
+        return task.isSolved && moment.size.rows < 30 ? words : words + goalLines(of: task)
+    }
+
+    private func style(of task: TaskState) -> Style {
+        if task.isSolved { return Style(.green, isBold: true) }
+        return task.hasTrouble ? .fault : .plain.bold
+    }
+
+    private func wrapped(_ text: String?, _ style: Style) -> [StyledText] {
+        text.map { Glyph.wrapped($0, columns: width).map { [($0, style)] } } ?? []
+    }
+
+    /// Returns the goals, as many in a line as fit.
+    private func goalLines(of task: TaskState) -> [StyledText] {
+        var lines: [StyledText] = []
         var room = 0
-        for goal in task.goals {
-            let style: Style = goal.isMet ? Style(.green) : .plain
-            let pieces = Glyph.wrapped(goal.text, columns: columns - 4)
+        for (goal, isMet) in task.goals {
+            let log: StyledText = goal.log.map { ("[t\($0)]", Style(Ink($0), isBold: true)) }
+            let logWidth = log.reduce(0) { $0 + $1.text.count }
+            let pieces = Glyph.wrapped(goal.text, columns: max(10, width - 5 - logWidth))
             for (index, piece) in pieces.enumerated() {
-                let text = (index > 0 ? "    " : "[\(goal.isMet ? symbols.tick : " ")] ") + piece
-                if pieces.count > 1 && index == 0 || Glyph.width(of: text) > room {
+                let text = (index > 0 ? "    " : "[\(isMet ? symbols.tick : " ")] ") + piece + " "
+                var parts: StyledText = [(text, isMet ? Style(.green) : .plain)]
+                if index == pieces.count - 1, !log.isEmpty { parts += log + [(" ", .plain)] }
+                let length = parts.reduce(0) { $0 + Glyph.width(of: $1.text) }
+                if pieces.count > 1 || length - 1 > room {
                     lines.append([])
-                    room = columns
+                    room = width
                 }
-                lines[lines.count - 1].append((text + "  ", style))
-                room -= Glyph.width(of: text) + 2
+                lines[lines.count - 1] += parts + [(" ", .plain)]
+                room -= length + 1
             }
         }
         return lines
@@ -38,11 +63,10 @@ struct GoalsView: View {
     func draw(on canvas: inout Canvas) {
         guard let task = moment.activity.task, rows > 0 else { return }
         let columns = moment.size.columns
-        let note = " \(task.goals.count { $0.isMet }) of \(task.goals.count) goals "
+        let note = task.score.map { " \($0) " } ?? ""
         canvas.fill(symbols.barLine, row: 1, columns: 0..<columns, style: .faint)
         canvas.write(
-            " Task: \(task.title) ", row: 1, column: 0, style: .plain.bold, limit: columns - note.count - 1,
-            cutMark: "… ")
+            " \(task.heading) ", row: 1, column: 0, style: .plain.bold, limit: columns - note.count - 1, cutMark: "… ")
         canvas.writeRight(note, row: 1, before: columns - 1, style: .plain)
         for (index, line) in lines.prefix(rows - 1).enumerated() {
             canvas.write(line, row: 2 + index, column: 1, limit: columns - 1)

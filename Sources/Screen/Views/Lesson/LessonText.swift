@@ -1,5 +1,6 @@
 import Canvas
 import Futures
+import Lessons
 import Moment
 import Painter
 import Picture
@@ -138,7 +139,7 @@ package struct LessonText: View {
         }
         if presentation.isSilent { return "\(nextKey) closes the script. The cluster keeps running." }
         if presentation.subject.isAnswer { return "\(nextKey): more questions. Any command: use this cluster freely." }
-        let next = moment.nextItem.map { "\(nextKey): next \($0.kind), \"\($0.title)\"." }
+        let next = moment.nextItem.map { "\(nextKey): next \($0.kind.rawValue), \"\($0.title)\"." }
         if presentation.subject.isDemonstration {
             return (next ?? "") + " \(moment.hint(forKey: "q q")): leave the story."
         }

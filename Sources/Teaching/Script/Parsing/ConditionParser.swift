@@ -156,7 +156,7 @@ extension LineParser {
         return voters
     }
 
-    private mutating func terms() throws(ScriptError) -> [Term] {
+    mutating func terms() throws(ScriptError) -> [Term] {
         let token = try require("terms like 1,1,2")
         if token.text == "empty" { return [] }
         let terms = token.text.split(separator: ",", omittingEmptySubsequences: false).map { UInt64($0) }

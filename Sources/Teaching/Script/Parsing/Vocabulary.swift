@@ -29,7 +29,7 @@ package enum Vocabulary {
         ],
         "log": ["logs", "show log", "show logs"],
         "back": ["rewind", "go back"],
-        "lesson": ["lessons", "demo", "tutorial"],
+        "lesson": ["lessons", "demo", "tutorial", "course", "exercise", "story", "task", "tasks"],
         "help": ["h", "man", "commands"],
     ]
 

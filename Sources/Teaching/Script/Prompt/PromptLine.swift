@@ -33,8 +33,9 @@ package enum PromptLine: Hashable, Sendable {
     case back(Int)
     /// Shows the present state again.
     case live
-    /// Starts this lesson; `nil` opens the list of lessons.
+    /// Starts this item of the course; `nil` opens the list.
     case lesson(String?)
+    case hint
     /// Lists the frequent questions that match these words.
     case faq(String)
     /// Goes to the lesson's next step.
@@ -94,13 +95,16 @@ package enum PromptLine: Hashable, Sendable {
         case .why: self = .why
         case .lesson:
             let column = parser.column
-            let name = parser.next == nil ? nil : try parser.text("a lesson")
+            var words: [String] = []
+            while parser.next != nil { words.append(try parser.text("a lesson")) }
+            let name = words.isEmpty ? nil : words.joined(separator: " ")
             if let reason = name.flatMap(lessonRefusal) { throw ScriptError(reason, column: column) }
             self = .lesson(name)
         case .faq:
             var words: [String] = []
             while parser.next != nil { words.append(try parser.text("a word")) }
             self = .faq(words.joined(separator: " "))
+        case .hint: self = .hint
         case .next: self = .next
         case .presenter: self = .presenter(parser.takes("off") ? nil : try parser.text("the phone's code, or off,"))
         case .summary: self = .summary(parser.next == nil ? nil : try parser.text("a file"))
@@ -123,7 +127,7 @@ package enum PromptLine: Hashable, Sendable {
         let word = parser.next?.name ?? ""
         switch ScriptName(rawValue: word) {
         case nil, .expect?, .say?, .display?: break
-        case .forbid?, .once?, .hint?:
+        case .forbid?, .once?, .goal?, .solved?, .begin?:
             throw ScriptError("'\(word)' works only in a task: raft-tui grade plays one", column: column)
         default: throw ScriptError("'\(word)' works only in a script: raft-tui run plays one", column: column)
         }

@@ -17,8 +17,6 @@ extension FactChecker {
         fileprivate let index: Int
         fileprivate let state: ClusterState
         let wasFreeUse: Bool
-
-        func hasEvents(_ session: SimulatedSession) -> Bool { session.model.run.chronicle.timeline.endIndex != index }
     }
 
     func expectAnswer(in session: SimulatedSession) -> Question {

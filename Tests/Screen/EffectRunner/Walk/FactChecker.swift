@@ -2,6 +2,7 @@ import Canvas
 import Dashboard
 import EffectRunner
 import Homework
+import Lessons
 import Moment
 import Picture
 import RaftAudit
@@ -30,6 +31,8 @@ final class FactChecker {
     private var denied: [NodeID: Instant] = [:]
     /// The real time of the next look at the whole picture, in nanoseconds.
     private var nextFrame: Int64 = 0
+    /// The name and the script of each dead end that the screen has announced.
+    private var deadEnds: Set<String> = []
     private var settledAt: Int64 = 0
 
     /// Checks the new events, each new sentence, and one picture a second.
@@ -71,19 +74,7 @@ final class FactChecker {
 
     /// Checks the whole screen after a move.
     func lookClosely(at session: SimulatedSession) {
-        if let draft = session.stage.workbench?.draft {
-            var played: SimulatedCluster?
-            func cluster(nodes: Int, seed: UInt64) -> SimulatedCluster {
-                let cluster = SimulatedCluster.forHomework(nodes: nodes, seed: seed)
-                played = cluster
-                return cluster
-            }
-            clusterNumber = nil
-            events = []
-            _ = try? draft.play(on: cluster) { events.append($0) }
-            if let played { check(session, against: played) }
-            return read(session)
-        }
+        if session.task != nil { return lookAtTask(in: session) }
         guard let cluster = session.cluster, cluster.isSettled, session.time >= settledAt else { return }
         check(session, against: cluster)
         read(session)
@@ -91,6 +82,32 @@ final class FactChecker {
             let last = events.lastIndex(where: { $0.command != nil })
         else { return }
         report(FactChecker.silences(in: events[last...], session.present, sentences: sentences), in: session)
+    }
+
+    /// Compares a task's screen with its whole script, played from the start, and with `grade`.
+    private func lookAtTask(in session: SimulatedSession) {
+        session.awaitMove()
+        session.wait(0.3)
+        guard let workbench = session.stage.workbench, let task = session.task else { return }
+        let own = (try? workbench.draft.script()).map { workbench.assignment.attempt($0) }
+        guard var whole = task.showing == nil ? own : workbench.attempt.with(seed: 1) else { return }
+        clusterNumber = nil
+        events = []
+        whole.play { events.append($0) }
+        if events != Array(session.model.run.chronicle.timeline[0...]) {
+            report(["the moves have other events than the whole script"], in: session)
+        }
+        check(session, against: whole.cluster)
+        read(session)
+        guard task.showing == nil else { return }
+        if task.isDeadEnd { deadEnds.insert(task.name + task.script) }
+        if whole.isPassed, deadEnds.contains(where: (task.name + task.script).hasPrefix) {
+            report(["a dead end was solved"], in: session)
+        }
+        guard task.kind == .task, task.isSolved || whole.isPassed else { return }
+        if task.isSolved != (try? Assessment(of: whole.script, by: workbench.assignment.task))?.isPassed {
+            report(["the screen and grade disagree"], in: session)
+        }
     }
 
     /// Notes that the next events span several turns, so that the nodes' memory can't confirm each.

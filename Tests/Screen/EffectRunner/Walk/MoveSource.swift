@@ -40,9 +40,8 @@ struct MoveSource {
         if random.chance(0.2) { walk.moves.append(.resize(Size(rows: 36, columns: 120))) }
         if random.chance(0.5) { walk.moves.append(.key("M")) }
         walk.moves += [.key("="), .wait(random.choice([1, 2, 6]))]
-        let items = Course.items(among: Lesson.all, hasExercises: true).map(\.name)
-        let stories = items.filter { Course.rule(ofItem: $0) != nil }
-        let tasks = items.filter { !stories.contains($0) && !Lesson.names.contains($0) }
+        let stories = Course.items.filter { $0.kind == .story }.map(\.name)
+        let tasks = Course.items.filter { [.task, .exercise].contains($0.kind) }.map(\.name)
         switch seed % 10 {
         case 1, 6: walk.moves.append(.prompt("futures " + writer.board()))
         case 3: walk.moves.append(.open(random.choice(Lesson.names)))

@@ -3,6 +3,7 @@ import Dashboard
 import EffectRunner
 import Foundation
 import Lessons
+import Moment
 import RaftCore
 import RaftEvents
 import Script
@@ -49,6 +50,31 @@ struct WalkTests {
         #expect(
             unseen == ["Claim.halted", "Claim.leaderUnknown"], "add a walk to walks.txt for each other kind of sentence"
         )
+    }
+
+    @Test(
+        "the keys that the hints name are on the screen, and solve each task and exercise after a slip",
+        arguments: Course.items.filter { [.task, .exercise].contains($0.kind) }.map(\.name))
+    func course(name: String) throws {
+        for seed in Effort.rounds(1, thorough: 10) {
+            var random = Generator(seed: seed + UInt64(name.count))
+            let walker = Walker(try #require(Walk("3 nodes, seed 407 ¦ open \(name) ¦ key Enter")))
+            let session = walker.session
+            for count in 0..<40 where session.task?.isSolved == false {
+                if count == 1 { walker.make(.key(random.choice(["x", "=", "i", "t"]))) }
+                for _ in 1...2 where session.task?.hints.step == nil { session.execute(.task(.hint)) }
+                guard let move = session.task?.hints.step?.move else { continue }
+                let keys = session.model.moment.inputs(for: move).map(\.key)
+                try #require(!keys.isEmpty, "\(session.screen)")
+                for key in keys {
+                    let bar = session.screen.split(separator: "\n").suffix(2).flatMap { $0.split(separator: "  ") }
+                    #expect(Int(key) != nil || bar.contains { $0.hasPrefix(key + " ") }, "\(key)\n\(session.screen)")
+                    walker.make(.key(key))
+                }
+            }
+            #expect(session.screen.contains("Solved! "), "WALK='\(walker.walk)'\n\(session.screen)")
+            for flaw in walker.checker.falsehoods.values { Issue.record("WALK='\(walker.walk)'\n\(flaw)") }
+        }
     }
 
     @Test("the walker can write a valid line for each form of the catalogue")

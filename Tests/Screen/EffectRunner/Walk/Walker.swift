@@ -134,7 +134,7 @@ final class Walker {
         }
         session.update(.key(.paste(line)))
         guard let refusal = answer(to: .enter, needsEffect: "the line '\(line)'") else { return }
-        guard !refusal.contains("this task forbids"), !model.moment.isPast else { return }
+        guard !refusal.contains(/this (task|exercise) forbids/), !model.moment.isPast else { return }
         guard !isAdvised else { return report("'\(line)' is advised, but refused: \(refusal)") }
         guard let advice = refusal.firstMatch(of: /: (?:run ([^:;]+) first|(\w+ \d) (?:first|starts it))/) else {
             return
@@ -151,9 +151,7 @@ final class Walker {
         let requests = session.requestCount
         let witness = checker.expectAnswer(in: session)
         session.update(.key(key))
-        // A task's nodes have run by now, and the trouble that they report isn't a refusal.
-        let refusal =
-            earlier.contains(refusal) || model.run.activity.isTask && witness.hasEvents(session) ? nil : refusal
+        let refusal = earlier.contains(refusal) ? nil : refusal
         session.look()
         checker.checkConsole(witness, in: session)
         var isAnswered = session.requestCount > requests || model.withoutPrompt.view() != before

@@ -1,0 +1,94 @@
+import Canvas
+import ClusterControl
+import Dashboard
+import Homework
+import Moment
+
+// Connects a task's workbench to the screen, the clock, and the kept scripts.
+
+extension EffectRunner {
+    /// Starts a task, with the script that the student has left it with.
+    func open(_ workbench: Workbench) {
+        stage.presenter = nil
+        update(.beganTask)
+        if let kept = unseenScript(of: workbench) { continueTask(with: kept) }
+        showMessages(of: workbench)
+    }
+
+    /// Continues with the script of an earlier session, or of another window.
+    package func continueTask(with kept: String, isFromOtherWindow: Bool = false) {
+        guard let workbench = stage.workbench else { return }
+        workbench.adopt(kept, beforeReset: keptScript(ofTask: workbench.nameBeforeReset))
+        showMessages(of: workbench)
+        if isFromOtherWindow {
+            update(.refused("another window has changed this task, so here are its moves: go on from them"))
+        } else if workbench.draft.hasMoves {
+            update(
+                .done(
+                    "your earlier moves are back"
+                        + (dashboard?.setup.display.hasButtons == true ? "" : ": r r starts again")))
+        }
+    }
+
+    /// Carries out an order, unless another window has changed the script. Its work comes first.
+    func carryOut(_ order: TaskOrder) throws(CommandError) {
+        guard let workbench = stage.workbench else { return }
+        if let kept = unseenScript(of: workbench) { return continueTask(with: kept, isFromOtherWindow: true) }
+        let before = workbench.draft
+        defer {
+            showMessages(of: workbench)
+            keepChanges(of: workbench, since: before)
+        }
+        try workbench.carryOut(order)
+    }
+
+    /// Moves a task's picture on to a real time, in nanoseconds. Call this before the pace is updated.
+    package func advanceTask(to time: Int64) {
+        guard let workbench = stage.workbench, let slowdown = dashboard?.slowdown, let pace else { return }
+        workbench.advance(to: time, rate: pace / Double(slowdown), maySkip: slowdown == 1)
+        showMessages(of: workbench)
+    }
+
+    /// Brings the picture to the script's end if the message is a key or a click, which must act on that state.
+    func finishMove(before message: DashboardMessage) {
+        guard let workbench = stage.workbench, message.needsEndOfScript else { return }
+        workbench.catchUp()
+        showMessages(of: workbench)
+    }
+
+    private func showMessages(of workbench: Workbench) { for message in workbench.takeMessages() { update(message) } }
+
+    private func unseenScript(of workbench: Workbench) -> String? {
+        guard workbench.assignment.item != nil, let kept = keptScript(ofTask: workbench.assignment.name) else {
+            return nil
+        }
+        return kept == workbench.seenScript ? nil : kept
+    }
+
+    private func keepChanges(of workbench: Workbench, since before: Draft) {
+        let draft = workbench.draft
+        guard workbench.assignment.item != nil, draft.text != before.text else { return }
+        if let removed = draft.beforeReset, removed != before.beforeReset {
+            guard keep(removed, ofTask: workbench.nameBeforeReset) else { return }
+        }
+        if keep(draft.text, ofTask: workbench.assignment.name) { workbench.seenScript = draft.text }
+    }
+}
+
+extension Workbench {
+    /// The name under which the script before the last reset is kept.
+    package var nameBeforeReset: String { assignment.name + ".before-reset" }
+}
+
+extension DashboardMessage {
+    /// Undo begins a replay of its own, so a held `u` mustn't wait for the one before.
+    fileprivate var needsEndOfScript: Bool {
+        switch self {
+        case .key(.mouse(let mouse)), .typed(.mouse(let mouse), _): mouse.action == .press || mouse.action == .tap
+        case .key(let key), .typed(let key, _): key != .character("u")
+        case .action(let id): id != "undo"
+        case .pointed: true
+        default: false
+        }
+    }
+}

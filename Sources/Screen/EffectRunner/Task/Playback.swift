@@ -1,0 +1,82 @@
+import Dashboard
+import Homework
+import Moment
+import RaftCore
+import RaftEvents
+import RaftSimulator
+import Script
+
+/// Brings the screen to the end of a script: through a move at the dashboard's pace, and otherwise as fast as possible.
+///
+/// Each call does only a small part of the work, so that keys and signals are handled in between.
+struct Playback {
+    private(set) var referee: Referee
+    private var reel = Reel()
+    /// True if the events that are still to be simulated go to the reel.
+    private var isWatched = false
+
+    /// The simulator's turns in one part: about six seconds of five idle nodes.
+    private static let turns = 1_000
+    /// The number of parts that a key may wait for.
+    private static let partsBeforeKey = 24
+
+    /// Begins at the script's first line.
+    init(_ referee: Referee) { self.referee = referee }
+
+    /// Continues at a time with events that are watched, and then with the lines that the referee hasn't played.
+    init(_ referee: Referee, watching events: [Event], from start: Instant) {
+        self.referee = referee
+        isWatched = true
+        reel = Reel(from: start, hasRests: !referee.isPlayed)
+        reel.add(events, until: end)
+    }
+
+    /// The cluster's time up to which the script has been simulated.
+    var end: Instant { referee.attempt.cluster.now }
+
+    var phase: TaskState.Phase { !referee.isPlayed ? .replaying : reel.isOver ? .resting : .moving }
+
+    /// Returns the nanoseconds until the next advance, at this rate of the clock; `nil` if all is done.
+    func delay(at rate: Double) -> Int64? { !referee.isDone ? 0 : reel.isOver ? nil : reel.delay(at: rate) }
+
+    /// Returns the events for the screen at a real time.
+    mutating func advance(to time: Int64, rate: Double, maySkip: Bool) -> [DashboardMessage] {
+        let skipped = work()
+        guard phase == .moving else { return skipped }
+        let events = reel.advance(to: time, rate: rate, maySkip: maySkip)
+        return [.events(events, now: reel.now)]
+    }
+
+    /// Returns all events up to the script's end, unless the script is very long.
+    mutating func catchUp() -> [DashboardMessage] {
+        var messages: [DashboardMessage] = []
+        for _ in 0..<Playback.partsBeforeKey where !referee.isDone { messages += work() }
+        return messages + (reel.isOver ? [] : [.skipped(reel.finish(), now: end)])
+    }
+
+    private mutating func work() -> [DashboardMessage] {
+        var messages: [DashboardMessage] = []
+        if !referee.isPlayed {
+            let events = referee.play(turns: Playback.turns)
+            if isWatched { reel.add(events, until: end) } else { messages = [.skipped(events, now: end)] }
+        }
+        if referee.isPlayed { referee.judge(turns: Playback.turns) }
+        return messages
+    }
+
+    /// Returns the ticks and the verdict as far as the picture has got.
+    func progress(in goals: [Guide.Goal], after old: TaskState.Progress) -> TaskState.Progress {
+        var progress = old
+        progress.phase = phase
+        if case .deadEnd = old.verdict, phase == .moving { return progress }
+        progress.verdict = phase == .resting ? referee.verdict ?? .open : .open
+        let ticks = referee.ticks(of: goals, isShown: reel.hasShown)
+        switch (phase, referee.verdict) {
+        // A move into a dead end earns nothing on its way.
+        case (.moving, nil), (.moving, .deadEnd?): break
+        case (.moving, _): progress.ticks = goals.indices.map { ticks[$0] && (goals[$0].isMilestone || old.ticks[$0]) }
+        case (.resting, _), (.replaying, _): progress.ticks = ticks
+        }
+        return progress
+    }
+}

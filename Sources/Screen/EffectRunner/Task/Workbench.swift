@@ -1,0 +1,210 @@
+import ClusterControl
+import Dashboard
+import Homework
+import KeyValue
+import Lessons
+import Moment
+import RaftEvents
+import Script
+
+/// A task with the student's script. It carries out the student's orders, and collects the messages for the screen.
+package final class Workbench {
+    package let assignment: Assignment
+    package private(set) var draft: Draft
+    /// The kept script as this session has last read or written it.
+    var seenScript: String?
+    private var playback: Playback
+    private var state = TaskState()
+    /// Why the script can't be read. The screen then stays as it was.
+    private var syntaxError: String?
+    /// The states before the last orders, which may turn out to be the first letters of a command.
+    private var recent: [(draft: Draft, state: TaskState)] = []
+    private var messages: [DashboardMessage] = []
+
+    init(_ assignment: Assignment) {
+        self.assignment = assignment
+        draft = Draft(for: assignment)
+        playback = Playback(Referee(assignment.attempt()))
+        state.name = assignment.name
+        state.item = assignment.item
+        state.title = assignment.task.title ?? assignment.name
+        state.paragraphs = assignment.task.instructions
+        state.guide = assignment.guide
+        state.hasRuleOff = assignment.hasRuleOff
+        replay()
+    }
+
+    /// The script on the screen, as far as it has been simulated.
+    package var attempt: Attempt { playback.referee.attempt }
+
+    /// Why the script can't be read, or stops early.
+    package var problem: String? { syntaxError ?? attempt.failure }
+
+    /// Returns the file to hand in. That of an exercise begins with the prepared position.
+    package func file(savedAt time: String) -> String {
+        "\(Script.savedMark), \(time), for the \(state.kind.rawValue) \(assignment.name).\n"
+            + Script(assignment.position()).description + draft.text
+    }
+
+    // MARK: - The screen
+
+    func takeMessages() -> [DashboardMessage] {
+        defer { messages = [] }
+        return messages
+    }
+
+    func delay(at rate: Double) -> Int64? { playback.delay(at: rate) }
+
+    func advance(to time: Int64, rate: Double, maySkip: Bool) {
+        messages += playback.advance(to: time, rate: rate, maySkip: maySkip)
+        reportProgress()
+    }
+
+    func catchUp() {
+        messages += playback.catchUp()
+        reportProgress()
+    }
+
+    private func reportProgress() {
+        let before = state.progress
+        if currentState().progress != before { messages.append(.task(state)) }
+    }
+
+    private func currentState() -> TaskState {
+        state.script = draft.text
+        state.canUndo = draft.canUndo || state.showing != nil
+        state.progress = playback.progress(in: assignment.guide.goals, after: state.progress)
+        if let syntaxError { state.progress.verdict = .mistake(syntaxError) }
+        if !draft.hasMoves || syntaxError != nil { state.progress.ticks = state.progress.ticks.map { _ in false } }
+        return state
+    }
+
+    // MARK: - Orders
+
+    /// Continues with the script of an earlier session, or of another window.
+    func adopt(_ kept: String, beforeReset: String?) {
+        seenScript = kept
+        draft = Draft(for: assignment, kept: kept, beforeReset: beforeReset)
+        recent = []
+        replay()
+    }
+
+    func carryOut(_ order: TaskOrder) throws(CommandError) {
+        recent = recent.suffix(3) + [(draft, state)]
+        state.revision += 1
+        defer { messages.append(.task(currentState())) }
+        switch order {
+        case .move([.undo]):
+            let answer = state.showing == nil ? "takes back \(try draft.undo())" : "back to your own moves"
+            messages.append(.done(answer))
+            replay()
+        case .move([.reset]):
+            messages.append(.done(draft.hasMoves ? "all moves are taken back: undo restores them" : "a new start"))
+            draft.reset()
+            replay()
+        case .move(let commands): try move(commands)
+        case .edit(let text):
+            draft.edit(to: text)
+            replay()
+        case .hint: try hint()
+        case .playWithRule: show(.withRule, try draft.script().statements)
+        case .revert(let revision):
+            guard let before = recent.first(where: { $0.state.revision == revision }) else { return }
+            let isChanged = draft.text != before.draft.text || state.showing != before.state.showing
+            draft = before.draft
+            if isChanged { replay() }
+            state.hints = before.state.hints
+        }
+    }
+
+    private func replay() {
+        forgetStep()
+        do {
+            let script = try draft.script()
+            syntaxError = nil
+            state.showing = nil
+            restart(Referee(assignment.attempt(script), offence: assignment.task.offences(in: script).first))
+        } catch {
+            syntaxError = error.description
+        }
+    }
+
+    private func restart(_ referee: Referee) {
+        playback = Playback(referee)
+        messages.append(.restarted(.task(currentState())))
+    }
+
+    private func requireEnd() throws(CommandError) {
+        catchUp()
+        if playback.phase == .replaying { throw CommandError("wait a moment: your moves are being played again") }
+    }
+
+    /// Adds a move's lines, unless the task or the cluster refuses them.
+    private func move(_ commands: [Command]) throws(CommandError) {
+        guard state.showing == nil else { throw CommandError("this is only for watching: undo returns to your moves") }
+        try requireEnd()
+        if let problem { throw CommandError("\(problem): correct the script, undo, or reset") }
+        var longer = draft
+        let statements = try longer.add(assignment.lines(for: commands, in: attempt.state))
+        var referee = playback.referee
+        let isContinued = referee.add(statements)
+        let events = referee.play()
+        if let refusal = referee.attempt.refusal(fromLine: statements[0].line) { throw refusal }
+        draft = longer
+        guard isContinued else { return replay() }
+        forgetStep()
+        playback = Playback(referee, watching: events, from: playback.end)
+        guard case .client(let typed) = commands[0] else { return }
+        for case .called(let call) in events.lazy.map({ $0.kind }) where call.request == typed.request {
+            return messages.append(.called(call.call, line: commands[0].description))
+        }
+    }
+
+    // MARK: - Hints
+
+    private func forgetStep() {
+        state.hints.step = nil
+        state.hints.newIdea = nil
+    }
+
+    private func hint() throws(CommandError) {
+        try requireEnd()
+        if state.offersSolution { return showSolution() }
+        guard state.hasHint else { return }
+        state.hints.newIdea = assignment.guide.ideas.dropFirst(state.hints.ideaCount).first
+        if state.hints.newIdea != nil { state.hints.ideaCount += 1 }
+        // A student who hasn't tried anything gets the idea alone.
+        if draft.hasMoves || state.hints.newIdea == nil, !assignment.guide.steps.isEmpty { state.hints.step = nextStep }
+    }
+
+    /// The task's hint for this situation, unless a trial of the hints shows that they don't lead to the goals.
+    private var nextStep: Hint {
+        var step = Hint("From here, the hints know no way to the goals.")
+        step.move = draft.hasMoves ? .undo : .reset
+        guard problem == nil else { return step }
+        if attempt.isPassed {
+            step.text = "The nodes may need more time."
+            step.move = .thaw
+            return step
+        }
+        if case .fails = assignment.way(from: attempt) { return step }
+        return attempt.hint(nil) ?? step
+    }
+
+    private func showSolution() {
+        var start = assignment.attempt()
+        start.play()
+        if case .solves(let statements) = assignment.way(from: start) { show(.solution, statements) }
+    }
+
+    /// Plays moves from an exercise's position, without changing the student's script.
+    private func show(_ showing: TaskState.Showing, _ statements: [Statement]) {
+        forgetStep()
+        state.showing = showing
+        restart(Referee(assignment.attempt(keepsRules: showing == .withRule)))
+        messages += playback.catchUp()
+        var referee = playback.referee
+        _ = referee.add(statements)
+        playback = Playback(referee, watching: [], from: playback.end)
+    }
+}

@@ -1,0 +1,46 @@
+import KeyValue
+import RaftAudit
+import RaftEvents
+import Script
+
+// The write and the read that keys and buttons offer.
+
+extension Moment {
+    private static let writtenKey = Bytes("x".utf8)
+
+    /// The next number for the key `x`. In a task: the first of its writes that no leader has accepted.
+    package var nextWrite: (key: Bytes, value: Bytes) {
+        let accepted = run.shownCalls.operations.filter {
+            $0.answer.map { $0.result.isOK || $0.result == .unknown } ?? true
+        }
+        let wanted = activity.task?.guide.writes ?? []
+        let open = wanted.first { write in
+            !accepted.contains { $0.call.request == .write(.set(key: write.key, value: write.value)) }
+        }
+        return open ?? wanted.last ?? (Self.writtenKey, Bytes("\(nextValue)".utf8))
+    }
+
+    package var nextWriteText: String { Word.quoted(nextWrite.key) + "←" + Word.quoted(nextWrite.value) }
+
+    /// The number after the highest one that was written to the key `x`.
+    package var nextValue: Int64 {
+        let key = Self.writtenKey
+        let sent = run.shownCalls.operations.suffix(20).compactMap { operation -> Bytes? in
+            if case .write(.set(key, let value)) = operation.call.request { value } else { nil }
+        }
+        let values = sent + clusterState.nodes.compactMap { $0.store[key] }
+        let numbers = values.compactMap { Int32(String(decoding: $0, as: UTF8.self)) }.map { Int64($0) }
+        // The events of the last press may not have arrived yet.
+        return max(run.lastWritten, numbers.max() ?? 0) + 1
+    }
+
+    /// The read that a task's hints advise, or else an ordinary one of the key that is written.
+    package var offeredRead: Request { activity.task?.guide.read ?? .get(key: nextWrite.key, .readindex) }
+
+    /// `read x at n1`, with a warning if Raft doesn't vouch for the answer.
+    package var offeredReadText: String {
+        let read = offeredRead
+        let warning = read.readMode?.isLinearizable == false ? ", skipping Raft's check" : ""
+        return "read \(read.singleKey.map { Word.quoted($0) } ?? "the keys") at \(selected)\(warning)"
+    }
+}

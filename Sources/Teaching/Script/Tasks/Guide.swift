@@ -1,0 +1,124 @@
+import ClusterControl
+import KeyValue
+import RaftAudit
+import RaftCore
+import RaftEvents
+
+/// The lines of a task that lead a student on the screen, sorted by their use.
+package struct Guide: Sendable {
+    /// One or more `once` lines, or one or more `expect` lines.
+    package struct Goal: Sendable {
+        package let text: String
+        /// The terms of a log that is drawn after the text.
+        package let log: [Term]
+        /// True for `once` lines.
+        package let isMilestone: Bool
+        /// The places of its lines among those of their kind.
+        package fileprivate(set) var lines: Range<Int>
+    }
+
+    /// The milestones, and then the goals for the end.
+    package private(set) var goals: [Goal] = []
+    /// The hints without a condition.
+    package private(set) var ideas: [String] = []
+    /// The other hints, each with the number of `once` lines above it.
+    private var situated: [(hint: Hint, stage: Int)] = []
+    /// The sentences of the `solved` lines. An exercise has a second one for the same moves with its rule on.
+    package private(set) var conclusions: [String] = []
+    package private(set) var beginning: [Statement.Kind] = []
+    package private(set) var forbidden: [ForbiddenCommand] = []
+    /// The writes to offer: those that only the conditions of hints name, and then those of the goals.
+    package private(set) var writes: [NamedWrite] = []
+
+    package init(of task: Script) {
+        var words: (text: String, log: [Term]?)?
+        var hasOpenGoal = false
+        for statement in task.statements {
+            switch statement.kind {
+            case .guidance(.goal(let text, let log)): words = (text, log)
+            case .guidance(.hint(let hint)): add(hint)
+            case .guidance(.solved(let text)): conclusions.append(text)
+            case .guidance(.begin(let kind)): beginning.append(kind)
+            case .forbid(let commands): forbidden += commands
+            case .once(let condition), .expect(let condition):
+                let isMilestone = statement.kind == .once(condition)
+                if words == nil, hasOpenGoal, let last = goals.last, last.isMilestone == isMilestone {
+                    goals[goals.count - 1].lines = last.lines.lowerBound..<last.lines.upperBound + 1
+                } else {
+                    hasOpenGoal = words != nil
+                    addGoal(words ?? Guide.words(for: condition, isMilestone: isMilestone), isMilestone: isMilestone)
+                }
+                words = nil
+            default: break
+            }
+        }
+        goals = goals.filter { $0.isMilestone } + goals.filter { !$0.isMilestone }
+        let wanted = task.writes
+        let others = Condition.writes(in: steps.compactMap { $0.condition })
+        writes = others.filter { write in !wanted.contains { $0 == write } } + wanted
+    }
+
+    private func lineCount(ofMilestones: Bool) -> Int {
+        goals.last { $0.isMilestone == ofMilestones }?.lines.upperBound ?? 0
+    }
+
+    private mutating func add(_ hint: Hint) {
+        guard hint.condition != nil else { return ideas.append(hint.text) }
+        situated.append((hint, lineCount(ofMilestones: true)))
+    }
+
+    private mutating func addGoal(_ words: (text: String, log: [Term]?), isMilestone: Bool) {
+        let first = lineCount(ofMilestones: isMilestone)
+        goals.append(Goal(text: words.text, log: words.log ?? [], isMilestone: isMilestone, lines: first..<first + 1))
+    }
+
+    private static func words(for condition: Condition, isMilestone: Bool) -> (text: String, log: [Term]?) {
+        let time = isMilestone ? "at some time, " : ""
+        guard case .node(.node(let node), isEqual: true, .log(let terms)) = condition, (1...6).contains(terms.count)
+        else { return (time + condition.sentence, nil) }
+        return (time + "the log of \(node) is", terms)
+    }
+
+    // MARK: - Hints
+
+    /// The hints for a situation that are shown on request.
+    package var steps: [Hint] { situated.map { $0.hint }.filter { $0.alert == nil } }
+
+    /// Returns the last hint of a kind whose condition is true.
+    ///
+    /// A hint above a `once` line ends when that goal is met. A step below one waits for it.
+    ///
+    /// - Parameter milestones: For each `once` line, whether it has been true.
+    package func hint(_ alert: Hint.Alert?, for state: AuditedState, milestones: [Bool]) -> Hint? {
+        func isOpen(_ stage: Int) -> Bool { stage == milestones.count || !milestones[stage] }
+        let own = situated.filter { $0.hint.alert == alert }
+        // The last steps stay, even if a goal follows them.
+        let stage = (own.first { isOpen($0.stage) } ?? own.last)?.stage
+        return own.last { item in
+            (alert == nil ? item.stage == stage : isOpen(item.stage)) && item.hint.condition?.holds(for: state) == true
+        }?.hint
+    }
+
+    // MARK: - Moves
+
+    /// Returns the line of a move. `thaw` lets a second pass.
+    package static func line(for move: Command) -> Statement.Kind {
+        move == .thaw ? .sleep(.seconds(1)) : .command(move)
+    }
+
+    /// Returns the rule that forbids a line; `nil` if the line is allowed.
+    package func prohibition(of kind: Statement.Kind) -> ForbiddenCommand? {
+        guard case .command(let command) = kind else { return forbidden.first { $0.matches(kind) } }
+        // Each drawing asks this for each key, and the name is quicker to compare than the line.
+        return forbidden.first { $0.words.first == command.name.rawValue && $0.matches(kind) }
+    }
+
+    /// Whether a hint advises a command of this name.
+    package func advises(_ name: CommandName) -> Bool { situated.contains { $0.hint.move?.name == name } }
+
+    /// The first read that a hint advises.
+    package var read: Request? {
+        for case .client(let call)? in situated.map({ $0.hint.move }) where call.request.isRead { return call.request }
+        return nil
+    }
+}
