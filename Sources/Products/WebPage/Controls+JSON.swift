@@ -4,6 +4,7 @@ import Dashboard
 import Homework
 import Lessons
 import Moment
+import Script
 import WebPicture
 
 extension Screen {

@@ -81,7 +81,7 @@ struct Frames {
         announced = events.last?.index ?? announced
         return JSON(fields: [
             "task": JSON(taskAt: screen.moment), "item": screen.moment.courseItem.map { JSON($0) },
-            "beforeReset": bench?.draft.beforeReset.map { JSON($0) }, "isOpen": JSON(screen.isAnythingOpen),
+            "archive": bench?.draft.archive.map { JSON($0) }, "isOpen": JSON(screen.isAnythingOpen),
             "wantsLink": JSON(wantsLink),
             "isLesson": JSON(screen.presentation != nil), "link": link.map { JSON($0.description) },
             "typed": screen.typedLine.map { JSON(fields: ["purpose": JSON($0.purpose), "text": JSON($0.text)]) },

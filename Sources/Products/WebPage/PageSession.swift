@@ -20,8 +20,8 @@ final class PageSession: EffectRunner {
     var frames = Frames()
     /// The time of day, for the first line of saved scripts.
     var date = ""
-    /// The script that the browser has kept from before the open task's last reset.
-    var scriptBeforeReset: String?
+    /// The open task's earlier scripts, as the browser has kept them.
+    var archive: String?
     var stage: Stage
     var workbench: Workbench? { stage.workbench }
     /// The link that the session was opened with, and its script.
@@ -174,7 +174,7 @@ final class PageSession: EffectRunner {
     func adoptCluster(after former: (any RunningCluster)?) {}
 
     /// The page keeps a task's script itself, and sends it when the task has opened.
-    func keptScript(ofTask name: String) -> String? { name == workbench?.nameBeforeReset ? scriptBeforeReset : nil }
+    func keptScript(ofTask name: String) -> String? { name == workbench?.archiveName ? archive : nil }
     func keep(_ script: String, ofTask name: String) -> Bool { true }
 
     func carryOut(_ effect: SessionEffect) throws(CommandError) {

@@ -35,7 +35,7 @@ struct Requests {
         /// Output.
         case frame, isRushing, spoken, keys, actions, wallActions, message, script, link
         /// A task: an edit of its script, the scripts that the browser has kept, and three questions.
-        case work, kept, beforeReset, menus, check, workLink
+        case work, kept, archive, menus, check, workLink
     }
 
     /// Returns the answer as JSON: `null` if there is none, or an object with `error`.
@@ -114,7 +114,7 @@ struct Requests {
         case .script: return session.map { JSON($0.script(named: text)) }
         case .work: session?.execute(.task(.edit(text)))
         case .kept: session?.continueTask(with: text, isFromOtherWindow: numbers.first == 1)
-        case .beforeReset: session?.scriptBeforeReset = text.isEmpty ? nil : text
+        case .archive: session?.archive = text.isEmpty ? nil : text
         case .menus:
             guard let workbench = session?.workbench else { return nil }
             let menus = workbench.assignment.menus(for: workbench.attempt.state)

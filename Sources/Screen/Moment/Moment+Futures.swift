@@ -29,11 +29,9 @@ extension Moment {
         guard !isStaged, presentation?.isWorking != true, !activity.isTrace else { return nil }
         if let task = activity.task {
             // The advice to elect or to write could lead away from the goals.
-            if !clusterState.leaders.isEmpty && !run.shownRecent.hasOpenCampaign || task.showing != nil
-                || task.isDeadEnd
-            {
-                return nil
-            }
+            let hasLeader = !clusterState.leaders.isEmpty
+            if task.isSolved || task.showing != nil || task.isDeadEnd { return hasLeader ? nil : .unwanted }
+            if hasLeader, !run.shownRecent.hasOpenCampaign { return nil }
         }
         return hasConsole ? .console : display.hasButtons ? .tap : .key(selected: selected)
     }

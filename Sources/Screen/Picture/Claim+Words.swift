@@ -11,6 +11,7 @@ extension Picture.Claim {
     package var shortText: String {
         switch self {
         case .tooFewWork(let count, let all, let areDown, _): Self.share(count, of: all, areDown) + ": no majority."
+        case .violation(_, let brief?): "Broken: \(brief)."
         case .noJointMajority: "The old and the new voters don't both have a majority."
         case .noNodeReachesMajority: "No node has two-way links to a majority."
         case .noSideHasMajority: "No side has a majority."
@@ -34,7 +35,7 @@ extension Picture.Claim {
     package var text: String {
         switch self {
         case .news(let news): return news.text
-        case .violation(let evidence): return "Broken: \(evidence)."
+        case .violation(let evidence, _): return "Broken: \(evidence)."
         case .staleRead(let call): return "Stale read: \(call.words) missed a write that was acknowledged before."
         case .lostCommit(let entry): return "Entry \(entry.index) of term \(entry.term) was committed, and is lost."
         case .halted(let node): return "\(node) has halted: it found a broken invariant."

@@ -5,7 +5,7 @@ extension Picture {
     /// A part of the sentence that says what is going on.
     package enum Claim: Hashable, Sendable {
         /// A property of Raft is broken. The text is the evidence.
-        case violation(String)
+        case violation(String, brief: String? = nil)
         case staleRead(Call)
         case lostCommit(LogPosition)
         case halted(NodeID)

@@ -46,7 +46,7 @@ extension Picture.Claim {
         switch self {
         case .staleRead(let call): [call.request]
         // The evidence can quote any keys and values.
-        case .violation(let words), .waitsForCopies(let words, _, _, _, _), .waitsForNode(let words, _),
+        case .violation(let words, _), .waitsForCopies(let words, _, _, _, _), .waitsForNode(let words, _),
             .waitsForLeader(let words), .waitsForConfirmation(let words, _, _), .removed(_, let words):
             [words]
         case .news(let news): news.quotes

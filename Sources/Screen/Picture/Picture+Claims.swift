@@ -22,7 +22,7 @@ extension ClusterView {
     private var alarms: [Picture.Claim] {
         var claims: [Picture.Claim] = []
         if let finding = context.findings.min(by: { $0.sequence < $1.sequence }) {
-            claims.append(.violation(finding.sentence))
+            claims.append(.violation(finding.sentence, brief: finding.brief))
         }
         if let read = staleRead { claims.append(.staleRead(read)) }
         if claims.isEmpty, let entry = recent.peaks.lostCommit(in: state) { claims.append(.lostCommit(entry)) }
@@ -213,5 +213,16 @@ extension ClusterView {
         guard working != members.electorate, members.isMajority(working) else { return [] }
         let voters = members.electorate
         return [.absent(voters.subtracting(working), working: working.count, of: voters.count)]
+    }
+}
+
+extension Finding {
+    /// The sentence in fewer words, for those that are too long for 80 columns.
+    fileprivate var brief: String? {
+        switch property {
+        case .leaderCompleteness: entry.map { "a leader lacks the committed entry \($0)" }
+        case .linearizability: "a client got an answer that no order of the calls allows"
+        default: nil
+        }
     }
 }

@@ -8,6 +8,8 @@ extension Picture {
     package enum ElectionInput: Hashable, Sendable {
         case key(selected: NodeID)
         case console, tap
+        /// The user needs no election, so a defeat comes without advice.
+        case unwanted
 
         /// Returns the advice for one node, or for any.
         func words(for node: NodeID?) -> String {
@@ -15,7 +17,7 @@ extension Picture {
             case .key(let selected):
                 node.map { $0 == selected ? "press t" : "press \($0.rawValue) and t" } ?? "select a node, and press t"
             case .console: node.map { "enter timeout \($0.rawValue)" } ?? "enter timeout and a node's number"
-            case .tap: "tap \(node.map { "\($0)" } ?? "a node")"
+            case .tap, .unwanted: "tap \(node.map { "\($0)" } ?? "a node")"
             }
         }
     }
@@ -47,7 +49,8 @@ extension Picture {
                 case .silence: "it got too few votes"
                 }
             let advice = isHopeless ? "Try another node." : "To try again, \(input.words(for: candidate))."
-            return "\(candidate) lost\(isShort ? "" : " term \(term)"): \(why). \(advice)"
+            return "\(candidate) lost\(isShort ? "" : " term \(term)"): \(why)."
+                + (input == .unwanted ? "" : " " + advice)
         }
     }
 }
@@ -57,7 +60,7 @@ extension Picture.ElectionInput {
         switch self {
         case .key: "press ="
         case .console: "enter set x 1"
-        case .tap: "tap write"
+        case .tap, .unwanted: "tap write"
         }
     }
 
@@ -78,6 +81,7 @@ extension ClusterView {
         guard let campaign = recent.campaign, let candidate = state[campaign.node], candidate.isAwake,
             candidate.isTimerHeld
         else {
+            guard input != .unwanted else { return nil }
             let able = state.nodes.filter {
                 $0.isAwake && $0.role != .leader && !$0.isOutside && state.hasMajority(around: $0.id)
             }
@@ -94,7 +98,8 @@ extension ClusterView {
     /// Names only refusals that have happened. If the log is the obstacle, a later term won't help, so that comes first.
     private func defeat(in campaign: RecentEvents.Campaign, of candidate: NodeState) -> Picture.Defeat {
         let awake = state.nodes.filter { $0.isAwake }
-        let newer = NodeSet(awake.filter { $0.log.end > candidate.log.end }.map { $0.id })
+        let comparesLogs = state.settings?.rulesOff.contains(Rule.electionRestriction.name) != true
+        let newer = NodeSet(awake.filter { comparesLogs && $0.log.end > candidate.log.end }.map { $0.id })
         let isHopeless = !members(accordingTo: candidate).isMajority(NodeSet(awake.map { $0.id }).subtracting(newer))
         func defeat(_ reason: Picture.Defeat.Reason, _ refusers: some Sequence<NodeID>) -> Picture.Defeat {
             Picture.Defeat(

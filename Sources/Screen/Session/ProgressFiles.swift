@@ -12,7 +12,7 @@ enum ProgressFiles {
 
     /// Adds a name. Another session may be adding one, too.
     static func noteFinished(_ name: String) {
-        if let bytes = bytes(of: "progress"), Files.isLittleEndianUTF16(bytes) != nil, let path = path(of: "progress") {
+        if let bytes = bytes(of: "progress"), isUTF16(bytes), let path = path(of: "progress") {
             try? Files.write(bytes: Files.inUTF8(bytes), to: path)
         }
         StateDirectory.append(line: name, to: "progress")
@@ -32,10 +32,15 @@ enum ProgressFiles {
 
     /// Returns a file's text without an editor's byte order mark and line ends.
     private static func text(of name: String) -> String? {
-        guard let bytes = bytes(of: name).map(Files.inUTF8) else { return nil }
+        guard let bytes = bytes(of: name).map({ isUTF16($0) ? Files.inUTF8($0) : $0 }) else { return nil }
         let text = String(decoding: bytes.trimmingPrefix([0xef, 0xbb, 0xbf]), as: UTF8.self)
         guard bytes.contains(UInt8(ascii: "\r")) else { return text }
         return String(text.map { $0 == "\r" || $0 == "\r\n" ? "\n" : $0 })
+    }
+
+    /// The first two bytes alone could be those of a damaged line.
+    private static func isUTF16(_ bytes: [UInt8]) -> Bool {
+        Files.isLittleEndianUTF16(bytes) != nil && bytes.count { $0 == 0 } >= bytes.count / 3
     }
 
     private static func bytes(of name: String) -> [UInt8]? {

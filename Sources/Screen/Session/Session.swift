@@ -109,6 +109,8 @@ package final class Session: @MainActor EffectRunner {
             for input in try interface.takeInput(standardInput, in: situation) {
                 handle(input)
                 try interface.takeSignals().forEach(handle)
+                // Each key of a task runs the simulator, so many of them take a while.
+                if stage.workbench != nil { try interface.show() }
             }
             if isOver { break }
             standardInput = wait()

@@ -18,8 +18,6 @@ package struct Assignment: Sendable {
     static let shortPause = Statement.Kind.sleep(.milliseconds(100))
     /// The pause in which messages that travel can elect a leader, and repair the logs.
     static let longPause = Statement.Kind.sleep(.milliseconds(250))
-    /// The number of moves after which hints that haven't solved a task count as going in circles.
-    private static let movesMax = 30
 
     package init(_ task: Script, named name: String) {
         self.name = name
@@ -74,7 +72,8 @@ package struct Assignment: Sendable {
     /// Returns the lines for the commands of one key, with the pause after them. `thaw` lets a second pass.
     package func lines(for commands: [Command], in state: ClusterState) throws(CommandError) -> [Statement.Kind] {
         var lines: [Statement.Kind] = []
-        for command in commands { lines.append(try line(for: command)) }
+        // A typed write would be sent again and again, and fill the logs that an exercise is about.
+        for command in commands { lines.append(try line(for: isExercise ? command.asKey(in: state) : command)) }
         let isCalm = state.nodes.allSatisfy { $0.isTimerHeld || !$0.isRunning }
         let hasLatency = state.links.values.contains { $0.latencyMax > .zero }
         let pause = isCalm && hasLatency ? Assignment.longPause : Assignment.shortPause
@@ -92,37 +91,6 @@ package struct Assignment: Sendable {
         throw CommandError(
             "this \(isExercise ? "exercise" : "task") forbids \(rule.form): reach its goals without that")
     }
-
-    // MARK: - Following the hints
-
-    /// The result of making each move that the hints advise.
-    package enum Way {
-        /// These further lines solve the task.
-        case solves([Statement])
-        /// The moves are refused, lead to a dead end, or go in circles.
-        case fails
-        /// The hints advise no move at some point.
-        case unknown
-    }
-
-    /// Follows the hints from the end of a script that has been played.
-    package func way(from start: Attempt) -> Way {
-        var attempt = start
-        var added: [Statement] = []
-        for _ in 0..<Assignment.movesMax {
-            if attempt.isPassed { return .solves(added) }
-            guard attempt.hint(.deadEnd) == nil else { return .fails }
-            guard let move = attempt.hint(nil)?.move else { return .unknown }
-            guard let lines = try? lines(for: [move.asKey(in: attempt.state)], in: attempt.state) else { return .fails }
-            let number = (attempt.script.statements.last?.line ?? 0) + 1
-            let statements = lines.map { Statement(line: number, kind: $0) }
-            added += statements
-            attempt.add(statements)
-            attempt.play()
-            guard attempt.failure == nil, attempt.refusal(fromLine: number) == nil else { return .fails }
-        }
-        return .fails
-    }
 }
 
 extension Statement.Kind {
@@ -131,9 +99,12 @@ extension Statement.Kind {
 
 extension Command {
     /// Returns the command as a key gives it: a call goes to the leader, and nobody waits for its answer.
-    fileprivate func asKey(in state: ClusterState) -> Command {
-        guard case .client(let call) = self else { return self }
-        return .client(
-            ClientCommand(call.request, via: call.via ?? state.leader.map { .node($0.id) }, isBackground: true))
+    func asKey(in state: ClusterState) -> Command { asKey(leader: state.leader.map { .node($0.id) }) }
+
+    func asKey(leader: NodeReference?) -> Command {
+        guard case .client(var call) = self else { return self }
+        call.via = call.via ?? leader
+        call.isBackground = true
+        return .client(call)
     }
 }

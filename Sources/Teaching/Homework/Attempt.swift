@@ -84,10 +84,13 @@ package struct Attempt {
     package var milestoneEvents: [UInt64?] { milestones.events }
 
     /// Returns the hint of a kind for the script's end.
-    package func hint(_ alert: Hint.Alert?) -> Hint? {
+    package func hint(_ alert: Hint.Alert) -> Hint? {
         if alert == .deadEnd, let earlierDeadEnd { return earlierDeadEnd }
         return guide?.hint(alert, for: rehearsal.auditedState, milestones: milestones.areMet)
     }
+
+    /// Returns a guide's step for the script's end.
+    func step(by guide: Guide) -> Hint? { guide.hint(nil, for: rehearsal.auditedState, milestones: milestones.areMet) }
 
     /// Why the script has stopped before its end.
     package var failure: String? {

@@ -9,24 +9,23 @@ package struct Draft: Sendable {
     package static let variantMark: String = "# Variant: "
 
     package private(set) var text: String
-    /// The script that the last reset has removed. It is kept beside this one, for a later session.
-    package private(set) var beforeReset: String?
     private let firstText: String
     private let nodes: Int
     /// The text before each change of this session, and the change in words.
     private var earlier: [(text: String, change: String)] = []
-    /// True until undo has gone back over a reset of an earlier session.
-    private var hasEarlierReset: Bool
+    /// The scripts that a reset or another window has replaced, and solutions that were undone. The latest is last.
+    private var archived: [String] = []
+    /// Those to which undo leads when no move is left.
+    private var restorable: [String] = []
 
     private static let tooLarge = CommandError("the script is too large: shorten it to \(sizeMax) bytes")
+    private static let archiveMark = "# An earlier script:"
+    private static let archivedMax = 50
 
-    /// - Parameter kept: The script of an earlier session, or of another window.
-    package init(for assignment: Assignment, kept: String? = nil, beforeReset: String? = nil) {
+    package init(for assignment: Assignment) {
         firstText = assignment.firstText
         nodes = assignment.size
-        text = kept ?? firstText
-        self.beforeReset = beforeReset
-        hasEarlierReset = beforeReset != nil
+        text = firstText
     }
 
     /// Returns the script, parsed.
@@ -38,7 +37,7 @@ package struct Draft: Sendable {
     /// False if the script has only its beginning, which was shorter in version 0.4.0.
     package var hasMoves: Bool { !firstText.hasPrefix(text) }
 
-    package var canUndo: Bool { hasMoves || !earlier.isEmpty || hasEarlierReset }
+    package var canUndo: Bool { hasMoves || !earlier.isEmpty || !restorable.isEmpty }
 
     /// Adds the lines of one move. Returns them with their numbers.
     package mutating func add(_ kinds: [Statement.Kind]) throws(CommandError) -> [Statement] {
@@ -53,10 +52,7 @@ package struct Draft: Sendable {
     package mutating func edit(to other: String) { replace(by: other, change: "the edit") }
 
     package mutating func reset() {
-        if hasMoves {
-            beforeReset = text
-            hasEarlierReset = false
-        }
+        addToArchive()
         replace(by: firstText, change: "the reset")
     }
 
@@ -65,17 +61,39 @@ package struct Draft: Sendable {
         text = other
     }
 
-    /// Takes back the last move, edit or reset, and returns it in words.
+    /// Takes back the last move, edit or reset, and returns the answer for the student.
     package mutating func undo() throws(CommandError) -> String {
         if let last = earlier.popLast() {
             text = last.text
-            return last.change
+            return "takes back \(last.change)"
         }
-        if hasMoves { return removeLastMove() }
-        guard hasEarlierReset, let beforeReset else { throw CommandError("there is nothing to undo") }
-        hasEarlierReset = false
-        text = beforeReset
-        return "the reset"
+        if hasMoves { return "takes back \(removeLastMove())" }
+        guard let script = restorable.popLast() else { throw CommandError("there is nothing to undo") }
+        text = script
+        return "an earlier script of yours is back"
+    }
+
+    // MARK: - Earlier scripts
+
+    /// The earlier scripts as one text, which is kept for later sessions; `nil` if there are none.
+    package var archive: String? {
+        archived.isEmpty ? nil : archived.map { Draft.archiveMark + "\n" + $0 }.joined()
+    }
+
+    package mutating func addToArchive() {
+        guard hasMoves, text.utf8.count <= Draft.sizeMax else { return }
+        let script = text.last?.isNewline == true ? text : text + "\n"
+        archived = archived.filter { !script.hasPrefix($0) }.suffix(Draft.archivedMax - 1) + [script]
+    }
+
+    /// Continues with the script of an earlier session, or of another window. Moves that it lacks go into the archive.
+    package mutating func adopt(_ kept: String, archive: String?) {
+        let lines = (archive ?? "").split { $0.isNewline }
+        archived = lines.split { $0 == Draft.archiveMark }.map { $0.joined(separator: "\n") + "\n" }
+        if !(archived + [kept]).contains(where: { $0.hasPrefix(text) }) { addToArchive() }
+        restorable = archived.filter { !kept.hasPrefix($0) }
+        earlier = []
+        text = kept
     }
 
     // MARK: - Moves of an earlier session

@@ -1,3 +1,4 @@
+import ClusterControl
 import Lessons
 import Script
 
@@ -13,7 +14,7 @@ extension Script {
     package var hints: [String] {
         let guide = Guide(of: self)
         let steps = guide.steps.map { step in
-            step.text + (step.move.map { " `\(Guide.line(for: $0))`" } ?? "")
+            step.text + (step.move.map { " `\(Guide.line(for: $0.asKey(leader: .leader)))`" } ?? "")
         }
         return steps.reduce(into: guide.ideas) { if !$0.contains($1) { $0.append($1) } }
     }

@@ -121,6 +121,20 @@ struct TaskTests {
         }
     }
 
+    @Test("a solution outlasts two resets, its own undo, and an editor", arguments: ["rr2trr", "uuuu", ""])
+    func archive(keys: String) {
+        open("two-down")
+        play(["t4x5x=", keys])
+        if keys.isEmpty {
+            session.keptScripts["two-down"] = ""
+            play([" "])
+        }
+        open("two-down")
+        #expect(task?.isSolved == false)
+        for _ in 1...3 where task?.isSolved == false { play(["u"]) }
+        #expect(task?.isSolved == true)
+    }
+
     @Test("a window shows the script of another one, and doesn't overwrite it", arguments: [" ", "u", "rr"])
     func otherWindow(keys: String) {
         open("two-down")
@@ -234,6 +248,8 @@ struct TaskTests {
         play(["t||h"])
         #expect(session.screen.contains("Elect n3. Press 3, then t."))
         play(["4xh"])
+        #expect(session.screen.contains("Cut n1 and n4 off"))
+        play(["3xh"])
         #expect(session.screen.contains("no way to the goals. Press u."))
     }
 

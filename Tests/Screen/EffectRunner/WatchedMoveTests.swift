@@ -21,7 +21,7 @@ struct WatchedMoveTests {
         session.awaitMove()
     }
 
-    @Test("a move's messages travel with their sentences, and its tick comes last")
+    @Test("a move's messages travel with their sentences, and its tick comes with its result")
     func election() {
         open("exercise new-leader", keys: "x2")
         session.type("t")
@@ -29,8 +29,7 @@ struct WatchedMoveTests {
         #expect(session.screen.contains("asked for votes") && !session.present.inFlight.isEmpty)
         #expect(session.present.leader == nil && session.screen.contains("1 of 3 goals"))
         #expect(session.wait(atMost: 5) { session.screen.contains("n2 won term 2") })
-        session.awaitMove()
-        #expect(session.screen.contains("2 of 3 goals"))
+        #expect(session.screen.contains("2 of 3 goals") && session.task?.progress.phase == .moving)
     }
 
     @Test("the next key finishes the move, and acts on its result")
@@ -38,6 +37,13 @@ struct WatchedMoveTests {
         open("task two-down")
         session.type("t4=")
         #expect(session.task?.script.contains("set x 1 via 1") == true)
+    }
+
+    @Test("a warning stays while later moves play")
+    func warning() {
+        open("task first-write", keys: "t=2")
+        session.type("t", every: 0.2)
+        #expect(session.task?.progress.phase == .moving && session.screen.contains("too early"))
     }
 
     @Test("a quiet second is skipped, and a waiting write is explained")
@@ -61,8 +67,7 @@ struct WatchedMoveTests {
     func withRule() {
         open("exercise vote-twice", keys: "t3t")
         #expect(finished == ["exercise vote-twice"])
-        session.type("n")
-        session.awaitMove()
+        session.type("nn", every: 0.5)
         #expect(session.screen.contains("the same moves break nothing") && session.present.leaders.count == 1)
         session.type("n")
         #expect(session.model.moment.courseItem == "leader-crash")

@@ -60,7 +60,10 @@ struct GuideTests {
         let commands = moves.filter { $0.kind != Assignment.longPause }.map { move -> Command in
             if case .command(let command) = move.kind { command } else { .thaw }
         }
-        let slips = ["timeout N", "kill N", "revive N", "isolate N", "heal", "snapshot N", "option prevote off"]
+        let slips = [
+            "timeout N", "kill N", "revive N", "isolate N", "heal", "snapshot N", "disk N stall", "power N",
+            "option prevote off",
+        ]
         for seed in Effort.rounds(6, thorough: 300) {
             var random = Generator(seed: seed)
             var attempt = assignment.attempt(Script(start))
@@ -84,6 +87,25 @@ struct GuideTests {
             whole.play { all.append($0) }
             if events != all { Issue.record("other events with seed \(seed):\n\(attempt.script)") }
         }
+    }
+
+    @Test("a step fits a student who has given the nodes other roles")
+    func otherRoles() throws {
+        let exercise = try assignment("old-log-wins")
+        let attempt = try attempt(at: exercise, "kill 2; timeout 3; set x 1; kill 3; revive 2; timeout 2")
+        #expect(exercise.step(from: attempt)?.move?.description == "timeout 2")
+    }
+
+    @Test("a vote is a dead end only if it is on the disk", arguments: ["ok", "stall"])
+    func stalledDisk(condition: String) throws {
+        let moves =
+            "timeout 1; isolate 1; noop 1 3; timeout 2; kill 2; revive 2; disk 2 \(condition); isolate 2; timeout 2"
+        #expect(try (attempt(at: assignment("longer-log"), moves).hint(.deadEnd) != nil) == (condition == "ok"))
+    }
+
+    private func attempt(at assignment: Assignment, _ moves: String) throws -> Attempt {
+        let text = assignment.firstText + (moves + ";").replacing(";", with: "\n\(Assignment.longPause)\n")
+        return played(assignment.attempt(try Script(parsing: text, nodes: assignment.size)))
     }
 
     @Test("a new script has latency unless that is forbidden, and the task's own first lines")

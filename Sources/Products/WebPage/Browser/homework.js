@@ -10,8 +10,8 @@ const kept = {
   seen: null,
   /** The dashboard's script when it was last kept. Only a change of it is written. */
   own: null,
-  /** The end of the key of the script that the last reset has removed. */
-  beforeReset: ' before reset',
+  /** The end of the key of the earlier scripts, such as those before a reset. */
+  archive: ' earlier',
   get key() { return `raft-tui ${opened.task.link}` },
   read(suffix = '') { try { return localStorage.getItem(this.key + suffix) } catch { return null } },
   write(text, suffix = '') {
@@ -23,7 +23,7 @@ const kept = {
     const text = this.read()
     if (text === null || text === this.seen) return false
     this.seen = this.own = text
-    engine.send('beforeReset', this.read(this.beforeReset) ?? '')
+    engine.send('archive', this.read(this.archive) ?? '')
     engine.send(`kept ${Number(isFromOtherTab)}`, text)
     return true
   },
@@ -86,7 +86,7 @@ function keepWork() {
   $('lastLines').textContent = state.work.split('\n').filter(line => line && !/^sleep \d+ms$/.test(line)).slice(-2).join('\n')
   if (state.work === kept.own || kept.adopt({ isFromOtherTab: true })) return
   kept.own = state.work
-  const isKept = (!state.beforeReset || kept.write(state.beforeReset, kept.beforeReset)) && kept.write(state.work)
+  const isKept = (!state.archive || kept.write(state.archive, kept.archive)) && kept.write(state.work)
   if (isKept) kept.seen = state.work
   showKeeping(isKept)
 }

@@ -34,9 +34,9 @@ extension Action {
             let isAtEndOfReplay = $0.run.activity.isTrace && $0.run.viewport.eventsBack == 0 && !$0.moment.isPast
             isAtEndOfReplay ? $0.perform(.step(1_000)) : $0.turnForward()
         }
-        .button(.task) { _ in Button("next", isPrimary: true) }
+        .button(.task) { Button($0.activity.task?.canHurry == true ? "skip ahead" : "next", isPrimary: true) }
         .label(.bar) {
-            if let task = $0.activity.task { return task.isOver ? "next" : nil }
+            if let task = $0.activity.task { return task.canHurry ? "hurry" : task.isOver ? "next" : nil }
             guard let presentation = $0.presentation else {
                 return $0.activity.isTrace && !$0.isPast ? "1,000 events on" : nil
             }

@@ -31,7 +31,10 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         return switch self {
         case .bar where moment.lens == .futures:
             ["next"] + Surface.futuresBar + ["picture"]
-        case .bar where moment.activity.isTask && moment.lens == nil: Surface.taskBar
+        case .bar where moment.activity.isTask && moment.lens == nil:
+            // "Hurry" comes and goes with each move, and must not shift the keys of moves.
+            moment.activity.task?.isOver == true
+                ? ["next"] + Surface.taskMoves + Surface.taskRest : Surface.taskMoves + ["next"] + Surface.taskRest
         case .bar: moment.lens == nil ? Surface.usualBar : Surface.lensBar
         case .barEnd: ["help", "end-lesson", "quit"]
         case .upperBar: ["next-node"]
@@ -63,13 +66,14 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         "node-view", "checks", "command",
     ]
 
-    private static let taskBar = [
-        "next", "hint", "undo", "elect", "write", "kill", "read-here", "wipe", "partition", "heal", "isolate", "freeze",
-        "write-here", "explain", "console", "lessons", "earlier", "later", "now",
+    private static let taskMoves = [
+        "hint", "undo", "elect", "write", "kill", "read-here", "wipe", "partition", "heal", "isolate", "freeze",
     ]
+    private static let taskRest = ["write-here", "explain", "console", "lessons", "earlier", "later", "now"]
 
     private static func taskButtons(for task: TaskState?) -> [String] {
         if task?.isOver == true { return ["undo", "next"] }
+        if task?.showing != nil { return task?.canHurry == true ? ["undo", "next"] : ["undo"] }
         return ["elect", "kill", "write", "read-here", "partition", "heal", "freeze", "undo", "hint"]
     }
 

@@ -98,6 +98,8 @@ package enum TaskOrder: Hashable, Sendable {
     /// Replace the script.
     case edit(String)
     case hint
+    /// Finish the move that is playing.
+    case hurry
     /// Play an exercise's moves again, with its rule on.
     case playWithRule
     /// Return to the state that had this ``TaskState/revision``.

@@ -15,7 +15,10 @@ extension Model {
 
     /// Discards the events, which the task's script repeats.
     mutating func restart(as activity: Activity) {
-        if activity.task?.showing != run.activity.task?.showing { run.console = ConsoleLog() }
+        if activity.task?.showing != run.activity.task?.showing {
+            run.console = ConsoleLog()
+            if activity.task?.showing != nil { say("") }
+        }
         run.restart(as: activity)
     }
 
@@ -47,6 +50,7 @@ extension Model {
 
     /// Leads on from a solved task.
     mutating func leaveTask(_ task: TaskState) {
+        if task.canHurry { return effects.append(.task(.hurry)) }
         guard task.isOver else {
             return say("the \(task.kind.rawValue) isn't solved yet: h gives a hint, and s lists the course")
         }

@@ -151,7 +151,10 @@ extension Model {
         guard moment.lens?.hidesCluster != true else { return }
         // The answer to the command that has led here would replace the notice at once.
         run.openCall = nil
-        reject("\(node) skips the rule \(skipped.rule) for the first time: \(moment.hint(forKey: "C")) shows it")
+        let way = "\(setup.display.hasButtons ? "Checks" : moment.hint(forKey: "C")) shows it"
+        // An exercise describes its rule, and doesn't name it.
+        guard run.activity.task?.hasRuleOff != true else { return reject("\(node) has skipped the rule: \(way)") }
+        reject("\(node) skips the rule \(skipped.rule) for the first time: \(way)")
     }
 
     /// Opens the page of keys if the notice is too short for them.

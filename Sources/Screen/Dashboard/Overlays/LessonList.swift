@@ -9,10 +9,11 @@ final class LessonList: Overlay {
 
     private init(chosen: Int) { self.chosen = chosen }
 
-    /// Selects the first unfinished item, or the next part of a lecture.
+    /// Selects the first unfinished item from the one on the screen on, or the next part of a lecture.
     init(at moment: Moment) {
         let plan = moment.plan
-        let next = (plan.chosen.isEmpty ? nil : moment.nextItem) ?? plan.parts.first { !plan.isFinished($0) }
+        let onward = plan.parts.drop { $0.name != moment.courseItem }.first { !plan.isFinished($0) }
+        let next = (plan.chosen.isEmpty ? onward : moment.nextItem) ?? plan.parts.first { !plan.isFinished($0) }
         chosen = plan.parts.firstIndex { $0 == next } ?? 0
     }
 

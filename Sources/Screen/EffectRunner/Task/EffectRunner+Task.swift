@@ -18,7 +18,9 @@ extension EffectRunner {
     /// Continues with the script of an earlier session, or of another window.
     package func continueTask(with kept: String, isFromOtherWindow: Bool = false) {
         guard let workbench = stage.workbench else { return }
-        workbench.adopt(kept, beforeReset: keptScript(ofTask: workbench.nameBeforeReset))
+        let archive = keptScript(ofTask: workbench.archiveName)
+        workbench.adopt(kept, archive: archive)
+        if let longer = workbench.draft.archive, longer != archive { _ = keep(longer, ofTask: workbench.archiveName) }
         showMessages(of: workbench)
         if isFromOtherWindow {
             update(.refused("another window has changed this task, so here are its moves: go on from them"))
@@ -47,6 +49,8 @@ extension EffectRunner {
         guard let workbench = stage.workbench, let slowdown = dashboard?.slowdown, let pace else { return }
         workbench.advance(to: time, rate: pace / Double(slowdown), maySkip: slowdown == 1)
         showMessages(of: workbench)
+        workbench.reportProgress(shown: auditedState)
+        showMessages(of: workbench)
     }
 
     /// Brings the picture to the script's end if the message is a key or a click, which must act on that state.
@@ -68,25 +72,26 @@ extension EffectRunner {
     private func keepChanges(of workbench: Workbench, since before: Draft) {
         let draft = workbench.draft
         guard workbench.assignment.item != nil, draft.text != before.text else { return }
-        if let removed = draft.beforeReset, removed != before.beforeReset {
-            guard keep(removed, ofTask: workbench.nameBeforeReset) else { return }
+        if let archive = draft.archive, archive != before.archive {
+            guard keep(archive, ofTask: workbench.archiveName) else { return }
         }
         if keep(draft.text, ofTask: workbench.assignment.name) { workbench.seenScript = draft.text }
     }
 }
 
 extension Workbench {
-    /// The name under which the script before the last reset is kept.
-    package var nameBeforeReset: String { assignment.name + ".before-reset" }
+    /// The name under which the ``Draft/archive`` is kept.
+    package var archiveName: String { assignment.name + ".earlier" }
 }
 
 extension DashboardMessage {
-    /// Undo begins a replay of its own, so a held `u` mustn't wait for the one before.
+    /// Undo begins a replay of its own, so a held `u` mustn't wait for the one before. During a move, "next" only
+    /// hurries, so that no conclusion goes unseen.
     fileprivate var needsEndOfScript: Bool {
         switch self {
         case .key(.mouse(let mouse)), .typed(.mouse(let mouse), _): mouse.action == .press || mouse.action == .tap
-        case .key(let key), .typed(let key, _): key != .character("u")
-        case .action(let id): id != "undo"
+        case .key(let key), .typed(let key, _): ![.character("u"), .character("n"), .pageDown].contains(key)
+        case .action(let id): id != "undo" && id != "next"
         case .pointed: true
         default: false
         }

@@ -1,6 +1,7 @@
 import Dashboard
 import Homework
 import Moment
+import RaftAudit
 import RaftCore
 import RaftEvents
 import RaftSimulator
@@ -65,18 +66,34 @@ struct Playback {
     }
 
     /// Returns the ticks and the verdict as far as the picture has got.
-    func progress(in goals: [Guide.Goal], after old: TaskState.Progress) -> TaskState.Progress {
+    ///
+    /// - Parameter shown: The state on the screen; `nil` if it is unknown, so that a move earns nothing new.
+    func progress(in goals: [Guide.Goal], after old: TaskState.Progress, shown: AuditedState?) -> TaskState.Progress {
         var progress = old
         progress.phase = phase
-        if case .deadEnd = old.verdict, phase == .moving { return progress }
-        progress.verdict = phase == .resting ? referee.verdict ?? .open : .open
-        let ticks = referee.ticks(of: goals, isShown: reel.hasShown)
-        switch (phase, referee.verdict) {
-        // A move into a dead end earns nothing on its way.
-        case (.moving, nil), (.moving, .deadEnd?): break
-        case (.moving, _): progress.ticks = goals.indices.map { ticks[$0] && (goals[$0].isMilestone || old.ticks[$0]) }
-        case (.resting, _), (.replaying, _): progress.ticks = ticks
+        guard phase == .moving else {
+            progress.verdict = referee.verdict ?? .open
+            progress.ticks = referee.ticks(of: goals) { _ in true }
+            return progress
         }
+        if case .deadEnd = old.verdict { return progress }
+        guard let verdict = referee.verdict else {
+            // A warning would flicker if it went away until the move is judged.
+            if case .warning = old.verdict {} else { progress.verdict = .open }
+            return progress
+        }
+        if old.verdict != verdict { progress.verdict = .open }
+        guard let shown else { return progress }
+        if referee.alert?.condition?.holds(for: shown) == true { progress.verdict = verdict }
+        // A move into a dead end earns no tick on its way.
+        if case .deadEnd = verdict { return progress }
+        progress.ticks = referee.ticks(of: goals) { old.ticks[$0] || isShown(goals[$0], in: shown) }
+        if verdict == .solved, !progress.ticks.contains(false) { progress.verdict = .solved }
         return progress
+    }
+
+    private func isShown(_ goal: Guide.Goal, in shown: AuditedState) -> Bool {
+        guard goal.isMilestone else { return goal.conditions.allSatisfy { $0.holds(for: shown) } }
+        return referee.attempt.milestoneEvents[goal.lines].allSatisfy { $0 ?? .max <= shown.clusterState.sequence }
     }
 }

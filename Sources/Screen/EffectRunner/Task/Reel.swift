@@ -16,7 +16,7 @@ struct Reel {
 
     /// The time that is shown before a change, and twice after it. A message needs that long.
     private static let crossing = Interval.milliseconds(15)
-    private static let restNanoseconds: Int64 = 2_500_000_000
+    private static let restNanoseconds: Int64 = 1_500_000_000
     private static let frameNanoseconds: Int64 = 50_000_000
 
     init() {}
@@ -28,9 +28,6 @@ struct Reel {
     }
 
     var isOver: Bool { events.isEmpty && now >= end }
-
-    /// Whether the event with this number has been shown.
-    func hasShown(_ sequence: UInt64) -> Bool { events.first.map { sequence < $0.sequence } ?? true }
 
     mutating func add(_ new: [Event], until time: Instant) {
         events += new

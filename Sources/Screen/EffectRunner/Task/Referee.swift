@@ -15,6 +15,8 @@ struct Referee {
     private let offence: String?
     /// `nil` until the first seed has been judged.
     private(set) var verdict: TaskState.Verdict?
+    /// The dead end or the warning that the verdict comes from.
+    private(set) var alert: Hint?
     /// For each `expect` line, whether it is true. Empty while a milestone is missing.
     private var expectations: [Bool] = []
 
@@ -52,6 +54,7 @@ struct Referee {
 
     private mutating func verdictOfFirstSeed() -> TaskState.Verdict {
         expectations = []
+        alert = nil
         if let mistake = offence ?? attempt.errors.first { return .mistake(mistake) }
         if !attempt.milestoneEvents.contains(nil) {
             do {
@@ -62,26 +65,27 @@ struct Referee {
                 return .mistake(error.description)
             }
         }
-        if let hint = attempt.hint(.deadEnd) { return .deadEnd(hint.text) }
-        return attempt.hint(.warning).map { .warning($0.text) } ?? .open
+        alert = attempt.hint(.deadEnd) ?? attempt.hint(.warning)
+        return alert.map { $0.alert == .deadEnd ? .deadEnd($0.text) : .warning($0.text) } ?? .open
     }
 
     /// Returns whether each goal is ticked.
     ///
-    /// Many goals for the end are true of an idle cluster, so each waits for those before it. A drawn log doesn't.
+    /// Many goals for the end are true of an idle cluster, so each waits for those before it. A drawn log waits only
+    /// for the milestones.
     ///
-    /// - Parameter isShown: Whether the picture has got to an event.
-    func ticks(of goals: [Guide.Goal], isShown: (UInt64) -> Bool) -> [Bool] {
+    /// - Parameter isShown: Whether the picture has got to the goal with this index.
+    func ticks(of goals: [Guide.Goal], isShown: (Int) -> Bool) -> [Bool] {
         var ticks: [Bool] = []
-        for goal in goals {
-            if goal.isMilestone {
-                ticks.append(
-                    offence == nil && attempt.milestoneEvents[goal.lines].allSatisfy { $0.map(isShown) == true })
-            } else {
-                let isMet = goal.lines.allSatisfy { $0 < expectations.count && expectations[$0] }
-                ticks.append(isMet && (!goal.log.isEmpty || !ticks.contains(false)))
-            }
+        for (index, goal) in goals.enumerated() {
+            let isDue = goal.isMilestone || zip(goals, ticks).allSatisfy { $1 || !goal.log.isEmpty && !$0.isMilestone }
+            ticks.append(isDue && isMet(goal) && isShown(index))
         }
         return ticks
+    }
+
+    private func isMet(_ goal: Guide.Goal) -> Bool {
+        guard goal.isMilestone else { return goal.lines.allSatisfy { $0 < expectations.count && expectations[$0] } }
+        return offence == nil && !attempt.milestoneEvents[goal.lines].contains(nil)
     }
 }

@@ -4,6 +4,7 @@ import Homework
 import KeyValue
 import Lessons
 import Moment
+import RaftAudit
 import RaftEvents
 import Script
 
@@ -57,7 +58,6 @@ package final class Workbench {
 
     func advance(to time: Int64, rate: Double, maySkip: Bool) {
         messages += playback.advance(to: time, rate: rate, maySkip: maySkip)
-        reportProgress()
     }
 
     func catchUp() {
@@ -65,15 +65,16 @@ package final class Workbench {
         reportProgress()
     }
 
-    private func reportProgress() {
+    /// - Parameter shown: The state on the screen, if all events have been passed to it.
+    func reportProgress(shown: AuditedState? = nil) {
         let before = state.progress
-        if currentState().progress != before { messages.append(.task(state)) }
+        if currentState(shown: shown).progress != before { messages.append(.task(state)) }
     }
 
-    private func currentState() -> TaskState {
+    private func currentState(shown: AuditedState? = nil) -> TaskState {
         state.script = draft.text
         state.canUndo = draft.canUndo || state.showing != nil
-        state.progress = playback.progress(in: assignment.guide.goals, after: state.progress)
+        state.progress = playback.progress(in: assignment.guide.goals, after: state.progress, shown: shown)
         if let syntaxError { state.progress.verdict = .mistake(syntaxError) }
         if !draft.hasMoves || syntaxError != nil { state.progress.ticks = state.progress.ticks.map { _ in false } }
         return state
@@ -82,9 +83,9 @@ package final class Workbench {
     // MARK: - Orders
 
     /// Continues with the script of an earlier session, or of another window.
-    func adopt(_ kept: String, beforeReset: String?) {
+    func adopt(_ kept: String, archive: String?) {
         seenScript = kept
-        draft = Draft(for: assignment, kept: kept, beforeReset: beforeReset)
+        draft.adopt(kept, archive: archive)
         recent = []
         replay()
     }
@@ -95,7 +96,8 @@ package final class Workbench {
         defer { messages.append(.task(currentState())) }
         switch order {
         case .move([.undo]):
-            let answer = state.showing == nil ? "takes back \(try draft.undo())" : "back to your own moves"
+            if state.isSolved { draft.addToArchive() }
+            let answer = state.showing == nil ? try draft.undo() : "back to your own moves"
             messages.append(.done(answer))
             replay()
         case .move([.reset]):
@@ -106,6 +108,7 @@ package final class Workbench {
         case .edit(let text):
             draft.edit(to: text)
             replay()
+        case .hurry: catchUp()
         case .hint: try hint()
         case .playWithRule: show(.withRule, try draft.script().statements)
         case .revert(let revision):
@@ -177,7 +180,7 @@ package final class Workbench {
         if draft.hasMoves || state.hints.newIdea == nil, !assignment.guide.steps.isEmpty { state.hints.step = nextStep }
     }
 
-    /// The task's hint for this situation, unless a trial of the hints shows that they don't lead to the goals.
+    /// The task's hint for this situation, or else the advice to go back.
     private var nextStep: Hint {
         var step = Hint("From here, the hints know no way to the goals.")
         step.move = draft.hasMoves ? .undo : .reset
@@ -187,8 +190,7 @@ package final class Workbench {
             step.move = .thaw
             return step
         }
-        if case .fails = assignment.way(from: attempt) { return step }
-        return attempt.hint(nil) ?? step
+        return assignment.step(from: attempt) ?? step
     }
 
     private func showSolution() {

@@ -54,7 +54,9 @@ extension Moment {
             return "That was a solution. \(conclusions.first ?? "") \(wayToUndo) try it yourself."
         case (.solution, _): return "A solution is playing. It earns no tick."
         case (.withRule, .resting):
-            guard run.audit.findingsSoFar.isEmpty else { return "These moves break Raft even with the rule on." }
+            guard run.audit.findingsSoFar.isEmpty, run.chronicle.recent.peaks.lostCommit(in: run.present) == nil else {
+                return "These moves destroy too much: even the rule can't prevent the damage."
+            }
             return "With the rule on, the same moves break nothing. \(conclusions.last ?? "")"
         case (.withRule, _): return "Your moves are playing again, now with the rule on."
         }
@@ -62,9 +64,13 @@ extension Moment {
 
     /// The way on from a task that is over.
     package var sequelOfTask: String? {
-        guard let task = activity.task, task.isOver, task.progress.phase == .resting else { return nil }
+        guard let task = activity.task, task.isOver, !task.canHurry else { return nil }
         let key = display.hasButtons ? "Next" : hint(forKey: "n")
-        if task.hasRuleOff, task.showing == nil { return "\(key): watch the same moves with the rule on." }
+        if task.hasRuleOff, task.showing == nil {
+            let halted = NodeSet(run.present.nodes.filter { $0.standing == .halted }.map { $0.id })
+            let damage = halted.isEmpty ? "" : "\(halted.inWords) noticed the damage, and halted. "
+            return damage + "\(key): the same moves with the rule on."
+        }
         let next = nextItem.map { "\(key): \($0.label)." }
         guard task.kind == .task, !display.hasButtons else { return next }
         let save = "For homework, \(hasConsole ? "" : ":")save \(task.name).raft writes the file to hand in."

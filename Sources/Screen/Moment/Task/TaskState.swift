@@ -81,6 +81,8 @@ package struct TaskState: Sendable {
     package var isDeadEnd: Bool { if case .deadEnd = progress.verdict { showing == nil } else { false } }
     /// True if "next" leads on.
     package var isOver: Bool { isSolved || showing == .withRule }
+    /// True if "next" only finishes the move that is playing.
+    package var canHurry: Bool { progress.phase != .resting && !isSolved }
     /// True if the verdict asks the student to correct something.
     package var hasTrouble: Bool { showing == nil && ![.open, .checking, .solved].contains(progress.verdict) }
 

@@ -13,8 +13,11 @@ package struct Guide: Sendable {
         package let log: [Term]
         /// True for `once` lines.
         package let isMilestone: Bool
+        fileprivate let firstLine: Int
+        package fileprivate(set) var conditions: [Condition] = []
+
         /// The places of its lines among those of their kind.
-        package fileprivate(set) var lines: Range<Int>
+        package var lines: Range<Int> { firstLine..<firstLine + conditions.count }
     }
 
     /// The milestones, and then the goals for the end.
@@ -42,12 +45,11 @@ package struct Guide: Sendable {
             case .forbid(let commands): forbidden += commands
             case .once(let condition), .expect(let condition):
                 let isMilestone = statement.kind == .once(condition)
-                if words == nil, hasOpenGoal, let last = goals.last, last.isMilestone == isMilestone {
-                    goals[goals.count - 1].lines = last.lines.lowerBound..<last.lines.upperBound + 1
-                } else {
+                if words != nil || !hasOpenGoal || goals.last?.isMilestone != isMilestone {
                     hasOpenGoal = words != nil
                     addGoal(words ?? Guide.words(for: condition, isMilestone: isMilestone), isMilestone: isMilestone)
                 }
+                goals[goals.count - 1].conditions.append(condition)
                 words = nil
             default: break
             }
@@ -69,7 +71,7 @@ package struct Guide: Sendable {
 
     private mutating func addGoal(_ words: (text: String, log: [Term]?), isMilestone: Bool) {
         let first = lineCount(ofMilestones: isMilestone)
-        goals.append(Goal(text: words.text, log: words.log ?? [], isMilestone: isMilestone, lines: first..<first + 1))
+        goals.append(Goal(text: words.text, log: words.log ?? [], isMilestone: isMilestone, firstLine: first))
     }
 
     private static func words(for condition: Condition, isMilestone: Bool) -> (text: String, log: [Term]?) {
@@ -91,6 +93,10 @@ package struct Guide: Sendable {
     /// - Parameter milestones: For each `once` line, whether it has been true.
     package func hint(_ alert: Hint.Alert?, for state: AuditedState, milestones: [Bool]) -> Hint? {
         func isOpen(_ stage: Int) -> Bool { stage == milestones.count || !milestones[stage] }
+        // A faulty disk can still lose what a node has in memory, and a snapshot hides entries from conditions.
+        if alert == .deadEnd, state.clusterState.nodes.contains(where: { $0.disk != .ok || $0.snapshot != nil }) {
+            return nil
+        }
         let own = situated.filter { $0.hint.alert == alert }
         // The last steps stay, even if a goal follows them.
         let stage = (own.first { isOpen($0.stage) } ?? own.last)?.stage
