@@ -69,7 +69,7 @@ extension JSON {
             "goals": JSON(list: goals), "score": task.score.map { JSON($0) },
             "verdict": moment.verdictOnTask.map { JSON($0) }, "sequel": moment.sequelOfTask.map { JSON($0) },
             "isSolved": JSON(task.isSolved), "hasTrouble": JSON(task.hasTrouble),
-            "isPlaying": JSON(task.progress.phase != .resting), "hints": JSON(strings: moment.hintsOfTask),
+            "hints": JSON(strings: moment.hintsOfTask),
             "newHint": (moment.stepOfTask ?? task.hints.newIdea).map { JSON($0) },
             "hintLabel": task.hintLabel.map { JSON($0) }, "offersSolution": JSON(task.offersSolution),
         ])

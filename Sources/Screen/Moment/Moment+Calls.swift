@@ -1,3 +1,4 @@
+import ClusterControl
 import KeyValue
 import RaftAudit
 import RaftEvents
@@ -8,12 +9,18 @@ import Script
 extension Moment {
     private static let writtenKey = Bytes("x".utf8)
 
-    /// The next number for the key `x`. In a task: the first of its writes that no leader has accepted.
+    /// The next number for the key `x`. In a task: the write of the hint on the screen, or else the first of its
+    /// writes that no leader has accepted.
     package var nextWrite: (key: Bytes, value: Bytes) {
         let accepted = run.shownCalls.operations.filter {
             $0.answer.map { $0.result.isOK || $0.result == .unknown } ?? true
         }
         let wanted = activity.task?.guide.writes ?? []
+        if !wanted.isEmpty, case .client(let call)? = activity.task?.hints.step?.move,
+            case .write(.set(let key, let value)) = call.request
+        {
+            return (key, value)
+        }
         let open = wanted.first { write in
             !accepted.contains { $0.call.request == .write(.set(key: write.key, value: write.value)) }
         }

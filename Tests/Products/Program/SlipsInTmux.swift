@@ -16,7 +16,7 @@ struct SlipsInTmux {
         try tmux.type(":set mine 7\n", until: "mine=7")
     }
 
-    @Test("a task's file passes grade, and its tick outlasts the run, also in a file with a damaged and an unended line")
+    @Test("a task's file passes grade, and its tick outlasts the run, also in a damaged file")
     func progress() throws {
         try tmux.shell(
             "mkdir -p ~/state/raft-tui; printf '\\377\\0x\\nbasics ' > ~/state/raft-tui/progress; \(Program.path)",

@@ -95,7 +95,7 @@ await on(laptop, '', 'a mouse alone begins, writes, kills, revives, partitions, 
 
 await on(laptop, '', 'Learn Raft leads through a lesson by clicks, and the browser keeps the progress', async tab => {
   await tab.tapButton('Learn Raft')
-  await tab.sees(/1\/10 Elections[^]*three servers/)
+  await tab.sees(/1\/13 Elections[^]*three servers/)
   assert.doesNotMatch(await tab.evaluate('document.querySelector("main").innerText'), /term|log|follower|heartbeat|commit/)
   for (let step = { text: '' }; !step.text.startsWith('The end.');) {
     const before = JSON.stringify(step)
@@ -109,9 +109,9 @@ await on(laptop, '', 'Learn Raft leads through a lesson by clicks, and the brows
   await tab.call('Page.navigate', { url: pageAddress })
   await tab.until('!window.isOld')
   await tab.tapButton('Learn Raft')
-  await tab.sees(/1 of 10 finished/)
+  await tab.sees(/1 of 13 finished/)
   await tab.tapButton('Start')
-  await tab.sees(/2\/10 Elections/)
+  await tab.sees(/2\/13 Elections/)
   await tab.evaluate('localStorage.clear()')
 })
 
@@ -428,7 +428,7 @@ await on(laptop, '#v1&task=no-answer', "a tab shows another tab's script, and un
   await tab.evaluate('self.isOld = true, location.reload()')
   await tab.until('!self.isOld && document.body?.innerText.includes("0 of 3 goals")')
   await tab.press('u')
-  await tab.until("kept.read() === 'kill 2'")
+  await tab.until("kept.read().trim() === 'kill 2'")
   await tab.evaluate('localStorage.clear()')
 })
 

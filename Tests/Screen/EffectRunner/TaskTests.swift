@@ -250,7 +250,9 @@ struct TaskTests {
         play(["4xh"])
         #expect(session.screen.contains("Cut n1 and n4 off"))
         play(["3xh"])
-        #expect(session.screen.contains("no way to the goals. Press u."))
+        #expect(session.screen.contains("hints know the way. Press u."))
+        play(["u"])
+        #expect(session.screen.contains("Cut n1 and n4 off"))
     }
 
     @Test("the user's cluster waits during a task, and the task's script waits for its return")

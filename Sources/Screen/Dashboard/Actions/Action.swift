@@ -99,7 +99,8 @@ struct Action: Sendable {
         guard var button = labels[surface]?(moment), exists(moment), refusal(in: moment.setup) == nil else {
             return nil
         }
-        if let command, !moment.allows(command(moment)) { return nil }
+        // The clock's buttons have fixed places, and a task hides its own.
+        if let command, surface != .clock, !moment.allows(command(moment)) { return nil }
         button.effect = moment.run.spokenNames.put(into: button.effect)
         guard button.line == nil else { return button }
         if button.name.isEmpty { button.name = name }

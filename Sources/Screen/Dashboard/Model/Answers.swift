@@ -54,6 +54,8 @@ extension NodeAction {
         let special: (test: (NodeState) -> Bool, one: String, many: String)? =
             switch self {
             case .revive: ({ $0.isWiped }, "starts with an empty disk", "start with empty disks")
+            case .timeout where nodes.contains { state[$0]?.standing == .leader }:
+                ({ $0.standing == .leader }, "believes that it leads, and ignores that", "believe that they lead")
             case .timeout, .snapshot, .freeTimer, .resume:
                 ({ $0.halted != nil }, "has halted, and does nothing", "have halted, and do nothing")
             default: nil

@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import Moment
+import Painter
 import Script
 import Views
 
@@ -14,13 +15,14 @@ final class TaskSheet: Overlay {
 
     private static let manual = """
         Time passes only during your moves, and no election starts by itself. A digit selects a node, and t starts its \
-        election. The other keys are listed below the nodes. You needn't wait for a move to end.
+        election. The other keys are listed below the nodes. A key first finishes the move that is playing.
         """
 
     private func lines(at moment: Moment) -> [StyledText] {
         guard let task = moment.activity.task else { return [] }
         let hints = moment.hintsOfTask.map { ("Hint: " + $0, Style.plain.bold) }
-        let paragraphs = task.paragraphs.map { ($0, Style.plain) } + [(TaskSheet.manual, .faint)] + hints
+        let trouble = task.hasTrouble ? [(moment.verdictOnTask ?? "", Style.fault)] : []
+        let paragraphs = task.paragraphs.map { ($0, Style.plain) } + [(TaskSheet.manual, .faint)] + trouble + hints
         return Array(
             paragraphs.map { text, style in
                 Glyph.wrapped(text, columns: moment.size.columns - 4).map { [($0, style)] as StyledText }

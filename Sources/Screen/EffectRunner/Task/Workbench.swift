@@ -95,11 +95,7 @@ package final class Workbench {
         state.revision += 1
         defer { messages.append(.task(currentState())) }
         switch order {
-        case .move([.undo]):
-            if state.isSolved { draft.addToArchive() }
-            let answer = state.showing == nil ? try draft.undo() : "back to your own moves"
-            messages.append(.done(answer))
-            replay()
+        case .move([.undo]): try undo()
         case .move([.reset]):
             messages.append(.done(draft.hasMoves ? "all moves are taken back: undo restores them" : "a new start"))
             draft.reset()
@@ -118,6 +114,17 @@ package final class Workbench {
             if isChanged { replay() }
             state.hints = before.state.hints
         }
+    }
+
+    private func undo() throws(CommandError) {
+        let isAdvised = state.hints.step?.move == .undo
+        if state.isSolved { draft.addToArchive() }
+        messages.append(.done(state.showing == nil ? try draft.undo() : "back to your own moves"))
+        replay()
+        // The student must learn how far to go back.
+        guard isAdvised else { return }
+        catchUp()
+        if playback.phase == .resting, !state.isSolved { state.hints.step = nextStep }
     }
 
     private func replay() {
@@ -182,9 +189,9 @@ package final class Workbench {
 
     /// The task's hint for this situation, or else the advice to go back.
     private var nextStep: Hint {
-        var step = Hint("From here, the hints know no way to the goals.")
+        var step = Hint("Go back to a position from which the hints know the way.")
         step.move = draft.hasMoves ? .undo : .reset
-        guard problem == nil else { return step }
+        guard problem == nil, playback.referee.alert == nil else { return step }
         if attempt.isPassed {
             step.text = "The nodes may need more time."
             step.move = .thaw

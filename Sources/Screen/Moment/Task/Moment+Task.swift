@@ -140,9 +140,7 @@ extension Moment {
     private func inputs(for call: ClientCommand) -> [Input] {
         let node = call.via ?? .leader
         if call.request == offeredRead { return inputs(on: [node], ("<", "Read")) }
-        guard case .write(.set(let key, let value)) = call.request,
-            activity.task?.guide.writes.isEmpty == true || (key, value) == nextWrite
-        else { return [] }
+        guard case .write(.set) = call.request else { return [] }
         return clusterState.node(node) == clusterState.leader?.id
             ? [("=", "Write")] : inputs(on: [node], ("@", "\"Write here\""))
     }
