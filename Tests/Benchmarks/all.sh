@@ -12,7 +12,7 @@ python3 Tests/Benchmarks/launch.py
 python3 Tests/Benchmarks/failover.py
 .build/release/compaction-benchmark snapshot
 five_times python3 Tests/Benchmarks/idle.py 5
-five_times python3 Tests/Benchmarks/moves.py
+Tests/Benchmarks/rounds.py 3 python3 Tests/Benchmarks/moves.py
 five_times .build/release/compaction-benchmark reopen
 five_times python3 Tests/Benchmarks/transfer.py --keys 3000 --value 100000
 # These show the effect of a change. The manual doesn't have their figures.

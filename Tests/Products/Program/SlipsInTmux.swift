@@ -30,7 +30,7 @@ struct SlipsInTmux {
         try Program.run(["grade", "two-down", tmux.homePath + "/mine.raft"])
         try tmux.shell("clear; \(Program.path) --resume", until: "Task: A commit")
         try tmux.press("Enter", until: "Solved!")
-        try tmux.type("s", until: "2 of 13 finished")
+        try tmux.press("s", "Home", until: "2 of 13 finished")
     }
 
     @Test("a task opens from the shell, and Ctrl-C ends it between two keys")

@@ -96,6 +96,13 @@ struct TaskTests {
         #expect(session.screen.contains("1 of 3 goals") && session.screen.contains("[✓] first"))
     }
 
+    @Test("a goal that is true of an idle cluster waits for the others, and a drawn log doesn't")
+    func order() {
+        open("figure-8c")
+        play(["t="])
+        #expect(session.screen.contains("[✓] n4: [t1]") && session.screen.contains("[ ] at the end, entry 2"))
+    }
+
     @Test("a script that passes only with the first seed isn't called solved")
     func luck() throws {
         let verdicts = try (1...3).map { node in
