@@ -98,7 +98,7 @@ extension Statement.Kind {
 }
 
 extension Command {
-    /// Returns the command as a key gives it: a call goes to the leader, and nobody waits for its answer.
+    /// Returns the command as a key sends it. A call goes to the leader, and runs in the background.
     func asKey(in state: ClusterState) -> Command { asKey(leader: state.leader.map { .node($0.id) }) }
 
     func asKey(leader: NodeReference?) -> Command {

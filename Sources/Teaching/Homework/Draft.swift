@@ -34,7 +34,7 @@ package struct Draft: Sendable {
         do { return try Script(parsing: text, nodes: nodes) } catch { throw CommandError("\(error)") }
     }
 
-    /// False if the script has only its beginning, which was shorter in version 0.4.0.
+    /// False if the script has only its first lines. A kept script may have fewer of them.
     package var hasMoves: Bool { !firstText.hasPrefix(text) }
 
     package var canUndo: Bool { hasMoves || !earlier.isEmpty || !restorable.isEmpty }

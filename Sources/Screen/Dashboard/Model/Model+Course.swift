@@ -28,7 +28,7 @@ extension Model {
         if task.isSolved, let item = task.item { noteFinished(item.name) }
     }
 
-    /// Applies events that nobody watches, so they get no sentences. Those of a replay get no notices either.
+    /// Applies events without subtitles. During a replay, it also discards their notices.
     mutating func skip(_ events: [Event], to now: Instant) {
         let notice = run.notice
         apply(events, at: now)

@@ -25,10 +25,8 @@ extension EffectRunner {
         if isFromOtherWindow {
             update(.refused("another window has changed this task, so here are its moves: go on from them"))
         } else if workbench.draft.hasMoves {
-            update(
-                .done(
-                    "your earlier moves are back"
-                        + (dashboard?.setup.display.hasButtons == true ? "" : ": r r starts again")))
+            let advice = dashboard?.setup.display.hasButtons == true ? "" : ": r r starts again"
+            update(.done("your earlier moves are back" + advice))
         }
     }
 
