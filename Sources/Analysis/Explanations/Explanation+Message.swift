@@ -27,7 +27,7 @@ extension ObservedEntry {
 }
 
 extension KeyValue.Operation {
-    fileprivate var shorthand: String {
+    package var shorthand: String {
         let key = Word.quoted(key)
         return switch self {
         case .set(_, let value): "\(key)←\(Word.quoted(value))"

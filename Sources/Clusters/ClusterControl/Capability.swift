@@ -42,7 +42,7 @@ package enum Capability: Hashable, Sendable, CaseIterable {
     case maintenance
     /// `reset` can restart the cluster with empty disks.
     case reset
-    /// The cluster can return to an earlier moment and continue from there (``BranchingCluster``).
+    /// A branch from an earlier moment can replace the cluster, because its nodes are simulated, too.
     case goingBack
 }
 

@@ -106,8 +106,12 @@ package protocol RunningCluster: Cluster {
     /// reports it, and traces and saved scripts don't have it.
     func slowDown(by divisor: Int)
 
-    /// The cluster itself if it can go back in time. Embedded Swift has no casts.
-    var branching: (any BranchingCluster)? { get }
+    /// Returns simulated nodes that continue from an earlier moment of this cluster, which doesn't change. Their first
+    /// events are the rest of the turn that the moment is in.
+    ///
+    /// - Parameter clusterState: The known state of the cluster at that moment.
+    /// - Throws: ``CommandError`` if the state at that moment isn't kept.
+    func branch(at point: BranchPoint, given clusterState: ClusterState) throws(CommandError) -> any RunningCluster
 
     /// True if the cluster has ports or a directory that the user has chosen, so that its successor needs them.
     var hasFixedPlace: Bool { get }
@@ -131,7 +135,12 @@ extension RunningCluster {
     /// By default there is no slow motion, because other programs have clocks of their own.
     package func slowDown(by divisor: Int) {}
 
-    package var branching: (any BranchingCluster)? { nil }
+    package func branch(
+        at point: BranchPoint, given clusterState: ClusterState
+    ) throws(CommandError) -> any RunningCluster {
+        throw .foreignPast
+    }
+
     package var hasFixedPlace: Bool { false }
     package func vacate() throws(CommandError) {}
     package func reoccupy() throws(CommandError) {}
@@ -140,22 +149,19 @@ extension RunningCluster {
     package func takeRefusals() -> [CommandError] { [] }
 }
 
-/// A cluster that can return to an earlier moment and continue differently from there.
-package protocol BranchingCluster: RunningCluster {
-    /// Returns a copy that continues independently.
-    func copy() -> any RunningCluster
+/// An earlier moment from which a cluster continues differently.
+package struct BranchPoint: Hashable, Sendable {
+    /// The number of the last event by then.
+    package let sequence: UInt64
+    /// The time, if it is later than that event's.
+    package let time: Instant
+    /// A message that must still be on its link, although its sender may have just passed it to the network.
+    package var message: UInt64?
 
-    /// Returns to the moment after the event `sequence`, switches ``Cluster/isWatched`` off, and carries out a command.
-    ///
-    /// - Parameters:
-    ///   - restores: Whether the faults and settings of that moment are undone before the command.
-    ///   - clusterState: The known state of the cluster at that moment.
-    /// - Returns: The number of the client's call; `nil` if `command` isn't a client's request.
-    /// - Throws: ``CommandError`` if the state at that moment is no longer stored, or the command can't be carried out.
-    ///   Nothing has changed then.
-    func branch(
-        after sequence: UInt64, restoring restores: Bool, then command: Command, given clusterState: ClusterState
-    ) throws(CommandError) -> UInt64?
+    package init(after sequence: UInt64, at time: Instant = .zero) {
+        self.sequence = sequence
+        self.time = time
+    }
 }
 
 /// Why a command can't be carried out, as one sentence for the user.
@@ -168,6 +174,13 @@ package struct CommandError: Error, Hashable, Sendable, CustomStringConvertible 
     package static let noLeader = CommandError("there is no leader")
 
     static let alreadyFrozen = CommandError("the clock is already frozen")
+
+    package static let foreignPast = CommandError(
+        "a what-if needs raft-tui's own nodes in this process: Esc returns to now")
+    package static let forgottenPast = CommandError(
+        "a what-if needs the first events, which are no longer kept: reset the cluster")
+    package static let unstartedPast = CommandError(
+        "the nodes are still starting at this moment: go forward with Right")
 
     /// `compact` and `defragment` work only on etcd clusters.
     package static let onlyEtcd = CommandError("only etcd has this command: here, use snapshot")

@@ -34,7 +34,7 @@ package struct CommandPlanner: Sendable {
     /// The command that the latest `undo` reverted; `nil` if the latest command wasn't `undo`.
     package internal(set) var takenBack: String?
     private var lastWrites: [String: Request] = [:]
-    private(set) var load: Load?
+    package private(set) var load: Load?
 
     /// A node's state, according to the orders so far.
     enum RunState {

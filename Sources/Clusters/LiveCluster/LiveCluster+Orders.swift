@@ -18,7 +18,10 @@ extension LiveCluster {
     /// The faults in the order in which they were caused. A resumed cluster takes over those of the earlier run.
     package var undoStack: [CommandPlanner.Fault] {
         get { planner.undoable }
-        set { planner.undoable = newValue }
+        set {
+            planner.undoable = newValue
+            announce([], with: [])
+        }
     }
 
     /// Starts to carry out `command`. Returns the number of the client's call; `nil` if `command` isn't a client's.
@@ -33,7 +36,7 @@ extension LiveCluster {
             }
         }
         let done = CommandDone(text: command.description, takesBack: planner.takenBack)
-        events.emit([.command(done)], at: clock.now)
+        announce([.command(done)], with: orders)
         var call: UInt64?
         for order in orders {
             if case .call(let command, let via) = order { call = self.call(command, via: via) } else { carryOut(order) }
@@ -54,7 +57,9 @@ extension LiveCluster {
     package func start() {
         guard !hasStarted else { return }
         hasStarted = true
-        for order in planner.startAll() { carryOut(order) }
+        let orders = planner.startAll()
+        announce([], with: orders)
+        for order in orders { carryOut(order) }
     }
 
     private func carryOut(_ order: Order) {

@@ -7,6 +7,7 @@ import Platform
 import RaftCore
 import RaftEvents
 import RaftReplica
+import RaftSimulator
 import RaftStorage
 import RaftTransport
 import RealNode
@@ -42,6 +43,8 @@ package final class LiveCluster: RunningCluster {
         /// Whether the nodes keep their logs only in memory. A node that stops forgets its votes and entries, and
         /// restarts with a new incarnation. This serves to measure what disks cost.
         package var keepsLogInMemory = false
+        /// Whether the nodes' inputs are recorded, so that simulated nodes can continue from an earlier moment.
+        package var keepsJournal: Bool = false
         /// The parent of the temporary directory; `nil` for the system's default.
         package var temporaryParent: String?
         /// The initial contents of the temporary directory.
@@ -74,7 +77,7 @@ package final class LiveCluster: RunningCluster {
     package let directory: DataDirectory
     /// The disks that have made way for a successor.
     var vacancies: [DataDirectory.Vacancy] = []
-    private let seed: UInt64
+    let seed: UInt64
     var nodes: [NodeID]
     /// The nodes with which the cluster was created. Commands can add more to ``nodes``.
     private let firstNodes: [NodeID]
@@ -106,6 +109,8 @@ package final class LiveCluster: RunningCluster {
     let isNew: Bool
     /// The state that all commands so far lead to. The nodes follow with a delay.
     var planner: CommandPlanner
+    /// The planner's earlier states, as far as the journal has recorded them.
+    var plans: [RecordedPast.Plan] = []
     package internal(set) var clock: ClusterClock
     /// The number by which slow motion divides the rate.
     var slowdown = 1.0
@@ -132,7 +137,7 @@ package final class LiveCluster: RunningCluster {
         firstNodes = nodes
         seed = options.seed
         isNew = plan.isNew
-        events = EventQueue(first: options.beginning.sequence)
+        events = EventQueue(first: options.beginning.sequence, keepsJournal: options.keepsJournal)
         planner = CommandPlanner(
             nodes: nodes, settings: options.settings, speed: options.speed, latency: options.latency)
         planner.restoredSettings = options.restoredSettings ?? options.settings
@@ -217,7 +222,7 @@ package final class LiveCluster: RunningCluster {
             let peers = hosts.filter { $0.key != node }
             hosts[node]?.execute { host in
                 host.setPeers(peers)
-                host.replica.setUntouchedLatency(latency)
+                host.change { $0.setUntouchedLatency(latency) }
             }
         }
     }

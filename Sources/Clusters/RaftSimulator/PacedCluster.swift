@@ -2,61 +2,51 @@ import ClusterControl
 import ClusterTime
 import RaftCore
 import RaftEvents
+import RaftReplica
 
 /// A simulated cluster that runs in real time, for a dashboard without real nodes.
 ///
 /// It saves checkpoints, so that the user can return to an earlier moment and continue differently from there.
-package final class PacedCluster: BranchingCluster {
-    private var cluster: SimulatedCluster
+package final class PacedCluster: RunningCluster {
+    private let cluster: SimulatedCluster
     /// The clock that the simulation follows.
     package private(set) var clock: ClusterClock
     private var slowdown = 1.0
-    private let canBranch: Bool
-    /// The saved states, the latest last.
-    private var checkpoints: [Checkpoint] = []
-    /// The number of the last event that was returned.
-    private var lastReturned: UInt64 = 0
-    /// Events that were emitted together with the event that a branch starts after, and are still to be returned.
-    private var unreturned: [Event] = []
+    /// `nil` if the cluster can't branch.
+    private var checkpoints: Checkpoints?
 
-    private struct Checkpoint {
-        /// The number of the last event before the command that led to this state.
-        var begin: UInt64
-        /// The number of the last event in this state.
-        var sequence: UInt64
-        var cluster: SimulatedCluster
-    }
-
-    /// The most events between two checkpoints.
-    private static let eventsPerCheckpoint: UInt64 = 4_000
-    private static let checkpointsMax = 400
-    /// The number of events after which all checkpoints are dropped. Branching needs the whole trace, and the dashboard
-    /// doesn't keep the start of a longer one. Each checkpoint also takes much memory, because it has logs and disks of
-    /// its own.
-    private static let eventsMax: UInt64 = 120_000
     /// The most simulation steps before events are returned.
     private static let stepsMax = 5_000
 
     /// Creates the cluster without starting its nodes.
     ///
     /// - Parameter canBranch: False to save no checkpoints. After each one, the next write copies the nodes' whole logs.
-    package init(_ options: SimulatedCluster.Options, canBranch: Bool = true) {
-        self.canBranch = canBranch
-        cluster = SimulatedCluster(options)
-        clock = ClusterClock(rate: options.speed, from: .zero)
+    package convenience init(_ options: SimulatedCluster.Options, canBranch: Bool = true) {
+        self.init(SimulatedCluster(options), canBranch ? Checkpoints() : nil)
     }
 
-    private init(copying other: PacedCluster) {
-        cluster = other.cluster.copy()
-        clock = other.clock
-        canBranch = other.canBranch
-        checkpoints = other.checkpoints
-        (lastReturned, unreturned) = (other.lastReturned, other.unreturned)
+    /// Continues from an earlier moment of real nodes.
+    package convenience init(
+        _ past: RecordedPast, at point: BranchPoint, given clusterState: ClusterState
+    ) throws(CommandError) {
+        let cluster = try past.cluster(at: point, given: clusterState)
+        var checkpoints = Checkpoints(first: past.journal.first)
+        checkpoints.save(cluster, since: point.sequence - 1)
+        self.init(cluster, checkpoints)
     }
 
-    package func copy() -> any RunningCluster { PacedCluster(copying: self) }
+    private init(_ cluster: SimulatedCluster, _ checkpoints: Checkpoints?) {
+        self.cluster = cluster
+        self.checkpoints = checkpoints
+        clock = ClusterClock(rate: cluster.rate, from: cluster.now)
+    }
 
-    package var branching: (any BranchingCluster)? { canBranch ? self : nil }
+    package func branch(
+        at point: BranchPoint, given clusterState: ClusterState
+    ) throws(CommandError) -> any RunningCluster {
+        guard let earlier = try checkpoints?.branch(at: point) else { throw .forgottenPast }
+        return PacedCluster(earlier.cluster, earlier.checkpoints)
+    }
 
     package var members: [NodeID] { cluster.members }
 
@@ -87,7 +77,7 @@ package final class PacedCluster: BranchingCluster {
         let begin = cluster.lastSequence
         let call = try cluster.perform(command, given: clusterState)
         clock = ClusterClock(rate: cluster.rate / slowdown, from: cluster.now)
-        saveCheckpoint(since: begin)
+        checkpoints?.save(cluster, since: begin)
         return call
     }
 
@@ -105,7 +95,7 @@ package final class PacedCluster: BranchingCluster {
     }
 
     /// Whether all commands have taken effect, and ``takeEvents()`` has returned all events.
-    package var isSettled: Bool { unreturned.isEmpty && cluster.isSettled }
+    package var isSettled: Bool { cluster.isSettled }
 
     /// Lets the nodes continue that pause because of ``isWatched``, if ``takeEvents()`` has returned all events.
     package func releaseWatched() {
@@ -116,14 +106,8 @@ package final class PacedCluster: BranchingCluster {
     /// Returns the events up to now, in order.
     package func takeEvents() -> [Event] {
         advance()
-        let events = unreturned + cluster.takeEvents()
-        unreturned = []
-        lastReturned = events.last?.sequence ?? lastReturned
-        if let last = checkpoints.last,
-            lastReturned - min(lastReturned, last.sequence) > PacedCluster.eventsPerCheckpoint
-        {
-            saveCheckpoint(since: cluster.lastSequence)
-        }
+        let events = cluster.takeEvents()
+        checkpoints?.saveIfDue(cluster)
         return events
     }
 
@@ -132,7 +116,7 @@ package final class PacedCluster: BranchingCluster {
 
     /// Nanoseconds of real time until the next scheduled step is due; `nil` if there is none, or the clock is frozen.
     package var delay: Int64? {
-        if !unreturned.isEmpty || cluster.hasEvents || cluster.hasWork { return 0 }
+        if cluster.hasEvents || cluster.hasWork { return 0 }
         return cluster.isFrozen ? nil : cluster.next.flatMap { clock.realDelay(until: $0) }
     }
 
@@ -144,8 +128,6 @@ package final class PacedCluster: BranchingCluster {
     /// Does nothing: a simulation holds no resources.
     package func close() {}
 
-    // MARK: - Running and branching
-
     /// Simulates everything that is due by now.
     private func advance() {
         cluster.advance(to: clock.now, steps: PacedCluster.stepsMax)
@@ -153,57 +135,10 @@ package final class PacedCluster: BranchingCluster {
         if cluster.isFrozen, cluster.now > clock.now { clock = ClusterClock(rate: 0, from: cluster.now) }
     }
 
-    /// Saves a checkpoint. Every command needs one, because the seed doesn't determine commands.
-    private func saveCheckpoint(since begin: UInt64) {
-        guard canBranch, cluster.lastSequence <= PacedCluster.eventsMax else { return checkpoints = [] }
-        checkpoints.append(Checkpoint(begin: begin, sequence: cluster.lastSequence, cluster: cluster.copy()))
-        if checkpoints.count > PacedCluster.checkpointsMax {
-            checkpoints.removeFirst(PacedCluster.checkpointsMax / 4)
-        }
-    }
-
     /// Changes the cluster with `order`, and saves a checkpoint after that.
     private func withCheckpoint(_ order: (SimulatedCluster) -> Void) {
         let begin = cluster.lastSequence
         order(cluster)
-        saveCheckpoint(since: begin)
-    }
-
-    /// Returns to the moment after the event `sequence`, and carries out a command there. If a node emitted more events
-    /// in the same step, ``takeEvents()`` returns them again.
-    ///
-    /// - Parameter restores: Whether the faults and settings of that moment are undone before the command.
-    /// - Throws: ``CommandError`` if the state at that moment is no longer stored, or the command can't be carried out
-    ///   there. Nothing has changed then.
-    package func branch(
-        after sequence: UInt64, restoring restores: Bool = false, then command: Command,
-        given clusterState: ClusterState
-    ) throws(CommandError) -> UInt64? {
-        let former = (cluster, clock, checkpoints, lastReturned, unreturned)
-        do throws(CommandError) {
-            try branch(after: sequence)
-            if restores { restore(given: clusterState) }
-            if restores, command.isDoneByRestoring { return nil }
-            return try perform(command, given: clusterState)
-        } catch {
-            (cluster, clock, checkpoints, lastReturned, unreturned) = former
-            throw error
-        }
-    }
-
-    /// Returns to the moment after the event `sequence`, and continues from there.
-    func branch(after sequence: UInt64) throws(CommandError) {
-        // For an event that a command emitted at once, use the checkpoint after that command: the rest of its events
-        // would follow anyway.
-        guard let index = checkpoints.lastIndex(where: { $0.begin < sequence || $0.sequence <= sequence }) else {
-            throw CommandError("can't branch here: the nodes had not started, or this state is no longer kept")
-        }
-        checkpoints.removeLast(checkpoints.count - 1 - index)
-        cluster = checkpoints[index].cluster.copy()
-        while cluster.lastSequence < sequence, cluster.step() {}
-        unreturned = cluster.takeEvents().filter { $0.sequence > sequence }
-        isWatched = false
-        clock = ClusterClock(rate: cluster.rate / slowdown, from: cluster.now)
-        lastReturned = sequence
+        checkpoints?.save(cluster, since: begin)
     }
 }

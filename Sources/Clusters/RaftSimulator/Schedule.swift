@@ -35,5 +35,13 @@ struct Schedule: Sendable {
         return (entry.at, step)
     }
 
+    /// Removes and returns one step that meets a condition.
+    mutating func remove(where isMeant: (ScheduledStep) -> Bool) -> ScheduledStep? {
+        guard let slot = steps.firstIndex(where: { $0.map(isMeant) ?? false }) else { return nil }
+        heap.removeAll { $0.slot == slot }
+        free.append(slot)
+        return steps[slot].take()
+    }
+
     mutating func removeAll() { (heap, steps, free) = (Heap(), [], []) }
 }

@@ -38,7 +38,7 @@ package final class SimulatedCluster: Cluster {
     private(set) var world: World
     private var planner: CommandPlanner
 
-    private init(world: World, planner: CommandPlanner, hasStarted: Bool) {
+    init(world: World, planner: CommandPlanner, hasStarted: Bool) {
         self.world = world
         self.planner = planner
         self.hasStarted = hasStarted
@@ -47,13 +47,7 @@ package final class SimulatedCluster: Cluster {
 
     /// Creates the cluster without starting its nodes.
     package init(_ options: Options) {
-        var profile = FaultProfile()
-        profile.settings = options.settings
-        profile.latency = .microseconds(20) ... .microseconds(100)
-        profile.sync = .microseconds(50) ... .milliseconds(1)
-        // The disks are in memory, and a snapshot frees only whole segments of a log.
-        profile.segmentBytes = 128 << 10
-        world = World(seed: options.seed, nodes: options.nodes, profile: profile, keepsEvents: true, isControlled: true)
+        world = World(controlled: options.nodes, seed: options.seed, settings: options.settings)
         world.callTimeout = options.callTimeout
         planner = CommandPlanner(
             nodes: world.nodes, settings: options.settings, speed: options.speed, latency: options.latency)
@@ -101,6 +95,12 @@ package final class SimulatedCluster: Cluster {
     package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
         let orders = try planner.orders(for: command, given: clusterState)
         world.emit(.command(CommandDone(text: command.description, takesBack: planner.takenBack)))
+        return carryOut(orders)
+    }
+
+    /// Returns the number of the call, if one of the orders is a client's request.
+    @discardableResult
+    func carryOut(_ orders: [Order]) -> UInt64? {
         var call: UInt64?
         for order in orders {
             call = world.carryOut(order) ?? call
@@ -186,6 +186,14 @@ extension SimulatedCluster {
             if !world.isFrozen { guard let next = world.next, next <= moment else { return } }
             guard step() else { return }
         }
+    }
+
+    /// Makes a cluster that has just emitted the point's event ready to continue differently.
+    func prepareBranch(at point: BranchPoint) {
+        world.events.removeAll { $0.sequence <= point.sequence }
+        isWatched = false
+        if let number = point.message { world.recall(number) }
+        if !isFrozen { pass(to: min(point.time, next ?? point.time)) }
     }
 
     /// Advances the clock to `moment`, unless something is due earlier.

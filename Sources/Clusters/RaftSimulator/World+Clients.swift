@@ -23,8 +23,8 @@ struct SimulatedClient: Sendable {
     /// The only node that the client knows; `nil` if it knows all.
     var server: NodeID?
 
-    init(name: String, isAutomatic: Bool, callTimeout: Interval = Client.callTimeout) {
-        client = Client(name: name, session: name, callTimeout: callTimeout)
+    init(name: String, sessionSuffix: String = "", isAutomatic: Bool, callTimeout: Interval = Client.callTimeout) {
+        client = Client(name: name, session: name + sessionSuffix, callTimeout: callTimeout)
         self.isAutomatic = isAutomatic
         isBusy = !isAutomatic
     }
@@ -36,6 +36,11 @@ struct SimulatedClient: Sendable {
         /// The client for all other calls, which is replaced during this write.
         let ordinary: Client
     }
+}
+
+extension Requester {
+    /// The number of a requester that only the real cluster had, such as an HTTP server.
+    static let outside: Int = -1
 }
 
 extension World {
@@ -189,6 +194,7 @@ extension World {
 
     /// Sends a reply, unless the network loses it.
     mutating func send(_ reply: Reply, to requester: Requester, from server: Int) {
+        guard requester.number != Requester.outside else { return }
         let reply = reply.complete
         guard let peer = requester.peer else {
             guard areFaultsOver || !random.chance(profile.loss) else { return }

@@ -9,12 +9,20 @@ import RaftStorage
 extension World {
     /// Starts to open or close a node's disk. A crash changes the disk at once, but the node is notified later.
     mutating func handle(_ diskOperation: Replica.DiskOperation, of index: Int) {
+        begin(diskOperation, of: index)
+        scheduleEnd(of: diskOperation, on: index)
+    }
+
+    mutating func begin(_ diskOperation: Replica.DiskOperation, of index: Int) {
         switch diskOperation {
         case .open: break
         case .close(let how): close(index, how)
         case .restore: servers[index].disk = servers[index].wipedDisks.popLast() ?? servers[index].disk
         case .salvage: break
         }
+    }
+
+    mutating func scheduleEnd(of diskOperation: Replica.DiskOperation, on index: Int) {
         disksInHand += 1
         schedule(.handled(server: index, diskOperation), after: fileRandom.interval(in: profile.sync))
     }
@@ -48,7 +56,7 @@ extension World {
         handle(.opened(OpenedDisk(identity: found, recovered: recovered, machine: machine), port: nil), on: index)
     }
 
-    private mutating func salvage(_ index: Int, random: UInt64) throws(StorageError) {
+    mutating func salvage(_ index: Int, random: UInt64) throws(StorageError) {
         servers[index].disk.condition = .ok
         guard let salvage = try Salvage(reading: servers[index].disk) else { return }
         if sabotage.contains(.keptClusterID), salvage.members == salvage.newMembers { return }
@@ -81,7 +89,7 @@ extension World {
     }
 
     /// Makes the simulated disk fail, or work again, as the last `disk` command says.
-    private mutating func setDiskCondition(of index: Int) {
+    mutating func setDiskCondition(of index: Int) {
         let condition = servers[index].replica.disk
         servers[index].files?.log.disk.condition = condition
     }

@@ -8,6 +8,17 @@ import RaftStorage
 // Carries out the orders of a ``SimulatedCluster`` in its world.
 
 extension World {
+    /// Creates a world that is controlled by commands, whose network and disks take about as long as real ones.
+    init(controlled nodes: Int, seed: UInt64, settings: Settings) {
+        var profile = FaultProfile()
+        profile.settings = settings
+        profile.latency = .microseconds(20) ... .microseconds(100)
+        profile.sync = .microseconds(50) ... .milliseconds(1)
+        // The disks are in memory, and a snapshot frees only whole segments of a log.
+        profile.segmentBytes = 128 << 10
+        self.init(seed: seed, nodes: nodes, profile: profile, keepsEvents: true, isControlled: true)
+    }
+
     /// Carries out an order. Returns the number of the call, for a client's request.
     @discardableResult
     mutating func carryOut(_ order: Order) -> UInt64? {
@@ -40,7 +51,8 @@ extension World {
 
     mutating func client(named name: String) -> Int {
         if let index = clients.firstIndex(where: { $0.client.name == name }) { return index }
-        clients.append(SimulatedClient(name: name, isAutomatic: false, callTimeout: callTimeout))
+        clients.append(
+            SimulatedClient(name: name, sessionSuffix: sessionSuffix, isAutomatic: false, callTimeout: callTimeout))
         return clients.count - 1
     }
 
@@ -75,14 +87,24 @@ extension World {
         for index in servers.indices { carryOut(.start, on: index) }
     }
 
-    /// Creates a new node.
+    /// Creates a new node, unless it exists.
     private mutating func create(_ node: NodeID) {
+        guard index(of: node) >= servers.count else { return }
         let known = servers[0].replica.identity
         let identity = Identity(
             cluster: known.cluster, node: node, incarnation: .first, configuration: known.configuration)
         servers.append(SimulatedServer(replica: replica(identity), disk: newDisk(of: node)))
         handle(.clock(isFrozen: isFrozen), on: servers.count - 1)
         handle(.watched(isWatched), on: servers.count - 1)
+    }
+
+    /// Takes a message back from the network, and returns it to its link.
+    mutating func recall(_ number: UInt64) {
+        let step = queue.remove { if case .delivery(_, number) = $0 { true } else { false } }
+        guard case .delivery(let message, _)? = step else { return }
+        let sender = index(of: message.from)
+        servers[sender].replica.putBack(message, number: number, at: now)
+        rescheduleWake(sender)
     }
 
     /// Sets the latency of links that no command has changed.

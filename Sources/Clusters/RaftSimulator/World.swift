@@ -35,6 +35,8 @@ package struct World: Sendable {
     private let drawsClusterIDs: Bool
     /// False while the nodes may form several clusters, which the audit would take for one.
     var isAudited = true
+    /// False if the world continues another cluster, whose earlier events the audit would need.
+    private var hasAllEvents = true
     /// A node with the disk of another cluster. Its events are not part of this cluster's history.
     var stranger: NodeID?
     /// The number of nodes at the start.
@@ -55,6 +57,8 @@ package struct World: Sendable {
     let isControlled: Bool
     /// How long clients that are controlled by commands wait before a call's result is unknown.
     var callTimeout = Client.callTimeout
+    /// The suffix of those clients' session names.
+    var sessionSuffix = ""
     var isFrozen = false
     /// The number of ordered steps that have not started; `nil` if none was ordered, or all have taken effect.
     var stepsLeft: Int?
@@ -223,9 +227,16 @@ package struct World: Sendable {
 
     mutating func emit(_ kind: Event.Kind) {
         guard isAudited else { return }
-        audit.check(kind, sequence: nextSequence)
+        if hasAllEvents { audit.check(kind, sequence: nextSequence) }
         if keepsEvents { events.append(Event(at: now, sequence: nextSequence, kind: kind)) }
         nextSequence += 1
+    }
+
+    /// Drops the events so far, and continues those of another cluster.
+    mutating func continueEvents(after sequence: UInt64) {
+        events = []
+        nextSequence = sequence + 1
+        hasAllEvents = false
     }
 
     /// Emits an event that the audit doesn't need, if events are kept.
@@ -318,7 +329,7 @@ package struct World: Sendable {
     // MARK: - Network
 
     /// Sends a message, unless the network loses it.
-    private mutating func send(_ message: Message, number: UInt64) {
+    mutating func send(_ message: Message, number: UInt64) {
         let pair = ClusterState.LinkID(from: message.from, to: message.to)
         if cuts[pair] { return emitLost(number, message, .cut) }
         if !areFaultsOver, random.chance(profile.loss) { return emitLost(number, message, .chance) }
@@ -334,7 +345,7 @@ package struct World: Sendable {
     }
 
     /// Sends a notice. This draws no random number, so that known seeds stay the same.
-    private mutating func send(_ notice: RemovalNotice, from: NodeID, to: NodeID) {
+    mutating func send(_ notice: RemovalNotice, from: NodeID, to: NodeID) {
         guard !cuts[ClusterState.LinkID(from: from, to: to)], !sabotage.contains(.lostNotices) else { return }
         schedule(.notice(notice, server: index(of: to)), after: profile.latency.upperBound)
     }
@@ -363,7 +374,7 @@ package struct World: Sendable {
 
     // MARK: - Disks
 
-    private mutating func write(_ writes: [Write], clusterID: ClusterID?, identity: Identity?, of index: Int) {
+    mutating func write(_ writes: [Write], clusterID: ClusterID?, identity: Identity?, of index: Int) {
         do throws(StorageError) {
             let writes = writes.map(sabotaged)
             if var identity, var disk = servers[index].files?.log.disk {

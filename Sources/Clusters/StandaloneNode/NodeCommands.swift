@@ -79,7 +79,7 @@ final class NodeCommands: Sendable {
     private func probeVoters(adding added: NodeSet, removing removed: NodeSet) async throws(CommandError) {
         try await lead { host in
             guard host.replica.node?.raft.rejectionOfChange(adding: added, removing: removed) == nil else { return nil }
-            host.replica.probeVoters(at: host.clock.now)
+            host.change { [now = host.clock.now] in $0.probeVoters(at: now) }
             host.endTurn()
             return nil
         }
@@ -147,8 +147,8 @@ final class NodeCommands: Sendable {
         case .node(id, let intervention): host.execute { $0.handle(.intervention(intervention)) }
         case .settings(let settings):
             host.execute { host in
-                host.replica.step(.settings(settings), at: host.clock.now)
-                host.replica.emitSettings()
+                host.step(.settings(settings))
+                host.change { $0.emitSettings() }
                 host.endTurn()
             }
         // The orders for other nodes: each node process must get the command itself.

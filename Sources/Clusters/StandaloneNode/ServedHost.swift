@@ -54,8 +54,8 @@ package struct ServedHost: ServedNode {
     package func eventStream() -> AsyncStream<[EventBatch]> {
         let stream = hub.listen(to: id)
         host.execute { [isAlone] host in
-            if isAlone { host.replica.emitSettingsAndFaults() }
-            host.replica.emitState()
+            if isAlone { host.change { $0.emitSettingsAndFaults() } }
+            host.change { $0.emitState() }
             host.endTurn()
         }
         return stream

@@ -102,8 +102,10 @@ package final class Server: Sendable {
             }
             host.observe(false)
             host.addresses = peers
-            host.replica.drawsClusterID = true
-            host.replica.checksFirstMembers = true
+            host.change { replica in
+                replica.drawsClusterID = true
+                replica.checksFirstMembers = true
+            }
         }
         // Emit events only while there are subscribers.
         let hub = EventHub { [clients] isObserved in

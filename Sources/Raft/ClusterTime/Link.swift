@@ -158,6 +158,11 @@ public struct Link<Message: Sendable>: Sendable {
         }
     }
 
+    /// Returns a message that has just left to the head of the queue.
+    package mutating func putBack(_ message: Message, number: UInt64, at now: Instant) {
+        queue.prepend(Waiting(number: number, message: message, due: now))
+    }
+
     /// Removes the selected messages from the queue and returns them.
     private mutating func take(_ messages: LinkMessages) -> [Waiting] {
         switch messages {

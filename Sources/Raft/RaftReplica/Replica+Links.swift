@@ -60,6 +60,11 @@ extension Replica {
         for copy in handled.copies { turn.events.append(.sent(copy.event(isHeld: link.isHeld))) }
     }
 
+    /// Returns a message that hasn't arrived yet to its link, where commands can reach it.
+    package mutating func putBack(_ message: Message, number: UInt64, at now: Instant) {
+        links[message.to].putBack(message, number: number, at: now)
+    }
+
     /// Removes all messages from the links, because a stopped node loses its sockets.
     mutating func clearLinks() {
         for (peer, _) in links.all {

@@ -71,7 +71,11 @@ package final class ClientHost {
         self.clock = clock
         self.callNumbers = callNumbers
         self.sessionSuffix = sessionSuffix
+        if isRecorded { events.record(.clientsBegan(sessionSuffix: sessionSuffix)) }
     }
+
+    /// The journal has the clients of commands, but not those of HTTP servers.
+    private var isRecorded: Bool { !knowsOnlyOne && events.isRecording }
 
     private func newClient(_ name: String) -> Client {
         Client(name: name, session: name + sessionSuffix, callTimeout: callTimeout)
@@ -90,6 +94,7 @@ package final class ClientHost {
         owners = [:]
         load = nil
         self.sessionSuffix = sessionSuffix
+        if isRecorded { events.record(.clientsBegan(sessionSuffix: sessionSuffix)) }
     }
 
     /// Ends all open calls with an unknown result, and accepts no more.
@@ -119,9 +124,8 @@ package final class ClientHost {
     }
 
     private func begin(_ call: ClientCall, by hosted: HostedClient) {
-        if isObserved { events.emit([.called(call)], at: clock.now) }
         let actions = hosted.client.begin(call, at: clock.now, nodes: nodes, nextID: nextRequestID)
-        carryOut(actions, for: hosted)
+        carryOut(actions, for: hosted, after: .call(call))
     }
 
     // MARK: - Calls with a completion handler
@@ -188,17 +192,17 @@ package final class ClientHost {
     private func handle(_ reply: Reply) {
         guard !isOver, let hosted = owners.removeValue(forKey: reply.id) else { return }
         let actions = hosted.client.take(reply, at: clock.now, nodes: nodes, nextID: nextRequestID)
-        carryOut(actions, for: hosted)
+        carryOut(actions, for: hosted, after: .reply(reply.id))
         if load != nil { continueLoad() }
     }
 
-    private func carryOut(_ actions: [Client.Action], for hosted: HostedClient) {
+    private func carryOut(_ actions: [Client.Action], for hosted: HostedClient, after cause: ClientTurn.Cause) {
         actionCount += 1
+        if isObserved { emit(actions, of: hosted, after: cause) }
         for action in actions {
             switch action {
             case .send(let request, let node): send(request, to: node, for: hosted)
             case .finish(let answer):
-                if isObserved { events.emit([.returned(answer)], at: clock.now) }
                 finish(answer, of: hosted)
                 if load != nil, let number = Load.number(of: answer.client) { load?.finish(number) }
             }
@@ -206,13 +210,24 @@ package final class ClientHost {
         scheduleWake(by: hosted.client.deadline)
     }
 
+    private func emit(_ actions: [Client.Action], of hosted: HostedClient, after cause: ClientTurn.Cause) {
+        var kinds: [Event.Kind] = []
+        if case .call(let call) = cause { kinds.append(.called(call)) }
+        for action in actions {
+            switch action {
+            case .send(let request, _):
+                guard hosted.completion == nil, let attempt = hosted.client.attempt(of: request.id) else { continue }
+                kinds.append(.attempted(attempt))
+            case .finish(let answer): kinds.append(.returned(answer))
+            }
+        }
+        let now = clock.now
+        let turn = isRecorded ? ClientTurn(cause, of: hosted.client, actions, events: kinds, at: now) : nil
+        events.emit(kinds, at: now, recording: turn.map { .client($0) })
+    }
+
     private func send(_ request: ClientRequest, to node: NodeID, for hosted: HostedClient) {
         owners[request.id] = hosted
-        if isObserved, hosted.completion == nil,
-            let attempt = hosted.client.attempt(of: request.id)
-        {
-            events.emit([.attempted(attempt)], at: clock.now)
-        }
         guard let host = hosts[node] else {
             return replies.deliver([Reply(id: request.id, result: .error("\(node) doesn't exist"))])
         }
@@ -263,7 +278,7 @@ package final class ClientHost {
         for name in clients.keys.sorted() {
             guard let hosted = clients[name], let deadline = hosted.client.deadline, deadline <= now else { continue }
             let actions = hosted.client.wake(at: now, nodes: nodes, nextID: nextRequestID)
-            carryOut(actions, for: hosted)
+            carryOut(actions, for: hosted, after: .deadline)
         }
         scheduleWake(by: deadline)
         continueLoad()

@@ -45,7 +45,7 @@ extension NodeHost {
         do { try idle.write(actions.writes, clusterID: actions.clusterID, replica.disk) } catch {
             result = .diskFailed("\(error)")
         }
-        replica.step(result, at: clock.now)
+        step(result)
     }
 
     /// Checks every second whether the node's files still exist, and stops the node if they were deleted. Without this,

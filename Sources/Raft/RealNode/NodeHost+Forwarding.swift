@@ -34,7 +34,7 @@ extension NodeHost {
     package func endpoint(_ endpoint: Endpoint, asked request: [UInt8], from origin: Endpoint.RequestOrigin) {
         guard resources?.endpoint === endpoint else { return }
         guard let forwarding = try? Forwarding(decoding: request) else {
-            return replica.emit(.hungUp(reason: "\(origin.peer) forwarded an invalid request"))
+            return change { [peer = origin.peer] in $0.emit(.hungUp(reason: "\(peer) forwarded an invalid request")) }
         }
         // The connection is the requester, and its number for the request is the request's number.
         let requester = Requester(origin.connection, peer: origin.peer)

@@ -128,14 +128,14 @@ extension NodeHost {
         let box = NIOLoopBound(self, eventLoop: loop)
         disk.submit(on: loop) { [identity = replica.identity] in try $0.prepare(identity, boot.write) }.whenFailure {
             error in
-            box.value.replica.emit(.failed(reason: "\(boot.node): \(error)"))
+            box.value.change { $0.emit(.failed(reason: "\(boot.node): \(error)")) }
             box.value.endTurn()
         }
     }
 
     /// Resets the node for a new cluster.
     package func begin(anew identity: Identity, _ clock: ClusterClock) {
-        replica.begin(anew: identity)
+        change { $0.begin(anew: identity) }
         adopt(clock)
     }
 

@@ -11,12 +11,12 @@ extension NodeHost: EndpointDelegate {
     package func endpoint(_ endpoint: Endpoint, received message: Message, number: UInt64) {
         guard resources?.endpoint === endpoint else { return }
         counters.messagesReceived += 1
-        replica.step(.message(message, number: number), at: clock.now)
+        step(.message(message, number: number))
     }
 
     package func endpoint(_ endpoint: Endpoint, received notice: RemovalNotice) {
         guard resources?.endpoint === endpoint else { return }
-        replica.step(.notice(notice), at: clock.now)
+        step(.notice(notice))
     }
 
     package func endpointFinishedReading(_ endpoint: Endpoint) {
@@ -26,9 +26,9 @@ extension NodeHost: EndpointDelegate {
 
     package func endpoint(_ endpoint: Endpoint, closedConnectionBecause reason: String) {
         guard resources?.endpoint === endpoint else { return }
-        replica.emit(.hungUp(reason: reason))
+        change { $0.emit(.hungUp(reason: reason)) }
         for (peer, problem) in endpoint.problems where problem.isRejection {
-            replica.step(.rejected(by: peer), at: clock.now)
+            step(.rejected(by: peer))
         }
         endTurn()
     }

@@ -31,7 +31,9 @@ package final class NodeHost {
     private var isLeader = false
     /// The node itself. Always access its parts in place: a variable would hold a copy, and the next step would copy
     /// the whole log.
-    package var replica: Replica
+    package private(set) var replica: Replica
+    /// The changes of the replica in this turn, while the journal records them.
+    private var changes: [InputJournal.Change] = []
     /// The endpoint and the disk of the running node.
     var resources: Resources?
     /// The channels of the clients in this process. A channel's index is its ``Requester`` number.
@@ -89,13 +91,27 @@ package final class NodeHost {
         self.secret = secret
         isPortFixed = address.port != 0
         self.replica.step(.clock(isFrozen: clock.isFrozen), at: clock.now)
+        events.record(.created(self.replica))
     }
 
     // MARK: - Turns
 
+    /// Adds an input to the current turn.
+    package func step(_ input: Replica.Input) {
+        let now = clock.now
+        if events.isRecording { changes.append(.step(input, at: now)) }
+        replica.step(input, at: now)
+    }
+
+    /// Changes the replica in a way for which it has no input. The journal may repeat `body` on a copy.
+    package func change(_ body: @escaping @Sendable (inout Replica) -> Void) {
+        if events.isRecording { changes.append(.other(body)) }
+        body(&replica)
+    }
+
     /// Handles a single input in a turn of its own.
     package func handle(_ input: Replica.Input) {
-        replica.step(input, at: clock.now)
+        step(input)
         endTurn()
     }
 
@@ -108,9 +124,12 @@ package final class NodeHost {
         var next: Replica.Outlook
         repeat {
             let wasWaiting = replica.waitsForViewer
-            replica.endTurn(at: clock.now, into: &actions)
+            let end = clock.now
+            replica.endTurn(at: end, into: &actions)
             listener?(self, actions.events)
-            carryOut(startsToWait: replica.waitsForViewer && !wasWaiting)
+            let last = emit(at: end)
+            if replica.waitsForViewer, !wasWaiting { lastUnseen = last }
+            carryOut()
             next = replica.outlook()
             if next.isLeader, !isLeader { counters.elections += 1 }
             isLeader = next.isLeader
@@ -129,9 +148,7 @@ package final class NodeHost {
         }
     }
 
-    private func carryOut(startsToWait: Bool) {
-        let last = emit()
-        if startsToWait { lastUnseen = last }
+    private func carryOut() {
         for (message, number) in actions.messages { transmit(message, number: number) }
         for (notice, peer) in actions.notices { resources?.endpoint.send(notice, to: peer) }
         resources?.endpoint.flush()
@@ -184,7 +201,7 @@ package final class NodeHost {
     }
 
     func accept(_ requests: Replica.Input) {
-        replica.step(requests, at: clock.now)
+        step(requests)
         guard !isTurnEnding else { return }
         isTurnEnding = true
         let box = NIOLoopBound(self, eventLoop: loop)
@@ -207,7 +224,7 @@ package final class NodeHost {
     /// dropped, so that a reader that missed some can continue from there.
     ///
     /// - Returns: The number of the last event; zero if there was none.
-    private func emit() -> UInt64 {
+    private func emit(at end: Instant) -> UInt64 {
         if lossEpoch != events.lossEpoch || eventsSinceState >= NodeHost.eventsPerState {
             lossEpoch = events.lossEpoch
             eventsSinceState = 0
@@ -215,18 +232,21 @@ package final class NodeHost {
                 actions.events.append(.node(id, replica.term, .state(state)))
             }
         }
-        guard !actions.events.isEmpty else { return 0 }
         eventsSinceState += actions.events.count
-        return events.emit(actions.events, at: clock.now)
+        guard events.isRecording else { return events.emit(actions.events, at: end, recording: nil) }
+        defer { changes = [] }
+        return events.emit(actions.events, at: end, recording: .turn(id, changes, end: end), DiskUse(changes, actions))
     }
 
     /// Turns event emission on or off. It is off while nothing reads the events, because they take a third of a write's
     /// processor time. Turning it on first emits the node's complete state.
     package func observe(_ isObserved: Bool) {
         guard isObserved != replica.isObserved else { return }
-        replica.isObserved = isObserved
-        replica.appliesLater = !isObserved
-        replica.emitState()
+        change { replica in
+            replica.isObserved = isObserved
+            replica.appliesLater = !isObserved
+            replica.emitState()
+        }
         endTurn()
     }
 

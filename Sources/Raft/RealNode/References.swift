@@ -133,5 +133,8 @@ package final class CallNumbers: Sendable {
         next = Atomic(UInt64(node.rawValue) << 48 | UInt64.random(in: 0...0xffff) << 32 | 1)
     }
 
+    /// A number above all that were drawn.
+    package var unused: UInt64 { next.load(ordering: .relaxed) }
+
     package func draw() -> UInt64 { next.add(1, ordering: .relaxed).oldValue }
 }

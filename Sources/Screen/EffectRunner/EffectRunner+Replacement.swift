@@ -30,7 +30,7 @@ extension EffectRunner {
         if isDemonstration || start.subject.isTask, dashboard?.moment.canSetAside == false {
             throw CommandError("stories and tasks need raft-tui's own nodes: start raft-tui without --trace and phones")
         }
-        if !isDemonstration { endDemonstration() }
+        if !isDemonstration { endDetours() }
         let slot = isDemonstration && stage.suspended[.questioned] == nil ? .questioned : slotDuringLesson
         if case .task(_, let name) = start.subject {
             let workbench = Workbench(Assignment(script, named: name))
@@ -67,14 +67,15 @@ extension EffectRunner {
         do { return try Script(parsing: text, nodes: nil) } catch { throw CommandError(error.message) }
     }
 
-    /// Brings back the cluster of which a demonstration shows a future, if there is one.
-    package func endDemonstration() {
+    /// Ends a demonstration and a what-if, which bring back the clusters that they are about.
+    package func endDetours() {
         if stage.suspended[.questioned] != nil { execute(.bringBack(.questioned)) }
+        endWhatIf()
     }
 
     /// Starts a new cluster for free use. It keeps the options that the user has chosen.
     func resize(to nodes: Int) throws(CommandError) {
-        endDemonstration()
+        endDetours()
         let chosen = dashboard?.run.activity.isFreeUse == true && !present.isForeign ? present.settings : nil
         let cluster = try replaceCluster(nodes: nodes, for: .resize, keepingIn: dashboard?.slotAfterReplacement)
         stage.endLesson(given: present)
@@ -126,7 +127,7 @@ extension EffectRunner {
         return fresh
     }
 
-    private func suspend(_ occupant: Stage.Occupant, with faults: Faults, in slot: SuspensionSlot) {
+    func suspend(_ occupant: Stage.Occupant, with faults: Faults, in slot: SuspensionSlot) {
         guard let view = dashboard.map({ SuspendedRun($0.moment) }) else { return }
         stage.put(
             Stage.SuspendedCluster(occupant: occupant, presenter: stage.presenter, faults: faults, view: view),
@@ -141,7 +142,7 @@ extension EffectRunner {
     }
 
     func bringBack(from slot: SuspensionSlot) throws(CommandError) {
-        if slot != .typing, slot != .questioned { endDemonstration() }
+        if ![.typing, .questioned, .real].contains(slot) { endDetours() }
         // A write among these events empties the slot.
         readEvents()
         guard let frozen = stage.take(from: slot) else { throw CommandError("the old cluster is gone after a write") }
@@ -150,28 +151,8 @@ extension EffectRunner {
         stage.presenter = frozen.presenter
         update(.broughtBack(frozen.view, from: slot))
         adoptCluster(after: former)
-        try thaw(to: frozen.faults)
-    }
-
-    /// Returns to the moment on the screen, and carries out a command there.
-    func branch(after sequence: UInt64, restoring restores: Bool, then command: Command) throws(CommandError) {
-        guard let cluster = stage.cluster?.branching, let dashboard else {
-            throw CommandError("these nodes can't go back")
-        }
-        if dashboard.setup.isTraced {
-            throw CommandError("can't branch while --trace records: restart without --trace")
-        }
-        let copy = dashboard.isAfterLetter ? cluster.copy() : nil
-        let call = try cluster.branch(
-            after: sequence, restoring: restores, then: command.withClient(timeout: Client.callTimeout),
-            given: dashboard.run.clusterState)
-        if let copy {
-            _ = try? copy.perform(.freeze, given: present)
-            suspend(.cluster(copy), with: Faults(present), in: .typing)
-        }
-        stage.presenter = nil
-        update(.branched)
-        if let call { update(.called(call, line: command.description)) }
+        guard slot == .real else { return try thaw(to: frozen.faults) }
+        if !frozen.faults.isFrozen { attempt([.thaw]) }
     }
 
     /// Returns nodes, disks, links and options to an earlier state.
@@ -204,7 +185,7 @@ extension EffectRunner {
     }
 
     /// Carries out commands that fail only if their effect is there already.
-    private func attempt(_ commands: [Command]) {
+    func attempt(_ commands: [Command]) {
         for command in commands { _ = try? stage.cluster?.perform(command, given: present) }
     }
 }

@@ -8,9 +8,9 @@ import ScriptPlayer
 // The part of a session that `--resume` and a reload bring back.
 
 extension EffectRunner {
-    /// The cluster of the activity, or the one to which a demonstration returns; `nil` without a dashboard.
+    /// The cluster of the activity, or the one to which a what-if or a demonstration returns; `nil` without a dashboard.
     package var mainCluster: Stage.SuspendedCluster? {
-        stage.suspended[.questioned]
+        stage.suspended[.real] ?? stage.suspended[.questioned]
             ?? dashboard.map {
                 Stage.SuspendedCluster(
                     occupant: stage.occupant, presenter: nil, faults: Faults(present), view: SuspendedRun($0.moment))

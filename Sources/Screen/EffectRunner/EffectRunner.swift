@@ -70,8 +70,7 @@ extension EffectRunner {
             case .revert(let faults, let onlyRepairs): revert(to: faults, onlyRepairs: onlyRepairs)
             case .bringBack(let slot): try bringBack(from: slot)
             case .discard(let slot): stage.put(nil, in: slot)
-            case .branch(let sequence, let restores, let command):
-                try branch(after: sequence, restoring: restores, then: command)
+            case .branch(let request): try branch(request)
             case .task(let order): try carryOut(order)
             case .session(let effect): try carryOut(effect)
             }
@@ -81,6 +80,7 @@ extension EffectRunner {
     }
 
     private func perform(_ command: Command) throws(CommandError) {
+        if command == .reset, dashboard?.run.isWhatIf == true { endWhatIf() }
         guard let cluster = stage.cluster else { return try carryOut(.move([command])) }
         if command == .reset, try resetByReplacing() { return }
         if command == .undo, dashboard?.run.activity.isFreeUse == true, let slot = stage.slotToUndo {

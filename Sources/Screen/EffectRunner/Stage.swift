@@ -71,6 +71,12 @@ package struct Stage {
         suspended[slot] = frozen
     }
 
+    mutating func changeView(in slot: SuspensionSlot, _ change: (inout Run) -> Void) {
+        guard var frozen = suspended[slot] else { return }
+        change(&frozen.view.run)
+        suspended[slot] = frozen
+    }
+
     mutating func take(from slot: SuspensionSlot) -> SuspendedCluster? { suspended.removeValue(forKey: slot) }
 
     /// The slots of the clusters that resets have replaced, the latest last.
@@ -80,7 +86,7 @@ package struct Stage {
 
     /// The cluster that `undo` brings back; `nil` if there is none, or if a later fault comes first.
     var slotToUndo: SuspensionSlot? {
-        replaced.last.flatMap { cluster?.canUndo != false || presenter != nil ? nil : $0 }
+        cluster?.canUndo != false || presenter != nil || suspended[.real] != nil ? nil : replaced.last
     }
 
     var summary: StageSummary {

@@ -20,14 +20,16 @@ package final class Moment: Sendable {
     package let lens: Lens?
     /// The nodes that a previewed partition cuts off; `nil` without a preview.
     package let plannedSide: NodeSet?
+    /// The number of the message that the user points at.
+    package let chosenMessage: UInt64?
     /// True while the screen shows something that only the terminal's cells can draw, such as the panes or a page.
     package let needsCells: Bool
     /// True while the console is open.
     package let hasConsole: Bool
 
     package init(
-        _ setup: Setup, _ classroom: Classroom, _ run: Run, lens: Lens?, plannedSide: NodeSet?, needsCells: Bool,
-        hasConsole: Bool
+        _ setup: Setup, _ classroom: Classroom, _ run: Run, lens: Lens?, plannedSide: NodeSet?,
+        chosenMessage: UInt64?, needsCells: Bool, hasConsole: Bool
     ) {
         self.hasConsole = hasConsole
         self.setup = setup
@@ -35,6 +37,7 @@ package final class Moment: Sendable {
         self.run = run
         self.lens = lens
         self.plannedSide = plannedSide
+        self.chosenMessage = chosenMessage
         self.needsCells = needsCells
         clusterState = run.clusterState
     }
@@ -57,6 +60,9 @@ package final class Moment: Sendable {
     /// True if the clock stands still in the present.
     package var isFrozen: Bool { run.present.rate == 0 }
 
+    /// True if nothing moves on the screen.
+    package var isStill: Bool { clusterState.rate == 0 || isPast || activity.isBetweenMoves }
+
     package var hasCutLink: Bool { clusterState.links.values.contains { $0.isCut } }
 
     /// Whether a leader without a majority steps down, and `M` can change that.
@@ -77,7 +83,8 @@ package final class Moment: Sendable {
 
     package var picture: Picture {
         var context = Picture.Context(now: run.now)
-        context.isStill = clusterState.rate == 0 || run.past != nil || activity.isBetweenMoves
+        context.isStill = isStill
+        context.chosenMessage = chosenMessage
         // The way to a typed board is no part of the lecture.
         context.keepsSecrets = isAsking || presentation.map { $0.typed != nil && $0.ending == nil } == true
         context.findings = run.audit.findings.filter(isShown)

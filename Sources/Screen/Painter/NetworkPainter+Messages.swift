@@ -31,7 +31,9 @@ extension NetworkPainter {
         for (message, rect) in labels {
             // Equal details are written once.
             guard let detail = message.detail, message.mark != "✕", !details.contains(detail) else { continue }
-            if draw(detail: detail, beside: rect, term: message.term) { details.insert(detail) }
+            guard let place = draw(detail: detail, beside: rect, term: message.term) else { continue }
+            details.insert(detail)
+            messagePlaces.append((message.number, place))
         }
         var waiting = Set(labels.filter { $0.message.progress == .held }.map { [$0.message.from, $0.message.to] })
         for message in signs {
@@ -51,7 +53,7 @@ extension NetworkPainter {
             return nil
         }
         let count = message.count > 1 && message.mark != "✕" ? " ×\(message.count)" : ""
-        for words in forms.map({ message.isLatest ? $0 : $0.cut(to: NetworkPainter.wordsMax) }) {
+        for words in forms.map({ message.isLatest || message.isChosen ? $0 : $0.cut(to: NetworkPainter.wordsMax) }) {
             for text in [path.direction.pointing(words + count, gap: " "), path.direction.pointing(words)] {
                 guard let rect = draw(text, of: message, on: path, isSign: false) else { continue }
                 for column in [rect.column - 1, rect.columns.upperBound] where room[rect.row, column] == .line {
@@ -84,10 +86,12 @@ extension NetworkPainter {
         guard let rect = place(width: width, on: path, at: share(of: message, on: path, width: width), isSign: isSign)
         else { return nil }
         // A pre-vote asks about a term that hasn't begun, so it has no term's colour.
-        let style: Style =
+        var style: Style =
             if case .sign(let sign) = message.content, sign != .other { .plain } else {
                 Style(Ink(message.term), isBold: true)
             }
+        if message.isChosen { style = style.reversed }
+        messagePlaces.append((message.number, rect))
         // The mark is at the message's front, where it ends or waits.
         let isLeft = path.to.centre.x < path.from.centre.x
         canvas.write(text, row: rect.row, column: rect.column + (isLeft ? mark.width : 0), style: style)
@@ -157,8 +161,8 @@ extension NetworkPainter {
         write(path.direction == .left ? "‖◄" : path.direction.arrow + "‖", at: rect, style: .fault)
     }
 
-    /// Writes a detail below, above or beside its message. Returns false if there is no room.
-    private mutating func draw(detail: String, beside message: Rect, term: Term) -> Bool {
+    /// Writes a detail below, above or beside its message. Returns its place; `nil` if there is no room.
+    private mutating func draw(detail: String, beside message: Rect, term: Term) -> Rect? {
         let size = Size(rows: 1, columns: detail.width + 2)
         let own = wall.side(row: message.row, column: message.column)
         let reach = (size.columns + message.size.columns) / 2 + 2
@@ -168,10 +172,10 @@ extension NetworkPainter {
             return use == .wall || !isNear ? nil : use == .line ? 0.2 : 0
         }
         guard let rect = place?.rect, rect.gap(to: message).columns <= (rect.row == message.row ? 1 : -3) else {
-            return false
+            return nil
         }
         write(" \(detail) ", at: rect, style: Style(Ink(term)))
-        return true
+        return rect
     }
 }
 

@@ -11,6 +11,8 @@ struct NetworkPainter {
     let cards: [NodeID: Rect]
     var canvas: Canvas
     var room: FreeSpace
+    /// The places of the messages that were drawn, and of their details.
+    var messagePlaces: [(number: UInt64, rect: Rect)] = []
 
     init(_ picture: Picture, _ ring: Ring, _ options: Painter.Options) {
         self.picture = picture

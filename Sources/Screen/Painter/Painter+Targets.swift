@@ -8,6 +8,7 @@ extension Painter {
         /// A node's card or its log.
         case node(NodeID)
         case link(NodeID, NodeID)
+        case message(UInt64)
         case wall
         /// A line of the story, by the timeline index of its event.
         case story(Int)
@@ -17,7 +18,9 @@ extension Painter {
     private static let reach = 2.5
 
     /// Returns what is at a cell, or near it; `nil` if nothing is.
-    package func target(row: Int, column: Int) -> Target? {
+    ///
+    /// - Parameter messages: The numbers of the messages that can be chosen. The others belong to their links.
+    package func target(row: Int, column: Int, messages: [UInt64] = []) -> Target? {
         if let line = storyRows.first(where: { $0.row == row }), layout.story.columns.contains(column) {
             return .story(line.line.index)
         }
@@ -29,7 +32,14 @@ extension Painter {
         }
         guard layout.network.contains(row: row, column: column) else { return nil }
         let point = Point(row: row - layout.network.row, column: column - layout.network.column)
-        return target(at: point, in: NetworkPainter(picture, ring, options))
+        var network = NetworkPainter(picture, ring, options)
+        if !messages.isEmpty { _ = network.paint() }
+        let cell = Rect(row: point.row, column: point.column, rows: 1, columns: 1)
+        // A sign has only one cell, so the cells beside it count, too.
+        let near = network.messagePlaces.filter { messages.contains($0.number) }
+            .map { (number: $0.number, gap: $0.rect.gap(to: cell)) }.filter { $0.gap.rows < 0 && $0.gap.columns < 1 }
+        return near.min { $0.gap.columns < $1.gap.columns }.map { .message($0.number) }
+            ?? target(at: point, in: network)
     }
 
     private func target(at point: Point, in network: NetworkPainter) -> Target? {

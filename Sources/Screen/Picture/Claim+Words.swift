@@ -35,6 +35,7 @@ extension Picture.Claim {
     package var text: String {
         switch self {
         case .news(let news): return news.text
+        case .fate(let fate): return fate.text
         case .violation(let evidence, _): return "Broken: \(evidence)."
         case .staleRead(let call): return "Stale read: \(call.words) missed a write that was acknowledged before."
         case .lostCommit(let entry): return "Entry \(entry.index) of term \(entry.term) was committed, and is lost."

@@ -76,6 +76,8 @@ extension Picture {
         case preview
         /// These voters don't answer, but the others are a majority.
         case absent(NodeSet, working: Int, of: Int)
+        /// The end of the write that the last fault has overtaken.
+        case fate(WriteFate)
         /// Something that has just happened.
         case news(News)
     }

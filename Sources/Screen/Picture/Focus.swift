@@ -32,7 +32,7 @@ extension News {
     fileprivate var conversation: Focus.Conversation? {
         switch self {
         case .lost(_, let node, _, _), .askedToWrite(let node, _), .sends(let node, _, _),
-            .stored(_, _, leader: let node), .retried(let node, _),
+            .stored(_, _, leader: let node), .retried(let node, _), .askedAgain(let node, _),
             .committed(let node, _, _, _, _), .committedOlder(let node, _, _), .repaired(let node, _, _),
             .overwritten(_, _, on: let node), .caughtUp(let node), .sentSnapshot(_, to: let node),
             .installedSnapshot(let node):
@@ -42,7 +42,8 @@ extension News {
         case .askedForVotes(let node, _, _), .refusedOlderLog(_, candidate: let node), .won(let node, _, _),
             .handedOver(let node, _), .disturbed(let node):
             (.votes, node)
-        case .answered, .askedForPreVotes, .splitVote, .steppedDown, .fault, .step, .gaveUpTransfer,
+        case .answered, .askedForPreVotes, .splitVote, .steppedDown, .fault, .step, .fate, .lostWithSender,
+            .gaveUpTransfer,
             .clientOfOverwritten,
             .alsoRepaired, .alsoRemoved, .tookSnapshot:
             nil

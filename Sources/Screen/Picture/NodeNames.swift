@@ -49,6 +49,7 @@ extension Picture.Claim {
         case .violation(let words, _), .waitsForCopies(let words, _, _, _, _), .waitsForNode(let words, _),
             .waitsForLeader(let words), .waitsForConfirmation(let words, _, _), .removed(_, let words):
             [words]
+        case .fate(let fate): [fate.name]
         case .news(let news): news.quotes
         default: []
         }
@@ -58,11 +59,12 @@ extension Picture.Claim {
 extension News {
     fileprivate var quotes: [String] {
         switch self {
-        case .sends(_, _, let words), .stored(_, let words, _), .retried(_, let words),
+        case .sends(_, _, let words), .stored(_, let words, _), .retried(_, let words), .askedAgain(_, let words),
             .committed(_, _, let words, _, _), .committedOlder(_, _, let words),
             .overwritten(_, let words?, _), .clientOfOverwritten(let words, _), .lost(let words, _, _, _),
             .step(.got(_, let words, _)), .step(.unread(_, let words, _)):
             [words]
+        case .fate(let fate): [fate.name]
         case .answered(_, let request, let result, let write):
             [request.abridged.line.brief, ": " + result.words.brief, write?.abridged.line.brief ?? ""]
         default: []

@@ -15,6 +15,8 @@ extension Picture {
         package let detail: String?
         /// True if the user's last step has sent it. Its words come before all others.
         package let isLatest: Bool
+        /// True if the user points at it. It says all it does, and stands for no other message.
+        package let isChosen: Bool
         package let progress: Progress
         /// The time for the whole way of its progress; zero if it doesn't move.
         package let travelTime: Interval
@@ -66,10 +68,14 @@ extension ClusterView {
     /// - Parameter focus: The messages that have words; `nil` for all.
     func messages(in focus: Focus?) -> [Picture.Message] {
         var byLink: [ClusterState.LinkID: [Picture.Message]] = [:]
+        var chosen: [Picture.Message] = []
         // A step that sends nothing has no label. That of an earlier step would seem to belong to its sentence.
         let tellsStep = if case .subtitle = context.sentence { recent.isStepping } else { false }
         let latest = !context.isStepping ? nil : tellsStep ? state.now : state.inFlight.all.map { $0.at }.max()
         func add(_ flight: ClusterState.InFlight, _ progress: Picture.Progress) {
+            guard flight.sent.number != context.chosenMessage || state.inFlight[flight.sent.number] == nil else {
+                return chosen = [chosenMessage(flight, progress)]
+            }
             let recorded = flight.sent.message
             let id = ClusterState.LinkID(from: recorded.from, to: recorded.to)
             let shown = byLink[id] ?? []
@@ -96,7 +102,7 @@ extension ClusterView {
             if isOld, loss.reason != .dropped, loss.reason != .chance { continue }
             if let progress = progress(of: loss) { add(loss.flight, progress) }
         }
-        return byLink.values.flatMap { $0 }.sorted { ($0.rank, $0.number) < ($1.rank, $1.number) }
+        return chosen + byLink.values.flatMap { $0 }.sorted { ($0.rank, $0.number) < ($1.rank, $1.number) }
     }
 
     private func message(_ flight: ClusterState.InFlight, _ progress: Picture.Progress, _ focus: Focus?, isLatest: Bool)
@@ -128,8 +134,20 @@ extension ClusterView {
         return Picture.Message(
             number: number, from: message.from, to: message.to, term: message.term, content: content,
             detail: hasDetail ? refusal ?? wording.detail.map({ names.put(into: $0) }) : nil, isLatest: isLatest,
-            progress: progress,
-            travelTime: travelTime)
+            isChosen: false, progress: progress, travelTime: travelTime)
+    }
+
+    private func chosenMessage(_ flight: ClusterState.InFlight, _ progress: Picture.Progress) -> Picture.Message {
+        let message = flight.sent.message
+        let wording = wording(of: message)
+        let refusal = recent.traffic.refusals[flight.sent.number].map { names.put(into: $0) }
+        let words = wording.steppingWords(refusal: refusal)
+        let sender = names.put(into: "\(message.from)")
+        return Picture.Message(
+            number: flight.sent.number, from: message.from, to: message.to, term: message.term,
+            content: .words((words ?? [sender + "'s " + wording.noun, wording.noun]) + wording.diagramWords),
+            detail: words == nil ? wording.detail.map { names.put(into: $0) } : nil, isLatest: false, isChosen: true,
+            progress: progress, travelTime: .zero)
     }
 
     func wording(of message: RecordedMessage) -> MessageWording {
@@ -181,6 +199,24 @@ extension ClusterView {
         case .unreachable: return state[loss.link.to]?.isRunning == true ? nil : .undeliverable
         case .chance, .dropped, .full, .senderStopped: return .dropped
         }
+    }
+}
+
+extension ClusterState {
+    /// Returns the messages that still wait on their links. Heartbeats and routine answers come last.
+    package func choosableMessages(at now: Instant) -> [InFlight] {
+        // An overdue message has left its link: it waits in the socket of a paused node, or was lost there.
+        let waiting = inFlight.all.filter { flight in
+            link(from: flight.sent.message.from, to: flight.sent.message.to).isHeld
+                || flight.sent.due.map { now <= $0 + ClusterState.diskTime } ?? true
+        }
+        let routine = waiting.map { MessageWording($0.sent.message, in: self).content.isRoutine }
+        return [false, true].flatMap { kind in zip(waiting, routine).filter { $0.1 == kind }.map { $0.0 } }
+    }
+
+    /// Returns a message in words: `n2's vote to n1`.
+    package func name(of message: RecordedMessage) -> String {
+        "\(message.from)'s \(MessageWording(message, in: self).noun) to \(message.to)"
     }
 }
 

@@ -60,6 +60,8 @@ package struct Picture: Sendable {
         package var electionInput: ElectionInput?
         /// The nodes that a planned partition cuts off.
         package var plannedSide: NodeSet?
+        /// The number of the message that the user points at.
+        package var chosenMessage: UInt64?
         package var sentence: Sentence = .wholeMoment
         /// The news that is fresh at this moment, unless the subtitle keeps up with it.
         package var news: [News] = []

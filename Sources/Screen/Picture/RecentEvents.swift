@@ -37,6 +37,7 @@ package struct RecentEvents: Sendable {
     private(set) var traffic = Traffic()
     private(set) var calls = RecentCalls()
     private(set) var retries = Retries()
+    private(set) var fates = WriteFates()
     package private(set) var peaks: Peaks = Peaks()
     private(set) var story = Story()
     package private(set) var rules = RuleChanges()
@@ -90,6 +91,7 @@ package struct RecentEvents: Sendable {
         }
         traffic.apply(event, index: index, before: state)
         rules.apply(event, index: index)
+        fates.apply(event, before: state, calls)
         calls.apply(event, before: state)
         retries.apply(event, before: state)
         story.apply(event, index: index, before: state, calls)

@@ -126,7 +126,7 @@ package final class HTTPServers {
     }
 
     private nonisolated static let absence =
-        "the dashboard shows a lesson, and this cluster waits: retry when the user has returned to it with q q"
+        "the dashboard shows a lesson or a what-if, and this cluster waits: retry when the user has returned to it with q q"
 }
 
 extension HTTPServers.Options {

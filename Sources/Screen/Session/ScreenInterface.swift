@@ -84,6 +84,7 @@ final class ScreenInterface: UserInterface {
 
     func update(_ message: DashboardMessage) -> [Effect] {
         if case .broughtBack = message { audience?.endCalls() }
+        if case .branched = message { audience?.endCalls() }
         guard case .events(let events, _) = message else {
             isStale = true
             return model.update(message)

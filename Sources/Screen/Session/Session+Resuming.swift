@@ -87,7 +87,7 @@ extension Session {
 
     /// Saves the run if it has done something, and prints how to resume it. The nodes can't be used afterwards.
     func keepRun(_ launch: Launch) {
-        endDemonstration()
+        endDetours()
         guard let model = dashboard else { return }
         let advice = "To continue where you were:\n\(launch.command)\n"
         // The file still has the whole session that was being restored.

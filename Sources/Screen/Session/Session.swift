@@ -300,7 +300,7 @@ package final class Session: @MainActor EffectRunner {
 
     package func adoptCluster(after former: (any RunningCluster)?) {
         let running = cluster?.hasStarted == true ? present.nodes.filter(\.isRunning).map(\.id) : []
-        if stage.suspended[.own] != nil || stage.suspended[.questioned] != nil {
+        if [.own, .questioned, .real].contains(where: { stage.suspended[$0] != nil }) {
             httpServers?.refuseRequests()
         } else {
             httpServers?.adopt(cluster as? LiveCluster, running: running)
@@ -325,7 +325,7 @@ package final class Session: @MainActor EffectRunner {
 
     /// Replaces the nodes by phones. The lesson about them begins again, and any other one ends.
     private func openSeats() throws {
-        endDemonstration()
+        endDetours()
         readEvents()
         replaceOccupant(by: .cluster(try openPhones()))
         if isAboutPhones { return present(try Lesson.onPhones.script(), named: Lesson.onPhones.name, from: 1) }

@@ -13,6 +13,8 @@ package enum MouseTarget: Hashable, Sendable {
     /// A node's row in the view of the futures, or one of its entries.
     case future(NodeID, LogPosition?)
     case link(NodeID, NodeID)
+    /// A message that stands still, by its number.
+    case message(UInt64)
     /// The wall of a partition.
     case wall
     /// A line of the events pane or of the story, by the timeline index of its event.

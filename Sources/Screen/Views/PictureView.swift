@@ -2,6 +2,7 @@ import Canvas
 import KeyValue
 import Moment
 import Painter
+import Picture
 import RaftEvents
 
 /// The picture, with a lesson's counter of promised writes below it.
@@ -22,7 +23,9 @@ package struct PictureView: View {
 
     func target(row: Int, column: Int) -> MouseTarget? {
         guard area.contains(row: row, column: column) else { return nil }
-        return switch painter(size: area.size).target(row: row - area.row, column: column) {
+        let messages = moment.isStill ? clusterState.choosableMessages(at: now).map { $0.sent.number } : []
+        return switch painter(size: area.size).target(row: row - area.row, column: column, messages: messages) {
+        case .message(let number)?: .message(number)
         case .node(let node)?: .node(node, nil)
         case .link(let one, let other)?: .link(one, other)
         case .wall?: .wall

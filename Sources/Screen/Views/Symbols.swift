@@ -80,6 +80,9 @@ package struct Symbols {
         }
     }
 
+    /// The timeline's mark for the start of a what-if.
+    var whatIf: String { isASCII ? ">" : "»" }
+
     /// The legend for the signs of messages.
     var legend: String { isASCII ? "@ entry . beat + ack ? vote" : "● entry ◦ beat ◂ ack ? vote" }
 }

@@ -80,7 +80,7 @@ extension JSON {
             return JSON(fields: [
                 "number": JSON("\(message.number)"), "from": JSON(message.from), "to": JSON(message.to),
                 "ink": JSON(inkOf: message.term), "words": words, "sign": sign,
-                "isAnswer": JSON(message.content == .acknowledgement),
+                "isAnswer": JSON(message.content == .acknowledgement), "isChosen": message.isChosen ? JSON(true) : nil,
                 "detail": message.detail.map { JSON($0) }, "count": JSON(message.count), "progress": JSON(progress),
                 "share": thousandths(share), "time": milliseconds(message.travelTime),
             ])

@@ -38,6 +38,12 @@ final class ClusterBench {
         cluster.start()
     }
 
+    /// Starts a live cluster.
+    init(_ live: LiveCluster) {
+        cluster = live
+        live.start()
+    }
+
     /// The cluster of a live bench.
     var live: LiveCluster { get throws { try #require(cluster as? LiveCluster) } }
 

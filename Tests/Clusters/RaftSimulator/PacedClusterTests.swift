@@ -10,8 +10,8 @@ import Testing
 /// A simulated cluster whose time passes a hundred times as fast as real time. A test must not depend on how much time
 /// passes between two of its lines.
 @Suite(.timeLimit(.minutes(10)))
-struct PacedClusterTests {
-    private let cluster: PacedCluster = {
+final class PacedClusterTests {
+    private var cluster: PacedCluster = {
         var options = SimulatedCluster.Options(
             nodes: 3, seed: 7, speed: 100, latency: .milliseconds(5) ... .milliseconds(10))
         // With the usual callTimeout a call would time out if this process got no processor time for a twentieth of a
@@ -32,6 +32,12 @@ struct PacedClusterTests {
 
     private func clusterState(of events: some Sequence<Event>) -> ClusterState {
         events.reduce(into: ClusterState()) { $0.apply($1) }
+    }
+
+    /// Continues with a branch instead of the cluster.
+    private func branch(after sequence: UInt64) throws {
+        let branch = try cluster.branch(at: BranchPoint(after: sequence), given: ClusterState())
+        cluster = try #require(branch as? PacedCluster)
     }
 
     private func set(_ value: String, given events: [Event]) throws {
@@ -55,7 +61,7 @@ struct PacedClusterTests {
         let cluster = PacedCluster(SimulatedCluster.Options(), canBranch: canBranch)
         cluster.start()
         let last = try #require(cluster.takeEvents().last)
-        let hasBranched = (try? cluster.branch(after: last.sequence)) != nil
+        let hasBranched = (try? cluster.branch(at: BranchPoint(after: last.sequence), given: ClusterState())) != nil
         #expect(hasBranched == canBranch)
     }
 
@@ -68,12 +74,12 @@ struct PacedClusterTests {
         // No command follows the write, so that the events after every later moment are the same.
         let called = try #require(first.lastIndex { if case .called = $0.kind { true } else { false } })
         for index in stride(from: called + 1, to: first.count, by: 7) {
-            try cluster.branch(after: first[index].sequence)
+            try branch(after: first[index].sequence)
             let again = events(until: { $0.acknowledgedWrites == 1 && $0.isConverged }, after: Array(first[...index]))
             let count = min(again.count, first.count)
             #expect(again.prefix(count) == first.prefix(count), "after \(first[index].kind)")
         }
-        try cluster.branch(after: first[called].sequence)
+        try branch(after: first[called].sequence)
         let leader = try #require(clusterState(of: first[...called]).leader?.id)
         _ = try cluster.perform(.nodes(.kill, [.node(leader)]), given: clusterState(of: first[...called]))
         let other = events(until: { $0.leader.map { $0.id != leader } ?? false }, after: Array(first[...called]))
@@ -89,7 +95,7 @@ struct PacedClusterTests {
         let first = events(until: { $0.acknowledgedWrites == 1 }, after: elected)
         _ = try cluster.perform(.freeze, given: clusterState(of: first))
         let frozen = events(until: { $0.rate == 0 }, after: first)
-        try cluster.branch(after: first[first.count - 1].sequence)
+        try branch(after: first[first.count - 1].sequence)
         let other = events(until: { $0.now > clusterState(of: frozen).now }, after: first)
         #expect(clusterState(of: other).rate > 0, "the clock was frozen later")
         #expect(clusterState(of: other).acknowledgedWrites == 1)
@@ -104,46 +110,26 @@ struct PacedClusterTests {
         let first = events(until: { $0.leader.map { $0.id != leader } ?? false }, after: elected)
         let command = try #require(first.lastIndex { if case .command = $0.kind { true } else { false } })
         for index in [command, command - 1] {
-            try cluster.branch(after: first[index].sequence)
+            try branch(after: first[index].sequence)
             let other = events(until: { $0.now >= first[first.count - 1].at }, after: Array(first[...index]))
             #expect((clusterState(of: other)[leader]?.isRunning == false) == (index == command))
             #expect(other.map(\.sequence) == (1...UInt64(other.count)).map(\.self))
         }
     }
 
-    @Test("a branch can undo the faults of its moment before its first command")
-    func restored() throws {
-        cluster.start()
-        let elected = events { $0.leader != nil }
-        let all = (1...3).map { NodeReference.node(NodeID($0)) }
-        _ = try cluster.perform(.nodes(.holdTimer, all), given: clusterState(of: elected))
-        let held = events(until: { $0.nodes.allSatisfy(\.isTimerHeld) }, after: elected)
-        for restores in [false, true] {
-            _ = try cluster.branch(
-                after: held[held.count - 1].sequence, restoring: restores, then: .nodes(.kill, [.leader]),
-                given: clusterState(of: held))
-            let killed = events(until: { !$0.nodes.allSatisfy(\.isRunning) }, after: held)
-            #expect(clusterState(of: killed).nodes.contains(where: \.isTimerHeld) != restores)
-        }
-    }
-
-    @Test("a command that is impossible at a past moment leaves the present unchanged")
-    func refused() throws {
+    @Test("a branch leaves the cluster as it is")
+    func independent() throws {
         cluster.start()
         let elected = events { $0.leader != nil }
         try set("1", given: elected)
         let written = events(until: { $0.acknowledgedWrites == 1 }, after: elected)
-        let then = Array(written.prefix(elected.count))
-        #expect(throws: CommandError.self) {
-            _ = try cluster.branch(after: UInt64(then.count), then: .undo, given: clusterState(of: then))
-        }
+        let then = clusterState(of: elected)
+        let other = try cluster.branch(at: BranchPoint(after: then.sequence), given: then)
+        try other.perform(.nodes(.kill, [.leader]), given: then)
         try set("2", given: written)
         let again = events(until: { $0.acknowledgedWrites == 2 }, after: written)
         #expect(again.map(\.sequence) == (1...UInt64(again.count)).map(\.self))
-        _ = try cluster.branch(
-            after: UInt64(then.count), then: .nodes(.kill, [.node(NodeID(1))]), given: clusterState(of: then))
-        let other = events(until: { $0[NodeID(1)]?.isRunning == false }, after: then)
-        #expect(other.map(\.sequence) == (1...UInt64(other.count)).map(\.self))
+        #expect(clusterState(of: again).nodes.allSatisfy { $0.isRunning })
     }
 
     @Test("a node whose turn waits for the viewer continues when watching ends")
@@ -174,7 +160,7 @@ struct PacedClusterTests {
         }
         #expect(steps(stepped) == 3)
         #expect(cluster.now >= stepped[stepped.count - 1].at)
-        try cluster.branch(after: frozen[frozen.count - 1].sequence)
+        try branch(after: frozen[frozen.count - 1].sequence)
         #expect(cluster.now <= stepped[stepped.count - 1].at)
     }
 }

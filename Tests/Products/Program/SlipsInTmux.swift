@@ -125,6 +125,25 @@ struct SlipsInTmux {
         }
     }
 
+    @Test("during a what-if, HTTP gets 503, and quitting saves the real nodes")
+    func whatIf() throws {
+        let http = FreePort.any()
+        func awaitHTTP(_ answer: String) throws {
+            try tmux.wait(answer) { _ in
+                try Program.command(["curl", "-si", "127.0.0.1:\(http)/get?key=mine"]).output.contains(answer)
+            }
+        }
+        try startAndWrite("-n 3 --http \(http)")
+        try tmux.press("S-Left", until: "PAST")
+        try tmux.type(":set mine 8\n", until: "mine=8")
+        try awaitHTTP("503 Service Unavailable")
+        try tmux.type("qq", until: "the real nodes at the same moment")
+        try awaitHTTP("200 OK")
+        try tmux.type(":wipe 1 2 3\n", until: "WHAT IF")
+        try tmux.press("C-c", until: "To continue where you were")
+        try tmux.shell("clear; \(Program.path) --resume", until: "mine=7")
+    }
+
     @Test(
         "a run that a released version has saved resumes with its settings", arguments: ["live", "simulated"],
         [(Released.fifth, "150ms..300ms"), (.sixth, "150ms..900ms"), (.seventh, "150ms..900ms")])

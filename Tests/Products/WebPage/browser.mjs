@@ -39,6 +39,21 @@ await on(laptop, '', 'keys write, kill the leader and go back in time, and a scr
   assert((await names()).includes('Nodes'))
 })
 
+await on(laptop, '#v1', 'in the past, * points at a message, and the death of the leader loses the write', async tab => {
+  await tab.until("document.querySelectorAll('.box.committed').length >= 5")
+  await tab.press('=')
+  await tab.sees(/set x 1 via \d → ok/)
+  for (let count = 0; count < 3; count++) {
+    await tab.call('Input.dispatchKeyEvent', { type: 'keyDown', key: 'ArrowLeft', modifiers: 8 })
+  }
+  await tab.press('*')
+  await tab.until("document.querySelector('.message.chosen')?.textContent.includes('x←1')")
+  await tab.press('x')
+  await tab.sees(/message with x←1 was lost on its way/)
+  await tab.press('X', ' ')
+  await tab.sees(/x←1 is lost/)
+})
+
 for (const device of [laptop, phone]) {
   await on(device, '#v1', `at ${device.width} px, nothing overlaps or jumps in a write, an election and a partition`, async tab => {
     await tab.until("document.querySelectorAll('.box.committed').length >= 5")

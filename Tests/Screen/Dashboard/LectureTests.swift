@@ -203,7 +203,7 @@ struct LectureTests {
     @Test("a branch from a moment during a lesson undoes the faults of that moment, but one from after it doesn't")
     func branches() {
         func restores(_ effects: [Effect]) -> Bool? {
-            if case .branch(_, let restores, _)? = effects.first { restores } else { nil }
+            if case .branch(let branch)? = effects.first { branch.restores } else { nil }
         }
         var stage = stage(canBranch: true)
         stage.write(1...1, every: .milliseconds(10))

@@ -113,14 +113,21 @@ struct LookingBackTests {
         #expect(try #require(stage.model.present[NodeID(1)]).commit > #require(commit))
     }
 
-    @Test("keys and commands can't change the past, but can still control the clock")
+    @Test("in the past, keys and commands ask for a branch, but those of the clock act on the present")
     func untouchable() {
         var stage = stage()
         stage.press(.left)
-        for key in "xXPwztiHurc" {
-            #expect(stage.type(String(key)) == [], "\(key)")
-            #expect(stage.screen.contains(Run.pastNotice), "\(key)")
+        for keys in ["x", "X", "P", "w", "z", "t", "i", "H", "u", "M", "=", "c2"] {
+            let effects = stage.type(keys)
+            guard effects.count == 1, case .branch(let branch) = effects[0] else {
+                Issue.record("\(keys): \(effects)")
+                continue
+            }
+            #expect(branch.point.sequence == stage.model.run.clusterState.sequence && !branch.freezes)
+            #expect(branch.commands.count == (keys == "M" ? 4 : 1))
         }
+        stage.press(.escape)
+        #expect(stage.type("r") == [] && stage.screen.contains(Run.pastNotice))
         stage.type(":kill 1")
         #expect(!stage.press(.enter).contains(.perform(.nodes(.kill, [.node(NodeID(1))]))))
         #expect(stage.type(" ") == [.perform(.freeze)])
@@ -139,13 +146,14 @@ struct LookingBackTests {
         #expect(stage.type("[") == [.perform(.speed(1))])
     }
 
-    @Test("links can't be cut in the past, even if a click goes there after c")
+    @Test("under --trace, links can't be cut in the past, even if a click goes there after c")
     func links() {
         var stage = stage()
+        stage.startTrace()
         stage.type("c")
         stage.showMoment(after: stage.model.run.chronicle.timeline.startIndex)
         #expect(stage.type("2") == [])
-        #expect(stage.screen.contains(Run.pastNotice))
+        #expect(stage.screen.contains("a what-if can't begin while --trace records"))
     }
 
     @Test("with a filter, the arrows go from one matching line to the next")

@@ -83,6 +83,8 @@ struct Stage {
 
     mutating func start(_ activity: Activity) { model.run.activity = activity }
 
+    mutating func startTrace() { model.setup.isTraced = true }
+
     mutating func resize(rows: Int, columns: Int) { update(.resized(Size(rows: rows, columns: columns))) }
 
     var screen: String { model.view().text }

@@ -37,15 +37,18 @@ final class SimulatedSession: EffectRunner {
     ///
     /// - Parameter age: The term and the number of entries on the nodes' disks.
     /// - Parameter isPaced: True for the automatic pace, false for real time.
+    /// - Parameter standsInForReal: False for a session as with `--simulated`.
     init(
-        seed: UInt64 = 1, nodes: Int = 5, age: Int = 0, size: Size = Size(rows: 24, columns: 80), isPaced: Bool = false
+        seed: UInt64 = 1, nodes: Int = 5, age: Int = 0, size: Size = Size(rows: 24, columns: 80), isPaced: Bool = false,
+        standsInForReal: Bool = true
     ) {
         _ = setlocale(LC_CTYPE, "C.UTF-8")
         self.seed = seed
         self.isPaced = isPaced
         let timing: ClusterTiming = isPaced ? .textbook : .standard
         let settings = timing.applied(to: Settings())
-        stage = Stage(SteppedCluster(.init(nodes: nodes, seed: seed, latency: timing.latency, settings: settings)))
+        let options = SimulatedCluster.Options(nodes: nodes, seed: seed, latency: timing.latency, settings: settings)
+        stage = Stage(SteppedCluster(options, standsInForReal: standsInForReal))
         model = Model(Setup(size: size, speed: 1))
         model.setup.limits = stage.cluster?.limits ?? [:]
         model.setup.hasAutomaticPace = isPaced

@@ -36,6 +36,8 @@ package struct NewsWitness {
                 && ((stored ?? voters) * 2 > voters || after[node]?.settings.rules[.majorityCommits] == false)
         case .committedOlder(let node, let entry, _):
             return after[node].map { entry.index < $0.commitIndex && entry.term < $0.currentTerm } ?? false
+        case .fate(let fate): return holds(fate, among: Array(after.values))
+        case .askedAgain(let node, let name): return names(in: after[node]).contains(name)
         case .won(let node, let term, let voters):
             return after[node]?.role.name == .leader
                 && voters.compactMap { after[$0] }.allSatisfy { $0.currentTerm != term || $0.votedFor == node }
@@ -62,6 +64,23 @@ package struct NewsWitness {
         case .askedToWrite(let node, _), .checkedLeadership(let node), .confirmedLeader(let node, _, _):
             return after[node]?.role.name == .leader
         default: return nil
+        }
+    }
+
+    /// A node of a later term must have committed what decides the fate.
+    package static func holds(_ fate: WriteFate, among nodes: [Raft]) -> Bool {
+        let entry = fate.entry
+        return nodes.contains { node in
+            guard node.currentTerm > entry.term else { return false }
+            // After a snapshot, the nodes' logs don't show it any more.
+            guard node.log.base.index < entry.index else { return true }
+            if case .committed(let index) = fate.retry, node.commitIndex < index { return false }
+            let isDecided = node.commitIndex >= entry.index
+            return switch fate.outcome {
+            case .kept, .committed: isDecided && node.log.contains(entry)
+            case .lost: isDecided && !node.log.contains(entry)
+            case .doomed: !node.log.contains(entry) && node.log.term(at: node.commitIndex) ?? .zero > entry.term
+            }
         }
     }
 

@@ -334,6 +334,7 @@ package struct Truth {
         case .preview: return picture.isPreview
         // News and findings have their own witnesses.
         case .news: return true
+        case .fate(let fate): return NewsWitness.holds(fate, among: replicas.keys.compactMap(raft))
         case .violation: return !areAllRulesKept || hasHad(.salvage)
         case .lostCommit: return !areAllRulesKept || hasHad(.salvage) || hasHad(.wipe)
         case .hearsNoMajority(let node, let term):

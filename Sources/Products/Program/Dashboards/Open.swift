@@ -30,7 +30,7 @@ struct DashboardOptions: ParsableArguments {
 
     var on: Engine { engine.on }
 
-    @Flag(help: "Use simulated nodes. You can go back to an earlier moment, and continue differently from there.")
+    @Flag(help: "Use simulated nodes. A command at an earlier moment then replaces all later events.")
     var simulated = false
 
     @Option(
@@ -129,6 +129,7 @@ struct DashboardOptions: ParsableArguments {
             if !request.inheritsDirectory { options.dataDirectory = nil }
         }
         if request.needsOtherPorts { options.basePort = nil }
+        options.keepsJournal = !screen.plain && trace.path == nil
         options.committed = request.committed
         options.lastBareTerm = request.lastBareTerm
         switch request.contents {

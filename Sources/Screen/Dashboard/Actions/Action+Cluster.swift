@@ -13,7 +13,7 @@ extension Action {
 
     private static let faults: [Action] = [
         onNode("kill", key: "x", does: "Kill the node, or revive it.") { $0.killOrRevive }
-            .label(.bar) { $0.isLive ? $0.killOrReviveLabel : nil }
+            .label(.bar) { $0.isLive ? $0.killOrReviveLabel : $0.whatIfOfNode }
             .label(.task) { $0.killOrReviveLabel }
             .label(.help) { "\($0.killOrRevive.rawValue.asTitle) \($0.selected)" }
             .label(.nodeBar) { $0.killOrRevive.rawValue }
@@ -22,7 +22,8 @@ extension Action {
             $0.order(.nodes(.kill, [.leader]))
         }
         .giving { _ in .nodes(.kill, [.leader]) }
-        .label(.help, text: "Kill the leader")
+        .label(.bar) { $0.isOpenPast && $0.clusterState.leader != nil ? "what if the leader dies" : nil }
+        .label(.help) { $0.isPast ? "What if the leader had died here?" : "Kill the leader" }
         .button(.browser) { Button("kill the leader", isEnabled: $0.clusterState.leader != nil) },
         command("revive-all", on: .browser) { moment in
             let down = moment.clusterState.nodes.filter { $0.standing == .down && !$0.hasLeft }.map {
@@ -76,7 +77,7 @@ extension Action {
                 Cut the node's link to another. The same digit again: cut in one direction, in the other, restored. \
                 Esc ends.
                 """
-        ) { $0.moment.isPast ? $0.reject(Run.pastNotice) : $0.overlays.show(LinkChoice()) }
+        ) { if let refusal = $0.moment.pastRefusal { $0.reject(refusal) } else { $0.overlays.show(LinkChoice()) } }
         .giving { _ in .links(.cut, []) }
         .label(.nodeBar, text: "cut a link"),
         Action("isolate", keys: "i", needs: .faults, does: "Isolate the node: cut all its links.") {
@@ -93,6 +94,20 @@ extension Action {
             .label(.help, text: "Heal the network")
             .label(.wallMenu, text: "heal")
             .button(.browser) { Button("heal", isEnabled: $0.hasCutLink) },
+        Action(
+            "message", keys: "*",
+            does: """
+                Freeze the clock, and point at the next message on its way. Then x drops it, d delivers it, D \
+                duplicates it, and c cuts its link.
+                """
+        ) { MessageChoice.open(in: &$0) }
+        .label(.bar) {
+            let isOffered = $0.isPast ? $0.isOpenPast : $0.isFrozen && !$0.isStaged
+            return isOffered && $0.setup.limits[.messages] == nil ? "pick a message" : nil
+        }
+        .label(.help) {
+            $0.setup.limits[.messages] == nil ? "Pick a message, to drop, deliver or duplicate it" : nil
+        },
     ]
 
     static let writes: [Action] = [
@@ -151,7 +166,7 @@ extension Action {
     /// Sends the next write to this node, or else to any.
     private static func writeNext(at node: NodeID?, in model: inout Model) {
         let write = model.moment.write(at: node)
-        model.run.lastWritten = model.moment.nextValue
+        if !model.moment.isPast { model.run.lastWritten = model.moment.nextValue }
         model.order(write)
     }
 }
@@ -166,6 +181,12 @@ extension Moment {
 
     /// `kill n2` or `revive n2`.
     fileprivate var killOrReviveLabel: String { "\(killOrRevive.rawValue) \(selected)" }
+
+    /// The what-if that the key bar offers in the past while there is no leader to kill.
+    fileprivate var whatIfOfNode: String? {
+        guard isOpenPast, clusterState.leader == nil else { return nil }
+        return "what if \(selected) \(killOrRevive == .kill ? "dies" : "returns")"
+    }
 
     /// Whether a hint of the task on the screen advises a command of this name.
     func isAdvised(_ name: CommandName) -> Bool { !isPast && activity.task?.guide.advises(name) == true }
@@ -209,7 +230,7 @@ extension Moment {
             Button("\($0.effect) its link", line: $0.line)
         }
         // A lesson repeats an earlier step with other numbers.
-        guard clusterState.inFlight[number] != nil, !activity.isScript || !isPast else { return link }
+        guard clusterState.inFlight[number] != nil, !repeatsStepInPast || !isPast else { return link }
         // A click finishes a task's move first, and the message is gone by then.
         guard activity.task?.progress.phase != .moving else { return link }
         return allowed(["drop", "deliver", "duplicate"].map { Button("\($0) it", line: "\($0) #\(number)") }) + link

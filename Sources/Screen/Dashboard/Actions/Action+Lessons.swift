@@ -112,7 +112,7 @@ extension Action {
         Action(
             "end-lesson", keys: "q q",
             does:
-                "Leave the lesson for your own cluster. If you have none, keep the lesson's. n returns to the lesson.",
+                "Leave a what-if or a lesson for your own cluster. If you have none, keep the lesson's. n returns to the lesson.",
             while: { $0.exit != .quit },
             warning: {
                 if $0.exit == .newCluster { return "press q again to leave the task; s returns to it" }
@@ -139,8 +139,11 @@ extension Moment {
     fileprivate var destination: String {
         switch exit {
         case .lesson: "the lesson"
+        case .suspended(.real): "the real nodes"
         case .suspended(.questioned):
-            if case .story = presentation?.subject {
+            if case .story = presentation?.subject, classroom.stage.suspended[.real] != nil {
+                "the what-if"
+            } else if case .story = presentation?.subject {
                 classroom.stage.suspended[.questioned]?.bookmark == nil ? "your cluster" : "the lesson"
             } else {
                 "the futures"
@@ -150,7 +153,8 @@ extension Moment {
     }
 
     fileprivate var wayOut: String {
-        activity.isTask
+        if exit == .suspended(.real) { return "real nodes" }
+        return activity.isTask
             ? "leave" : exit == .freeUse ? "play freely" : exit == .suspended(.own) ? destination : "to \(destination)"
     }
 

@@ -29,7 +29,9 @@ extension Action {
             if $0.moment.isPast { return $0.run.returnToPresent() }
             if $0.moment.lens != nil { return $0.run.show(nil) }
             // The start button of many remotes sends Esc, so Esc doesn't end the lesson.
-            if $0.run.viewport.isPlain, $0.run.activity.isScript {
+            if $0.run.viewport.isPlain, $0.run.isWhatIf {
+                $0.say("q q leaves the what-if")
+            } else if $0.run.viewport.isPlain, $0.run.activity.isScript {
                 $0.say($0.run.presentation?.typed == nil ? "q q ends the lesson" : "q q leaves these logs")
             }
             $0.run.viewport.isZoomed = false

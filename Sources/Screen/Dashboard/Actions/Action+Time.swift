@@ -27,7 +27,7 @@ extension Action {
         speed("slower", key: "[", does: "Slow the clock down.", .slower)
             .label(.help, text: "Slow the clock down; ] speeds it up"),
         speed("faster", key: "]", does: "Speed the clock up.", .faster),
-        Action("earlier", keys: "Left", does: "Go back in time by one event. The cluster itself continues.") {
+        Action("earlier", keys: "Left", does: "Go back in time by one event. A fault or a write there starts a what-if.") {
             if $0.moment.lens?.isChecks == true { return $0.run.goToEarlierDecision() }
             $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: 1) : $0.goBack(by: 1)
         }

@@ -86,9 +86,10 @@ extension Action {
 
     /// Switches between the paper's Raft and that of production systems.
     static func switchMode(in model: inout Model) {
-        let isOn = model.present.settings?.mode == .paper
+        let state = model.run.clusterState
+        let isOn = state.settings?.mode == .paper
         let advice =
-            model.present.groups.count > 1 && model.present.leader != nil && model.present.hasMajority
+            state.groups.count > 1 && state.leader != nil && state.hasMajority
             ? ": a new partition leaves two leaders" : ": a cut-off leader stays leader"
         model.say("PreVote and CheckQuorum are " + (isOn ? "on" : "off" + advice))
         // Watched processes may be of an earlier version, which rejects the other options.

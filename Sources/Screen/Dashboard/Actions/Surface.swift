@@ -35,6 +35,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             // "Hurry" comes and goes with each move, and must not shift the keys of moves.
             moment.activity.task?.isOver == true
                 ? ["next"] + Surface.taskMoves + Surface.taskRest : Surface.taskMoves + ["next"] + Surface.taskRest
+        case .bar where moment.lens == nil && moment.isOpenPast:
+            Surface.pastBar + Surface.usualBar.filter { !Surface.pastBar.contains($0) }
         case .bar: moment.lens == nil ? Surface.usualBar : Surface.lensBar
         case .barEnd: ["help", "end-lesson", "quit"]
         case .upperBar: ["next-node"]
@@ -58,7 +60,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     }
 
     private static let usualBar = [
-        "answer", "next", "back", "futures", "console", "write", "kill", "heal", "partition", "mode", "resize",
+        "answer", "next", "back", "futures", "console", "message", "write", "kill", "heal", "partition", "mode",
+        "resize",
         "lessons",
         "freeze",
         "earlier", "later", "first", "now", "earlier-sentence", "picture", "diagram", "slower", "faster", "reset",
@@ -66,6 +69,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         "node-view", "checks", "command",
     ]
 
+    private static let pastBar = ["kill-leader", "kill", "message", "earlier", "later", "earlier-sentence"]
     private static let taskMoves = [
         "hint", "undo", "elect", "write", "kill", "read-here", "wipe", "partition", "heal", "isolate", "freeze",
     ]
@@ -96,6 +100,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         var ids = !moment.activity.isScript ? [] : ["next", "back", "repeat"]
         if moment.isPast {
             ids += ["now", "earlier", "later", "earlier-sentence", "first"]
+            if moment.isOpenPast { ids += ["kill-leader", "message"] }
         } else if moment.activity.isTask {
             ids += [
                 "hint", "next-node", "elect", "write", "write-here", "read-here", "console", "kill", "partition",
@@ -107,6 +112,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         } else {
             let isLesson = moment.activity.isScript
             ids += (lectureKeys + ["write-here", "resize", "slower"]).filter { !isLesson || !notInLessons.contains($0) }
+            if moment.isFrozen, !moment.isStaged { ids.append("message") }
         }
         let others = ["explain", "lessons", "futures", "questions", "diagram", "node-view", "checks", "picture"]
         return ids + others.filter { !ids.contains($0) } + ["end-lesson", "quit"]

@@ -35,7 +35,7 @@ package enum Help {
         HelpEntry(
             "Click",
             does:
-                "Press a key that the screen names. Cut or heal a link. Select a node, an event or a line; a second click opens it."
+                "Press a key that the screen names. Cut or heal a link. Select a node, an event, a line, or a message that stands still; a second click opens it."
         ),
         HelpEntry("Wheel", does: "Scroll what is under the pointer."),
         HelpEntry("Shift", does: "Hold it to select text. This works in most terminals."))

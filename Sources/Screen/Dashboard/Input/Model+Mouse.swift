@@ -80,6 +80,7 @@ extension Model {
         case .pane(let pane): run.viewport.focus = pane
         case .link(let one, let other):
             order(.links(moment.isCut(one, other) ? .heal : .cut, [LinkReference(from: .node(one), to: .node(other))]))
+        case .message(let number): overlays.show(MessageChoice(number))
         case .wall: order(.links(.heal, []))
         case .line, nil: overlays.top?.click(target, in: &self)
         }
@@ -91,7 +92,7 @@ extension Model {
         case .pane(.logs): run.scrollLogs(by: -step * Mouse.wheelLines)
         case .moment: step < 0 ? goBack(by: 1) : run.goForward(by: 1)
         case .line: overlays.top?.scroll(by: step, in: &self)
-        case .node, .future, .pane, .link, .wall, nil: break
+        case .node, .future, .pane, .link, .message, .wall, nil: break
         }
     }
 

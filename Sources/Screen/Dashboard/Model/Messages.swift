@@ -26,8 +26,8 @@ package enum DashboardMessage: Sendable {
     case refused(String)
     /// An action without an event succeeded, such as saving a file. The text describes it.
     case done(String)
-    /// The cluster has returned to the moment on the screen, and continues from there.
-    case branched
+    /// Simulated nodes continue from the moment on the screen. They lack these capabilities.
+    case branched(limits: [Capability: String])
     /// Phones have replaced the nodes, or ordinary nodes the phones. The new cluster lacks these capabilities.
     case phones(Bool, limits: [Capability: String])
     /// A cluster of another size has replaced the nodes. It lacks these capabilities.
@@ -68,9 +68,7 @@ package enum Effect: Hashable, Sendable {
     case endLesson
     /// Undo all faults except stopped nodes, end the load, and restore the settings that the cluster was started with.
     case restore
-    /// Return to the moment after the event with this sequence number, undo the lesson's faults if `restoring`, and
-    /// carry out a command there.
-    case branch(after: UInt64, restoring: Bool, then: Command)
+    case branch(Branch)
     /// Return nodes, disks, links and options to this state. With `onlyRepairs`, no fault returns.
     case revert(Faults, onlyRepairs: Bool)
     /// Replace the cluster by the one from this slot.
@@ -89,6 +87,18 @@ package enum Effect: Hashable, Sendable {
     package static func screen(_ effect: ScreenEffect) -> Effect { .session(.screen(effect)) }
 
     var command: Command? { if case .perform(let command) = self { command } else { nil } }
+}
+
+/// A request to continue from the moment on the screen.
+package struct Branch: Hashable, Sendable {
+    package var point: BranchPoint
+    /// Whether the faults of a lesson are undone first.
+    package let restores: Bool
+    /// The commands of one key or line.
+    package var commands: [Command]
+
+    /// True if the commands are about single messages, whose effect the user wants to see step by step.
+    package var freezes: Bool { point.message != nil || commands.contains { $0.actsOnMessages } }
 }
 
 /// A student's request in a task.

@@ -41,23 +41,10 @@ extension Model {
         perform(command)
     }
 
-    /// Carries out a command. If the screen shows an earlier moment, a simulated cluster returns to that moment first,
-    /// and its later events are discarded. Other clusters reject the command then. A lesson repeats its step. Commands for
-    /// the clock's rate act on the present.
+    /// Carries out a command at the moment on the screen. Commands for the clock's rate act on the present.
     mutating func perform(_ command: Command) {
-        guard let past = run.past, !command.isOfClock else {
-            if admit(command) { effects.append(.perform(command)) }
-            return
-        }
-        guard !run.activity.isScript else { return tryAtShownStep(command) }
-        guard moment.canBranch else {
-            return reject(Run.pastNotice)
-        }
-        guard run.chronicle.timeline.startIndex == 0 else {
-            return reject("can't branch here: the first events are no longer kept")
-        }
-        effects.append(
-            .branch(after: past.clusterState.sequence, restoring: past.index < run.presentationEnd, then: command))
+        if run.past != nil, !command.isOfClock { return performInPast(command) }
+        if admit(command) { effects.append(.perform(command)) }
     }
 
     /// Prepares the activity for a command of the user. Returns false if the command must not be carried out.
@@ -92,7 +79,7 @@ extension Model {
             return false
         }
         run.presentation?.isDisturbed = true
-        var needed: [Effect] = present.rate == 0 ? [.perform(.thaw)] : []
+        var needed: [Effect] = present.rate == 0 && !command.actsOnMessages ? [.perform(.thaw)] : []
         // After a fault, the audience wants to see an election. Timers that the lesson holds would prevent it.
         if CommandDone(text: command.description).isFault, present.nodes.contains(where: { $0.isTimerHeld }) {
             needed.append(.perform(.nodes(.freeTimer, [])))
@@ -114,6 +101,8 @@ extension Command {
     /// Whether the command changes the clock's rate. Such a command acts on the present, whatever moment is on the
     /// screen.
     package var isOfClock: Bool { capability == .clock }
+
+    var actsOnMessages: Bool { if case .messages = self { true } else { false } }
 
     /// False for commands after which a new cluster is still as good as new.
     var leavesMark: Bool {

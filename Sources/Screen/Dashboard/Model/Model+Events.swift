@@ -81,7 +81,7 @@ extension Model {
             let isTrouble = isStale || !answer.result.isOK && !answer.result.isRedirect
             show(Notice(words + (isStale ? ": STALE" : "") + overlap + hint, isTrouble: isTrouble), asEndOf: call.line)
             showKeys(answer.result)
-        case .called(let call) where !call.request.isRead && run.activity.savesCluster:
+        case .called(let call) where !call.request.isRead && run.activity.savesCluster && !run.isWhatIf:
             run.isUsed = true
             // A node that doesn't lead rejects the write, which must not cost the user an earlier cluster.
             if let via = call.via, !present.leaders.contains(where: { $0.id == via }) { return }

@@ -65,8 +65,10 @@ extension Model {
             let isLesson = if case .lesson = left.subject { true } else { false }
             if isLesson || classroom.plan.origin != nil { ended = EndedLesson(left) }
         }
+        let start = slot == .real && suspended.run.past != nil ? run.whatIfStart : nil
         classroom.clusterNumber = suspended.number
         run = suspended.run
+        if let start { run.past = start }
         run.ended = ended
         viewBeforeLetters?.restoreView(of: &run)
         viewBeforeLetters = nil
@@ -77,7 +79,12 @@ extension Model {
         setup.speedWithoutPhones = nil
         keyboard.forgetScreen()
         overlays.closeAllButPrompt()
-        say(slot == .typing || slot == .questioned ? "" : "your cluster is back" + wayToLesson)
+        switch slot {
+        case .typing, .questioned: say("")
+        case .real:
+            say(run.past == nil ? "" : "these are the real nodes at the same moment; Esc returns to the present")
+        case .own, .replaced: say("your cluster is back" + wayToLesson)
+        }
     }
 
     /// Continues with the cluster of an earlier run.

@@ -35,8 +35,8 @@ package struct Model: Sendable {
         let lens = traits?.choosesNodes == true ? nil : run.viewport.lens
         let needsCells = overlays.needsCells ?? (setup.display.showsDetails && lens == nil)
         return Moment(
-            setup, classroom, run, lens: lens, plannedSide: traits?.plannedSide, needsCells: needsCells,
-            hasConsole: overlays.hasConsole)
+            setup, classroom, run, lens: lens, plannedSide: traits?.plannedSide,
+            chosenMessage: traits?.chosenMessage, needsCells: needsCells, hasConsole: overlays.hasConsole)
     }
 
     /// True while a line is being typed: a command, a filter or a search.
@@ -73,11 +73,7 @@ package struct Model: Sendable {
         case .resized(let size): setup.size = size
         case .called(let call, let line): noteCall(call, line: line)
         case .done(let sentence): say(sentence)
-        case .branched:
-            classroom.countCluster()
-            run.branch()
-            say("new branch from this event")
-            if present.rate > 0 { setup.speed = present.rate }
+        case .branched(let limits): adoptBranch(limits: limits)
         case .beganTask: beginTask()
         case .restarted(let activity): restart(as: activity)
         case .task(let task): apply(task)

@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import KeyValue
 import Lessons
 import Moment
 import RaftEvents
@@ -99,12 +100,7 @@ final class ConsoleOverlay: Overlay {
             let entry = Catalogue.entry(for: word)
             return model.say(entry.map { "\($0.form)\n\($0.sentence)" } ?? ConsoleOverlay.overview)
         }
-        // The next line of a demo follows a look back. Real nodes can run it only in the present.
-        switch line {
-        case .command, .shorthand:
-            if !model.moment.canBranch, model.run.activity.takesOwnCommands { model.run.returnToPresent() }
-        default: break
-        }
+        if line.returnsToPresent(from: model.moment) { model.run.returnToPresent() }
         guard let page = model.carryOut(line) else { return }
         var lines = page.lines(at: model.moment, columns: model.setup.size.columns - 2).map { $0.text }
         if page == .entries, lines.count > 1 {
@@ -114,5 +110,19 @@ final class ConsoleOverlay: Overlay {
             lines.insert(heading, at: max(0, lines.count - room))
         }
         model.say(lines.joined(separator: "\n"))
+    }
+}
+
+extension PromptLine {
+    /// The next line of a demo follows a look back. Real nodes run it in the present, unless it begins a what-if.
+    fileprivate func returnsToPresent(from moment: Moment) -> Bool {
+        guard moment.activity.takesOwnCommands else { return false }
+        switch self {
+        case .command(.reset): return !moment.canBranch || moment.run.isWhatIf
+        case .command(.client(let client)) where client.request.isRead: return !moment.canBranch
+        case .command(let command) where command.isOfClock: return !moment.canBranch
+        case .command, .shorthand: return !moment.canBranch && !moment.isOpenPast
+        default: return false
+        }
     }
 }

@@ -43,11 +43,12 @@ final class LinkChoice: Overlay {
         guard others(at: model.moment).contains(number) else {
             return model.reject("\(node) has no link to n\(number)")
         }
-        guard !model.moment.isPast else { return model.reject(Run.pastNotice) }
+        if let refusal = model.moment.pastRefusal { return model.reject(refusal) }
         model.say("")
         let other = NodeID(number)
         let back = LinkReference(from: .node(other), to: .node(node), isBothWays: false)
-        switch (model.present.link(from: node, to: other).isCut, model.present.link(from: other, to: node).isCut) {
+        let state = model.run.clusterState
+        switch (state.link(from: node, to: other).isCut, state.link(from: other, to: node).isCut) {
         case (false, false): model.perform(.links(.cut, [LinkReference(from: .node(node), to: .node(other))]))
         case (true, false):
             model.perform(.links(.heal, [LinkReference(from: .node(node), to: .node(other), isBothWays: false)]))

@@ -116,11 +116,12 @@ extension PageOverlay {
         {
             letter(key, text, needs: .messages) { model in
                 guard let number else { return }
-                guard !model.moment.isPast else { return model.reject(Run.pastNotice) }
-                guard let message = model.present.inFlight[number]?.sent.message else {
+                if let refusal = model.moment.pastRefusal { return model.reject(refusal) }
+                let state = model.run.clusterState
+                guard let message = state.inFlight[number]?.sent.message else {
                     return model.reject("#\(number) is no longer in flight")
                 }
-                model.perform(command(number, model.present.link(from: message.from, to: message.to)))
+                model.perform(command(number, state.link(from: message.from, to: message.to)))
             }
         }
         return [
@@ -145,6 +146,6 @@ extension PageOverlay {
     private func switchRule(_ row: Int, in model: inout Model) {
         guard let line = RulesPage.rows[row] else { return model.reject("choose a rule first") }
         guard let rule = line.rule else { return model.reject("this rule can't be switched off") }
-        model.perform(.rule(rule, isOn: model.present.settings?.rulesOff.contains(rule.name) == true))
+        model.perform(.rule(rule, isOn: model.run.clusterState.settings?.rulesOff.contains(rule.name) == true))
     }
 }

@@ -29,7 +29,7 @@ struct KeyBar {
         let (placed, rest) = KeyBar.place(left, from: 0, to: edge - 2)
         lower = placed + KeyBar.place(right, from: max(0, edge), to: columns).placed
         guard overlay == nil, notice.text.isEmpty || moment.hasNoticeAboveKeys else { return }
-        if moment.run.showsNodeActions, !moment.isPast, !moment.activity.isTrace, !moment.activity.isTask {
+        if moment.run.showsNodeActions, moment.pastRefusal == nil, !moment.activity.isTrace, !moment.activity.isTask {
             let heading = Button("", name: "\(moment.selected):")
             upper = KeyBar.place([heading] + buttons(on: .nodeBar), from: 0, to: columns).placed
         } else if moment.hasTimelineBar && !moment.activity.isScript || moment.lens == .futures

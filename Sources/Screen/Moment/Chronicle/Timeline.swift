@@ -82,7 +82,7 @@ package struct Past: Sendable {
     /// The timeline index of the last event that had happened by then.
     package var index: Int
     /// The time of that event, or a time before the next one.
-    var now: Instant
+    package internal(set) var now: Instant
     package var clusterState: ClusterState
     var calls: CallHistory
     var recent: RecentEvents

@@ -51,6 +51,7 @@ extension Run {
 extension Moment {
     package var exit: Activity.Exit {
         switch (presentation?.subject, plan.origin) {
+        case _ where run.isWhatIf: .suspended(.real)
         case _ where activity.isTask: hasOwnCluster ? .suspended(.own) : .newCluster
         case (nil, _), (.restoring, _): .quit
         case (.demonstration, _), (.story, _): .suspended(.questioned)
@@ -58,9 +59,6 @@ extension Moment {
         default: hasOwnCluster ? .suspended(.own) : .freeUse
         }
     }
-
-    /// Whether the cluster can return to an earlier moment and continue differently from there.
-    package var canBranch: Bool { setup.limits[.goingBack] == nil && !activity.isTask }
 
     /// True if the cluster can wait, frozen, while another one is on the screen.
     package var canSetAside: Bool {

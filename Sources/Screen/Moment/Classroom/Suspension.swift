@@ -8,6 +8,8 @@ package enum SuspensionSlot: Hashable, Sendable {
     case typing
     /// The cluster that a demonstration is about, with its lesson.
     case questioned
+    /// The real nodes, during a what-if.
+    case real
 }
 
 /// The dashboard's state of a cluster that is set aside.

@@ -37,6 +37,7 @@ package struct ConsoleLog: Sendable {
     private var script: [Substring]?
 
     private static let entriesMax = 200
+    private static let reopenedMax = 8
     /// The length at which an answer is cut, in letters. It is four times the longest line that can be typed.
     private static let resultMax = 16_384
 
@@ -67,11 +68,19 @@ package struct ConsoleLog: Sendable {
         return entries.last?.hint
     }
 
-    /// Notes, before the command that causes it, that the cluster has returned to an earlier moment.
-    mutating func noteBranch() {
+    /// Notes, before the command that causes it, that the cluster continues from an earlier moment with these open calls.
+    mutating func noteBranch(_ note: String, reopening calls: [(call: UInt64, line: String)]) {
+        entries.removeAll { entry in calls.contains { $0.call == entry.openCall } }
         endCalls()
-        let note = Entry(line: "", result: "back at an earlier moment: what happened after it is undone")
-        entries.insert(note, at: entries.count - (isAnswering ? 1 : 0))
+        let open = calls.suffix(ConsoleLog.reopenedMax).map { Entry(line: $0.line, openCall: $0.call) }
+        entries.insert(contentsOf: [Entry(line: "", result: note)] + open, at: entries.count - (isAnswering ? 1 : 0))
+    }
+
+    /// Notes that the command that was just entered went to other nodes.
+    package mutating func noteWhatIf() {
+        guard isAnswering, let line = entries.popLast()?.line else { return }
+        if !line.isEmpty { entries.append(Entry(line: line, result: "only tried in a what-if")) }
+        isAnswering = false
     }
 
     /// Prepares for a new version of a task's script. Its unchanged beginning makes the same calls with the same results.

@@ -101,28 +101,5 @@ extension Run {
         viewport.selectExisting(among: clusterState.nodes)
     }
 
-    /// Discards the events after the moment on the screen, because the cluster has returned to it. Rebuilds the state
-    /// from the events before.
-    package mutating func branch() {
-        guard let index = past?.index else { return }
-        let events = Array(chronicle.timeline[...index])
-        presentationEnd = min(presentationEnd, index + 1)
-        let origin = chronicle.transcript.origin
-        let prologueEnd = prologueEnd
-        openCommands = OpenCommands()
-        (chronicle, past, openCall) = (Chronicle(), nil, nil)
-        for event in events {
-            chronicle.findNews(in: event)
-            chronicle.fold(event, isInLesson: activity.isScript)
-            if chronicle.timeline.endIndex == prologueEnd { chronicle.endPrologue() }
-        }
-        chronicle.transcript.origin = origin
-        presentNow = present.now
-        console.noteBranch()
-        pace = Pace()
-        staleReads = staleReads.filter { $0.sequence <= present.sequence }
-        reportedFindings = audit.findings.count
-    }
-
     package mutating func scrollLogs(by step: Int) { viewport.scrollLogs(by: step, length: Int(longestLog)) }
 }

@@ -25,6 +25,8 @@ package struct Run: Sendable {
 
     /// The earlier moment that the screen shows; `nil` while it shows the present.
     @Indirect package var past: Past?
+    /// The moment from which simulated nodes have continued instead of the real ones; `nil` outside a what-if.
+    @Indirect package var whatIfStart: Past?
     /// The focus, the selected node and the scroll positions of the panes.
     package var viewport: Viewport = Viewport()
     /// Whether a node was selected by the last key or click, so that its actions are offered.

@@ -5,7 +5,7 @@ import RaftEvents
 
 extension ClusterState {
     /// The time that a node may need for its disk before it sends a message.
-    fileprivate static let diskTime = Interval.milliseconds(5)
+    static let diskTime: Interval = .milliseconds(5)
 
     /// The longest time from a request to its answer.
     var roundTrip: Interval { (links.values.map { $0.latencyMax }.max() ?? .zero) * 2 + ClusterState.diskTime }
@@ -38,6 +38,7 @@ extension ClusterView {
     var standingClaims: [Picture.Claim] {
         guard context.plannedSide == nil else { return [.preview] }
         var claims = claims
+        if let fate = recent.fates.foremost, fate.isTrue(in: state) { claims.append(.fate(fate)) }
         if let first = claims.indices.min(by: { rank(of: claims[$0]) < rank(of: claims[$1]) }) {
             claims.swapAt(0, first)
         }
@@ -80,7 +81,7 @@ extension ClusterView {
         case .steppedDown(_, .laterTerm): 13
         case .steppedDown, .asksForVotes, .askForPreVotes, .compete: state.leaders.isEmpty ? 6 : 13
         case .holdsBack, .waitsForWrite, .readWaitsForWrite, .repairs, .sendsSnapshot: 8
-        case .refusedForLeader, .termClimbs: 9
+        case .refusedForLeader, .termClimbs, .fate: 9
         case .cutOff, .absent: 10
         case .cutOneWay, .cut, .cutLinks: 11
         case .leads: 12

@@ -8,18 +8,23 @@ package enum News: Hashable, Sendable {
     case fault(FaultNews)
     /// The copies of one message, by its noun, and the number of other messages that were lost with them.
     case lost(String, from: NodeID, to: NodeSet, others: Int)
+    /// Messages that still waited for their latency inside a node when it stopped.
+    case lostWithSender(NodeSet)
     case step(StepNews)
 
     // Writes (paper §5.3).
     case askedToWrite(NodeID, redirectedBy: NodeID?)
     case sends(NodeID, LogPosition, String)
     case stored(NodeID, String, leader: NodeID)
+    /// A client has sent its write again, to a leader that doesn't have the first entry.
+    case askedAgain(NodeID, String)
     /// A leader has appended a write that its log already had.
     case retried(NodeID, String)
     /// `stored` is `nil` if the leader's count can't be seen.
     case committed(NodeID, LogPosition, String, stored: Int?, voters: Int)
     /// An entry of an earlier term was committed with one of the leader's own (paper §5.4.2).
     case committedOlder(NodeID, LogPosition, String)
+    case fate(WriteFate)
     /// `during` is a write that was still open when a read began.
     case answered(NodeID?, Request, ClientResult, during: Request?)
 
@@ -77,7 +82,8 @@ package enum News: Hashable, Sendable {
         case .sends, .retried, .repaired, .overwritten, .sentSnapshot, .installedSnapshot: .entries
         case .forwardedRead, .checkedLeadership, .confirmedLeader: .read
         case .askedForPreVotes, .askedForVotes, .handedOver, .disturbed: .votes
-        case .askedToWrite, .stored, .committed, .committedOlder, .answered, .refusedOlderLog, .splitVote, .won,
+        case .askedToWrite, .askedAgain, .fate, .lostWithSender, .stored, .committed, .committedOlder, .answered,
+            .refusedOlderLog, .splitVote, .won,
             .steppedDown,
             .fault, .lost, .step, .gaveUpTransfer, .clientOfOverwritten, .caughtUp, .alsoRepaired, .alsoRemoved,
             .tookSnapshot:
@@ -88,7 +94,8 @@ package enum News: Hashable, Sendable {
     var weight: Weight {
         switch self {
         case .overwritten, .clientOfOverwritten: .turningPoint
-        case .committed, .committedOlder, .retried, .splitVote, .won, .steppedDown, .fault, .lost, .gaveUpTransfer,
+        case .fate, .askedAgain, .lostWithSender, .committed, .committedOlder, .retried, .splitVote, .won, .steppedDown,
+            .fault, .lost, .gaveUpTransfer,
             .caughtUp,
             .tookSnapshot,
             .installedSnapshot, .alsoRepaired, .alsoRemoved, .disturbed:
@@ -106,7 +113,7 @@ package enum News: Hashable, Sendable {
 
     var isFault: Bool { if case .fault = self { true } else { false } }
 
-    var isLoss: Bool { if case .lost = self { true } else { false } }
+    var isFate: Bool { if case .fate = self { true } else { false } }
 
     var isStep: Bool { if case .step = self { true } else { false } }
 
@@ -114,10 +121,18 @@ package enum News: Hashable, Sendable {
 
     var isHurried: Bool { if case .repaired(_, _, let step) = self { step.isHurried } else { false } }
 
+    var isLoss: Bool {
+        switch self {
+        case .lost, .lostWithSender: true
+        default: false
+        }
+    }
+
     /// Whether the text is still true. Most texts in the past tense always are.
     func isTrue(in state: ClusterState) -> Bool {
         switch self {
         case .fault(let fault): return fault.isTrue(in: state)
+        case .fate(let fate): return fate.isTrue(in: state)
         case .checkedLeadership(let node), .confirmedLeader(let node, _, _): return state[node]?.role == .leader
         case .answered(let node?, _, .notLeader(nil), _): return state[node]?.leader == nil
         case .refusedOlderLog(_, let candidate): return state[candidate]?.role != .leader
@@ -142,7 +157,12 @@ package enum News: Hashable, Sendable {
         case .lost(let noun, let sender, let receivers, let others):
             "\(sender)'s \(noun) was lost on its way to \(receivers.inWords)"
                 + (others == 0 ? "." : ", as \(others == 1 ? "was 1 other" : "were \(others) others").")
+        case .lostWithSender(let nodes):
+            (nodes.count == 1 ? "\(nodes)'s messages were lost with it." : "Their messages were lost with them.")
+                + " On a real network, they might have arrived."
         case .step(let step): step.text
+        case .fate(let fate): fate.text
+        case .askedAgain(let node, let entry): "The client had got no ok, and retried \(entry) at \(node)."
         case .askedToWrite(let node, nil): "The client asked \(node) to write."
         case .askedToWrite(let node, let origin?): "\(origin) redirected the client to \(node)."
         case .sends(let node, _, let entry): "\(node) sends \(entry)."

@@ -100,7 +100,8 @@ extension News {
     fileprivate func completes(_ earlier: News) -> Bool {
         switch (earlier, self) {
         case (.committed, .answered(_, _, _, during: nil)), (.confirmedLeader, .answered(_, _, _, during: nil)): true
-        case (.fault, .fault), (.fault, .lost), (.lost, .fault), (.lost, .lost): true
+        case _ where (earlier.isFault || earlier.isLoss) && (isFault || isLoss): true
+        case (.committedOlder, .fate), (.committed, .fate), (.fate, .answered(_, _, _, during: nil)): true
         case (.step, .step(.got)), (.step, .step(.ignoredRefusal)): false
         case (.step, _): true
         default: false

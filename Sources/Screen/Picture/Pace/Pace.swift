@@ -136,7 +136,9 @@ package struct Pace: Sendable {
         } else if !followed.isEmpty {
             followed = followed.filter { context.now <= $0.value + state.roundTrip }
         }
-        subtitles.advance(to: time, claims: view.standingClaims, state)
+        // A lesson may ask for a write's fate, and tells it in its own words.
+        let claims = view.standingClaims.filter { if case .fate = $0 { !circumstances.isStaged } else { true } }
+        subtitles.advance(to: time, claims: claims, state)
         if !subtitles.hasNews, state.openCalls.isEmpty || control == .waits { heldLogs = nil }
         if control == .waits, subtitles.isBehind || subtitles.holdsClock(at: time) {
             slowdown = Pace.waitingSlowdown
@@ -155,6 +157,8 @@ package struct Pace: Sendable {
 
     private mutating func take(_ input: Input, at time: Instant, rate: Double, _ circumstances: Circumstances) {
         switch input {
+        case .answer(let news, _) where news.isFate && circumstances.isStaged: break
+        case .news(let news, _) where news.isFate && circumstances.isStaged: break
         case .command:
             subtitles.interrupt(at: time)
             bursts.noteCommand(at: time)

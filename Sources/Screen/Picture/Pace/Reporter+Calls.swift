@@ -64,6 +64,7 @@ extension Reporter {
         if let record, calls.isOvertaken(record) { return [] }
         if Retries.isSkipped(entry, after: leader.log, in: state) { return [.retried(leader.id, entry.subject)] }
         unconfirmed = (position, entry.subject)
+        if record?.entries.isEmpty == false { return [.askedAgain(leader.id, entry.subject)] + sending }
         return
             (record.map { [.askedToWrite(leader.id, redirectedBy: $0.node == leader.id ? $0.redirectedBy : nil)] } ?? [])
             + sending

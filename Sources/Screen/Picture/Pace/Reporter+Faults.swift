@@ -14,6 +14,8 @@ extension Reporter {
         fileprivate var news: FaultNews?
         fileprivate var links: Set<ClusterState.LinkID> = []
         fileprivate var loss: (news: News, at: Instant)?
+        /// The nodes that have stopped with messages on their links.
+        fileprivate var stoppedSenders = NodeSet()
 
         /// Faults that are further apart have different causes.
         static let gapMax: Interval = .milliseconds(100)
@@ -57,6 +59,12 @@ extension Reporter {
                 lost.reason == .chance ? isNew(.loss(noun), in: state) : messagesAtFault.contains(lost.number)
             else { return [] }
         }
+        guard lost.reason != .senderStopped else {
+            effects.stoppedSenders.insert(lost.from)
+            return [.lostWithSender(effects.stoppedSenders)]
+        }
+        // That sentence covers the messages of this fault, and must not be replaced.
+        guard effects.stoppedSenders.isEmpty || lost.reason != .unreachable else { return [] }
         var news = News.lost(noun, from: lost.from, to: [lost.to], others: 0)
         if let earlier = effects.loss, time - earlier.at < state.roundTrip,
             case .lost(let first, let sender, let receivers, let others) = earlier.news

@@ -61,7 +61,10 @@ struct Reporter: Sendable {
     /// Returns the news in an event that `state` and `recent` don't include yet.
     mutating func news(in event: Event, before state: ClusterState, _ recent: RecentEvents) -> [News] {
         noteUser(in: event, state)
-        let news = faultNews(in: event, state) + raftNews(in: event, before: state, recent)
+        var fates = recent.fates
+        let news =
+            faultNews(in: event, state) + raftNews(in: event, before: state, recent)
+            + fates.apply(event, before: state, recent.calls).map { .fate($0) }
         guard step?.isTold == false, !state.isForeign else { return news }
         step?.isTold = !news.isEmpty
         return news.isEmpty ? stepNews(in: event, state).map { [.step($0)] } ?? [] : news

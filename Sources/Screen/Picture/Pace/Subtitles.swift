@@ -66,7 +66,7 @@ struct Subtitles: Sendable {
         guard queue.last?.news.text != news.text else { return }
         if news.isLoss {
             queue.removeAll { $0.news.isLoss }
-            if case .news(.lost)? = current, commandAt == nil { return current = .news(news) }
+            if case .news(let shown)? = current, shown.isLoss, commandAt == nil { return current = .news(news) }
         }
         if !isAwaited { queue.removeAll { !$0.news.isLoss && $0.news.weight <= min(news.weight, .outcome) } }
         queue.append((news, isAwaited))

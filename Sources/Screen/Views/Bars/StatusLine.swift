@@ -77,12 +77,16 @@ package struct StatusLine: View {
         return (" FROZEN " + hint, .plain.bold.reversed)
     }
 
+    private var whatIf: StatusItem { (" WHAT IF ", Self.fixed, .plain.bold.reversed) }
+
     private var isTitleFirst: Bool { moment.size.columns >= 120 && !isScript && !clusterState.isForeign }
 
     /// The first item includes the margin.
     private var statusItems: [StatusItem] {
         if moment.lens?.hidesCluster == true {
-            return [(" only what \(viewport.selected) knows", Self.fixed, .plain.bold)]
+            return (moment.run.isWhatIf ? [whatIf] : []) + [
+                (" only what \(viewport.selected) knows", Self.fixed, .plain.bold)
+            ]
         }
         let count = clusterState.nodes.count
         var title: [StatusItem] = clusterState.began?.engine.map { [($0, 2, .faint)] } ?? []
@@ -96,7 +100,8 @@ package struct StatusLine: View {
         var items = isTitleFirst ? title.map { ($0.text, Self.fixed, $0.style) } + leaderItems : leaderItems + title
         if case .checks(let node?) = moment.lens { items.append(("only \(node)", Self.notable, .plain.bold)) }
         if let reason = moment.display.asciiReason { items.append(("ASCII: \(reason)", 1, .faint)) }
-        if moment.canBranch { items.append(("SIMULATED", 1, .faint)) }
+        if moment.run.isWhatIf { items.insert(whatIf, at: isTitleFirst ? title.count : 0) }
+        if moment.canBranch { items.append(("SIMULATED", moment.run.isWhatIf ? 3 : 1, .faint)) }
         if audit.isMidway { items.append(("WATCHED", 3, .faint)) }
         items += modeText.map { ($0.text, $0.rank, .faint) }
         if let loss = clusterState.links.values.map({ $0.loss }).max(), loss > 0, !moment.display.showsDetails {
@@ -142,7 +147,7 @@ package struct StatusLine: View {
         let leader = leaders.first { !replaced.contains($0.id) }
         let term = recent.peaks.term
         // If the leader's term isn't the highest, the line shows it. The star and the margin make room for it.
-        let margin = isTitleFirst ? "" : " "
+        let margin = isTitleFirst || moment.run.isWhatIf ? "" : " "
         var name = margin + (clusterState.nodes.contains { $0.isUnseen } ? "leader unknown" : "no leader")
         if let leader {
             let words = names.put(into: "leader \(leader.id)")

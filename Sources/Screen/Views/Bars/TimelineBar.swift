@@ -69,6 +69,12 @@ package struct TimelineBar: View {
         // importance would draw leaders before their elections.
         let write = TimelineMarks.Kind.write.rawValue
         var free = Array(repeating: true, count: moment.size.columns)
+        if let start = moment.run.whatIfStart {
+            // The fault that has begun it needs a column, too.
+            let column = max(0, min(axis.column(of: start.now), moment.size.columns - 2))
+            canvas.write(symbols.whatIf, row: row, column: column, style: .plain.bold)
+            free[column] = false
+        }
         // Two terms side by side would read as one number.
         var lastTermEnd = -1
         for item in items.filter({ $0.rank != write }) + items.filter({ $0.rank == write }) {

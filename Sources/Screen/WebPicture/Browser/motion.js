@@ -75,7 +75,7 @@ class MotionView {
       if (progress === 'held') waiting.set(from + to, place + 1)
       const isLost = ['dropped', 'undeliverable'].includes(progress) || progress === 'blocked' && share >= 1000
       const detail = message === detailed && ring.captionLines > 1 ? message.detail : ''
-      const key = [number, words?.[0], words && !time && share, progress, isLost, count, place, detail].join()
+      const key = [number, words?.[0], words && !time && share, progress, isLost, count, place, detail, message.isChosen].join()
       const shown = before.get(key) ?? this.#add(message, { isLost, place, detail }, ring, space)
       before.delete(key)
       // A heartbeat that rushes by must not catch a click on its link.
@@ -110,7 +110,7 @@ class MotionView {
   #add(message, { isLost, place, detail }, ring, space) {
     const { from, to, words, sign, isAnswer, ink, progress } = message, { em } = ring
     const way = ring.way(from, to, .35 * em), length = Math.hypot(way[1].x - way[0].x, way[1].y - way[0].y)
-    const flags = { answer: isAnswer, other: words || sign, lost: isLost, undeliverable: progress === 'undeliverable' }
+    const flags = { answer: isAnswer, other: words || sign, lost: isLost, undeliverable: progress === 'undeliverable', chosen: message.isChosen }
     const body = htmlOf('span'), element = htmlOf('div', classesOf(`message ${ink}`, flags), body)
     this.#element.append(element)
     const shares = {

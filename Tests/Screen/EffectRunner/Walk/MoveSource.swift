@@ -65,8 +65,9 @@ struct MoveSource {
         case ..<3 where model.run.activity.isFreeUse:
             let lines = model.present.nodes.map { "get x local via \($0.id) as c\($0.id.rawValue)" }
             return [.burst(lines.joined(separator: ", ")), pause]
-        case ..<35: return [line(of: random.choice(favourites), in: model), pause]
-        case ..<45: return [line(of: random.choice(LineWriter.forms), in: model), pause]
+        case ..<14 where model.run.activity.savesCluster: return whatIf(in: model) + [pause]
+        case ..<40: return [line(of: random.choice(favourites), in: model), pause]
+        case ..<48: return [line(of: random.choice(LineWriter.forms), in: model), pause]
         case ..<60: return keys(among: Action.nodes + Action.links + Action.writes, in: model) + [pause]
         case ..<78: return keys(among: model.offeredActions, in: model) + [pause]
         case ..<90: return keys(among: Action.all, in: model)
@@ -77,6 +78,19 @@ struct MoveSource {
             return [.resize(size)] + moves(in: model) + [.resize(model.setup.size)]
         default: return [.leave]
         }
+    }
+
+    /// Returns a look back, and a change there.
+    private mutating func whatIf(in model: Model) -> [Move] {
+        let write: [Move] = random.chance(0.5) ? [.key("="), .wait(random.choice([1, 5]))] : []
+        let back = Array(
+            repeating: Move.key(random.choice(["Shift-Left", "Left"])), count: random.choice([1, 2, 3, 5]))
+        let picks = Array(repeating: Move.key("*"), count: random.choice([1, 2, 3]))
+        let changes: [[Move]] = [
+            [.key("X"), .wait(12)], picks + [.key(random.choice(["x", "x", "d", "D", "c"])), .wait(1), .key("Space")],
+            [line(of: random.choice(favourites), in: model)], keys(among: Action.nodes + Action.links, in: model),
+        ]
+        return (model.overlays.top == nil ? [] : [.key("Esc")]) + write + back + random.choice(changes)
     }
 
     mutating func line(of form: String, in model: Model) -> Move {

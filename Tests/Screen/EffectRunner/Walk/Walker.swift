@@ -45,9 +45,12 @@ final class Walker {
 
     private var model: Model { session.model }
 
+    /// True in free use of the nodes that stand in for real ones.
+    private var isHome: Bool { model.run.activity.isFreeUse && !model.run.isWhatIf }
+
     func make(_ move: Move) {
         walk.moves.append(move)
-        let left = model.run.activity.isFreeUse && model.run.isUsed ? session.cluster : nil
+        let left = isHome && model.run.isUsed ? session.cluster : nil
         let state = left.map { Truth($0, events: []).summary }
         switch move {
         case .key(let name): press(name)
@@ -67,9 +70,11 @@ final class Walker {
             if !session.screen.contains(text) { report("the screen never says '\(text)'") }
         case .leave: leave()
         }
-        if model.run.activity.isFreeUse { own = nil } else if let left, let state { own = (left, state) }
+        if isHome { own = nil } else if let left, let state { own = (left, state) }
         session.wait(atMost: 60) { self.session.presentation.map { $0.typed == nil || $0.ending != nil } ?? true }
-        if own != nil, !model.moment.hasOwnCluster, model.moment.exit != .suspended(.questioned) {
+        if own != nil, !model.moment.hasOwnCluster,
+            ![.suspended(.questioned), .suspended(.real)].contains(model.moment.exit)
+        {
             report("no way leads back to the user's cluster")
         }
         checker.lookClosely(at: session)
@@ -171,13 +176,14 @@ final class Walker {
         if model.overlays.top != nil { report("Esc doesn't close what is open") }
     }
 
-    /// A demonstration returns to its board, that to the lesson that it has interrupted, and that to the user's cluster.
+    /// A demonstration returns to its what-if, that to its board, that to the lesson that it has interrupted, and that to
+    /// the user's cluster.
     private func leave() {
-        for _ in 1...3 where !model.run.activity.isFreeUse {
+        for _ in 1...4 where !isHome {
             closeOverlays()
             for key in [.escape, .character("q"), .character("q")] as [Key] { session.update(.key(key)) }
         }
-        guard model.run.activity.isFreeUse else { return report("q q doesn't lead to free use") }
+        guard isHome else { return report("q q doesn't lead to free use") }
         if let own, session.cluster !== own.cluster || Truth(own.cluster, events: []).summary != own.state {
             report("the user's cluster isn't back as it was left")
         }

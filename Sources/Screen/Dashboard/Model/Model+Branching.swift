@@ -1,0 +1,40 @@
+import ClusterControl
+import Moment
+import Picture
+import RaftCore
+import RaftEvents
+
+// Commands in the past. They begin a what-if, or replace the later events of simulated nodes.
+extension Model {
+    mutating func performInPast(_ command: Command) {
+        guard let past = run.past else { return }
+        if moment.repeatsStepInPast { return tryAtShownStep(command) }
+        // A reset has the same result at any moment, and is meant for the real nodes.
+        if command == .reset, run.isWhatIf || !moment.canBranch { return reject(Run.pastNotice) }
+        if let refusal = moment.pastRefusal { return reject(refusal) }
+        if extendBranch({ $0.commands.append(command) }) { return }
+        var point = BranchPoint(after: past.clusterState.sequence, at: past.now)
+        if case .messages(_, .numbered(let number)) = command { point.message = number }
+        effects.append(.branch(Branch(point: point, restores: past.index < run.presentationEnd, commands: [command])))
+    }
+
+    /// Changes the branch that the present input has just asked for. Returns false if there is none.
+    @discardableResult
+    mutating func extendBranch(_ change: (inout Branch) -> Void) -> Bool {
+        guard case .branch(var branch)? = effects.last else { return false }
+        change(&branch)
+        effects[effects.count - 1] = .branch(branch)
+        return true
+    }
+
+    /// Continues on the nodes of a branch.
+    mutating func adoptBranch(limits: [Capability: String]) {
+        classroom.countCluster()
+        run.branch(startsWhatIf: !moment.canBranch)
+        setup.limits = limits
+        // The console has its own note.
+        guard !overlays.hasConsole else { return run.notice = Notice("") }
+        guard run.isWhatIf else { return say("new branch from this event") }
+        say("simulated nodes continue from that moment; q q returns to the real ones")
+    }
+}

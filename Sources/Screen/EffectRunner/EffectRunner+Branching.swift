@@ -1,0 +1,46 @@
+import ClusterControl
+import Dashboard
+import KeyValue
+import Moment
+import RaftEvents
+
+// Continuing from the past. The simulated nodes of a branch replace other simulated nodes, and set real ones aside.
+extension EffectRunner {
+    /// Carries out commands at the moment on the screen. If one fails, nothing has changed.
+    func branch(_ branch: Branch) throws(CommandError) {
+        if stage.cluster?.isSettled == false { settle() }
+        guard let dashboard, let source = dashboard.run.showsRealPast ? stage.suspended[.real]?.cluster : stage.cluster
+        else { throw .foreignPast }
+        let state = dashboard.run.clusterState
+        let nodes = try source.branch(at: branch.point, given: state)
+        if branch.restores { nodes.restore(given: state) }
+        if state.rate != dashboard.setup.speed { _ = try? nodes.perform(.speed(dashboard.setup.speed), given: state) }
+        if branch.freezes { _ = try? nodes.perform(.freeze, given: state) }
+        var calls: [DashboardMessage] = []
+        for command in branch.commands where !branch.restores || !command.isDoneByRestoring {
+            guard let call = try nodes.perform(command.withClient(timeout: Client.callTimeout), given: state) else {
+                continue
+            }
+            calls.append(.called(call, line: command.description))
+        }
+        if let slot = !dashboard.moment.canBranch ? .real : dashboard.isAfterLetter ? SuspensionSlot.typing : nil {
+            attempt([.freeze])
+            suspend(stage.occupant, with: Faults(present), in: slot)
+            stage.changeView(in: slot) { $0.console.noteWhatIf() }
+        }
+        stage.presenter = nil
+        replaceOccupant(by: .cluster(nodes))
+        update(.branched(limits: nodes.limits))
+        for call in calls { update(call) }
+        // The screen may have taken a while to go back, and that time must not count.
+        nodes.slowDown(by: 1)
+    }
+
+    /// Brings back the real nodes in their present, if a what-if has set them aside.
+    func endWhatIf() {
+        guard stage.suspended[.real] != nil else { return }
+        stage.changeView(in: .real) { $0.returnToPresent() }
+        execute(.bringBack(.real))
+        settle()
+    }
+}

@@ -1,0 +1,80 @@
+import ClusterControl
+import KeyValue
+import Picture
+import RaftAudit
+import RaftCore
+import RaftEvents
+import ScriptPlayer
+
+// Acting in the past. Simulated nodes return to the moment on the screen. Real nodes can't, so they are set aside, and a
+// simulated copy continues: a what-if.
+extension Run {
+    package var isWhatIf: Bool { whatIfStart != nil }
+
+    /// True if the moment on the screen belongs to the real nodes that wait behind this what-if.
+    package var showsRealPast: Bool { whatIfStart.map { shownIndex < $0.index } ?? false }
+
+    /// Discards the events after the moment on the screen, because other nodes continue from there. Rebuilds the state
+    /// from the events before.
+    package mutating func branch(startsWhatIf: Bool) {
+        guard let moment = past else { return }
+        if startsWhatIf || showsRealPast { whatIfStart = moment }
+        let events = Array(chronicle.timeline[...moment.index])
+        presentationEnd = min(presentationEnd, moment.index + 1)
+        let origin = chronicle.transcript.origin
+        let prologueEnd = prologueEnd
+        openCommands = OpenCommands()
+        (chronicle, past) = (Chronicle(), nil)
+        for event in events {
+            chronicle.findNews(in: event)
+            chronicle.fold(event, isInLesson: activity.isScript)
+            if chronicle.timeline.endIndex == prologueEnd { chronicle.endPrologue() }
+        }
+        chronicle.transcript.origin = origin
+        presentNow = moment.now
+        pace = Pace()
+        staleReads = staleReads.filter { $0.sequence <= present.sequence }
+        reportedFindings = audit.findings.count
+        unseenSkip = unseenSkip.flatMap { $0 <= moment.index ? $0 : nil }
+        presentation?.isTouched = true
+        isUsed = true
+        reopenCalls()
+    }
+
+    /// The calls that were open at that moment get their answers again.
+    private mutating func reopenCalls() {
+        let calls = present.openCalls.filter { Load.number(of: $0.client) == nil }.map { call in
+            (call: call.call, line: call.request.abridged.line + (call.via.map { " via \($0.rawValue)" } ?? ""))
+        }
+        let note =
+            isWhatIf
+            ? "what if: simulated nodes continue from an earlier moment"
+            : "back at an earlier moment: what happened after it is undone"
+        console.noteBranch(note, reopening: calls)
+        openCall = calls.last.map { ($0.call, $0.line, nil) }
+    }
+}
+
+extension Moment {
+    /// Whether the cluster itself returns to an earlier moment, because its nodes are simulated.
+    package var canBranch: Bool { setup.limits[.goingBack] == nil && !activity.isTask }
+
+    /// True if a command in the past plays the lesson's step again on new nodes.
+    package var repeatsStepInPast: Bool {
+        presentation.map { $0.typed == nil || $0.ending?.isTrouble != false } ?? false
+    }
+
+    /// True if the screen shows an earlier moment from which a command can continue.
+    package var isOpenPast: Bool { isPast && pastRefusal == nil }
+
+    /// Why the cluster can't continue from the earlier moment on the screen; `nil` if it may, or in the present.
+    package var pastRefusal: String? {
+        guard isPast else { return nil }
+        if activity.isTask || activity.isTrace || repeatsStepInPast { return Run.pastNotice }
+        guard canBranch || hasOwnNodes && hasLessons && !setup.hasPhones else {
+            return CommandError.foreignPast.description
+        }
+        if setup.isTraced { return "a what-if can't begin while --trace records: Esc returns to now" }
+        return run.chronicle.timeline.startIndex > 0 ? CommandError.forgottenPast.description : nil
+    }
+}

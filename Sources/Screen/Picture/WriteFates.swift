@@ -1,0 +1,145 @@
+import Explanations
+import KeyValue
+import RaftCore
+import RaftEvents
+
+/// The end of a write that a fault has overtaken, as a later leader has decided it.
+package struct WriteFate: Hashable, Sendable {
+    package enum Outcome: Hashable, Sendable {
+        /// The entry was committed under its own leader, so each later leader has it (paper §5.4.1).
+        case kept
+        /// The later leader has committed the entry with one of its own (paper §5.4.2).
+        case committed
+        /// Another entry is committed at its index.
+        case lost
+        /// Its index is still free, but an entry of a later term is committed before it.
+        case doomed
+    }
+
+    /// The state of the client's second attempt.
+    package enum Retry: Hashable, Sendable {
+        case open
+        case committed(LogIndex)
+    }
+
+    let call: UInt64
+    /// The write's first entry, and its words.
+    package let entry: LogPosition
+    let name: String
+    package let outcome: Outcome
+    package let leader: NodeID
+    /// `nil` if the client has made only one attempt, and makes no other.
+    package var retry: Retry?
+
+    var hasSurvived: Bool { outcome == .kept || outcome == .committed }
+
+    /// False once a client that was said to retry has its result.
+    func isTrue(in state: ClusterState) -> Bool { retry != .open || state.openCalls.contains { $0.call == call } }
+
+    var text: String {
+        switch (outcome, retry) {
+        case (.kept, _): "\(name) survived: it was committed, so the new leader \(leader) has it."
+        case (.committed, _): "\(name) survived: the next leader, \(leader), has committed it."
+        case (.lost, nil): "\(name) is lost: \(leader) has committed another entry at its index \(entry.index)."
+        case (.doomed, nil): "\(name) can't commit any more: \(leader) has committed a later term before it."
+        case (.lost, .open?): "The first \(name) is lost, but its client retries."
+        case (.doomed, .open?): "The first \(name) can't commit any more, but its client retries."
+        case (.lost, .committed(let index)?), (.doomed, .committed(let index)?):
+            "The first \(name) didn't survive. The client's retry is committed as entry \(index)."
+        }
+    }
+}
+
+/// The writes that were open or just answered when a fault came, and their fates.
+struct WriteFates: Sendable {
+    private struct Watch: Sendable {
+        let call: UInt64
+        var wasCommitted: Bool
+        var fate: WriteFate?
+    }
+
+    /// The oldest first.
+    private var watches: [Watch] = []
+
+    /// The number of heartbeats for which an answered write counts as overtaken. The picture shows its client as long.
+    private static let heartbeatsAfterAnswer: Int64 = 10
+
+    /// The fate that matters most: that of the first write that didn't survive, or else of the last one.
+    var foremost: WriteFate? {
+        let fates = watches.compactMap { $0.fate }
+        return fates.first { $0.outcome == .lost } ?? fates.first { !$0.hasSurvived } ?? fates.last
+    }
+
+    /// Applies an event that `state` and `calls` don't include yet. Returns the fates that it decides.
+    @discardableResult
+    mutating func apply(_ event: Event, before state: ClusterState, _ calls: RecentCalls) -> [WriteFate] {
+        switch event.kind {
+        case .command(let command) where command.changesCluster || command.name == .drop:
+            watches.removeAll { $0.fate != nil || $0.wasCommitted && state.leader != nil || calls[$0.call] == nil }
+            let isThreat = command.isFault || command.has(.decidesLeader) || command.name == .drop
+            if isThreat, !state.isForeign, state.load == nil { watch(calls, at: event.at, state) }
+        case .called: watches.removeAll { $0.fate != nil || $0.wasCommitted }
+        case .node(let id, _, .raft(.committed(let committed))) where !watches.isEmpty:
+            // Without a rule, a commit proves nothing.
+            guard let leader = state[id], leader.role == .leader, state.settings?.rulesOff.isEmpty == true else {
+                break
+            }
+            return watches.indices.compactMap { index in
+                calls[watches[index].call].flatMap { decide(index, $0, by: leader, committing: committed.to) }
+            }
+        default: break
+        }
+        return []
+    }
+
+    private mutating func watch(_ calls: RecentCalls, at time: Instant, _ state: ClusterState) {
+        let memory = (state.settings?.heartbeat ?? .zero) * WriteFates.heartbeatsAfterAnswer
+        for record in calls.records where !record.call.request.isRead {
+            let isJustAnswered =
+                record.result?.isAnswer == true && !record.isOutdated && time - record.at < memory
+                && record.entries.count == 1
+            guard record.result == nil || isJustAnswered, !watches.contains(where: { $0.call == record.call.call })
+            else { continue }
+            let wasCommitted = record.entries.first.map { entry in
+                state.nodes.contains { $0.commit >= entry.index && $0.log.term(at: entry.index) == entry.term }
+            }
+            watches.append(Watch(call: record.call.call, wasCommitted: isJustAnswered || wasCommitted == true))
+        }
+    }
+
+    /// Updates one watch for a leader's new commit index. Returns its fate if that has changed.
+    private mutating func decide(
+        _ index: Int, _ record: RecentCalls.Record, by leader: NodeState, committing commit: LogIndex
+    ) -> WriteFate? {
+        guard let entry = record.entries.first, case .write(let operation) = record.call.request.abridged else {
+            return nil
+        }
+        func isCommitted(_ entry: LogPosition) -> Bool {
+            entry.index <= commit && leader.log.term(at: entry.index) == entry.term
+        }
+        guard leader.term > entry.term else {
+            if isCommitted(entry) { watches[index].wasCommitted = true }
+            return nil
+        }
+        let outcome: WriteFate.Outcome
+        if isCommitted(entry) {
+            outcome = watches[index].wasCommitted ? .kept : .committed
+        } else if entry.index <= commit, leader.log.term(at: entry.index) != nil {
+            outcome = .lost
+        } else if entry.index > commit, leader.log.term(at: commit) ?? .zero > entry.term {
+            outcome = .doomed
+        } else {
+            return nil
+        }
+        var fate = WriteFate(
+            call: record.call.call, entry: entry, name: operation.shorthand.brief, outcome: outcome, leader: leader.id)
+        if !fate.hasSurvived, let retry = record.entries.first(where: isCommitted) {
+            fate.retry = .committed(retry.index)
+        } else if !fate.hasSurvived, record.result == nil && record.call.via == nil || record.entries.count > 1 {
+            fate.retry = .open
+        }
+        if let known = watches[index].fate, known.outcome == fate.outcome, known.retry == fate.retry { return nil }
+        watches[index].fate = fate
+        return fate
+    }
+}

@@ -1,0 +1,246 @@
+import Canvas
+import ClusterControl
+import Moment
+import Picture
+import RaftCore
+import RaftEvents
+import ScreenSupport
+import Testing
+
+@testable import Dashboard
+@testable import EffectRunner
+
+/// Commands in the past, from the key to the screen.
+struct WhatIfSessionTests {
+    private let session = SimulatedSession(seed: 10, isPaced: true)
+
+    private func write(with keys: String = "=", in session: SimulatedSession) {
+        session.wait(3)
+        session.type(keys)
+        session.wait { session.screen.contains("answered the client") }
+        session.wait(1)
+    }
+
+    private func goBack(_ count: Int, in session: SimulatedSession) throws {
+        for _ in 0..<count { session.press(try #require(Key(named: "Shift-Left"))) }
+    }
+
+    /// Returns the sentences of the next half minute.
+    private func sentences(in session: SimulatedSession) -> [String] {
+        var seen: [String] = []
+        session.onLook = { session in
+            if let text = session.model.run.pace.subtitle?.text, text != seen.last { seen.append(text) }
+        }
+        session.wait(30)
+        session.onLook = { _ in }
+        return seen
+    }
+
+    private func leave() { session.type("qq", every: 0.4) }
+
+    @Test(
+        "one write has three endings, and the last sentence stays with its fate",
+        arguments: [(3, "x←1 is lost: "), (2, "x←1 survived: the next leader"), (1, "x←1 survived: it was committed")],
+        [true, false])
+    func endings(ending: (presses: Int, fate: String), isReal: Bool) throws {
+        let session = SimulatedSession(seed: 10, isPaced: true, standsInForReal: isReal)
+        write(in: session)
+        try goBack(ending.presses, in: session)
+        session.type("X")
+        let sentences = sentences(in: session)
+        #expect(sentences.last?.hasPrefix(ending.fate) == true, "\(sentences)")
+        #expect(sentences.contains { $0.hasSuffix("they might have arrived.") } == (ending.presses == 3))
+        #expect(session.present.leader?.store.count == (ending.presses == 3 ? 0 : 1))
+        #expect(session.screen.hasPrefix(" WHAT IF ") == isReal && session.screen.contains("»") == isReal)
+    }
+
+    @Test("a client's retry is called a retry, and not the write's survival")
+    func retry() throws {
+        write(with: ":set x 1\n", in: session)
+        try goBack(3, in: session)
+        session.type("X")
+        let sentences = sentences(in: session) + sentences(in: session)
+        #expect(sentences.contains { $0.contains("retried x←1") }, "\(sentences)")
+        #expect(sentences.last == "The first x←1 didn't survive. The client's retry is committed as entry 3.")
+        #expect(session.model.run.notice.text == "set x 1 → ok")
+    }
+
+    @Test("an entry isn't called lost while its index is free")
+    func undecided() {
+        session.type(":isolate leader\n")
+        session.type("==", every: 0.2)
+        session.type("X")
+        let sentences = sentences(in: session)
+        #expect(sentences.contains { $0.hasPrefix("x←1 is lost") }, "\(sentences)")
+        #expect(sentences.contains { $0.hasPrefix("x←2 can't commit any more") }, "\(sentences)")
+        #expect(!sentences.contains { $0.hasPrefix("x←2 is lost") })
+    }
+
+    @Test("q q returns to the real nodes at the same moment, with their clock running, and Esc to their present")
+    func returning() throws {
+        write(in: session)
+        try goBack(2, in: session)
+        let (real, shown) = (try #require(session.cluster), session.model.run.shownIndex)
+        let before = Truth(real, events: []).summary
+        session.type(">kill leader\n")
+        session.press(.escape, andWait: 20)
+        session.type("=", every: 5)
+        leave()
+        #expect(session.cluster === real && Truth(real, events: []).summary == before)
+        #expect(session.model.run.past?.index == shown && session.present.rate > 0)
+        #expect(session.model.run.console.entries.map(\.result) == ["ok", "only tried in a what-if"])
+        session.press(.escape)
+        #expect(session.screen.contains("= write x←2") && !session.screen.contains(/WHAT IF|PAST|SIMULATED|»/))
+    }
+
+    @Test("a what-if branches in place, and begins again from the real nodes before its own beginning")
+    func nested() throws {
+        write(in: session)
+        try goBack(1, in: session)
+        session.type("X", every: 20)
+        let start = try #require(session.model.run.whatIfStart?.index)
+        try goBack(1, in: session)
+        session.type("=", every: 10)
+        #expect(session.model.run.whatIfStart?.index == start)
+        while session.model.moment.clusterState.nodes.contains(where: {
+            $0.log.last > LogIndex(1) && $0.role != .leader
+        })
+            || !session.model.run.showsRealPast
+        {
+            try goBack(1, in: session)
+        }
+        let earlier = session.model.run.shownIndex
+        session.type("X")
+        #expect(sentences(in: session).last?.hasPrefix("x←1 is lost") == true)
+        leave()
+        #expect(session.model.run.past?.index == earlier && session.stage.suspended.isEmpty)
+    }
+
+    @Test("a command that is impossible at that moment begins nothing")
+    func refused() throws {
+        write(in: session)
+        try goBack(2, in: session)
+        let count = session.model.run.chronicle.timeline.endIndex
+        session.type("H")
+        #expect(session.screen.contains("no such link is cut") && session.model.moment.isPast)
+        #expect(session.stage.suspended.isEmpty && session.model.run.chronicle.timeline.endIndex == count)
+    }
+
+    @Test("a letter that turns out to begin a command takes its what-if back")
+    func letters() throws {
+        write(in: session)
+        try goBack(2, in: session)
+        let shown = session.model.run.shownIndex
+        session.type("x", every: 0.1)
+        #expect(session.model.run.isWhatIf)
+        session.type("=7", every: 0.1)
+        #expect(!session.model.run.isWhatIf && session.model.run.past?.index == shown && session.line == "x=7")
+        session.type("\n", every: 15)
+        #expect(session.model.run.isWhatIf && session.present.nodes.allSatisfy { $0.store[Array("x".utf8)] == [0x37] })
+    }
+
+    @Test(
+        "a reset, another size or a lesson leaves the what-if first",
+        arguments: [":reset\n", "#3", ":lesson election\n"])
+    func leaving(keys: String) throws {
+        write(in: session)
+        let real = try #require(session.cluster)
+        try goBack(3, in: session)
+        session.type("X", every: 3)
+        session.type(keys, every: 0.1)
+        session.wait(1)
+        #expect(!session.model.run.isWhatIf && session.stage.suspended.values.map { $0.cluster != nil } == [true])
+        session.type(session.presentation == nil ? "uu" : "qq", every: 0.4)
+        #expect(session.cluster === real && !session.model.moment.isPast && session.present.rate > 0)
+        #expect(session.present.nodes.allSatisfy { $0.isRunning })
+    }
+
+    @Test("a what-if is never the cluster that is resumed, and its writes and undos spare a replaced one")
+    func saving() throws {
+        write(in: session)
+        let old = try #require(session.cluster)
+        session.type("rr", every: 0.4)
+        session.wait(5)
+        try goBack(1, in: session)
+        session.type("=", every: 5)
+        session.type("uu", every: 0.4)
+        #expect(session.model.run.isWhatIf)
+        #expect((session.ownCluster?.cluster as? SteppedCluster)?.cluster === old)
+        #expect(session.mainCluster?.view.run.isWhatIf == false)
+    }
+
+    @Test("in the console, a read after a look back still runs on the real nodes")
+    func reading() throws {
+        write(in: session)
+        session.type(">")
+        try goBack(3, in: session)
+        session.type("get x\n")
+        session.wait(8)
+        #expect(!session.model.run.isWhatIf && session.model.run.console.entries.last?.result == "1")
+    }
+
+    @Test("typed logs keep their names in a what-if, and q q returns to them")
+    func board() throws {
+        session.type(":futures 1,1,3 1,2 1 leader=1 names=A,B,C\n")
+        session.wait { session.presentation?.ending != nil }
+        session.type(" ", every: 20)
+        let board = try #require(session.cluster)
+        session.press(.home)
+        session.type("X", every: 1)
+        #expect(session.screen.contains("WHAT IF") && session.screen.contains("The leader A was killed."))
+        #expect(session.present[NodeID(2)]?.log.last == LogIndex(2))
+        leave()
+        #expect(session.cluster === board && session.presentation?.typed != nil)
+    }
+
+    @Test("a branch from a moment during a lesson undoes the faults of that moment")
+    func afterLesson() {
+        session.type(":lesson election\n")
+        session.awaitStep()
+        leave()
+        session.wait(10)
+        session.send(.pointed(.event(session.model.run.presentationEnd - 1)))
+        #expect(session.model.moment.clusterState.nodes.contains { $0.isTimerHeld })
+        session.type("x", every: 0.5)
+        #expect(session.model.run.isWhatIf && !session.present.nodes.contains { $0.isTimerHeld })
+    }
+
+    // MARK: - Pointing at messages
+
+    @Test(
+        "* goes through the messages, and the clock stands still after each change", arguments: ["x", "d", "D", "c"],
+        [true, false])
+    func pointing(key: String, isPast: Bool) throws {
+        if isPast {
+            write(in: session)
+            try goBack(3, in: session)
+        } else {
+            session.wait(3)
+            session.type("=", every: 0.3)
+        }
+        session.type("**", every: 0.4)
+        let number = try #require(session.model.moment.chosenMessage)
+        let message = try #require(session.model.moment.clusterState.inFlight[number]?.sent.message)
+        #expect(session.screen.contains("'s message with x←1 to \(message.to), term 1 (message 2 of"))
+        #expect(session.screen.contains("x drop  d deliver  D duplicate  c cut its link"))
+        #expect(session.model.moment.picture.messages.filter(\.isChosen).map(\.number) == [number])
+        session.type(key, every: 1)
+        let copies = session.present.inFlight.all.count { $0.sent.message == message }
+        #expect(copies == (key == "D" ? 2 : 0))
+        #expect((session.present[message.to]?.log.last == LogIndex(2)) == (key == "d"))
+        #expect(session.model.moment.hasCutLink == (key == "c"))
+        #expect(session.model.moment.isFrozen && session.model.run.isWhatIf == isPast)
+        #expect(session.screen.contains("* pick a message"))
+    }
+
+    @Test("a click chooses a message that stands still, and leaves its link alone")
+    func clicking() throws {
+        write(in: session)
+        try goBack(3, in: session)
+        let canvas = session.model.view()
+        let cells = (2..<12).flatMap { row in (0..<80).map { (row: row, column: $0) } }
+        let cell = try #require(cells.first { canvas[$0.row, $0.column].text == "←" })
+        session.send(.key(.mouse(Mouse(.press, row: cell.row, column: cell.column))))
+        #expect(session.screen.contains("'s message with x←1 to") && !session.model.run.isWhatIf)
+    }
+}
