@@ -276,12 +276,12 @@ struct PageTests {
         #expect(stage.page == nil, "the help has replaced it")
     }
 
-    @Test("a page shows the earlier moment that is looked at, and can't change it")
+    @Test("a page shows the earlier moment that is looked at, and changes only a branch of it")
     func past() {
         var stage = stage()
         stage.press(.left, .left, .left)
         stage.type("o")
-        #expect(stage.press(.enter) == [])
+        #expect(stage.press(.enter).map { if case .branch = $0 { true } else { false } } == [true])
         stage.press(.escape)
         stage.type("3\n")
         #expect(!stage.screen.contains("lastApplied       9"))

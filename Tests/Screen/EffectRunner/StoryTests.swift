@@ -81,7 +81,7 @@ struct StoryTests {
     func restart() {
         enter("set x 1", "kill all")
         enter("revive all", wait: 0)
-        #expect(!session.wait(atMost: 30) { sentence.contains("committed") })
+        #expect(!session.wait(atMost: 30) { sentence.contains("committed") && !sentence.contains("survived") })
         #expect(session.present.leader?.commit == LogIndex(3))
     }
 

@@ -54,6 +54,15 @@ struct WhatIfSessionTests {
         #expect(session.screen.hasPrefix(" WHAT IF ") == isReal && session.screen.contains("»") == isReal)
     }
 
+    @Test("the messages of a write stay in slow motion")
+    func slowMotion() throws {
+        write(in: session)
+        try goBack(3, in: session)
+        session.type(":hold-timer 2\n")
+        session.wait(0.3)
+        #expect(session.model.slowdown > 1 && session.present.nodes.count { $0.log.last > LogIndex(1) } == 1)
+    }
+
     @Test("a client's retry is called a retry, and not the write's survival")
     func retry() throws {
         write(with: ":set x 1\n", in: session)
@@ -124,6 +133,15 @@ struct WhatIfSessionTests {
         session.type("H")
         #expect(session.screen.contains("no such link is cut") && session.model.moment.isPast)
         #expect(session.stage.suspended.isEmpty && session.model.run.chronicle.timeline.endIndex == count)
+    }
+
+    @Test("a what-if at the moment of a command doesn't have its effect, like the picture")
+    func instead() throws {
+        session.type(":kill 2\n")
+        session.wait(1)
+        while session.model.moment.clusterState[NodeID(2)]?.isRunning == false { session.press(.left) }
+        session.type("3x", every: 1)
+        #expect(session.model.run.isWhatIf && session.present.nodes.filter { !$0.isRunning }.map(\.id) == [NodeID(3)])
     }
 
     @Test("a letter that turns out to begin a command takes its what-if back")

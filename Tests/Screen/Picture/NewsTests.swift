@@ -26,6 +26,6 @@ struct NewsTests {
                 }
             }
         }
-        #expect(kinds.count == 15, "\(kinds)")
+        #expect(kinds.subtracting(["askedAgain"]).count == 16, "\(kinds)")
     }
 }

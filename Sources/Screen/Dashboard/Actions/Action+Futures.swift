@@ -1,5 +1,6 @@
 import Futures
 import Moment
+import RaftEvents
 import Script
 
 // The view of the futures, and its keys.
@@ -31,7 +32,7 @@ extension Action {
         inFutures(
             "show-me", key: "Enter", does: "Watch the chosen node's election, or how the chosen entry gets lost.",
             label: {
-                guard $0.hasFutures else { return nil }
+                guard $0.hasFutures, $0.clusterState.nodes.count > 1 else { return nil }
                 return $0.chosenEntry == nil
                     ? "watch \($0.selected)'s election" : $0.chosenFate == .safe ? nil : "lose it"
             }

@@ -27,7 +27,9 @@ extension Action {
         speed("slower", key: "[", does: "Slow the clock down.", .slower)
             .label(.help, text: "Slow the clock down; ] speeds it up"),
         speed("faster", key: "]", does: "Speed the clock up.", .faster),
-        Action("earlier", keys: "Left", does: "Go back in time by one event. A fault or a write there starts a what-if.") {
+        Action(
+            "earlier", keys: "Left", does: "Go back in time by one event. A fault or a write there starts a what-if."
+        ) {
             if $0.moment.lens?.isChecks == true { return $0.run.goToEarlierDecision() }
             $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: 1) : $0.goBack(by: 1)
         }
@@ -52,7 +54,7 @@ extension Action {
         Action(
             "earlier-sentence", keys: "Shift-Left", in: .everywhere,
             does: "Go back to the previous sentence, also in the console."
-        ) { if !$0.run.goToEarlierSentence(), !$0.moment.hasConsole { $0.say("there is no earlier sentence") } }
+        ) { $0.goToEarlierSentence() }
         .label(.bar) { $0.isPast ? "previous sentence" : nil }
         .label(.help, text: "Show the previous sentence again"),
         Action(

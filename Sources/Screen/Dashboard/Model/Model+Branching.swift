@@ -7,12 +7,13 @@ import RaftEvents
 // Commands in the past. They begin a what-if, or replace the later events of simulated nodes.
 extension Model {
     mutating func performInPast(_ command: Command) {
-        guard let past = run.past else { return }
         if moment.repeatsStepInPast { return tryAtShownStep(command) }
         // A reset has the same result at any moment, and is meant for the real nodes.
         if command == .reset, run.isWhatIf || !moment.canBranch { return reject(Run.pastNotice) }
         if let refusal = moment.pastRefusal { return reject(refusal) }
         if extendBranch({ $0.commands.append(command) }) { return }
+        run.goBeforeUnseenCommand()
+        guard let past = run.past else { return }
         var point = BranchPoint(after: past.clusterState.sequence, at: past.now)
         if case .messages(_, .numbered(let number)) = command { point.message = number }
         effects.append(.branch(Branch(point: point, restores: past.index < run.presentationEnd, commands: [command])))

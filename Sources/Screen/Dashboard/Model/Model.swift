@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import Explanations
+import KeyValue
 import Moment
 import Picture
 import RaftAudit
@@ -116,6 +117,15 @@ package struct Model: Sendable {
         if let reason = run.goBack(by: count) { say(reason) } else { nameEvent(ifAt: before) }
     }
 
+    mutating func goToEarlierSentence() {
+        let before = run.now
+        let hasMoved = run.goToEarlierSentence()
+        guard !moment.hasConsole else { return }
+        guard hasMoved else { return say("there is no earlier sentence") }
+        // The other views have no sentence.
+        if moment.lens != nil { nameEvent(ifAt: before) }
+    }
+
     mutating func goForward() {
         let before = run.now
         run.goForward(by: 1)
@@ -126,7 +136,8 @@ package struct Model: Sendable {
     private mutating func nameEvent(ifAt time: Instant) {
         guard moment.isPast, time.clockText == run.now.clockText, !moment.needsCells else { return }
         guard moment.lens?.hidesCluster != true else { return say("another event at the same time") }
-        say(run.shownLines.last { !$0.isAside }?.text ?? "")
+        let requests = run.shownCalls.operations.suffix(8).map { $0.call.request.abridged.line }
+        say(run.spokenNames.put(into: run.shownLines.last { !$0.isAside }?.text ?? "", keeping: requests))
     }
 
     // MARK: - Real time

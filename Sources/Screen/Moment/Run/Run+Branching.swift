@@ -14,6 +14,15 @@ extension Run {
     /// True if the moment on the screen belongs to the real nodes that wait behind this what-if.
     package var showsRealPast: Bool { whatIfStart.map { shownIndex < $0.index } ?? false }
 
+    /// Goes back past a command at the moment on the screen. The picture doesn't show its effect yet, so a branch must
+    /// not have that effect.
+    package mutating func goBeforeUnseenCommand() {
+        guard let shown = past, shown.index > chronicle.firstIndex, case .command = chronicle.timeline[shown.index].kind
+        else { return }
+        past = chronicle.timeline.moment(after: shown.index - 1)
+        past?.now = shown.now
+    }
+
     /// Discards the events after the moment on the screen, because other nodes continue from there. Rebuilds the state
     /// from the events before.
     package mutating func branch(startsWhatIf: Bool) {
@@ -24,15 +33,17 @@ extension Run {
         let origin = chronicle.transcript.origin
         let prologueEnd = prologueEnd
         openCommands = OpenCommands()
-        (chronicle, past) = (Chronicle(), nil)
+        chronicle = Chronicle()
+        past = nil
+        pace = Pace()
         for event in events {
-            chronicle.findNews(in: event)
+            let news = chronicle.findNews(in: event)
+            if !news.isEmpty { pace.follow(news, at: event.at) }
             chronicle.fold(event, isInLesson: activity.isScript)
             if chronicle.timeline.endIndex == prologueEnd { chronicle.endPrologue() }
         }
         chronicle.transcript.origin = origin
         presentNow = moment.now
-        pace = Pace()
         staleReads = staleReads.filter { $0.sequence <= present.sequence }
         reportedFindings = audit.findings.count
         unseenSkip = unseenSkip.flatMap { $0 <= moment.index ? $0 : nil }

@@ -104,6 +104,11 @@ package struct Pace: Sendable {
         heldLogs = Picture.HeldLogs(logs: view.logs, since: event.sequence)
     }
 
+    /// Keeps the slow motion for the messages of earlier news, without telling it again.
+    package mutating func follow(_ news: [News], at moment: Instant) {
+        for subject in news.compactMap({ $0.subject }) { followed[subject] = moment }
+    }
+
     /// Notes a command of the user. Its effect replaces the subtitle at once.
     package mutating func noteCommand() { add(.command) }
 

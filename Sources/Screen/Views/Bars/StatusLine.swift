@@ -63,9 +63,9 @@ package struct StatusLine: View {
         let isShort = moment.size.columns < 60
         if moment.isPast {
             let key = moment.hasConsole ? "Esc Esc" : "Esc"
-            return (
-                isShort ? " PAST " : " PAST \(now.clockText) \(symbols.separator) \(key): now ", .plain.bold.reversed
-            )
+            // The label of a what-if needs the room.
+            let hint = moment.run.isWhatIf && moment.size.columns < 100 ? key : key + ": now"
+            return (isShort ? " PAST " : " PAST \(now.clockText) \(symbols.separator) \(hint) ", .plain.bold.reversed)
         }
         guard clusterState.rate == 0 else {
             return ((moment.activity.task?.clockWord ?? moment.rateText) + " ", .plain)

@@ -62,6 +62,8 @@ final class FactChecker {
             settledAt = session.time + 100_000_000
             sentences = ""
         }
+        // In slow motion, a node starts some frames after its command.
+        for case .node(_, _, .started) in new.map(\.kind) { settledAt = session.time + 100_000_000 }
         guard cluster.isSettled, session.time >= settledAt, session.time >= nextFrame || run.pace.subtitle != sentence
         else { return }
         nextFrame = session.time + 1_000_000_000

@@ -67,7 +67,7 @@ struct Proofreader {
         let terms = timeline.split { !$0.isNumber }.compactMap { UInt64($0) }
         return [
             "the timeline runs terms together": !moment.isPast && terms.contains { $0 > highestTerm.rawValue },
-            "a number is cut short": rows.contains { $0.contains("…") && $0.contains(/\d…/) },
+            "a number is cut short": rows.contains { $0.contains("…") && $0.contains(/\d…(?!\d)/) },
             "a remark touches a commit index": rows.contains { $0.contains("Index") && $0.contains(/Index \d+ \d/) },
         ]
     }

@@ -87,7 +87,7 @@ final class Walker {
         guard let cluster = session.cluster, model.moment.isLive, !model.moment.isFrozen else { return }
         for line in lines {
             guard case .command(let command)? = try? PromptLine(parsing: line, nodes: 9, names: [:]) else { continue }
-            _ = try? cluster.perform(command, given: session.present)
+            _ = try? session.stage.cluster?.perform(command, given: session.present)
         }
         let end = cluster.now + .milliseconds(2)
         var events: [Event] = []
