@@ -176,9 +176,11 @@ package struct CommandError: Error, Hashable, Sendable, CustomStringConvertible 
     static let alreadyFrozen = CommandError("the clock is already frozen")
 
     package static let foreignPast = CommandError(
-        "a what-if needs raft-tui's own nodes in this process: Esc returns to now")
+        "a what-if needs raft-tui's own nodes in this process: End returns to now")
     package static let forgottenPast = CommandError(
-        "a what-if needs the first events, which are no longer kept: reset the cluster")
+        "a what-if needs the first events, which are no longer kept: press End to act now, or reset the cluster")
+    package static let pastWithSnapshot = CommandError(
+        "a what-if can't begin after a snapshot: go further back, or reset the cluster")
     package static let unstartedPast = CommandError(
         "the nodes are still starting at this moment: go forward with Right")
 

@@ -49,7 +49,7 @@ package struct RecordedPast: Sendable {
 extension InputJournal.Limit {
     fileprivate var refusal: CommandError {
         switch self {
-        case .snapshot: CommandError("a what-if can't begin after a snapshot: go further back, or reset the cluster")
+        case .snapshot: .pastWithSnapshot
         case .bytes: CommandError("the logs are too large for a what-if: go further back, or reset the cluster")
         case .events: .forgottenPast
         }

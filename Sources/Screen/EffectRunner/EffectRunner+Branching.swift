@@ -30,10 +30,18 @@ extension EffectRunner {
         }
         stage.presenter = nil
         replaceOccupant(by: .cluster(nodes))
-        update(.branched(limits: nodes.limits))
+        update(.branched(limits: nodes.limits, isFrozen: branch.freezes || state.rate == 0))
         for call in calls { update(call) }
         // The screen may have taken a while to go back, and that time must not count.
         nodes.slowDown(by: 1)
+    }
+
+    /// Carries out `reset` during a what-if.
+    func resetRealNodes() throws(CommandError) {
+        endWhatIf()
+        try perform(.reset)
+        let way = stage.slotToUndo == nil ? "" : ": until the next write, undo brings them back"
+        update(.done("the real nodes were reset" + way))
     }
 
     /// Brings back the real nodes in their present, if a what-if has set them aside.

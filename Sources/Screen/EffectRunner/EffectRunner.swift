@@ -79,8 +79,8 @@ extension EffectRunner {
         }
     }
 
-    private func perform(_ command: Command) throws(CommandError) {
-        if command == .reset, dashboard?.run.isWhatIf == true { endWhatIf() }
+    func perform(_ command: Command) throws(CommandError) {
+        if command == .reset, dashboard?.run.isWhatIf == true { return try resetRealNodes() }
         guard let cluster = stage.cluster else { return try carryOut(.move([command])) }
         if command == .reset, try resetByReplacing() { return }
         if command == .undo, dashboard?.run.activity.isFreeUse == true, let slot = stage.slotToUndo {

@@ -63,8 +63,8 @@ extension Moment {
 
     /// The running clock in the first line: `AUTO 1/60×`, `LIVE 1×`.
     package var rateText: String {
-        let source =
-            paceControl == .none ? (activity.isTrace ? "REPLAY" : "LIVE") : activity.isTrace ? "REPLAY AUTO" : "AUTO"
+        let fixed = activity.isTrace ? "REPLAY" : run.isWhatIf ? "SPEED" : "LIVE"
+        let source = paceControl == .none ? fixed : activity.isTrace ? "REPLAY AUTO" : "AUTO"
         guard run.pace.slowdown > 1 else { return "\(source) \(RateText.text(of: actualRate))×" }
         let rounded = actualRate < 0.5 ? 1 / (1 / actualRate).rounded() : (actualRate * 10).rounded() / 10
         return run.pace.isWaiting ? "\(source) waits" : "\(source) \(RateText.text(of: rounded))×"

@@ -60,9 +60,6 @@ package final class Moment: Sendable {
     /// True if the clock stands still in the present.
     package var isFrozen: Bool { run.present.rate == 0 }
 
-    /// True if nothing moves on the screen.
-    package var isStill: Bool { clusterState.rate == 0 || isPast || activity.isBetweenMoves }
-
     package var hasCutLink: Bool { clusterState.links.values.contains { $0.isCut } }
 
     /// Whether a leader without a majority steps down, and `M` can change that.
@@ -83,7 +80,7 @@ package final class Moment: Sendable {
 
     package var picture: Picture {
         var context = Picture.Context(now: run.now)
-        context.isStill = isStill
+        context.isStill = run.isStill
         context.chosenMessage = chosenMessage
         // The way to a typed board is no part of the lecture.
         context.keepsSecrets = isAsking || presentation.map { $0.typed != nil && $0.ending == nil } == true
@@ -98,6 +95,11 @@ package final class Moment: Sendable {
         context.names = run.names
         context.electionInput = isPast ? nil : electionInput
         addStory(to: &context)
+        // A user who picks a message must be able to tell it from the others.
+        if chosenMessage != nil {
+            context.isFocused = false
+            context.isStepping = false
+        }
         return Picture(clusterState, run.shownRecent, context)
     }
 

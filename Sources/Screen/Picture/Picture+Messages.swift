@@ -203,13 +203,14 @@ extension ClusterView {
 }
 
 extension ClusterState {
-    /// Returns the messages that still wait on their links. Heartbeats and routine answers come last.
+    /// Returns the messages that still wait on their links, in the order of their arrival. Heartbeats and routine
+    /// answers come last.
     package func choosableMessages(at now: Instant) -> [InFlight] {
         // An overdue message has left its link: it waits in the socket of a paused node, or was lost there.
         let waiting = inFlight.all.filter { flight in
             link(from: flight.sent.message.from, to: flight.sent.message.to).isHeld
                 || flight.sent.due.map { now <= $0 + ClusterState.diskTime } ?? true
-        }
+        }.sorted { ($0.sent.due ?? now, $0.sent.number) < ($1.sent.due ?? now, $1.sent.number) }
         let routine = waiting.map { MessageWording($0.sent.message, in: self).content.isRoutine }
         return [false, true].flatMap { kind in zip(waiting, routine).filter { $0.1 == kind }.map { $0.0 } }
     }

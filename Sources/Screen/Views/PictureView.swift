@@ -23,7 +23,7 @@ package struct PictureView: View {
 
     func target(row: Int, column: Int) -> MouseTarget? {
         guard area.contains(row: row, column: column) else { return nil }
-        let messages = moment.isStill ? clusterState.choosableMessages(at: now).map { $0.sent.number } : []
+        let messages = moment.run.isStill ? clusterState.choosableMessages(at: now).map { $0.sent.number } : []
         return switch painter(size: area.size).target(row: row - area.row, column: column, messages: messages) {
         case .message(let number)?: .message(number)
         case .node(let node)?: .node(node, nil)

@@ -9,6 +9,7 @@ import Testing
 
 @testable import Dashboard
 @testable import EffectRunner
+@testable import Views
 
 /// Commands in the past, from the key to the screen.
 struct WhatIfSessionTests {
@@ -260,5 +261,28 @@ struct WhatIfSessionTests {
         let cell = try #require(cells.first { canvas[$0.row, $0.column].text == "←" })
         session.send(.key(.mouse(Mouse(.press, row: cell.row, column: cell.column))))
         #expect(session.screen.contains("'s message with x←1 to") && !session.model.run.isWhatIf)
+        let number = try #require(session.model.moment.chosenMessage)
+        session.send(.key(.mouse(Mouse(.press, row: cell.row, column: cell.column))))
+        let page = session.model.overlays.top?.traits.page
+        #expect(page.map { if case Page.message(let shown, _) = $0 { shown == number } else { false } } == true)
+    }
+
+    @Test("without a message on its way, the keys for one kill no node, and Right finds the next")
+    func nothingToPointAt() {
+        session.wait { session.present.inFlight.isEmpty }
+        session.type("*x", every: 0.4)
+        #expect(session.screen.contains("no message is chosen") && session.present.nodes.allSatisfy { $0.isRunning })
+        session.press(.right, andWait: 0.4)
+        #expect(session.model.moment.chosenMessage != nil && session.screen.contains("x drop"))
+    }
+
+    @Test("a line in the console that can't start a what-if doesn't reach the real nodes")
+    func refusedInConsole() throws {
+        write(in: session)
+        session.model.setup.isTraced = true
+        try goBack(2, in: session)
+        session.type(">kill leader\n")
+        #expect(
+            session.screen.contains("can't begin while --trace") && session.present.nodes.allSatisfy { $0.isRunning })
     }
 }

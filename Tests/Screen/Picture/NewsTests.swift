@@ -26,6 +26,6 @@ struct NewsTests {
                 }
             }
         }
-        #expect(kinds.subtracting(["askedAgain"]).count == 16, "\(kinds)")
+        #expect(kinds.subtracting(["askedAgain", "wonAnyway"]).count == 16, "\(kinds)")
     }
 }

@@ -38,7 +38,7 @@ package struct NewsWitness {
             return after[node].map { entry.index < $0.commitIndex && entry.term < $0.currentTerm } ?? false
         case .fate(let fate): return holds(fate, among: Array(after.values))
         case .askedAgain(let node, let name): return names(in: after[node]).contains(name)
-        case .won(let node, let term, let voters):
+        case .won(let node, let term, let voters), .wonAnyway(let node, let term, let voters, _):
             return after[node]?.role.name == .leader
                 && voters.compactMap { after[$0] }.allSatisfy { $0.currentTerm != term || $0.votedFor == node }
         case .repaired(let node, let leader, let step):

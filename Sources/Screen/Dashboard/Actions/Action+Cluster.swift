@@ -1,3 +1,4 @@
+import Canvas
 import ClusterControl
 import KeyValue
 import Moment
@@ -22,7 +23,10 @@ extension Action {
             $0.order(.nodes(.kill, [.leader]))
         }
         .giving { _ in .nodes(.kill, [.leader]) }
-        .label(.bar) { $0.isOpenPast && $0.clusterState.leader != nil ? "what if the leader dies" : nil }
+        .label(.bar) {
+            guard $0.isOpenPast, $0.clusterState.leader != nil else { return nil }
+            return $0.size.columns < 60 ? "kill leader" : "what if the leader dies"
+        }
         .label(.help) { $0.isPast ? "What if the leader had died here?" : "Kill the leader" }
         .button(.browser) { Button("kill the leader", isEnabled: $0.clusterState.leader != nil) },
         command("revive-all", on: .browser) { moment in
@@ -184,7 +188,9 @@ extension Moment {
 
     /// The what-if that the key bar offers in the past while there is no leader to kill.
     fileprivate var whatIfOfNode: String? {
-        guard isOpenPast, clusterState.leader == nil else { return nil }
+        guard isOpenPast, clusterState.leader == nil, !clusterState.nodes.contains(where: { $0.isStarting }) else {
+            return nil
+        }
         return "what if \(selected) \(killOrRevive == .kill ? "dies" : "returns")"
     }
 

@@ -106,7 +106,11 @@ extension Action {
         Action(
             "repeat", keys: "r r", does: "Replay the current step on a fresh cluster.",
             while: { $0.activity.isScript },
-            warning: { _ in "press r again to take this step again, on a fresh cluster" }
+            warning: {
+                $0.run.isWhatIf
+                    ? "press r again to end the what-if, and start these logs again"
+                    : "press r again to take this step again, on a fresh cluster"
+            }
         ) { $0.repeatStep() }
         .label(.help, text: "Take this step again"),
         Action(
@@ -125,7 +129,8 @@ extension Action {
         ) { $0.leaveActivity() }
         .label(.barEnd) { $0.exit == .freeUse ? "end" : $0.wayOut }
         .label(.help) {
-            $0.exit == .freeUse
+            if $0.run.isWhatIf { return "End the what-if, and return to the real nodes" }
+            return $0.exit == .freeUse
                 ? "End the lesson" : $0.exit == .newCluster ? "Leave the task" : "Return to \($0.destination)"
         }
         .label(.lesson) { $0.wayOut },
@@ -153,7 +158,7 @@ extension Moment {
     }
 
     fileprivate var wayOut: String {
-        if exit == .suspended(.real) { return "real nodes" }
+        if exit == .suspended(.real) { return "end what-if" }
         return activity.isTask
             ? "leave" : exit == .freeUse ? "play freely" : exit == .suspended(.own) ? destination : "to \(destination)"
     }

@@ -34,7 +34,10 @@ extension Action {
             $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: 1) : $0.goBack(by: 1)
         }
         .label(.bar) { $0.isPast || $0.lens != nil ? "back" : !$0.activity.isScript ? "back in time" : nil }
-        .label(.help) { $0.isPast || $0.activity.isTrace ? "Go back by one event" : "Go back in time" }
+        .label(.help) {
+            if $0.isPast || $0.activity.isTrace { return "Go back by one event" }
+            return $0.hasOwnNodes ? "Go back in time, and ask \"what if?\"" : "Go back in time"
+        }
         .label(.clock, text: "earlier"),
         Action(
             "later", keys: "Right",
@@ -61,7 +64,7 @@ extension Action {
             "later-sentence", keys: "Shift-Right", in: .everywhere,
             does: "Go to the next sentence, and at last to the present."
         ) {
-            if !$0.moment.isPast, !$0.moment.hasConsole { $0.say(Run.presentNotice) }
+            if !$0.moment.hasConsole { $0.say($0.moment.isPast ? "" : Run.presentNotice) }
             $0.run.goToLaterSentence()
         },
         Action("first", keys: "Home", does: "Go to the first event that is kept.") {

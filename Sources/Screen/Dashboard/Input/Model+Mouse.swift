@@ -21,7 +21,11 @@ extension Model {
         guard mouse.action == .press || mouse.action == .tap else {
             return turnWheel(by: mouse.action == .wheelUp ? -1 : 1, over: target)
         }
-        if overlays.top == nil, let choice = LessonText(moment).choice(row: mouse.row, column: mouse.column) {
+        if overlays.top?.traits.pick?.click == mouse {
+            MessageChoice.inspect(in: &self)
+        } else if case .message(let number) = target, overlays.top == nil || overlays.top?.traits.pick != nil {
+            point(at: number, by: mouse)
+        } else if overlays.top == nil, let choice = LessonText(moment).choice(row: mouse.row, column: mouse.column) {
             run.presentation?.guess(choice)
         } else if let button = screen.button(row: mouse.row, column: mouse.column) {
             if let action = button.action { trigger(action) }
@@ -80,10 +84,15 @@ extension Model {
         case .pane(let pane): run.viewport.focus = pane
         case .link(let one, let other):
             order(.links(moment.isCut(one, other) ? .heal : .cut, [LinkReference(from: .node(one), to: .node(other))]))
-        case .message(let number): overlays.show(MessageChoice(number))
         case .wall: order(.links(.heal, []))
-        case .line, nil: overlays.top?.click(target, in: &self)
+        case .line, .message, nil: overlays.top?.click(target, in: &self)
         }
+    }
+
+    private mutating func point(at message: UInt64, by click: Mouse) {
+        dismissNotices()
+        guard message != moment.chosenMessage else { return MessageChoice.inspect(in: &self) }
+        overlays.show(MessageChoice(MessagePick(number: message, click: click)))
     }
 
     private mutating func turnWheel(by step: Int, over target: MouseTarget?) {

@@ -28,6 +28,9 @@ extension Command {
             guard links.count == 1 else { return "these links are cut" }
             guard let from = state.node(links[0].from), let to = state.node(links[0].to) else { return nil }
             return links[0].isBothWays ? "\(from) and \(to) can't hear each other" : "\(to) can't hear \(from)"
+        case .messages(let action, .numbered(let number)):
+            let effect = action == .drop ? "is lost" : action == .deliver ? "is passed on now" : "is sent twice"
+            return state.inFlight[number].map { "\(state.name(of: $0.sent.message)) \(effect)" }
         case .align where state.leader != nil: return "aligned until the next heartbeat: stop the leader first"
         case .align: return "their timers run out together, unless a message resets them"
         case .timer: return "the timer is set, until a heartbeat or a vote resets it"

@@ -27,7 +27,7 @@ package enum DashboardMessage: Sendable {
     /// An action without an event succeeded, such as saving a file. The text describes it.
     case done(String)
     /// Simulated nodes continue from the moment on the screen. They lack these capabilities.
-    case branched(limits: [Capability: String])
+    case branched(limits: [Capability: String], isFrozen: Bool)
     /// Phones have replaced the nodes, or ordinary nodes the phones. The new cluster lacks these capabilities.
     case phones(Bool, limits: [Capability: String])
     /// A cluster of another size has replaced the nodes. It lacks these capabilities.

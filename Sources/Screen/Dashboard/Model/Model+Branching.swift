@@ -29,13 +29,20 @@ extension Model {
     }
 
     /// Continues on the nodes of a branch.
-    mutating func adoptBranch(limits: [Capability: String]) {
+    mutating func adoptBranch(limits: [Capability: String], isFrozen: Bool) {
         classroom.countCluster()
         run.branch(startsWhatIf: !moment.canBranch)
         setup.limits = limits
         // The console has its own note.
         guard !overlays.hasConsole else { return run.notice = Notice("") }
-        guard run.isWhatIf else { return say("new branch from this event") }
-        say("simulated nodes continue from that moment; q q returns to the real ones")
+        if isFrozen, !setup.display.hasButtons {
+            say(
+                "\(run.isWhatIf ? "a what-if" : "a new branch"), with a frozen clock: Space runs it, and Right makes one step"
+            )
+        } else if run.isWhatIf {
+            say("simulated nodes continue from that moment; q q returns to the real ones")
+        } else {
+            say("new branch from this event")
+        }
     }
 }

@@ -110,7 +110,9 @@ extension Model {
             say("\(command.text): reverts \(before)")
         // Other views have no sentence, and two steps of a timer may have the same one.
         case .stepped(let step) where step.message == nil || moment.lens != nil || moment.needsCells:
-            guard !overlays.hasConsole, run.presentation?.isWorking != true else { return }
+            guard !overlays.hasConsole, overlays.top?.traits.pick == nil, run.presentation?.isWorking != true else {
+                return
+            }
             say("\(event.at.clockText) " + run.spokenNames.put(into: step.sentence))
         case .began:
             run.openCall = nil

@@ -168,7 +168,8 @@ extension Model {
         if run.past != nil { return run.returnToPresent() }
         if presentation.ending?.isTrouble == true { return repeatStep() }
         if presentation.typed != nil, classroom.plan.origin == nil {
-            return say("\(moment.hint(forKey: "O")) shows the futures, and q q leaves these logs")
+            let left = run.isWhatIf ? "the what-if" : "these logs"
+            return say("\(moment.hint(forKey: "O")) shows the futures, and q q leaves \(left)")
         }
         if presentation.ending != nil {
             if presentation.isSilent { return leaveActivity() }

@@ -8,7 +8,7 @@ extension Model {
     /// Starts a new cluster of this size, after asking if that deletes data. Without a size, asks for one.
     mutating func resize(to count: Int?) {
         if let resizeRefusal = moment.resizeRefusal { return reject(resizeRefusal) }
-        guard let count, !run.hasData, !run.activity.isScript else {
+        guard let count, !run.hasData, !run.activity.isScript, !run.isWhatIf else {
             return overlays.show(SizeChoice(offering: count))
         }
         startCluster(of: count)

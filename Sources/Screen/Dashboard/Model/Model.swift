@@ -37,7 +37,8 @@ package struct Model: Sendable {
         let needsCells = overlays.needsCells ?? (setup.display.showsDetails && lens == nil)
         return Moment(
             setup, classroom, run, lens: lens, plannedSide: traits?.plannedSide,
-            chosenMessage: traits?.chosenMessage, needsCells: needsCells, hasConsole: overlays.hasConsole)
+            chosenMessage: run.isStill ? traits?.pick?.resolved(in: run) : nil, needsCells: needsCells,
+            hasConsole: overlays.hasConsole)
     }
 
     /// True while a line is being typed: a command, a filter or a search.
@@ -74,7 +75,7 @@ package struct Model: Sendable {
         case .resized(let size): setup.size = size
         case .called(let call, let line): noteCall(call, line: line)
         case .done(let sentence): say(sentence)
-        case .branched(let limits): adoptBranch(limits: limits)
+        case .branched(let limits, let isFrozen): adoptBranch(limits: limits, isFrozen: isFrozen)
         case .beganTask: beginTask()
         case .restarted(let activity): restart(as: activity)
         case .task(let task): apply(task)
@@ -122,6 +123,7 @@ package struct Model: Sendable {
         let hasMoved = run.goToEarlierSentence()
         guard !moment.hasConsole else { return }
         guard hasMoved else { return say("there is no earlier sentence") }
+        say("")
         // The other views have no sentence.
         if moment.lens != nil { nameEvent(ifAt: before) }
     }

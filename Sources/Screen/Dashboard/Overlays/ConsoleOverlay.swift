@@ -114,14 +114,14 @@ final class ConsoleOverlay: Overlay {
 }
 
 extension PromptLine {
-    /// The next line of a demo follows a look back. Real nodes run it in the present, unless it begins a what-if.
+    /// The next line of a demo follows a look back. It runs in the present, unless it asks for a branch.
     fileprivate func returnsToPresent(from moment: Moment) -> Bool {
         guard moment.activity.takesOwnCommands else { return false }
         switch self {
         case .command(.reset): return !moment.canBranch || moment.run.isWhatIf
         case .command(.client(let client)) where client.request.isRead: return !moment.canBranch
         case .command(let command) where command.isOfClock: return !moment.canBranch
-        case .command, .shorthand: return !moment.canBranch && !moment.isOpenPast
+        case .command, .shorthand: return !moment.hasCopyableNodes
         default: return false
         }
     }

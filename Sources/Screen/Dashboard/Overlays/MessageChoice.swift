@@ -6,92 +6,114 @@ import RaftCore
 import RaftEvents
 import Views
 
-/// The choice of a message in a picture that stands still.
-final class MessageChoice: Overlay {
-    private let number: UInt64
+/// The message that the user has pointed at.
+struct MessagePick: Sendable {
+    /// `nil` for the one that arrives next.
+    var number: UInt64?
+    /// The click that has chosen it. Its longer label may be at another place.
+    var click: Mouse?
 
-    init(_ number: UInt64) { self.number = number }
+    /// Returns the number of the message that is chosen at the moment on the screen; `nil` if none is on its way.
+    func resolved(in run: Run) -> UInt64? {
+        let all = run.clusterState.choosableMessages(at: run.now).map { $0.sent.number }
+        return all.first { $0 == number } ?? all.first
+    }
+}
+
+/// The choice of a message in a picture that stands still. It stays open without one, so that `x` can't kill a node
+/// instead.
+final class MessageChoice: Overlay {
+    let traits: OverlayTraits
+
+    init(_ pick: MessagePick = MessagePick()) { traits = OverlayTraits(passes: .allKeys, pick: pick) }
 
     /// Points at the most important message. A running clock is frozen first.
     static func open(in model: inout Model) {
-        let moment = model.moment
-        if !moment.isStill {
+        if !model.run.isStill {
             if let refusal = model.setup.limits[.clock] { return model.reject(refusal) }
             model.perform(.freeze)
         }
-        guard let first = moment.choosableMessages.first else {
-            let advice = moment.isPast ? "Left and Right move in time" : "Right makes the next step"
-            return model.say("no message is on its way" + (moment.activity.isTask ? "" : ": \(advice)"))
-        }
         model.setup.display.showsDetails = false
         model.run.show(nil)
-        model.overlays.show(MessageChoice(first.sent.number))
+        model.overlays.show(MessageChoice())
     }
 
-    var traits: OverlayTraits { OverlayTraits(passes: .allKeys, chosenMessage: number) }
+    /// Opens the page of the chosen message.
+    static func inspect(in model: inout Model) {
+        guard let number = model.moment.chosenMessage else { return model.say("no message is chosen") }
+        let index = model.run.chronicle.timeline.lastIndex { $0.isSending(of: number) }
+        model.overlays.open(.message(number, sentAt: index))
+    }
 
     func question(at moment: Moment) -> String? {
+        guard moment.run.isStill else { return "The clock runs. * freezes it." }
         let all = moment.choosableMessages
-        guard let index = all.firstIndex(where: { $0.sent.number == number }) else {
-            return "#\(number) has arrived. * chooses another message."
+        guard let index = all.firstIndex(where: { $0.sent.number == moment.chosenMessage }) else {
+            return "No message is on its way." + (moment.activity.isTask ? "" : " Left and Right move in time.")
         }
-        let name = moment.run.spokenNames.put(into: moment.clusterState.name(of: all[index].sent.message))
-        return "\(name), term \(all[index].sent.message.term) (message \(index + 1) of \(all.count))"
+        let sent = all[index].sent
+        let name = moment.run.spokenNames.put(into: moment.clusterState.name(of: sent.message))
+        return "#\(sent.number): \(name), term \(sent.message.term) (message \(index + 1) of \(all.count))"
     }
 
     func actions(at moment: Moment) -> [Action] {
-        let own = moment.choosableMessages.first { $0.sent.number == number }.map { actions(on: $0, at: moment) }
-        return [
+        let isChosen = moment.chosenMessage != nil
+        let choosing = [
             Action("close", keys: "Esc") { $0.overlays.pop() }.closing(),
-            Action("next-message", keys: "*", "Tab", "Down") { self.move(by: 1, in: &$0) }
-                .label(.bar, .browser, text: "next"),
-            Action("previous-message", keys: "Shift-Tab", "Up") { self.move(by: -1, in: &$0) },
-        ] + (own ?? [])
-    }
-
-    func click(_ target: MouseTarget?, in model: inout Model) {
-        guard case .message(let other) = target else { return model.overlays.pop() }
-        other == number ? inspect(in: &model) : model.overlays.replaceTop(by: MessageChoice(other))
-    }
-
-    private func actions(on flight: ClusterState.InFlight, at moment: Moment) -> [Action] {
-        let message = flight.sent.message
-        let link = LinkReference(from: .node(message.from), to: .node(message.to))
-        let changes: [(key: String, text: String, command: Command)] = [
-            ("x", "drop", .messages(.drop, .numbered(number))),
-            ("d", "deliver", .messages(.deliver, .numbered(number))),
-            ("D", "duplicate", .messages(.duplicate, .numbered(number))), ("c", "cut its link", .links(.cut, [link])),
+            Action("next-message", keys: "*", "Tab", "Down") { MessageChoice.move(by: 1, in: &$0) }
+                .label(.bar, .browser, text: isChosen ? "next" : nil),
+            Action("previous-message", keys: "Shift-Tab", "Up") { MessageChoice.move(by: -1, in: &$0) },
+            MessageChoice.keepingOpen("earlier", key: "Left").label(.bar, .browser, text: isChosen ? nil : "back"),
+            MessageChoice.keepingOpen("later", key: "Right").label(.bar, .browser, text: isChosen ? nil : "forward"),
         ]
-        let refusal = moment.pastRefusal
-        let actions = changes.map { key, text, command in
+        let details = Action("accept", keys: "Enter", body: MessageChoice.inspect)
+        return choosing + changes(at: moment) + [details.label(.bar, .browser, text: isChosen ? "details" : nil)]
+    }
+
+    func click(_ target: MouseTarget?, in model: inout Model) { model.overlays.pop() }
+
+    private func changes(at moment: Moment) -> [Action] {
+        let sent = moment.chosenMessage.flatMap { moment.clusterState.inFlight[$0]?.sent }
+        let refusal = sent == nil ? "no message is chosen" : moment.pastRefusal
+        let message = MessageReference.numbered(sent?.number ?? 0)
+        let links = (sent?.message).map { [LinkReference(from: .node($0.from), to: .node($0.to))] } ?? []
+        let changes: [(key: String, text: String, command: Command)] = [
+            ("x", "drop", .messages(.drop, message)), ("d", "deliver", .messages(.deliver, message)),
+            ("D", "duplicate", .messages(.duplicate, message)), ("c", "cut its link", .links(.cut, links)),
+        ]
+        return changes.map { key, text, command in
             Action(text, keys: key, needs: command.capability) { model in
-                if let refusal { model.reject(refusal) } else { self.order(command, in: &model) }
+                if let refusal { return model.reject(refusal) }
+                model.overlays.pop()
+                model.order(command)
+                model.extendBranch { $0.point.message = sent?.number }
+                // A command during a lesson would start the clock.
+                model.effects.removeAll { $0 == .perform(.thaw) }
             }
             .giving { _ in command }
             .label(.bar, .browser, text: refusal == nil ? text : nil)
         }
-        return actions + [Action("accept", keys: "Enter", body: inspect).label(.bar, .browser, text: "details")]
     }
 
-    private func order(_ command: Command, in model: inout Model) {
-        model.overlays.pop()
-        model.order(command)
-        model.extendBranch { $0.point.message = number }
-        // A command during a lesson would start the clock.
-        model.effects.removeAll { $0 == .perform(.thaw) }
+    /// Returns an action of the table, whose notice doesn't cover the name of the chosen message.
+    private static func keepingOpen(_ id: String, key: String) -> Action {
+        Action(id, keys: key) { model in
+            let index = model.run.shownIndex
+            model.say("")
+            Action.byID[id]?.attempt(in: &model)
+            if model.run.shownIndex != index { model.say("") }
+        }
     }
 
-    private func move(by step: Int, in model: inout Model) {
-        let all = model.moment.choosableMessages.map { $0.sent.number }
-        let index = all.firstIndex(of: number)
-        guard all.contains(where: { $0 != number }) else { return model.say("no other message is on its way") }
+    private static func move(by step: Int, in model: inout Model) {
         model.say("")
-        model.overlays.replaceTop(by: MessageChoice(all[index.map { ($0 + step + all.count) % all.count } ?? 0]))
-    }
-
-    private func inspect(in model: inout Model) {
-        let index = model.run.chronicle.timeline.lastIndex { $0.isSending(of: number) }
-        model.overlays.open(.message(number, sentAt: index))
+        let moment = model.moment
+        guard moment.run.isStill else { return open(in: &model) }
+        let all = moment.choosableMessages.map { $0.sent.number }
+        guard all.count > 1, let index = all.firstIndex(where: { $0 == moment.chosenMessage }) else {
+            return model.say(all.isEmpty ? "no message is on its way" : "no other message is on its way")
+        }
+        model.overlays.replaceTop(by: MessageChoice(MessagePick(number: all[(index + step + all.count) % all.count])))
     }
 }
 

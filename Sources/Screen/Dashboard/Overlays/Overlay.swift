@@ -75,8 +75,8 @@ struct OverlayTraits: Sendable {
     var choosesNodes: Bool = false
     /// The nodes that the picture shows as cut off.
     var plannedSide: NodeSet?
-    /// The number of the message that the picture highlights.
-    var chosenMessage: UInt64?
+    /// The message that the picture highlights.
+    var pick: MessagePick?
     var page: Page?
     var prompt: Prompt?
     var isConsole: Bool = false

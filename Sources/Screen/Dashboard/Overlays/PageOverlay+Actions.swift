@@ -29,7 +29,7 @@ extension PageOverlay {
             Action("earlier", keys: "Left") { $0.goBack(by: 1) },
             Action("later", keys: "Right") { $0.run.goForward(by: 1) },
             enter.label(.browser, text: page.effectOfEnter),
-        ] + letters(on: layout) + [
+        ] + letters(on: layout, at: moment) + [
             // In the key bar, Enter comes last, because it comes and goes with the selected line.
             enter.label(.bar, text: layout.lines.isEmpty || link != nil ? page.effectOfEnter : nil),
             Action("page-down", keys: "Page Down", body: turnForward)
@@ -83,10 +83,10 @@ extension PageOverlay {
 
     // MARK: - Letters
 
-    private func letters(on layout: Layout) -> [Action] {
+    private func letters(on layout: Layout, at moment: Moment) -> [Action] {
         switch (page, layout.chosen?.link) {
-        case (.message(let number, _), _), (.messages, .inspect(let number)): letters(forMessage: number)
-        case (.messages, _): letters(forMessage: nil)
+        case (.message(let number, _), _), (.messages, .inspect(let number)): letters(forMessage: number, at: moment)
+        case (.messages, _): letters(forMessage: nil, at: moment)
         case (.rules, _):
             [
                 letter("w", "watch why it exists") { self.playStory(layout.cursor.index, in: &$0) },
@@ -110,7 +110,7 @@ extension PageOverlay {
         Action(text, keys: key, needs: needs, body: body).label(.bar, .browser, text: text)
     }
 
-    private func letters(forMessage number: UInt64?) -> [Action] {
+    private func letters(forMessage number: UInt64?, at moment: Moment) -> [Action] {
         func action(_ key: String, _ text: String, _ command: @escaping @Sendable (UInt64, LinkState) -> Command)
             -> Action
         {
@@ -123,6 +123,7 @@ extension PageOverlay {
                 }
                 model.perform(command(number, state.link(from: message.from, to: message.to)))
             }
+            .label(.bar, .browser, text: moment.pastRefusal == nil ? text : nil)
         }
         return [
             action("d", "deliver") { number, _ in .messages(.deliver, .numbered(number)) },

@@ -11,7 +11,8 @@ final class SizeChoice: Overlay {
     init(offering count: Int?) { offered = count }
 
     func question(at moment: Moment) -> String? {
-        let loss = moment.activity.isScript ? "ends the lesson" : moment.run.hasData ? "deletes all data" : nil
+        var loss = moment.activity.isScript ? "ends the lesson" : moment.run.hasData ? "deletes all data" : nil
+        if moment.run.isWhatIf { loss = "replaces the real nodes, too" }
         guard let offered else { return "How many nodes? A new cluster \(loss ?? "starts")." }
         return "Start \(offered.of("new node", "new nodes"))?" + (loss.map { " That \($0)." } ?? "")
     }

@@ -70,6 +70,11 @@ extension Moment {
     /// Whether the cluster itself returns to an earlier moment, because its nodes are simulated.
     package var canBranch: Bool { setup.limits[.goingBack] == nil && !activity.isTask }
 
+    /// True if simulated nodes can have the state of these nodes, which are no other programs.
+    package var hasCopyableNodes: Bool {
+        canBranch || hasOwnNodes && hasLessons && !setup.hasPhones && !activity.isTask
+    }
+
     /// True if a command in the past plays the lesson's step again on new nodes.
     package var repeatsStepInPast: Bool {
         presentation.map { $0.typed == nil || $0.ending?.isTrouble != false } ?? false
@@ -82,10 +87,11 @@ extension Moment {
     package var pastRefusal: String? {
         guard isPast else { return nil }
         if activity.isTask || activity.isTrace || repeatsStepInPast { return Run.pastNotice }
-        guard canBranch || hasOwnNodes && hasLessons && !setup.hasPhones else {
-            return CommandError.foreignPast.description
+        guard hasCopyableNodes else { return CommandError.foreignPast.description }
+        if setup.isTraced { return "a what-if can't begin while --trace records: End returns to now" }
+        if !canBranch, clusterState.nodes.contains(where: { $0.snapshot != nil }) {
+            return CommandError.pastWithSnapshot.description
         }
-        if setup.isTraced { return "a what-if can't begin while --trace records: Esc returns to now" }
         return run.chronicle.timeline.startIndex > 0 ? CommandError.forgottenPast.description : nil
     }
 }

@@ -79,6 +79,9 @@ package struct Run: Sendable {
     package var shownRecent: RecentEvents { past?.recent ?? chronicle.recent }
     /// The cluster's time at the moment on the screen.
     package var now: Instant { past?.now ?? presentNow }
+    /// True if nothing moves on the screen.
+    package var isStill: Bool { past != nil || present.rate == 0 || activity.isBetweenMoves }
+
     /// The timeline index of the last event at the moment on the screen.
     package var shownIndex: Int { past?.index ?? chronicle.timeline.endIndex - 1 }
 

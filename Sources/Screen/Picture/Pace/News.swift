@@ -40,6 +40,8 @@ package enum News: Hashable, Sendable {
     case splitVote(Term)
     /// `voters` doesn't include the winner.
     case won(NodeID, Term, voters: NodeSet)
+    /// The same, after the user has dropped a vote for the winner.
+    case wonAnyway(NodeID, Term, voters: NodeSet, without: NodeID)
     case steppedDown(NodeID, Picture.StepDownReason)
     case handedOver(NodeID, to: NodeID)
     case gaveUpTransfer(NodeID, to: NodeID)
@@ -82,7 +84,8 @@ package enum News: Hashable, Sendable {
         case .sends, .retried, .repaired, .overwritten, .sentSnapshot, .installedSnapshot: .entries
         case .forwardedRead, .checkedLeadership, .confirmedLeader: .read
         case .askedForPreVotes, .askedForVotes, .handedOver, .disturbed: .votes
-        case .askedToWrite, .askedAgain, .fate, .lostWithSender, .stored, .committed, .committedOlder, .answered,
+        case .askedToWrite, .wonAnyway, .askedAgain, .fate, .lostWithSender, .stored, .committed, .committedOlder,
+            .answered,
             .refusedOlderLog, .splitVote, .won,
             .steppedDown,
             .fault, .lost, .step, .gaveUpTransfer, .clientOfOverwritten, .caughtUp, .alsoRepaired, .alsoRemoved,
@@ -94,7 +97,8 @@ package enum News: Hashable, Sendable {
     var weight: Weight {
         switch self {
         case .overwritten, .clientOfOverwritten: .turningPoint
-        case .fate, .askedAgain, .lostWithSender, .committed, .committedOlder, .retried, .splitVote, .won, .steppedDown,
+        case .wonAnyway, .fate, .askedAgain, .lostWithSender, .committed, .committedOlder, .retried, .splitVote, .won,
+            .steppedDown,
             .fault, .lost, .gaveUpTransfer,
             .caughtUp,
             .tookSnapshot,
@@ -193,6 +197,8 @@ package enum News: Hashable, Sendable {
         case .splitVote(let term): "Split vote: no one got a majority in term \(term)."
         case .won(let node, let term, []): "\(node) won term \(term)."
         case .won(let node, let term, let voters): "\(node) won term \(term) once it got yes from \(voters.inWords)."
+        case .wonAnyway(let node, let term, let voters, let lost):
+            "\(node) won term \(term) without \(lost)'s lost vote: it got yes from \(voters.inWords)."
         case .steppedDown(let node, let reason): Picture.Claim.steppedDown(node, reason).text
         case .handedOver(let node, let target): "\(node) asked \(target) to take over."
         case .gaveUpTransfer(let node, let target): "\(node) gave up the transfer: \(target) didn't take over in time."

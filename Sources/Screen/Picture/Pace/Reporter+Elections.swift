@@ -47,6 +47,9 @@ extension Reporter {
             refusals = [:]
             waitingOutcomes = []
             let voters = voters.removeValue(forKey: node.id) ?? NodeSet()
+            if let vote = droppedVote, vote.to == node.id, vote.term == term, !voters.contains(vote.from) {
+                return [.wonAnyway(node.id, term, voters: voters, without: vote.from)]
+            }
             return isNew(.victory, in: state) ? [.won(node.id, term, voters: voters)] : []
         case .follower:
             guard node.role == .leader, let reason = Picture.StepDownReason(change.reason, term: term) else {

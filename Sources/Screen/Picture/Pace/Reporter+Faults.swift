@@ -54,6 +54,9 @@ extension Reporter {
         guard let flight = state.inFlight[lost.number] else { return [] }
         let wording = MessageWording(flight.sent.message, in: state)
         let noun = wording.noun
+        if lost.reason == .dropped, flight.sent.message.isGranted == true, flight.sent.message.isPreVote != true {
+            droppedVote = (lost.from, lost.to, flight.sent.message.term)
+        }
         if lost.reason != .dropped, lost.number != step?.message {
             guard wording.content.hasWords, !state.isRepeat(flight.sent.message), flight.sent.message.isPreVote != true,
                 lost.reason == .chance ? isNew(.loss(noun), in: state) : messagesAtFault.contains(lost.number)

@@ -36,6 +36,8 @@ struct Reporter: Sendable {
     private var isLoaded = false
     /// The nodes whose votes each candidate has counted.
     var voters: [NodeID: NodeSet] = [:]
+    /// The last vote that the user has dropped.
+    var droppedVote: (from: NodeID, to: NodeID, term: Term)?
     /// The term of the election that is being reported.
     var election: Term?
     /// The term of the latest leader, and its log when it won.

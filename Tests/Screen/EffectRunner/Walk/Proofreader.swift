@@ -74,7 +74,9 @@ struct Proofreader {
 
     private var words: Checks {
         let text =
-            sentence + (moment.hasConsole && !moment.isPast ? moment.run.consoleEntries.map(\.detail).joined() : "")
+            sentence
+            + (moment.hasConsole && !moment.isPast
+                ? moment.run.consoleEntries.map(\.detail).joined(separator: ".") : "")
         let unreaching = text.firstMatch(of: /n(\d) [^.]*?(?:reaches no|can't reach a) majority/).flatMap { node($0.1) }
         let oldTerm = sentence.firstMatch(of: /n(\d) stepped down: it heard of term (\d+)/)
         let isNews = if case .news? = picture.claims.first { true } else { false }
