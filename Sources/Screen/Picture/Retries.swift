@@ -9,7 +9,7 @@ struct Retries: Sendable {
 
     private static let positionsMax = 64
     /// The number of earlier entries with which an entry is compared.
-    private static let distanceMax: UInt64 = 32
+    private static let distanceMax = 32
 
     func contains(_ entry: LogPosition) -> Bool { positions.contains(entry) }
 
@@ -18,10 +18,15 @@ struct Retries: Sendable {
         guard state.load == nil, case .node(let id, _, let change) = event.kind, let node = state[id] else { return }
         switch change {
         case .raft(.appended(let appended)) where node.role == .leader:
-            guard let entry = appended.entries.last, Retries.isSkipped(entry, after: node.log, in: state) else {
-                return
+            guard Retries.areSkipped(in: state), appended.entries.contains(where: { $0.isCommand }) else { return }
+            var earlier = Retries.latestWrites(in: node.log)
+            for (offset, entry) in appended.entries.enumerated().suffix(Retries.distanceMax) {
+                guard let write = entry.write else { continue }
+                if earlier.contains(where: { $0 == write }) {
+                    add(LogPosition(term: entry.term, index: appended.first.advanced(by: offset)))
+                }
+                earlier.append(write)
             }
-            add(LogPosition(term: entry.term, index: appended.first.advanced(by: appended.entries.count - 1)))
         // The rule may have changed meanwhile, or the entry was on the disk at the start.
         case .applied(let applied):
             guard let term = node.log.term(at: applied.index) else { return }
@@ -33,11 +38,17 @@ struct Retries: Sendable {
 
     /// Whether the store will skip an entry that a leader appends to this log.
     static func isSkipped(_ entry: ObservedEntry, after log: LogState, in state: ClusterState) -> Bool {
-        guard state.settings?.rulesOff.contains(Rule.exactlyOnce.name) != true, let write = entry.write else {
-            return false
-        }
-        return (0..<min(distanceMax, log.last.rawValue)).contains { distance in
-            log.entry(at: LogIndex(log.last.rawValue - distance))?.write.map { $0 == write } ?? false
+        guard areSkipped(in: state), let write = entry.write else { return false }
+        return latestWrites(in: log).contains { $0 == write }
+    }
+
+    private static func areSkipped(in state: ClusterState) -> Bool {
+        state.settings?.rulesOff.contains(Rule.exactlyOnce.name) != true
+    }
+
+    private static func latestWrites(in log: LogState) -> [(client: String, sequence: UInt64)] {
+        (0..<min(UInt64(distanceMax), log.last.rawValue)).compactMap {
+            log.entry(at: LogIndex(log.last.rawValue - $0))?.write
         }
     }
 

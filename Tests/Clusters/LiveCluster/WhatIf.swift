@@ -133,15 +133,18 @@ final class WhatIf {
     }
 
     /// Returns the messages that were on their way, and never arrive or get lost. A socket loses messages without an
-    /// event if one of its ends stops.
+    /// event if one of its ends restarts. Then later messages overtake them.
     func messagesWithoutEnd() -> [UInt64] {
         let flights = state.inFlight.all.filter { flight in
             let ends = [flight.sent.message.from, flight.sent.message.to]
-            return ends.allSatisfy { state[$0]?.isRunning == true }
-                && !events.contains { event in
-                    guard event.at >= flight.at, case .node(let node, _, .started) = event.kind else { return false }
-                    return ends.contains(node)
+            let isLost = events.contains { event in
+                switch event.kind {
+                case .node(let node, _, .started): event.at >= flight.at && ends.contains(node)
+                case .delivered(let later): [later.from, later.to] == ends && later.number > flight.sent.number
+                default: false
                 }
+            }
+            return !isLost && ends.allSatisfy { state[$0]?.isRunning == true }
         }
         attempt("release")
         run(for: .milliseconds(50))

@@ -28,4 +28,18 @@ struct NewsTests {
         }
         #expect(kinds.subtracting(["askedAgain", "wonAnyway"]).count == 16, "\(kinds)")
     }
+
+    @Test("a retry is marked at once, also if a leader appends it together with other entries")
+    func retryInBatch() throws {
+        var session = try Session.led(nodes: 3)
+        try session.run("pause 1")
+        try session.perform("incr x &")
+        session.pass(.milliseconds(700))
+        try session.perform("set y 1 via 1 as c2 &")
+        session.pass(.milliseconds(1))
+        try session.perform("resume 1")
+        let cells = session.picture { _ in }.logs.rows[0].cells
+        let words = cells.compactMap { if case .entry(let entry) = $0 { entry.words } else { nil } }
+        #expect(words.suffix(3) == ["x+1", "retry: skipped", "y←1"])
+    }
 }

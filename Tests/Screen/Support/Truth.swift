@@ -277,8 +277,13 @@ package struct Truth {
     }
 
     private func hasTruncated(_ node: NodeID) -> Bool {
-        events.reversed().prefix { now - $0.at < .milliseconds(400) }.contains { event in
-            if case .node(node, _, .raft(.truncated)) = event.kind { true } else { false }
+        // A lesson shows a removal for 16 heartbeats. The times of real nodes' events aren't quite in order.
+        events.contains { event in
+            if case .node(node, _, .raft(.truncated)) = event.kind {
+                now - event.at < .milliseconds(800)
+            } else {
+                false
+            }
         }
     }
 

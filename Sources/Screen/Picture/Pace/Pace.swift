@@ -97,7 +97,9 @@ package struct Pace: Sendable {
         }
         // A repair needs columns that may have been hidden until then.
         let beginsRepair = news.contains { $0.holdsClock } && heldLogs?.logs.columns.contains { $0.isInRepair } != true
-        guard heldLogs == nil || beginsRepair else { return }
+        // In a flood of calls, the next one would discard these columns before any frame has shown them.
+        let isFlood = inputs.count >= Pace.inputsMax / 2
+        guard heldLogs == nil && !isFlood || beginsRepair else { return }
         var context = Picture.Context(now: event.at)
         context.boardStart = boardStart
         let view = ClusterView(state: state, recent: recent, context: context)
