@@ -43,14 +43,24 @@ struct RandomKeysInTmux {
         try tmux.wait("no help any more") { !$0.contains("Help: ") }
     }
 
-    /// Closes what is open, freezes the clock, and checks that the screen equals a fresh drawing of it.
-    private func checkScreen(of tmux: Tmux) throws {
-        // Close whatever is open, and discard a line that is being typed.
+    /// Closes what is open, discards a line that is being typed, and returns to the present. Returns the screen.
+    private func closeAll(in tmux: Tmux) throws -> String {
         try tmux.pressAtOnce(["C-u"] + Array(repeating: "Escape", count: 24))
         try settle(tmux)
         // The screen may be read while it is drawn, or while a lesson starts.
-        let closed = try tmux.wait("the picture or the panes") {
+        return try tmux.wait("the picture or the panes") {
             ($0.contains(" log ") || $0.contains("Nodes")) && $0.contains("? help")
+        }
+    }
+
+    /// Closes what is open, freezes the clock, and checks that the screen equals a fresh drawing of it.
+    private func checkScreen(of tmux: Tmux) throws {
+        var closed = try closeAll(in: tmux)
+        // Leaving a what-if leads to the moment at which it began, not to the present.
+        if closed.contains("WHAT IF") {
+            try tmux.type("qq")
+            try tmux.wait("the real nodes") { !$0.contains("WHAT IF") }
+            closed = try closeAll(in: tmux)
         }
         // A lesson that the keys have started would move the clock by itself.
         if closed.contains("q q end") { try tmux.type("qq", until: "q quit") }
