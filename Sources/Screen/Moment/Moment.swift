@@ -95,7 +95,7 @@ package final class Moment: Sendable {
         context.names = run.names
         context.electionInput = isPast ? nil : electionInput
         addStory(to: &context)
-        // A user who picks a message must be able to tell it from the others.
+        // While a message is chosen, the picture labels the other messages, too.
         if chosenMessage != nil {
             context.isFocused = false
             context.isStepping = false

@@ -40,13 +40,10 @@ extension News {
         case .forwardedRead(_, leader: let node), .checkedLeadership(let node), .confirmedLeader(let node, _, _):
             (.read, node)
         case .askedForVotes(let node, _, _), .refusedOlderLog(_, candidate: let node), .won(let node, _, _),
-            .wonAnyway(let node, _, _, _),
-            .handedOver(let node, _), .disturbed(let node):
+            .wonAnyway(let node, _, _, _), .handedOver(let node, _), .disturbed(let node):
             (.votes, node)
         case .answered, .askedForPreVotes, .splitVote, .steppedDown, .fault, .step, .fate, .lostWithSender,
-            .gaveUpTransfer,
-            .clientOfOverwritten,
-            .alsoRepaired, .alsoRemoved, .tookSnapshot:
+            .gaveUpTransfer, .clientOfOverwritten, .alsoRepaired, .alsoRemoved, .tookSnapshot:
             nil
         }
     }

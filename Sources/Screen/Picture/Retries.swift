@@ -18,15 +18,7 @@ struct Retries: Sendable {
         guard state.load == nil, case .node(let id, _, let change) = event.kind, let node = state[id] else { return }
         switch change {
         case .raft(.appended(let appended)) where node.role == .leader:
-            guard Retries.areSkipped(in: state), appended.entries.contains(where: { $0.isCommand }) else { return }
-            var earlier = Retries.latestWrites(in: node.log)
-            for (offset, entry) in appended.entries.enumerated().suffix(Retries.distanceMax) {
-                guard let write = entry.write else { continue }
-                if earlier.contains(where: { $0 == write }) {
-                    add(LogPosition(term: entry.term, index: appended.first.advanced(by: offset)))
-                }
-                earlier.append(write)
-            }
+            if Retries.areSkipped(in: state) { addRetries(among: appended.entries, from: appended.first, to: node.log) }
         // The rule may have changed meanwhile, or the entry was on the disk at the start.
         case .applied(let applied):
             guard let term = node.log.term(at: applied.index) else { return }
@@ -49,6 +41,19 @@ struct Retries: Sendable {
     private static func latestWrites(in log: LogState) -> [(client: String, sequence: UInt64)] {
         (0..<min(UInt64(distanceMax), log.last.rawValue)).compactMap {
             log.entry(at: LogIndex(log.last.rawValue - $0))?.write
+        }
+    }
+
+    /// Compares the entries that a leader appends with its log, and with each other.
+    private mutating func addRetries(among entries: [ObservedEntry], from first: LogIndex, to log: LogState) {
+        let added = entries.enumerated().suffix(Retries.distanceMax).compactMap { offset, entry in
+            entry.write.map { (position: LogPosition(term: entry.term, index: first.advanced(by: offset)), write: $0) }
+        }
+        guard !added.isEmpty else { return }
+        var earlier = Retries.latestWrites(in: log)
+        for (position, write) in added {
+            if earlier.contains(where: { $0 == write }) { add(position) }
+            earlier.append(write)
         }
     }
 

@@ -36,9 +36,8 @@ extension Model {
         // The console has its own note.
         guard !overlays.hasConsole else { return run.notice = Notice("") }
         if isFrozen, !setup.display.hasButtons {
-            say(
-                "\(run.isWhatIf ? "a what-if" : "a new branch"), with a frozen clock: Space runs it, and Right makes one step"
-            )
+            let kind = run.isWhatIf ? "a what-if" : "a new branch"
+            say("\(kind), with a frozen clock: Space runs it, and Right makes one step")
         } else if run.isWhatIf {
             say("simulated nodes continue from that moment; q q returns to the real ones")
         } else {

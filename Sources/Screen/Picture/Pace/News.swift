@@ -84,12 +84,9 @@ package enum News: Hashable, Sendable {
         case .sends, .retried, .repaired, .overwritten, .sentSnapshot, .installedSnapshot: .entries
         case .forwardedRead, .checkedLeadership, .confirmedLeader: .read
         case .askedForPreVotes, .askedForVotes, .handedOver, .disturbed: .votes
-        case .askedToWrite, .wonAnyway, .askedAgain, .fate, .lostWithSender, .stored, .committed, .committedOlder,
-            .answered,
-            .refusedOlderLog, .splitVote, .won,
-            .steppedDown,
-            .fault, .lost, .step, .gaveUpTransfer, .clientOfOverwritten, .caughtUp, .alsoRepaired, .alsoRemoved,
-            .tookSnapshot:
+        case .askedToWrite, .askedAgain, .fate, .lostWithSender, .stored, .committed, .committedOlder, .answered,
+            .refusedOlderLog, .splitVote, .won, .wonAnyway, .steppedDown, .fault, .lost, .step, .gaveUpTransfer,
+            .clientOfOverwritten, .caughtUp, .alsoRepaired, .alsoRemoved, .tookSnapshot:
             nil
         }
     }
@@ -97,12 +94,9 @@ package enum News: Hashable, Sendable {
     var weight: Weight {
         switch self {
         case .overwritten, .clientOfOverwritten: .turningPoint
-        case .wonAnyway, .fate, .askedAgain, .lostWithSender, .committed, .committedOlder, .retried, .splitVote, .won,
-            .steppedDown,
-            .fault, .lost, .gaveUpTransfer,
-            .caughtUp,
-            .tookSnapshot,
-            .installedSnapshot, .alsoRepaired, .alsoRemoved, .disturbed:
+        case .fate, .askedAgain, .lostWithSender, .committed, .committedOlder, .retried, .splitVote, .won, .wonAnyway,
+            .steppedDown, .fault, .lost, .gaveUpTransfer, .caughtUp, .tookSnapshot, .installedSnapshot, .alsoRepaired,
+            .alsoRemoved, .disturbed:
             .outcome
         // After a commit, the ok is no surprise.
         case .answered(_, _, let result, _): result == .ok ? .step : .outcome
