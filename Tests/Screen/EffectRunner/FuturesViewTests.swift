@@ -51,9 +51,11 @@ struct FuturesViewTests {
         #expect(session.presentation == nil && logs == own)
     }
 
-    @Test("pasted rows make one line, whose timers stay held after a command, and whose disks are saved")
-    func pasted() {
-        session.press(.paste("S1: 1 1 2\nS2: 1 1\nS3: 1\n"))
+    @Test(
+        "pasted rows make one line, whose timers stay held after a command, and whose disks are saved",
+        arguments: ["S1: 1 1 2\nS2: 1 1\nS3: 1\n", "1;1;2\r1;1;\r1;;\r", "\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t1\nS3\t1"])
+    func pasted(text: String) {
+        session.press(.paste(text))
         session.press(.enter, andWait: 1)
         session.command("kill 3")
         session.wait(5)

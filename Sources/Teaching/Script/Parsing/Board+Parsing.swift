@@ -8,7 +8,8 @@ extension Board {
         guard text.utf8.count <= 4_096 else { throw BoardError("the logs are longer than 4096 bytes: shorten them") }
         self.init([])
         // In Chinese and Japanese, this comma separates the items of a list.
-        let texts = Typography.narrowed(text.replacing("、", with: ",")).split { $0.isNewline || $0 == ";" }.filter {
+        let plain = Typography.narrowed(text.replacing("、", with: ","))
+        let texts = (try BoardSheet(plain)?.typed() ?? plain).split { $0.isNewline || $0 == ";" }.filter {
             !$0.allSatisfy { $0.isWhitespace }
         }
         let lines = texts.map { BoardWords(in: $0, isRow: texts.count > 1).all }.filter { !$0.isEmpty }

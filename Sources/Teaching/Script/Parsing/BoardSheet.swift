@@ -1,0 +1,139 @@
+import Futures
+
+/// Logs as a spreadsheet saves or copies them: a row for each node, and a cell for each entry.
+package struct BoardSheet {
+    /// The cells of each row, without the empty ones at its end.
+    private var rows: [[String]] = []
+    /// The cells such as `leader=1`.
+    private var options: [String] = []
+
+    private static let nodeWords = ["server", "node", "follower", "replica", "peer"]
+    /// The titles of a first column, in a header whose other titles are indices.
+    private static let corners = [
+        "", "name", "log", "server", "node", "index", "idx", "logindex", "log index", "entry",
+    ]
+
+    /// Reads a table of several rows; `nil` for any other text.
+    package init?(_ text: String) {
+        let lines = text.drop { $0 == "\u{feff}" }.split { $0.isNewline }.filter { line in
+            !line.allSatisfy { $0.isWhitespace } && !line.hasPrefix("sep=")
+        }
+        let separators: [Character] = ["\t", ";", ","]
+        guard lines.count > 1, let separator = separators.first(where: { text.contains($0) }) else { return nil }
+        for line in lines {
+            var cells = BoardSheet.cells(in: line, separator: separator)
+            while cells.last == "" { cells.removeLast() }
+            guard let option = cells.firstIndex(where: { $0.contains("=") }) else {
+                rows.append(cells)
+                continue
+            }
+            // The commas of `down=1,2` may have split it.
+            options.append(cells[option...].joined(separator: separator == "," ? "," : " "))
+            if cells[..<option].contains(where: { !$0.isEmpty }) { rows.append(Array(cells[..<option])) }
+        }
+        let logs = rows.dropFirst(header.map { $0 + 1 } ?? 0)
+        guard logs.contains(where: { $0.count > 1 }), logs.allSatisfy({ BoardSheet.isLog($0) }),
+            logs.joined().contains(where: { $0.first?.isNumber == true })
+        else { return nil }
+    }
+
+    /// The logs as they would be typed, such as `S1: 1 1 2; S2: 1`.
+    package func typed() throws(BoardError) -> String {
+        let start = header.map { $0 + 1 } ?? 0
+        try checkHeading()
+        let hasNames = header != nil || rows.contains { $0.first.map { BoardSheet.isName($0) } == true }
+        var logs: [String] = []
+        for (index, row) in rows.enumerated().dropFirst(start) where !row.isEmpty || !hasNames {
+            guard !row.isEmpty else {
+                throw BoardError("row \(index + 1) of the table is empty: delete it, or write - for an empty log")
+            }
+            guard !row.contains("") else {
+                throw BoardError("row \(index + 1) of the table has an empty cell before its end: fill it in")
+            }
+            let isNamed = header != nil || BoardSheet.isName(row[0])
+            let name = row[0].first?.isNumber == true ? "n\(row[0]):" : row[0].hasSuffix(":") ? row[0] : "\(row[0]):"
+            logs.append(((isNamed ? [name] : [row[0]]) + row.dropFirst()).joined(separator: " "))
+        }
+        let first = header.flatMap { Int(rows[$0][1]) }.flatMap { $0 > 1 ? ["first=\($0)"] : nil } ?? []
+        return (logs + first + options).joined(separator: "; ")
+    }
+
+    /// The row with the titles of the columns. The rows above it are the table's title, so they have no terms.
+    private var header: Int? {
+        let firstWithTerms = rows.firstIndex { $0.contains { UInt8($0) != nil } } ?? rows.count - 1
+        return rows.indices.first { $0 <= firstWithTerms && isHeader(at: $0) }
+    }
+
+    private func isHeader(at index: Int) -> Bool {
+        guard let corner = rows[index].first?.lowercased(), rows[index].count > 1 else { return false }
+        let titles = rows[index].dropFirst()
+        if titles.allSatisfy({ $0.first?.isLetter == true && !BoardSheet.isMark($0) }) {
+            return !BoardSheet.isNumbered(corner) || titles.contains { BoardSheet.isNumbered($0) }
+        }
+        guard let first = Int(titles[1]), first < Int(Int32.max) / 2,
+            zip(titles, first...).allSatisfy({ Int($0) == $1 })
+        else { return false }
+        // Above rows such as S1 and S2, any other name is the column's title, in whatever language.
+        let isStranger =
+            BoardSheet.isName(corner) && !BoardSheet.isNumbered(corner) && !BoardWords.isLeaderMark(corner)
+            && rows.dropFirst(index + 1).allSatisfy { $0.first.map { BoardSheet.isNumbered($0) } ?? true }
+        return isStranger || BoardSheet.corners.contains(corner)
+    }
+
+    /// Throws if the header names the nodes, or if the first row of a table without a header is a title.
+    private func checkHeading() throws(BoardError) {
+        if let header {
+            let corner = rows[header][0].lowercased()
+            let hasNames = rows.dropFirst(header + 1).allSatisfy { $0.first.map { BoardSheet.isName($0) } ?? true }
+            guard Int(rows[header][1]) == nil, !hasNames, !BoardSheet.nodeWords.contains(corner) else { return }
+            throw BoardError("the table has a column for each node: transpose it, so that each node has a row")
+        }
+        guard let title = rows[0].first, rows[0].count == 1, BoardSheet.isName(title), !BoardSheet.isNumbered(title)
+        else { return }
+        let others = rows.dropFirst().compactMap { $0.first }
+        if title.contains(" ") || others.allSatisfy({ BoardSheet.isNumbered($0) || !BoardSheet.isName($0) }) {
+            throw BoardError("'\(title.prefix(20))' looks like the table's title: delete that row, or add - for a node")
+        }
+    }
+
+    /// Splits a line. A cell in double quotes may contain the separator.
+    private static func cells(in line: Substring, separator: Character) -> [String] {
+        var cells = [""]
+        var isQuoted = false
+        for letter in line {
+            if letter == "\"" {
+                isQuoted.toggle()
+            } else if letter == separator, !isQuoted {
+                cells.append("")
+            } else {
+                cells[cells.count - 1].append(letter)
+            }
+        }
+        return cells.map { $0.split { $0.isWhitespace }.joined(separator: " ") }
+    }
+
+    /// Returns true for a name with its entries, or for one term in each cell. Typed logs such as `1,1; 1,2` are neither.
+    private static func isLog(_ row: [String]) -> Bool {
+        guard let first = row.first, isName(first) else {
+            return row.allSatisfy { $0.allSatisfy { $0.isNumber } || isMark($0) }
+        }
+        return !row.dropFirst().contains { $0.contains(":") }
+    }
+
+    private static func isMark(_ cell: String) -> Bool {
+        BoardWords.isDownMark(cell) || BoardWords.isLeaderMark(cell) || ["-", "empty"].contains(cell)
+    }
+
+    private static func isNumbered(_ cell: String) -> Bool { BoardWords.isLabel(cell.filter { $0 != " " }) }
+
+    /// Returns true for `S1`, `(a)` or `Server 1`, but not for `S1 1`, which has an entry, too.
+    private static func isName(_ cell: String) -> Bool {
+        let words = cell.split(separator: " ")
+        guard let first = words.first, first.drop(while: { $0 == "(" }).first?.isLetter == true,
+            !cell.dropLast().contains(where: { ":,[{".contains($0) })
+        else { return false }
+        return words.dropFirst(nodeWords.contains(first.lowercased()) ? 2 : 1).allSatisfy {
+            $0.first?.isNumber == false && $0 != "-"
+        }
+    }
+}
