@@ -25,6 +25,11 @@ import Testing
             ("POST", "/set?key=other", #"{"key":"lock","value":"bob"}"#), ("GET", "/kv/lock?wait=true", ""),
             ("POST", "/kv/lock/cas", #"{"old":"alice","new":"bob","lease":7}"#), ("GET", "/kv?separator=/", ""),
             ("POST", "/kv/lock/cas", #"{"old":"alice","old":"bob","new":"1"}"#),
+            ("PUT", "/kv/n?version=7", "9"), ("PUT", "/kv/n?mod_revision=7", "9"), ("PUT", "/kv/n?revision=0", "9"),
+            ("PUT", "/kv/n?if_version=7", "9"), ("POST", "/set", #"{"key":"n","value":"9","expectedValue":"8"}"#),
+            ("POST", "/kv/n/incr?version=7", ""), ("DELETE", "/kv/n?IF-VALUE=8", ""), ("POST", "/kv/n/incr", "-3"),
+            ("POST", "/kv/n/incr", "+3\n"), ("POST", "/kv/n/incr?3", ""), ("POST", "/kv/n/incr", #"{"value":3}"#),
+            ("POST", "/kv/n/incr?By=3", ""),
         ])
     func refused(method: String, target: String, body: String) async throws {
         let answer = try await site.ask(method, target, body: body)
@@ -61,6 +66,8 @@ import Testing
         let answer = try await site.ask(
             "POST", "/set?a%0Ab", body: #"{"key":"x","value":"1","note":[{"a":"\":"}],"ttl":0}"#)
         #expect((answer.code, answer.headers["ignored-arguments"]) == (200, "a%0Ab, note, ttl"))
+        let alike = try await site.ask("POST", "/kv/x/incr?by=2&count=7&iface=a&preview=1&prev_kv=false")
+        #expect((alike.code, alike.headers["ignored-arguments"]) == (200, "count, iface, preview, prev_kv"))
         #expect(try await site.ask("GET", "/kv/x?key=y").headers["ignored-arguments"] == "key")
     }
 

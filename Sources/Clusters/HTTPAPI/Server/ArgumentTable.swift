@@ -11,6 +11,8 @@ struct ArgumentTable: Sendable {
         let advice: String
         /// Whether the values `0` and `false` have a meaning, too, as in `cas=0` and `prevExist=false`.
         var countsWhenOff = false
+        /// The first words of further names, such as `if` for `if_version` and `ifNotExists`.
+        var firstWords: Set<String> = []
     }
 
     private let used: [String]
@@ -26,7 +28,7 @@ struct ArgumentTable: Sendable {
 
     static let set = ArgumentTable(["key", "value"], refusing: ofWrites)
     static let put = ArgumentTable([], refusing: ofWrites + [valueInQuery], readsBody: false)
-    static let delete = ArgumentTable(["key"], refusing: ofWrites + [valueOfDeletion])
+    static let delete = ArgumentTable(["key"], refusing: ofWrites)
     static let increment = ArgumentTable(["by"], refusing: ofWrites + [otherAmount])
     static let compareAndSet = ArgumentTable(["old", "new"], refusing: ofWrites)
     static let get = ArgumentTable(["key", "read"], refusing: ofReads + [severalValues])
@@ -37,10 +39,15 @@ struct ArgumentTable: Sendable {
     private static let ofWrites = [
         Refusal(
             names: [
-                "cas", "prevexist", "prevvalue", "previndex", "acquire", "release", "old", "compare", "ifeq", "ifne",
+                "cas", "prevexist", "prevvalue", "previndex", "acquire", "release", "oldvalue", "ifeq", "ifne",
+                "ifmatch", "ifexists", "ifnotexists", "version", "revision", "rev", "modrevision", "createrevision",
+                "modifyindex", "etag",
             ],
-            advice: #"use POST /kv/{key}/cas with {"old": "1", "new": "2"}"#, countsWhenOff: true),
-        Refusal(names: ["nx", "xx"], advice: "use POST /kv/{key}/cas for a key that exists"),
+            advice: #"use POST /kv/{key}/cas with {"old": "1", "new": "2"}"#, countsWhenOff: true,
+            firstWords: ["if", "unless", "old", "prev", "previous", "expect", "expected", "compare", "condition"]),
+        Refusal(
+            names: ["nx", "xx", "setnx", "createonly", "onlyif", "exists", "mustexist"],
+            advice: "use POST /kv/{key}/cas for a key that exists"),
         Refusal(
             names: ["ttl", "lease", "expire", "ex", "px", "exat", "pxat", "refresh"],
             advice: "keys don't expire, so delete the key yourself"),
@@ -52,10 +59,13 @@ struct ArgumentTable: Sendable {
     ]
     private static let valueInQuery = Refusal(
         names: ["value"], advice: "send the value as the body, or use POST /set", countsWhenOff: true)
-    private static let valueOfDeletion = Refusal(
-        names: ["version", "revision", "modrevision"], advice: "a deletion has no condition, so leave it out")
     private static let otherAmount = Refusal(
         names: ["increment", "decrement", "amount", "delta"], advice: "use ?by=1", countsWhenOff: true)
+    /// Names that are taken for the amount of an increment that lacks `by`.
+    private static let amountsWithoutBy: Set = [
+        "by", "value", "val", "n", "num", "number", "count", "step", "add", "sub", "subtract", "inc", "incr", "incrby",
+        "incrementby", "dec", "decr", "decrby", "decrementby", "diff", "offset",
+    ]
 
     private static let ofReads = [
         Refusal(names: ["wait", "waitindex", "index", "watch"], advice: "follow the changes with GET /events"),
@@ -77,18 +87,32 @@ struct ArgumentTable: Sendable {
         guard arguments.all.count <= Arguments.countMax else {
             throw HTTPError(.badRequest, "too many arguments: send at most \(Arguments.countMax)")
         }
+        let lacksAmount = used.contains("by") && !arguments.all.contains { $0.name == "by" }
         var ignored: [String] = []
         for argument in arguments.all where !used.contains(argument.name) || hasKeyInPath && argument.name == "key" {
-            let name = argument.name.prefix(20).lowercased().filter { $0 != "_" && $0 != "-" }
-            if let refusal = refusals.first(where: { $0.names.contains(name) }),
-                refusal.countsWhenOff || !argument.value.isOff
-            {
+            if let advice = advice(about: argument, lacksAmount: lacksAmount) {
                 throw HTTPError(
                     .badRequest,
-                    "\(Bytes(argument.name.utf8).quoted) isn't supported, and nothing was changed: \(refusal.advice)")
+                    "\(Bytes(argument.name.utf8).quoted) isn't supported, and nothing was changed: \(advice)")
             }
             ignored.append(argument.name)
         }
         return ignored
+    }
+
+    /// Returns what to send instead of an argument that the route doesn't use; `nil` if the argument may be ignored.
+    private func advice(about argument: Arguments.Argument, lacksAmount: Bool) -> String? {
+        let start = argument.name.prefix(20)
+        let name = start.lowercased().filter { $0 != "_" && $0 != "-" }
+        // A bare number, as in `curl -d -3`, arrives as a name.
+        let isNumber = start.drop { "+- ".contains($0) }.first?.isNumber == true
+        if lacksAmount, isNumber || ArgumentTable.amountsWithoutBy.contains(name) {
+            return "name the amount 'by', as in ?by=-3"
+        }
+        let word = start.prefix(1).lowercased() + start.dropFirst().prefix { $0.isLowercase }
+        let refusal =
+            refusals.first { $0.names.contains(name) }
+            ?? refusals.first { !$0.firstWords.isDisjoint(with: [word, start.prefix { $0.isLetter }.lowercased()]) }
+        return refusal.flatMap { $0.countsWhenOff || !argument.value.isOff ? $0.advice : nil }
     }
 }
