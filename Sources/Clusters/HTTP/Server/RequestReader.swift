@@ -5,8 +5,8 @@ import NIOHTTP1
 /// Keeps the bytes that a client has sent, and decodes them on demand. It follows the `Connection` in the pipeline,
 /// because SwiftNIO's decoder passes its results to the next handler.
 ///
-/// The decoder gets one line at a time, or a body of a known length, so it never sees more than one request. That
-/// allows a new decoder after an offer to upgrade the connection, at which SwiftNIO's may stop. Java's HTTP client
+/// The decoder gets one line at a time, or a body or a chunk of a known length, so it never sees more than one request.
+/// That allows a new decoder after an offer to upgrade the connection, at which SwiftNIO's may stop. Java's HTTP client
 /// offers HTTP/2 with its first request.
 final class RequestReader: ChannelInboundHandler {
     typealias InboundIn = HTTPServerRequestPart
@@ -19,6 +19,7 @@ final class RequestReader: ChannelInboundHandler {
 
     private var decoder = HTTPRequestDecoder()
     private var place = Place.beforeRequest
+    private var chunks = ChunkCursor.start
     private var bytes = ByteBuffer()
     /// The number of `bytes` that the decoder has seen, and still needs.
     private var seen = 0
@@ -59,7 +60,9 @@ final class RequestReader: ChannelInboundHandler {
             bytes.moveReaderIndex(forwardBy: bytes.readableBytesView.prefix { $0 == 0x0d || $0 == 0x0a }.count)
         }
         guard backlog > 0 else { return nil }
-        if case .body(let length?, _) = place { return min(length, backlog) }
+        if case .body(let length, _) = place {
+            return length.map { min($0, backlog) } ?? chunks.advance(in: bytes.readableBytesView.dropFirst(seen))
+        }
         let lineEnd = bytes.withUnsafeReadableBytes { $0[seen...].firstIndex(of: 0x0a) }
         let length = lineEnd.map { $0 + 1 - seen } ?? backlog
         switch place {
@@ -86,6 +89,7 @@ final class RequestReader: ChannelInboundHandler {
             decoder.decoderAdded(context: context)
         }
         place = .beforeRequest
+        chunks = .start
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
