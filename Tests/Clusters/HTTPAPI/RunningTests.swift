@@ -93,6 +93,18 @@ import Testing
         #expect(try await asking.answer().code == 200)
     }
 
+    @Test("a request that is still open when a server ends gets 504")
+    func openAtEnd() async throws {
+        let asking = try await Site.run({ $0.limits.ending = .milliseconds(20) }) { (site) async throws in
+            site.node.become(.waits)
+            let asking = try await site.open("PUT /kv/x HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n")
+            while site.node.calls.isEmpty { await Task.yield() }
+            return asking
+        }
+        let answer = try await asking.answer()
+        #expect(answer.code == 504 && answer.text.contains("may still be applied"))
+    }
+
     @Test("the Date header has HTTP's format")
     func date() {
         #expect(DateLine.text(of: 784_111_777) == "Sun, 06 Nov 1994 08:49:37 GMT")

@@ -8,6 +8,9 @@ final class Connection: ChannelDuplexHandler {
     typealias OutboundIn = Never
     typealias OutboundOut = ByteBuffer
 
+    /// The event with which a stopping server ends the requests that are still open.
+    struct ServerHasEnded: Sendable {}
+
     private let responder: any Responder
     private let guards: ServerGuards
     private let idleness: Idleness
@@ -71,12 +74,23 @@ final class Connection: ChannelDuplexHandler {
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         if event is ChannelShouldQuiesceEvent { return scheduleCheck(context) }
+        if event is ServerHasEnded { return endWithServer(context) }
         guard case ChannelEvent.inputClosed = event else { return }
         reader.isAtEnd = true
         switch state {
         case .streaming, .lingering: close(context)
         // The client still gets the responses to its complete requests.
         default: readOn(context)
+        }
+    }
+
+    private func endWithServer(_ context: ChannelHandlerContext) {
+        switch state {
+        case .waiting: send(HTTPError.unfinishedRequest.response)
+        case .readingHead, .readingBody:
+            state.abandonRequest(at: context.eventLoop.now)
+            send(HTTPError.stoppingServer.response)
+        case .idle, .streaming, .sending, .lingering, .closed: close(context)
         }
     }
 
@@ -215,8 +229,7 @@ final class Connection: ChannelDuplexHandler {
         let error: HTTPError
         switch state {
         case .waiting: error = .abandonedRequest
-        case .readingHead where complaint == nil, .readingBody where complaint == nil:
-            error = .unavailable("the server is stopping, and nothing was changed: ask another node")
+        case .readingHead where complaint == nil, .readingBody where complaint == nil: error = .stoppingServer
         default: return close(context)
         }
         state.abandonRequest(at: context.eventLoop.now)

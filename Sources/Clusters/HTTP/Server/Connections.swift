@@ -67,6 +67,13 @@ final class Connections: Sendable {
         for channel in channels { try await channel.closeFuture.get() }
     }
 
+    /// Answers each open request with an error, and closes the other connections.
+    func abandonRequests() {
+        for connection in open.withLock({ Array($0.values) }) {
+            connection.channel.pipeline.fireUserInboundEventTriggered(Connection.ServerHasEnded())
+        }
+    }
+
     func closeAll() {
         for connection in open.withLock({ Array($0.values) }) { connection.channel.close(promise: nil) }
     }

@@ -73,8 +73,12 @@ package struct GuardedServer: Sendable {
             // End event streams at once, and other requests after their time.
             let connections = responder.guards.connections
             responder.endStreams()
-            let alarm = loop.scheduleTask(in: TimeAmount(options.limits.ending)) { connections.closeAll() }
-            defer { alarm.cancel() }
+            let limits = options.limits
+            let alarms = [
+                loop.scheduleTask(in: TimeAmount(limits.ending)) { connections.abandonRequests() },
+                loop.scheduleTask(in: TimeAmount(limits.ending + limits.farewell)) { connections.closeAll() },
+            ]
+            defer { for alarm in alarms { alarm.cancel() } }
             try await connections.end()
         }
     }

@@ -34,6 +34,13 @@ package struct HTTPError: Error, Sendable {
         "the request timed out, and a write may still be applied: keep the connection open to wait longer"
     )
 
+    static let unfinishedRequest = HTTPError(
+        .gatewayTimeout,
+        "the node stopped serving before it had an answer, and a write may still be applied: read the key before you retry"
+    )
+
+    static let stoppingServer = unavailable("the server is stopping, and nothing was changed: ask another node")
+
     static let headTooLarge = HTTPError(
         .badRequest, "the address and the headers are too long: together they have at most 80 KiB")
 
