@@ -1,5 +1,6 @@
 import KeyValue
 import NIOCore
+import NodeForHTTP
 import RaftCore
 import RealNode
 import StandaloneNode
@@ -21,8 +22,8 @@ extension LiveCluster {
             return NIOLoopBound(clients, eventLoop: loop)
         }.wait()
         guard let clients else { return nil }
-        let served = ServedHost(id: node, host: host, clients: clients, hub: hub) { _ in
-            "this node runs in a dashboard: type the command at its prompt"
+        let served = ServedHost(id: node, host: host, clients: clients, hub: hub) { _, _ in
+            .failed("this node runs in a dashboard: type the command at its prompt")
         }
         servedNodes[node] = (served, clients)
         return served

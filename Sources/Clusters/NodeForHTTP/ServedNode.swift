@@ -21,8 +21,17 @@ package protocol ServedNode: Sendable {
 
     /// Carries out a command that concerns this node and its links, such as `cut 1-2` (``Command``).
     ///
-    /// - Returns: The reason for the failure; `nil` on success.
-    func perform(line: String) async -> String?
+    /// - Parameter awaitsEffect: If false, the result is ``OrderResult/done`` as soon as the node has begun.
+    func perform(line: String, awaitsEffect: Bool) async -> OrderResult
+}
+
+/// The result of a command to a ``ServedNode``.
+package enum OrderResult: Hashable, Sendable {
+    case done
+    /// The command has had no effect, for this reason.
+    case failed(String)
+    /// The command has had no effect so far, for this reason, but may still have one.
+    case undecided(String)
 }
 
 /// A client's request to a ``ServedNode``.

@@ -32,56 +32,72 @@ final class NodeCommands: Sendable {
         self.planner = Mutex(planner)
     }
 
-    /// Carries out the part of `command` that concerns this node.
+    /// Begins the part of `command` that concerns this node. Returns the effect that completes it.
     ///
     /// - Throws: ``CommandError`` if no part of `command` concerns this node, or the node can't carry it out.
-    func perform(_ command: Command) async throws(CommandError) {
+    func begin(_ command: Command) async throws(CommandError) -> OrderEffect {
         switch command {
         case .rule(let rule, isOn: false) where !isBreakable:
             throw CommandError("\(id) can't switch off \(rule.name): restart it with --breakable")
         case .nodes(.salvage, _):
             throw CommandError("salvage doesn't work over HTTP: stop the process, and run raft-tui salvage")
         case .noop: throw CommandError(NodeCommands.unsupported)
-        case .transfer(.node(let target)):
-            try await lead { host in
-                host.handle(.intervention(.transfer(to: target)))
-                // A paused node begins the transfer when it resumes.
-                guard target != host.id, !host.replica.isPaused,
-                    case .leader(let leadership)? = host.replica.node?.raft.role
-                else { return nil }
-                guard let chosen = leadership.transfer?.target else {
-                    return "\(target) can't lead: choose a member that has a vote"
-                }
-                return chosen == target ? nil : "\(host.id) is transferring its leadership to \(chosen): retry later"
-            }
+        case .transfer(.node(let target)): return try await transfer(to: target)
         case .members(let added, let removed):
-            if let stranger = added.first(where: { $0 != id && !others.contains($0) }) {
-                throw CommandError("\(id) has no address for \(stranger): start all nodes with \(stranger) in --peers")
-            }
             let removed = NodeSet(removed.compactMap { if case .node(let node) = $0 { node } else { nil } })
-            if !removed.isEmpty { try await probeVoters(adding: NodeSet(added), removing: removed) }
-            try await lead { host in
-                let reason = host.replica.node?.raft.rejectionOfChange(adding: NodeSet(added), removing: removed)
-                if reason == nil, let refusal = host.refusalOfChange(adding: NodeSet(added), removing: removed) {
-                    return refusal
-                }
-                host.handle(.intervention(.changeMembers(adding: NodeSet(added), removing: removed)))
-                return reason.map { "\(host.id) rejects the membership change: \($0.sentence)" }
-            }
+            return try await changeMembers(adding: NodeSet(added), removing: removed)
         default:
-            for order in try orders(for: command) { carryOut(order) }
-            // Wait until the node has the orders. Its loop reads sockets first, so a later message could overtake them.
-            try await ask { _ in nil }
+            let orders = try orders(for: command)
+            // The node must have the orders before the answer. Its loop reads sockets first, so a later message could
+            // overtake them.
+            return try await ask { host in
+                let effect = OrderEffect(of: orders, on: host)
+                for order in orders { NodeCommands.carryOut(order, on: host) }
+                return effect
+            }
+        }
+    }
+
+    private func transfer(to target: NodeID) async throws(CommandError) -> OrderEffect {
+        try await lead { host in
+            host.handle(.intervention(.transfer(to: target)))
+            guard target != host.id, case .leader(let leadership)? = host.replica.node?.raft.role else {
+                return .leader(target)
+            }
+            guard let chosen = leadership.transfer?.target else {
+                throw CommandError("\(target) can't lead: choose a member that has a vote")
+            }
+            guard chosen == target else {
+                throw CommandError("\(host.id) is transferring its leadership to \(chosen): retry later")
+            }
+            return .leader(target)
+        }
+    }
+
+    private func changeMembers(adding added: NodeSet, removing removed: NodeSet) async throws(CommandError)
+        -> OrderEffect
+    {
+        if let stranger = added.first(where: { $0 != id && !others.contains($0) }) {
+            throw CommandError("\(id) has no address for \(stranger): start all nodes with \(stranger) in --peers")
+        }
+        if !removed.isEmpty { try await probeVoters(adding: added, removing: removed) }
+        return try await lead { host in
+            let reason = host.replica.node?.raft.rejectionOfChange(adding: added, removing: removed)
+            if reason == nil, let refusal = host.refusalOfChange(adding: added, removing: removed) {
+                throw CommandError(refusal)
+            }
+            host.handle(.intervention(.changeMembers(adding: added, removing: removed)))
+            if let reason { throw CommandError("\(host.id) rejects the membership change: \(reason.sentence)") }
+            return .commit(host.replica.node?.raft.log.last ?? .zero)
         }
     }
 
     /// Waits until enough of the remaining voters have stored a new entry. It gives up before `watch` does, after 1.5 s.
     private func probeVoters(adding added: NodeSet, removing removed: NodeSet) async throws(CommandError) {
         try await lead { host in
-            guard host.replica.node?.raft.rejectionOfChange(adding: added, removing: removed) == nil else { return nil }
+            guard host.replica.node?.raft.rejectionOfChange(adding: added, removing: removed) == nil else { return }
             host.change { [now = host.clock.now] in $0.probeVoters(at: now) }
             host.endTurn()
-            return nil
         }
         let end = ContinuousClock.now + .milliseconds(1_500)
         while .now < end, !Task.isCancelled,
@@ -91,7 +107,7 @@ final class NodeCommands: Sendable {
         }
     }
 
-    /// Returns the orders for `command`, of which ``carryOut(_:)`` takes those for this node. The planner's state
+    /// Returns the orders for `command`, of which ``carryOut(_:on:)`` takes those for this node. The planner's state
     /// changes only if the node can carry them out.
     private func orders(for command: Command) throws(CommandError) -> [Order] {
         try planner.withLock { planner throws(CommandError) in
@@ -120,37 +136,39 @@ final class NodeCommands: Sendable {
         }
     }
 
-    /// Like ``ask(_:)``, but fails unless this node is the leader.
-    private func lead(_ body: @escaping @Sendable (NodeHost) -> String?) async throws(CommandError) {
+    /// Like ``ask(_:)``, but fails unless this node is the leader, and can act.
+    private func lead<Value: Sendable>(
+        _ body: @escaping @Sendable (NodeHost) throws -> Value
+    ) async throws(CommandError) -> Value {
         try await ask { [id] host in
-            guard let raft = host.replica.node?.raft else { return "\(ClientResult.Failure.down(id))" }
+            guard let raft = host.replica.node?.raft else { throw CommandError("\(ClientResult.Failure.down(id))") }
             guard raft.role.name == .leader else {
-                return "\(id) is not the leader: \(raft.leader.map { "ask \($0)" } ?? "retry when there is one")"
+                throw CommandError(
+                    "\(id) is not the leader: \(raft.leader.map { "ask \($0)" } ?? "retry when there is one")")
             }
-            return body(host)
+            guard !host.replica.isPaused else { throw CommandError("\(id) is paused: resume it first") }
+            return try body(host)
         }
     }
 
-    /// Runs `body` on the node's event loop. `body` returns the reason why it failed; `nil` if it succeeded.
-    private func ask(_ body: @escaping @Sendable (NodeHost) -> String?) async throws(CommandError) {
-        let refusal: String?
+    /// Runs `body` on the node's event loop.
+    private func ask<Value: Sendable>(
+        _ body: @escaping @Sendable (NodeHost) throws -> Value
+    ) async throws(CommandError) -> Value {
         do {
-            refusal = try await host.submit(body).get()
+            return try await host.submit { host in Result { try body(host) } }.get().get()
         } catch {
-            throw CommandError("\(id) can't carry out the command: \(error)")
+            throw error as? CommandError ?? CommandError("\(id) can't carry out the command: \(error)")
         }
-        if let refusal { throw CommandError(refusal) }
     }
 
-    private func carryOut(_ order: Order) {
+    private static func carryOut(_ order: Order, on host: NodeHost) {
         switch order {
-        case .node(id, let intervention): host.execute { $0.handle(.intervention(intervention)) }
+        case .node(host.id, let intervention): host.handle(.intervention(intervention))
         case .settings(let settings):
-            host.execute { host in
-                host.step(.settings(settings))
-                host.change { $0.emitSettings() }
-                host.endTurn()
-            }
+            host.step(.settings(settings))
+            host.change { $0.emitSettings() }
+            host.endTurn()
         // The orders for other nodes: each node process must get the command itself.
         default: break
         }

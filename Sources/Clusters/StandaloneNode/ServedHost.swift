@@ -12,14 +12,14 @@ package struct ServedHost: ServedNode {
     private let host: HostReference
     private let clients: NIOLoopBound<ClientHost>
     private let hub: EventHub
-    private let perform: @Sendable (String) async -> String?
+    private let perform: @Sendable (String, _ awaitsEffect: Bool) async -> OrderResult
     /// Whether the node is alone in its process. Only then must it emit its own settings and faults to new subscribers.
     private let isAlone: Bool
 
-    /// - Parameter perform: Carries out a command line. Returns the reason if that fails, `nil` if it succeeds.
+    /// - Parameter perform: Carries out a command line.
     package init(
         id: NodeID, host: HostReference, clients: NIOLoopBound<ClientHost>, hub: EventHub, isAlone: Bool = false,
-        perform: @escaping @Sendable (String) async -> String?
+        perform: @escaping @Sendable (String, _ awaitsEffect: Bool) async -> OrderResult
     ) {
         self.id = id
         self.host = host
@@ -61,7 +61,7 @@ package struct ServedHost: ServedNode {
         return stream
     }
 
-    package func perform(line: String) async -> String? { await perform(line) }
+    package func perform(line: String, awaitsEffect: Bool) async -> OrderResult { await perform(line, awaitsEffect) }
 
     /// Sets the node's HTTP address. While the node leads, its peers redirect clients there.
     package func setHTTPAddress(_ address: String) { host.execute { $0.httpAddress = address } }

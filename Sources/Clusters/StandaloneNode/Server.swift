@@ -3,6 +3,7 @@ import ClusterControl
 import ClusterTime
 import NIOCore
 import NIOPosix
+import NodeForHTTP
 import Platform
 import RaftCore
 import RaftEvents
@@ -117,13 +118,13 @@ package final class Server: Sendable {
         let commands = NodeCommands(
             id: id, others: Array(options.peers.keys), settings: options.settings, isBreakable: options.isBreakable,
             host: host)
-        servedNode = ServedHost(id: id, host: host, clients: clients, hub: hub, isAlone: true) { line in
+        servedNode = ServedHost(id: id, host: host, clients: clients, hub: hub, isAlone: true) { line, awaitsEffect in
             do throws(CommandError) {
-                try await commands.perform(try read(line).get())
+                let effect = try await commands.begin(try read(line).get())
                 report(.ordered(line))
-                return nil
+                return awaitsEffect ? await effect.result(on: host) : .done
             } catch {
-                return error.description
+                return .failed(error.description)
             }
         }
     }

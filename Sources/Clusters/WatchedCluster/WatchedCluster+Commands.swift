@@ -61,7 +61,8 @@ extension WatchedCluster {
         let (client, inbox, token) = (client, inbox, token ?? "")
         let before = tails[line.node] ?? client.loop.makeSucceededVoidFuture()
         tails[line.node] = before.flatMap {
-            client.send(line, to: address, token: token)
+            // The node's events show the effect.
+            client.send(line, to: address, token: token, awaitsEffect: false)
         }.map { inbox.put(.order(number, refusal: $0)) }
     }
 

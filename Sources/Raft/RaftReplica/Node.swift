@@ -31,6 +31,7 @@ package struct Node: Sendable {
     private var output = Output(isObserved: false)
     /// The snapshot that is being written.
     var writing: SnapshotWriting?
+    package var isWritingSnapshot: Bool { writing != nil }
     /// The leader's snapshot that was received in this step.
     var arrived: ArrivedSnapshot?
     /// The last entry of a snapshot that was too large to keep. Entries are counted from there until the next attempt,

@@ -23,6 +23,7 @@ extension NodeHost {
         work.assumeIsolated().whenComplete { [self] result in
             var failure: String?
             if case .failure(let error) = result { failure = sentence(of: error) }
+            diskOperationFailure = failure ?? diskOperationFailure
             handle(.diskOperationEnded(failure: failure))
         }
     }

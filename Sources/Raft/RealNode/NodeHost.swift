@@ -40,6 +40,8 @@ package final class NodeHost {
     private var channels: [ReplyChannel] = []
     /// The promises of ``whenSettled()``, which complete when all orders have taken effect.
     var waiting: [EventLoopPromise<Void>] = []
+    /// The reason why opening, closing or restoring the disk last failed; `nil` if it never has.
+    package internal(set) var diskOperationFailure: String?
     let disk: DiskReference
     /// The address on which the node listens. Until it has started, port zero stands for any free port.
     package var address: Address

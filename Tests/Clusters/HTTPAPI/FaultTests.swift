@@ -35,6 +35,13 @@ import Testing
         #expect(site.log.texts == [Complaint.wrongSecret.message])
     }
 
+    @Test("a command without an effect so far gets 504, or 202 if the client won't wait", .serving { $0.token = "s" })
+    func undecided() async throws {
+        let token = ["Authorization: Bearer s"]
+        #expect(try await site.ask("POST", "/fault", token, body: "add 4").code == 504)
+        #expect(try await site.ask("POST", "/fault", token + ["Prefer: respond-async"], body: "add 4").code == 202)
+    }
+
     @Test("the response to a rejected command has the reason", .serving { $0.token = "s" })
     func rejected() async throws {
         let answer = try await site.ask("POST", "/fault", ["Authorization: Bearer s"], body: "shoot 1")

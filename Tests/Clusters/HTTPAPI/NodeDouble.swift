@@ -144,8 +144,9 @@ final class NodeDouble: ServedNode {
         return stream
     }
 
-    func perform(line: String) async -> String? {
+    func perform(line: String, awaitsEffect: Bool) async -> OrderResult {
         state.withLock { $0.lines.append(line) }
-        return line.hasPrefix("cut ") ? nil : "refused: \(line)"
+        if line.hasPrefix("add ") { return awaitsEffect ? .undecided("no majority") : .done }
+        return line.hasPrefix("cut ") ? .done : .failed("refused: \(line)")
     }
 }

@@ -1,6 +1,6 @@
-import TestSupport
 import ClusterControl
 import Dispatch
+import Foundation
 import KeyValue
 import NIOCore
 import NodeForHTTP
@@ -12,6 +12,7 @@ import RaftStorage
 import RaftTransport
 import Script
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import StandaloneNode
@@ -266,6 +267,49 @@ struct ServerTests {
         #expect(await one.call(.get(key: [1], .local), once: nil).name == "error")
     }
 
+    @Test("revive is answered when the node runs, or with the reason why it can't")
+    func revival() async throws {
+        let trio = try Trio()
+        let node = trio.servers[0].servedNode
+        #expect(await node.perform(line: "kill 1") == nil)
+        #expect(await node.perform(line: "revive 1") == nil)
+        #expect(await node.status() != nil)
+        #expect(await node.perform(line: "kill 1") == nil)
+        try "damaged".write(toFile: trio.directory + "/n1/identity", atomically: false, encoding: .utf8)
+        #expect(await node.perform(line: "revive 1")?.hasPrefix("n1 can't start") == true)
+    }
+
+    @Test("an election, a snapshot and a transfer are confirmed only once they have happened")
+    func effects() async throws {
+        let trio = try Trio(hasShortTimeout: true)
+        while await trio.servers[0].servedNode.call(.write(.set(key: [1], value: [1])), once: nil) != .ok {}
+        let leader = try await trio.leader().servedNode
+        let others = trio.servers.map(\.servedNode).filter { $0.id != leader.id }
+        let (own, dead, next) = (leader.id.rawValue, others[0].id.rawValue, others[1].id.rawValue)
+        #expect(await leader.perform(line: "timeout \(own)") == "\(leader.id) is already the leader")
+        #expect(await leader.perform(line: "snapshot \(own)") == nil)
+        #expect(await leader.status()?.state.snapshot != nil)
+        #expect(await others[0].perform(line: "kill \(dead)") == nil)
+        #expect(await leader.perform(line: "transfer \(dead)")?.contains("didn't take over") == true)
+        #expect(await leader.perform(line: "transfer \(next)") == nil)
+        #expect(await leader.status()?.state.leader == others[1].id)
+        #expect(await others[1].perform(line: "pause \(next)") == nil)
+        #expect(await others[1].perform(line: "transfer \(own)")?.contains("is paused") == true)
+    }
+
+    @Test("a change of the members isn't confirmed while no majority has stored it")
+    func uncommittedChange() async throws {
+        let trio = try Trio(hasShortTimeout: true)
+        while await trio.servers[0].servedNode.call(.write(.set(key: [1], value: [1])), once: nil) != .ok {}
+        let leader = try await trio.leader().servedNode
+        let others = trio.servers.map(\.id.rawValue).filter { $0 != leader.id.rawValue }
+        #expect(await leader.perform(line: "remove \(others[0])") == nil)
+        #expect(await leader.perform(line: "option checkquorum off") == nil)
+        #expect(await leader.perform(line: "isolate \(leader.id.rawValue)") == nil)
+        let result = await leader.perform(line: "add \(others[0])", awaitsEffect: true)
+        #expect(result == .undecided("no majority has stored the change yet: check the result with raft-tui status"))
+    }
+
     @Test("the processes of a node, one after the other, number their calls differently")
     func callNumbers() throws {
         let node = try #require(NodeID(rawValue: 3))
@@ -286,6 +330,16 @@ struct ServerTests {
         #expect(!server.start())
         server.stop()
         #expect(reports.withLock { $0.first }?.contains("another cluster") == true)
+    }
+}
+
+extension ServedNode {
+    /// Returns why a command hasn't taken effect; `nil` if it has.
+    func perform(line: String) async -> String? {
+        switch await perform(line: line, awaitsEffect: true) {
+        case .done: nil
+        case .failed(let reason), .undecided(let reason): reason
+        }
     }
 }
 

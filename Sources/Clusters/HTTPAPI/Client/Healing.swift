@@ -35,7 +35,7 @@ package enum Healing {
         let steps = found.flatMap { address, finding -> [EventLoopFuture<Step>] in
             guard let faults = finding.faults else { return [] }
             return faults.undo.map { command in
-                client.send(FaultLine(node: faults.node, text: command), to: address, token: token)
+                client.send(FaultLine(node: faults.node, text: command), to: address, token: token, awaitsEffect: true)
                     .map { Step(command: command, refusal: $0) }
             }
         }

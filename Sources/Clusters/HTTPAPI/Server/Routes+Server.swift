@@ -110,10 +110,12 @@ extension HTTPHandler {
     func fault(_ request: APIRequest) throws -> Route.Step {
         try checkToken(request.http.header("Authorization"))
         let body = try request.body(limits: guards.limits)
-        return .wait { .respond(try await self.inject(body)) }
+        // RFC 7240, 4.1.
+        let awaitsEffect = request.http.header("Prefer")?.lowercased().contains("respond-async") != true
+        return .wait { .respond(try await self.inject(body, awaitsEffect: awaitsEffect)) }
     }
 
-    private func inject(_ body: Bytes) async throws -> Response {
+    private func inject(_ body: Bytes, awaitsEffect: Bool) async throws -> Response {
         // The node waits while the line is parsed, and a longer line takes longer.
         guard body.count <= guards.limits.faultLine else {
             throw HTTPError.tooLarge("the command is too long: the limit is \(guards.limits.faultLine) bytes")
@@ -125,8 +127,11 @@ extension HTTPHandler {
         guard !command.isEmpty, command.unicodeScalars.allSatisfy({ $0.value >= 0x20 && $0.value != 0x7f }) else {
             throw HTTPError(.badRequest, "invalid command: send one line such as cut 1-2")
         }
-        if let reason = await node.perform(line: command) { throw HTTPError(.badRequest, reason) }
-        return .done
+        switch await node.perform(line: command, awaitsEffect: awaitsEffect) {
+        case .done: return awaitsEffect ? .done : Response(json: ["ok": true], status: .accepted)
+        case .failed(let reason): throw HTTPError(.badRequest, reason)
+        case .undecided(let reason): throw HTTPError(.gatewayTimeout, reason)
+        }
     }
 
     private func checkToken(_ authorization: String?) throws(HTTPError) {
