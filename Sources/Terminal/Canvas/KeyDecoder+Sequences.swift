@@ -128,6 +128,17 @@ extension KeyDecoder {
         return (Meaning(Key(applicationKey: text[end], modifier: Int(modifier) ?? 1)), end + 1)
     }
 
+    /// Whether these bytes, which follow an escape character, are the start or the whole of an answer that was asked for:
+    /// the cursor's position, the background's colour, or the device attributes.
+    static func mayBeginAnswer(_ bytes: [UInt8]) -> Bool {
+        if bytes.first == UInt8(ascii: "]") { return zip(bytes, "]11;".utf8).allSatisfy { $0 == $1 } }
+        guard bytes.first == UInt8(ascii: "[") else { return false }
+        let body = bytes.dropFirst().prefix { "0123456789;?".utf8.contains($0) }
+        guard let end = bytes.dropFirst(1 + body.count).first else { return true }
+        return body.first == UInt8(ascii: "?")
+            ? end == UInt8(ascii: "c") : body.contains(UInt8(ascii: ";")) && end == UInt8(ascii: "R")
+    }
+
     private static func beginsAnswer(_ kind: UInt8, _ next: UInt8) -> Bool {
         switch kind {
         case UInt8(ascii: "]"): (0x30..<0x3a).contains(next) || next == UInt8(ascii: "l") || next == UInt8(ascii: "L")

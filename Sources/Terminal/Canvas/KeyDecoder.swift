@@ -21,6 +21,8 @@ package struct KeyDecoder: Sendable {
     private var lastEscape: Int64?
     /// Whether ``pending`` is Esc and a letter that came after it, by itself.
     private var isAfterEscape = false
+    /// Whether the Esc with which ``pending`` begins has acted as a key already. The rest may still be an answer.
+    private var hasEscapeActed = false
     /// The key codes of `TERM`. They take precedence over the usual ones.
     let codes: [[UInt8]: Key]
     /// How long a lone escape character waits for the rest of a sequence, in nanoseconds.
@@ -30,10 +32,10 @@ package struct KeyDecoder: Sendable {
     private static let partDelay: Int64 = 1_000_000_000
     /// How long pasted text waits for its end. Single keys meanwhile don't extend it.
     private static let pasteDelay: Int64 = 5_000_000_000
-    /// How long a part of an outstanding answer waits for the rest.
+    /// The least time that a part of an outstanding answer waits for the rest.
     private static let answerDelay: Int64 = 5_000_000_000
-    /// The first bytes of the answers to ``Background/query``, after the escape character.
-    private static let answerStarts: [[UInt8]] = [Array("]1".utf8), Array("[?".utf8)]
+    /// How long after the question its answers are expected, even over a slow connection.
+    private static let answerWindow: Int64 = 30_000_000_000
     private static let colorBytes = Set(";rg:/#0123456789abcdefABCDEF\u{1b}".utf8)
     /// The number of bytes of an answer that are read.
     private static let answerMax = 40
@@ -65,13 +67,7 @@ package struct KeyDecoder: Sendable {
         var keys: [Key] = []
         if let deadline, deadline <= now { keys += expire() }
         if bytes.isEmpty { return keys }
-        let isAnswer = askedAt != nil && KeyDecoder.answerStarts.contains { bytes.starts(with: $0) }
-        if pending.isEmpty, let lastEscape,
-            isAnswer || now - lastEscape < KeyDecoder.partDelay && KeyDecoder.isRest(bytes)
-        {
-            pending = [KeyDecoder.escape]
-        }
-        lastEscape = nil
+        restoreEscape(before: bytes, at: now)
         // A terminal sends Alt with a letter in one go. Here Esc was pressed, and then another key.
         if isEscape, let first = bytes.first, !KeyDecoder.introducers.contains(first),
             askedAt == nil || first != UInt8(ascii: "]")
@@ -82,6 +78,7 @@ package struct KeyDecoder: Sendable {
         isAfterEscape = pending.count == 1 && isEscape && bytes.count == 1
         pending += bytes
         var start = 0
+        var hasAnswer = false
         while start < pending.count {
             if paste != nil {
                 start = continuePaste(from: start, into: &keys)
@@ -89,12 +86,16 @@ package struct KeyDecoder: Sendable {
             }
             if let skip {
                 start = drop(skip, from: start)
+                hasAnswer = true
                 continue
             }
             let (key, length) = next(in: pending[start...])
             guard length > 0 else { break }
             if case .pasteBegins = key { (paste, deadline) = (Paste(), nil) }
-            if case .cursor(column: 3) = key, askedAt != nil { hasWideSymbols = true }
+            if case .cursor(let column) = key, askedAt != nil {
+                hasAnswer = true
+                if column == 3 { hasWideSymbols = true }
+            }
             if case .deviceAttributes = key { askedAt = nil }
             if case .skipped(let rest) = key {
                 skip = rest
@@ -104,18 +105,40 @@ package struct KeyDecoder: Sendable {
             start += length
         }
         pending.removeFirst(start)
+        if start > 0 { hasEscapeActed = false }
         if paste != nil, deadline != nil, bytes.count < 16 { return keys }
-        deadline = paste == nil && skip == nil && pending.isEmpty ? nil : now + delay(at: now)
+        deadline = paste == nil && skip == nil && pending.isEmpty ? nil : now + delay(at: now, isAfterAnswer: hasAnswer)
         return keys
     }
 
+    /// Puts an Esc that has acted as a key back in front of the rest of its sequence, which may come late over a slow
+    /// connection. Removes it again if the bytes turn out to be keys.
+    private mutating func restoreEscape(before bytes: some Collection<UInt8>, at now: Int64) {
+        defer { lastEscape = nil }
+        if pending.isEmpty, let lastEscape {
+            hasEscapeActed = askedAt != nil && KeyDecoder.mayBeginAnswer(Array(bytes))
+            if hasEscapeActed || now - lastEscape < KeyDecoder.partDelay && KeyDecoder.isRest(bytes) {
+                pending = [KeyDecoder.escape]
+            }
+        } else if hasEscapeActed, !KeyDecoder.mayBeginAnswer(Array(pending.dropFirst()) + bytes) {
+            hasEscapeActed = false
+            if !KeyDecoder.isRest(Array(pending.dropFirst()) + bytes) { pending.removeFirst() }
+        }
+    }
+
     /// Returns how long incomplete input waits for its rest.
-    private func delay(at now: Int64) -> Int64 {
+    ///
+    /// - Parameter isAfterAnswer: Whether it came together with an answer, so that no user has typed it.
+    private func delay(at now: Int64, isAfterAnswer: Bool) -> Int64 {
         if paste != nil { return KeyDecoder.pasteDelay }
-        guard isEscape || isAfterEscape else { return askedAt == nil ? KeyDecoder.partDelay : KeyDecoder.answerDelay }
-        let usual = isEscape ? escapeDelay : KeyDecoder.partDelay / 5
-        // These may be keys, so they wait only briefly for the rest of an answer.
-        return askedAt == nil ? usual : max(usual, KeyDecoder.partDelay / 3)
+        let mayBeKeys = isEscape || isAfterEscape || hasEscapeActed
+        let usual = isEscape ? escapeDelay : mayBeKeys ? KeyDecoder.partDelay / 5 : KeyDecoder.partDelay
+        guard let askedAt else { return usual }
+        let window = askedAt + KeyDecoder.answerWindow - now
+        if !mayBeKeys || isAfterAnswer { return max(KeyDecoder.answerDelay, window) }
+        // Some terminals never answer, so Esc itself waits only briefly.
+        let isDue = !isEscape && window > 0 && KeyDecoder.mayBeginAnswer(Array(pending.dropFirst()))
+        return isDue ? KeyDecoder.answerDelay : max(usual, KeyDecoder.partDelay / 3)
     }
 
     /// Whether only Esc is pending, once or several times.
@@ -123,13 +146,20 @@ package struct KeyDecoder: Sendable {
 
     /// Decodes what has waited in vain for its rest.
     private mutating func expire() -> [Key] {
-        defer { (pending, deadline, paste, skip) = ([], nil, nil, nil) }
+        defer {
+            pending = []
+            deadline = nil
+            paste = nil
+            skip = nil
+            hasEscapeActed = false
+        }
         if let paste { return [paste.key] }
         if skip != nil { return [] }
         if isEscape {
             lastEscape = deadline
             return pending.map { _ in .escape }
         }
+        if hasEscapeActed { return pending.dropFirst().map { .character(Character(Unicode.Scalar($0))) } }
         if isAfterEscape, pending.count == 2 { return [.escape, .character(Character(Unicode.Scalar(pending[1])))] }
         // A lone letter of an older character set, such as Latin-1.
         guard pending[0] != KeyDecoder.escape else { return [] }

@@ -32,6 +32,33 @@ struct BackgroundTests {
         }
     }
 
+    @Test("no answer acts as keys, wherever two long pauses split them", arguments: [10, 600, 3_000] as [Int64])
+    func splitAnswers(pause: Int64) {
+        let bytes = Array("\u{1b}[12;3R\u{1b}]11;rgb:ffff/ffff/ffff\u{1b}\\\u{1b}[?62;4c".utf8)
+        for first in 1..<bytes.count {
+            for second in first..<bytes.count {
+                var decoder = KeyDecoder()
+                _ = decoder.askForBackground(at: 0)
+                let parts = [bytes[..<first], bytes[first..<second], bytes[second...] + "=".utf8]
+                var keys = zip(parts, 1...).flatMap { decoder.decode($0, at: Int64($1) * pause * 1_000_000) }
+                // An escape character that arrives alone, and stays alone, has to be the key.
+                if parts.contains([0x1b]) { keys.removeAll { $0 == .escape } }
+                #expect(keys == [.character("=")], "\(first) \(second)")
+                #expect(decoder.hasWideSymbols && decoder.background == .light, "\(first) \(second)")
+            }
+        }
+    }
+
+    @Test("keys that look like the start of an answer work after Esc, if the terminal never answers")
+    func keysLikeAnswer() {
+        for (typed, end) in [("[=", 3), ("]x", 3), ("[1x", 4), ("[", 9), ("[2", 9)] as [(String, Int64)] {
+            var decoder = KeyDecoder()
+            _ = decoder.askForBackground(at: 0)
+            let keys = zip([0x1b] + typed.utf8, Int64(0)...).flatMap { decoder.decode([$0], at: $1 * 1_000_000_000) }
+            #expect(keys + decoder.decode([], at: end * 1_000_000_000) == [.escape] + typed.map { .character($0) })
+        }
+    }
+
     @Test("the cursor's position shows whether symbols are wide, and presses no key", arguments: [2, 3])
     func symbolWidth(column: Int) {
         var decoder = KeyDecoder()
