@@ -63,7 +63,7 @@ package struct ProgramCommand: Hashable, Sendable {
     }
 
     /// The program's file; `nil` if there is none.
-    var path: String? {
+    package var path: String? {
         if words[0].contains("/") { return access(words[0], F_OK) == 0 ? words[0] : nil }
         let directories = getenv("PATH").map { String(cString: $0) } ?? "/usr/bin:/bin"
         return directories.split(separator: ":").lazy.map { "\($0)/\(words[0])" }.first { access($0, X_OK) == 0 }

@@ -29,11 +29,17 @@ package final class ExamFolder {
 
     private var journal: ResultJournal<ExamResult>? { chosen.map { ResultJournal(path: "\($0)/results.jsonl") } }
 
-    /// The result of a scenario in an earlier call, unless the program was changed since, or the seed is another.
+    /// The last result of a scenario with this seed in an earlier call. The program may have changed since.
     func result(of question: ExamQuestion, for command: ProgramCommand, seed: UInt64? = nil) -> ExamResult? {
-        earlier.last {
-            $0.program == command.text && $0.name == question.name && $0.version == command.version && $0.seed == seed
-        }
+        earlier.last { $0.program == command.text && $0.name == question.name && $0.seed == seed }
+    }
+
+    /// Returns the present version of a program.
+    ///
+    /// - Parameter others: The other programs of the exam, whose folders don't belong to this one.
+    package func version(of command: ProgramCommand, among others: [ProgramCommand]) -> ProgramVersion {
+        guard let chosen else { return .unknown(because: "the exam keeps no results") }
+        return ProgramVersion(of: command, besides: others, resultsAt: chosen)
     }
 
     /// Adds a result to the user's folder.
@@ -55,14 +61,6 @@ package final class ExamFolder {
 }
 
 extension ProgramCommand {
-    /// The sizes and times of the files that the command names. If one is changed, it is another program.
-    var version: String {
-        words.compactMap { try? FileManager.default.attributesOfItem(atPath: $0) }.map { file in
-            let time = (file[.modificationDate] as? Date)?.timeIntervalSince1970 ?? 0
-            return "\(file[.size] ?? 0)-\(Int64(time * 1_000))"
-        }.joined(separator: " ")
-    }
-
     /// A name for a directory, which no other command has: a word like `alice-my-raft`, with a number if that isn't the
     /// whole command.
     fileprivate var fileName: String {

@@ -7,7 +7,7 @@ import RaftAudit
 package struct ExamResult: Codable {
     /// The command that starts a node.
     var program: String
-    var name: String
+    package var name: String
     /// The rule that the scenario tests.
     var title: String
     package var verdict: Verdict
@@ -15,7 +15,7 @@ package struct ExamResult: Codable {
     var reason: String?
     /// The rules of which the node has broken one; empty without a proof.
     var rules: [String] = []
-    /// The program's files, so that a changed program is examined again.
+    /// The digest of the program's files; `nil` if they are unknown.
     var version: String?
     /// The seed of an exam in simulated time.
     var seed: UInt64?

@@ -110,7 +110,8 @@ import Testing
         let directory = try unpack("exam", of: version)
         let old = try results(in: Files.read(directory.path + "/results/results.jsonl"))
         // Both programs start a file that the archive omits, so a new examination would fail.
-        let output = try run("exam ./right ./wrong --only second-vote --to results --json", in: directory, status: 1)
+        let output = try run(
+            "exam ./right ./wrong --only second-vote --to results --unchanged --json", in: directory, status: 1)
         let new = try results(in: output)
         #expect(new == old)
         try run("check results/wrong/second-vote.jsonl", in: directory, status: 1)

@@ -12,10 +12,10 @@ struct ExamTests {
     private let question = ExamQuestion(name: "late-term", text: "")
 
     private func result(of command: ProgramCommand, _ verdict: ExamResult.Verdict) -> ExamResult {
-        ExamResult(program: command.text, name: question.name, title: "", verdict: verdict, version: command.version)
+        ExamResult(program: command.text, name: question.name, title: "", verdict: verdict)
     }
 
-    @Test("an exam resumes where it was interrupted, and examines a changed program again")
+    @Test("an exam finds the results from before an interruption")
     func folder() throws {
         let directory = try TemporaryDirectory()
         let (path, program) = (directory.path + "/results", directory.path + "/node")
@@ -33,8 +33,6 @@ struct ExamTests {
         #expect(second.result(of: question, for: command)?.verdict == .broken)
         #expect(second.result(of: question, for: other)?.verdict == .held)
         #expect(second.result(of: question, for: command, seed: 2) == nil)
-        try Files.write("changed", to: program)
-        #expect(second.result(of: question, for: command) == nil)
     }
 
     @Test("a folder exists only if something was found, and no two programs share one")

@@ -34,6 +34,9 @@ struct Examine: ParsableCommand {
         completion: .directory)
     var to: String?
 
+    @Flag(help: "Reuse the results in --to, even if a program may have changed.")
+    var unchanged = false
+
     @Option(
         name: .customLong("in"),
         help: "Examine each program in a container: the command that runs another one there. It needs --to.")
@@ -72,6 +75,7 @@ struct Examine: ParsableCommand {
         if dialect.printDialect, programs.count > 1 || container != nil {
             throw ValidationError("--print-dialect runs one program, without a container: name only that one.")
         }
+        if unchanged, to == nil { throw ValidationError("--unchanged needs --to: name the folder with the results.") }
         if container != nil, to == nil {
             throw ValidationError("--in needs --to: name a folder that the container shares, for the results.")
         }
@@ -122,14 +126,20 @@ struct Examine: ParsableCommand {
         _ command: ProgramCommand, _ given: GivenDialect, _ folder: ExamFolder, _ signals: SignalPipe,
         _ handle: (ExamResult) throws -> Void
     ) throws {
-        var examination = Examination(command, signals, folder, seed: timeSeed, given)
-        if let container, !questions.allSatisfy({ examination.earlierResult(of: $0) != nil }) {
+        let others = programs.filter { $0 != command.text }.compactMap { try? ProgramCommand($0) }
+        var examination = Examination(command, besides: others, signals, folder, seed: timeSeed, given)
+        let earlier = questions.compactMap(examination.earlierResult)
+        let reused = earlier.filter { unchanged || examination.doubt(about: $0) == nil }
+        if let container, reused.count < questions.count {
             try ExamContainer(container).examine(command, options, count: questions.count, handle)
             return try signals.check()
         }
         if container == nil { try command.check() }
+        if !unchanged, let doubt = earlier.lazy.compactMap({ [examination] in examination.doubt(about: $0) }).first {
+            Console.report("\(command.text) is examined again, because \(doubt): --unchanged reuses its results")
+        }
         for question in questions {
-            if let result = examination.earlierResult(of: question) {
+            if let result = reused.first(where: { $0.name == question.name }) {
                 try handle(result)
             } else {
                 let result = try examination.ask(question)
@@ -143,7 +153,7 @@ struct Examine: ParsableCommand {
     private var options: [String] {
         ["--json", "--random", "\(random)"] + (only.map { ["--only", $0] } ?? []) + (to.map { ["--to", $0] } ?? [])
             + (timeSeed.map { ["--simulated", "--seed", "\($0)"] } ?? [])
-            + (dialect.given.dialect.map { ["--dialect", $0] } ?? [])
+            + (dialect.given.dialect.map { ["--dialect", $0] } ?? []) + (unchanged ? ["--unchanged"] : [])
     }
 
     private var questions: [ExamQuestion] {

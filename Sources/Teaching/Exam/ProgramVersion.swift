@@ -1,0 +1,127 @@
+import Basics
+import Essentials
+import Platform
+import ProgramCluster
+
+/// The state of the files that a program consists of. An exam reuses a result only for the same version.
+package enum ProgramVersion: Hashable, Sendable {
+    case known(digest: String)
+    case unknown(because: String)
+
+    /// The digest; `nil` if the version is unknown.
+    var digest: String? { if case .known(let digest) = self { digest } else { nil } }
+
+    /// The variables with folders from which programs load code.
+    private static let searchPaths = ["PYTHONPATH", "NODE_PATH", "CLASSPATH", "RUBYLIB", "PERL5LIB", "LD_LIBRARY_PATH"]
+    private static let shells = ["sh", "bash", "dash", "zsh", "ksh", "fish"]
+
+    /// Looks at the executable, and at the folders of the files that the command names. A script or an interpreter may load
+    /// code from elsewhere, so the working directory counts too, unless the command is a compiled program alone.
+    ///
+    /// - Parameter others: Other programs. Their folders are left out of the working directory.
+    init(of command: ProgramCommand, besides others: [ProgramCommand], resultsAt results: String) {
+        guard let executable = command.path else {
+            self = .unknown(because: "there is no such program")
+            return
+        }
+        let interpreter = ProgramVersion.interpreter(of: executable)
+        let folders = ProgramVersion.folders(namedBy: command)
+        let here = ProgramVersion.resolved(".").path
+        let loadsCode = interpreter != nil || command.words.count > 1
+        let names = (interpreter ?? []) + command.words
+        if names.contains(where: { ProgramVersion.shells.contains(URL(filePath: $0).lastPathComponent) }) {
+            self = .unknown(because: "a shell script can start any program")
+        } else if folders.isEmpty, loadsCode {
+            self = .unknown(because: "its command names none of its files")
+        } else if (folders + (loadsCode ? [here] : [])).contains(ProgramVersion.resolved(results).path) {
+            self = .unknown(because: "its files aren't apart from the results")
+        } else {
+            let environment = ProcessInfo.processInfo.environment
+            let libraries = ProgramVersion.searchPaths.flatMap { environment[$0]?.split(separator: ":") ?? [] }
+            var listing = FileListing(leavingOut: [results])
+            for path in [executable] + folders + libraries.map(String.init) { listing.add(path) }
+            if loadsCode {
+                listing.leaveOut(others.flatMap(ProgramVersion.folders).filter { $0 != here })
+                listing.add(here)
+            }
+            self =
+                listing.isComplete
+                ? .known(digest: String(listing.digest, radix: 16))
+                : .unknown(because: "its folders are unreadable, or have more than \(FileListing.countMax) files")
+        }
+    }
+
+    private static func resolved(_ path: String) -> URL { URL(filePath: path).absoluteURL.resolvingSymlinksInPath() }
+
+    /// Returns the words of a script's first line, such as `/usr/bin/env python3`; `nil` for a compiled program.
+    private static func interpreter(of path: String) -> [String]? {
+        var bytes = [UInt8](repeating: 0, count: 256)
+        let file = open(path, O_RDONLY | O_CLOEXEC)
+        defer { close(file) }
+        let count = read(file, &bytes, bytes.count)
+        let start = bytes.prefix(max(0, count))
+        // The system passes a text file without such a line to the shell.
+        guard start.starts(with: "#!".utf8) else { return start.contains(0) ? nil : ["sh"] }
+        return String(decoding: start.dropFirst(2).prefix { $0 != 0x0a }, as: UTF8.self).split { $0.isWhitespace }
+            .map(String.init)
+    }
+
+    /// Returns the folders that a command names, and those of the files that it names, as in `--lib=a:b`.
+    private static func folders(namedBy command: ProgramCommand) -> [String] {
+        // A program on the search path shares its folder with strangers.
+        let words = command.words.dropFirst(command.words[0].contains("/") ? 0 : 1)
+        return words.flatMap { [$0] + $0.split { "=:".contains($0) }.map(String.init) }.compactMap { path in
+            var status = stat()
+            guard stat(path, &status) == 0 else { return nil }
+            let file = resolved(path)
+            let folder = status.st_mode & S_IFMT == S_IFDIR ? file : file.deletingLastPathComponent()
+            return ["/bin", "/usr/bin", "/dev"].contains(folder.path) ? nil : folder.path
+        }
+    }
+}
+
+/// A digest of the names, sizes and times of files.
+private struct FileListing {
+    static let countMax = 50_000
+    /// Folders that change while a program doesn't.
+    private static let ignoredNames = [".git", "__pycache__"]
+
+    private(set) var digest = FNV1a.offsetBasis
+    private(set) var isComplete = true
+    /// The files that were listed or are left out, by their device and inode.
+    private var seen: Set<String> = []
+
+    init(leavingOut paths: [String]) {
+        // The exam's own output may go to a file beside the program.
+        leaveOut(paths + ["/dev/stdout", "/dev/stderr"])
+    }
+
+    mutating func leaveOut(_ paths: [String]) { for path in paths { _ = visit(path) } }
+
+    /// Adds a file, or a folder with all that is in it.
+    mutating func add(_ path: String) {
+        guard isComplete, let status = visit(path) else { return }
+        isComplete = seen.count <= FileListing.countMax
+        guard status.st_mode & S_IFMT == S_IFDIR else {
+            #if canImport(Darwin)
+                let time = status.st_ctimespec
+            #else
+                let time = status.st_ctim
+            #endif
+            // Unlike the time of modification, the time of the last status change can't be set back, as by `cp -p`.
+            let line = "\(path) \(status.st_size) \(time.tv_sec) \(time.tv_nsec)\n"
+            if status.st_mode & S_IFMT == S_IFREG { digest = FNV1a.hash(ArraySlice(line.utf8), seed: digest) }
+            return
+        }
+        guard let names = try? FileManager.default.contentsOfDirectory(atPath: path) else { return isComplete = false }
+        for name in names.sorted() where !FileListing.ignoredNames.contains(name) && !name.hasSuffix(".log") {
+            add("\(path)/\(name)")
+        }
+    }
+
+    /// Returns the status of a file; `nil` if it doesn't exist, or was visited before.
+    private mutating func visit(_ path: String) -> stat? {
+        var status = stat()
+        return stat(path, &status) == 0 && seen.insert("\(status.st_dev) \(status.st_ino)").inserted ? status : nil
+    }
+}
