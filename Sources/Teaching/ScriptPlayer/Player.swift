@@ -282,8 +282,25 @@ package struct Player {
         guard let next else { return .finished(finish() ?? .passed(expectations: expectations)) }
         // Wait until the presenter lets the clock run again.
         if isPresented, clusterState.rate == 0, next.kind.takesTime { return .waiting(until: nil) }
+        if clusterState.rate == 0, needsClock(next.kind), isFrozenByTypedLogs {
+            begin(.thaw, on: cluster)
+            return nil
+        }
         index += 1
         return begin(next, on: cluster).map { .finished($0) }
+    }
+
+    /// True if the last `freeze` is one of the statements that a line `futures … leader=1` stands for.
+    private var isFrozenByTypedLogs: Bool {
+        let played = script.statements.prefix(index)
+        guard hasFrozenClock, let last = played.lastIndex(where: { $0.kind == .command(.freeze) }), last > 0 else {
+            return false
+        }
+        return played[last - 1].line == played[last].line
+    }
+
+    private func needsClock(_ kind: Statement.Kind) -> Bool {
+        if case .wait(let condition, _) = kind { !condition.holds(for: auditedState) } else { kind.takesTime }
     }
 
     /// The next step if an armed line or the presenter has frozen the clock during a wait.
@@ -291,8 +308,7 @@ package struct Player {
         isPresented ? .waiting(until: nil) : .finished(.failed(line: line, Player.frozen))
     }
 
-    private static let frozen =
-        "the clock is frozen, so this would wait forever: run thaw first, or end the line with &"
+    private static let frozen = "the clock is frozen, so this would wait forever: run thaw first"
 
     /// Starts a line. Returns an outcome if the script ends at it.
     private mutating func begin(_ statement: Statement, on cluster: any Cluster) -> Outcome? {
@@ -332,7 +348,7 @@ package struct Player {
         case .wait(let condition, _) where clusterState.rate == 0 && !condition.holds(for: auditedState):
             return .failed(line: line, "\(condition) is false, and " + Player.frozen)
         case .command(.client(let command)) where clusterState.rate == 0 && !command.isBackground:
-            return .failed(line: line, Player.frozen)
+            return .failed(line: line, Player.frozen + ", or end the line with &")
         case .sleep(let length):
             lines.append("\(statement.kind)")
             state = .sleeping(until: cluster.now + shortened(length))

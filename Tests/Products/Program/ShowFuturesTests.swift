@@ -31,4 +31,12 @@ struct ShowFuturesTests {
         #expect(try Program.run(["futures", "2,1", "2"], status: 1).output.contains("can't exist"))
         #expect(try Program.run(["futures", "2,x"], status: 2).errors.contains("not 'x'"))
     }
+
+    @Test("in a script, typed logs with a leader stay frozen until a line needs time")
+    func scriptWithLeader() throws {
+        let script = "futures 1,1,3 1,2 1 leader=1\nexpect log 2 = 1,2\nwait converged\nexpect log 2 = 1,1,3\n"
+        try Program.run(["run", "--simulated", "-"], input: script)
+        let frozen = try Program.run(["run", "--simulated", "-"], input: script + "freeze\nsleep 1s\n", status: 1)
+        #expect(frozen.output.contains("run thaw first") && !frozen.output.contains("&"))
+    }
 }
