@@ -7,38 +7,44 @@ package struct RaftTUI: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "raft-tui",
         abstract: "A real Raft cluster in one terminal.",
-        usage: """
-            raft-tui                   # open the dashboard on five nodes
-            raft-tui -n 3              # or on three (--nodes)
-            raft-tui lesson election   # take a lesson; raft-tui lessons lists them
-            raft-tui lecture           # present the lessons to a class
-            """,
-        discussion: "In the dashboard, ? shows what you can do, and q quits. raft-tui open --help lists its options.",
+        usage: "raft-tui [<subcommand>] [<options>]",
+        discussion: "Without a subcommand, the dashboard opens. raft-tui open --help lists its options.",
         version: "raft-tui 0.5.0",
         groupedSubcommands: [
+            CommandGroup(name: "General", subcommands: [Open.self, Run.self, Rules.self, ShowHelp.self]),
+            CommandGroup(name: "Testers'", subcommands: [Simulate.self, Explore.self, Soak.self, Bench.self]),
+            CommandGroup(name: "etcd users'", subcommands: [Etcd.self, Why.self]),
             CommandGroup(
-                name: "General",
-                subcommands: [
-                    Open.self, ListLessons.self, PresentLesson.self, FAQ.self, Run.self, Rules.self, ShowHelp.self,
-                ]),
-            CommandGroup(
-                name: "Teachers'",
-                subcommands: [
-                    PresentLecture.self, PresentScript.self, ShowFutures.self, MakeLink.self, Tasks.self,
-                    GradeScript.self,
-                ]),
+                name: "Cluster operators'",
+                subcommands: [NodeProcess.self, Status.self, Watch.self, Heal.self, ShowLog.self, SalvageNode.self]),
             CommandGroup(
                 name: "Raft authors'",
                 subcommands: [Examine.self, GoTests.self, MakeTests.self, Check.self, ReplayTrace.self]),
             CommandGroup(
-                name: "Cluster operators'",
-                subcommands: [NodeProcess.self, Status.self, Watch.self, Heal.self, ShowLog.self, SalvageNode.self]),
-            CommandGroup(name: "etcd users'", subcommands: [Etcd.self, Why.self]),
-            CommandGroup(name: "Testers'", subcommands: [Simulate.self, Explore.self, Soak.self, Bench.self]),
+                name: "Teachers'",
+                subcommands: [PresentLecture.self, PresentScript.self, MakeLink.self, GradeScript.self]),
+            CommandGroup(
+                name: "Students'",
+                subcommands: [
+                    OpenCourse.self, ListLessons.self, PresentLesson.self, Tasks.self, FAQ.self, ShowFutures.self,
+                ]),
         ],
         defaultSubcommand: Open.self)
 
     package init() {}
+
+    /// The text of `--help`. It is longer than a screen, so it ends with what a newcomer needs.
+    static var helpPage: String {
+        helpMessage() + """
+
+
+            START HERE:
+              raft-tui                Open the dashboard. There, ? shows what you can do,
+                                      and q quits.
+              raft-tui course         Learn Raft, with lessons, exercises and tasks.
+              raft-tui lecture        Present Raft to a class. Page Down continues.
+            """
+    }
 
     /// Runs the program.
     package static func start() {

@@ -151,7 +151,8 @@ package struct Plain: Sendable {
         case .save(let path): ([], [.session(.save(path))])
         case .help(let filter): (Plain.help(matching: filter), [])
         case .quit: ([], [.quit])
-        case .log, .why, .hint, .display, .previous, .hands, .presenter, .summary, .back, .live, .screenshot, .record:
+        case .log, .why, .hint, .display, .previous, .hands, .presenter, .summary, .back, .live, .screenshot, .record,
+            .clear:
             ([Plain.error("this needs a screen: start raft-tui without --plain")], [])
         }
     }

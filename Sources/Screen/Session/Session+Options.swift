@@ -63,6 +63,8 @@ extension Session {
         package var firstStep = 1
         /// The name of an exercise, a story or a task to begin with.
         package var firstItem: String?
+        /// True if the dashboard opens at the list of the course.
+        package var listsCourse = false
         /// Whether the lecture has these parts only. Otherwise, the next lesson follows.
         package var isPlan = false
         /// The names of the lessons that the summary offers.

@@ -147,6 +147,7 @@ package final class Session: @MainActor EffectRunner {
             if let item = options.firstItem { try begin(Start(Subject(named: item), step: options.firstStep)) }
         }
         if let file = options.recordingPath { execute(.screen(.record(file))) }
+        if options.listsCourse { update(.action("lessons")) }
         if options.opensAudience { update(.action("audience")) }
         if wantsPhones, stage.presenter == nil || isAboutPhones { execute(.session(.openSeats)) }
     }

@@ -39,6 +39,9 @@ extension Script {
         if !forbidden.isEmpty {
             page.add("These commands are forbidden: \(forbidden.map { $0.form }.joined(separator: ", ")).", after: "")
         }
+        if forbidden.contains(where: { $0.form == "undo" }) {
+            page.add("On the screen, you may still take back a move: that removes it from your script.", after: "")
+        }
         if showsHints, !Guide(of: self).steps.isEmpty {
             page.add("The hints assume `\(Assignment.longPause)` after each command, and these first lines:", after: "")
             page.addList(Assignment(self, named: name).firstText.split(separator: "\n").map { "`\($0)`" }, after: "- ")

@@ -68,7 +68,7 @@ package enum Catalogue {
 enum PromptName: String, CaseIterable {
     case status, log, nodes, futures
     case lesson, hint, faq, next, previous, hands, presenter, summary
-    case why, back, live, screenshot, save, record, help, quit
+    case why, back, live, screenshot, save, record, clear, help, quit
 
     /// The line that begins with `word`, which may be a short form, such as `q` for `quit`. `nil` if there is none.
     init?(_ word: String) {
@@ -259,8 +259,9 @@ extension PromptName {
         case .screenshot: ["screenshot FILE": "Save the screen as text, or as a picture if FILE ends in .svg."]
         case .save: ["save FILE": "Save what was done as a script, which raft-tui run plays again."]
         case .record: ["record FILE|off": "Start or stop a recording of the screen, for asciinema."]
+        case .clear: ["clear": "Empty the console."]
         case .help: ["help [NAME] or ?": "Show the help."]
-        case .quit: ["quit or exit or q": "Quit."]
+        case .quit: ["quit or exit or q": "Quit. In the console: close the console."]
         }
     }
 }

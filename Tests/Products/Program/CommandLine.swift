@@ -4,6 +4,8 @@ import Script
 import TestSupport
 import Testing
 
+@testable import Program
+
 /// The program's errors: one sentence with what, where and what to do, and the right exit status.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct CommandLineTests {
@@ -12,6 +14,20 @@ struct CommandLineTests {
         let changes = try String(contentsOf: Page.root.appending(path: "CHANGELOG.md"), encoding: .utf8)
         let latest = try #require(changes.firstMatch(of: /\n## ([^ \n]+)/))
         #expect(try Program.run(["--version"]).output == "raft-tui \(latest.1)\n")
+    }
+
+    @Test("the help lists every subcommand, and ends with the ways to begin", arguments: ["--help", "-h", "help"])
+    func help(argument: String) throws {
+        let lines = try Program.run([argument]).output.split(separator: "\n", omittingEmptySubsequences: false)
+        for name in ShowHelp.subcommandNames { #expect(lines.contains { $0.hasPrefix("  \(name) ") }, "\(name)") }
+        for start in ["raft-tui  ", "raft-tui course", "raft-tui lecture"] {
+            #expect(lines.suffix(8).contains { $0.contains(start) }, "\(start)")
+        }
+    }
+
+    @Test("the help knows each command by all its names", arguments: [("clear", "Empty"), ("put", "Write a value")])
+    func helpOnCommand(name: String, sentence: String) throws {
+        #expect(try Program.run(["help", name]).output.contains(sentence))
     }
 
     @Test("without a terminal the dashboard reports that and exits with 2")

@@ -158,8 +158,7 @@ struct SlipsInTmux {
     func releasedCourse() throws {
         let state = Released.seventh.directory + "/state"
         try Program.run(["grade", "first-write", state + "/task-first-write.raft"])
-        try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path)", until: "leader n")
-        try tmux.type("s")
+        try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path) course")
         try tmux.wait { screen in ["✓ task first-write", "✓ commit"].allSatisfy(screen.contains) }
         try tmux.press("Tab", "Up", "Up", "Enter", until: "kill n4 and n5")
         try tmux.press("Enter", until: "n5 ✕")

@@ -57,7 +57,7 @@ extension RaftTUI {
         } catch  where exitCode(for: error) == .success {
             // ArgumentParser throws the help, the version and completions.
             let text = fullMessage(for: error)
-            if !text.isEmpty { try Console.print(page: text + "\n") }
+            if !text.isEmpty { try Console.print(page: (text == helpMessage() ? helpPage : text) + "\n") }
         }
     }
 }

@@ -31,10 +31,13 @@ struct ShowHelp: ParsableCommand {
 
     func run() throws {
         if man { return try Console.print(page: Manual.page) }
-        guard let topic else { return try Console.print(page: RaftTUI.helpMessage() + "\n") }
+        guard let topic else { return try Console.print(page: RaftTUI.helpPage + "\n") }
         let subcommand = ShowHelp.subcommands.first { $0._commandName == topic }
         let groups = ShowHelp.groups(for: topic)
-        if markdown { return try Console.print(page: groups.map(\.markdown).joined(separator: "\n")) }
+        if markdown {
+            return try Console.print(
+                page: groups.filter { $0 != Catalogue.synonyms }.map(\.markdown).joined(separator: "\n"))
+        }
         let parts = [subcommand.map { RaftTUI.helpMessage(for: $0) }, groups.isEmpty ? nil : ShowHelp.text(of: groups)]
             .compactMap { $0 }
         guard !parts.isEmpty else {
@@ -56,6 +59,7 @@ struct ShowHelp: ParsableCommand {
         if let topic = (isASCII ? Help.topicsInASCII : Help.topics).first(where: { $0.name == name }) {
             return topic.groups
         }
+        let name = entryNames.contains(name) ? name : Catalogue.entry(for: name)?.names.first ?? name
         let found = groupsOfNames.compactMap { group in group.filtered { $0.names.contains(name) } }
         let isOfClient = CommandName(rawValue: name)?.capability == .calls
         return isOfClient ? found + [Catalogue.suffixes] : found

@@ -36,7 +36,11 @@ struct ClusterOptions: ParsableArguments {
     @Option(help: "How long messages take, like 20ms or 10ms..30ms.")
     var latency: Latency?
 
-    @Flag(help: "Run Raft as in the paper: without PreVote and CheckQuorum, which production systems add.")
+    @Flag(
+        help: """
+            Run Raft as in the paper: no PreVote, no CheckQuorum, refused candidates stay, and a leader goes back one entry \
+            for each refusal.
+            """)
     var paper = false
 
     @OptionGroup var dialect: DialectOption

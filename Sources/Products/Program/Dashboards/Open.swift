@@ -61,7 +61,8 @@ struct DashboardOptions: ParsableArguments {
     /// - Parameter isPlan: Whether the lecture ends with the last part. Otherwise, the next lesson follows.
     /// - Parameter item: The name of an exercise, a story or a task to begin with.
     func open(
-        _ lecture: [Session.Part], from step: Int = 1, isPlan: Bool = false, encores: [String] = [], item: String? = nil
+        _ lecture: [Session.Part], from step: Int = 1, isPlan: Bool = false, encores: [String] = [],
+        item: String? = nil, listsCourse: Bool = false
     ) throws {
         _ = allocator_keep_little()
         let source: ClusterSource =
@@ -73,6 +74,7 @@ struct DashboardOptions: ParsableArguments {
         var options = screen.session(on: source, trace: trace)
         (options.lecture, options.firstStep) = (lecture, step)
         options.firstItem = item
+        options.listsCourse = listsCourse && launch?.resumed == nil
         options.dataDirectory = clusterOptions.dataDir
         options.isPaperMode = clusterOptions.paper
         options.boardSetup = boardSetup
@@ -96,11 +98,11 @@ struct DashboardOptions: ParsableArguments {
     private var hasAutomaticPace: Bool { clusterOptions.speed?.rate == nil && http == nil }
 
     /// The timing and the protocol's settings while no script plays.
-    private var freeTiming: ClusterTiming {
+    var freeTiming: ClusterTiming {
         let isFree = clusterOptions.latency == nil && launch?.allowsTextbookTiming != false
         return hasAutomaticPace && !screen.plain && isFree ? .textbook : .standard
     }
-    private var freeSettings: Settings { freeTiming.applied(to: clusterOptions.paper ? .paper : Settings()) }
+    var freeSettings: Settings { freeTiming.applied(to: clusterOptions.paper ? .paper : Settings()) }
 
     /// Opens a cluster of this program's own nodes, as a ``ClusterSource``.
     private func openCluster(_ request: ClusterRequest) throws -> any RunningCluster {

@@ -66,7 +66,8 @@ extension Action {
         },
         Action(
             "mode", keys: "M", needs: .options,
-            does: "Switch to the paper's Raft, or back: no PreVote, no CheckQuorum, and refused candidates stay."
+            does:
+                "Switch to the paper's Raft, or back: no PreVote, no CheckQuorum, refused candidates stay, and logs are repaired entry by entry."
         ) { switchMode(in: &$0) }
         .giving { _ in .option(.checkQuorum(false)) }
         .label(.bar) {

@@ -77,6 +77,9 @@ extension Model {
         case .record(let path): effects.append(.screen(.record(path)))
         case .help(""): overlays.show(HelpOverlay.commands(at: moment))
         case .help(let filter): overlays.show(HelpOverlay(LineEditor(filter)))
+        case .clear:
+            run.console = ConsoleLog()
+            say("the console is empty")
         case .quit: effects.append(.quit)
         }
         return nil

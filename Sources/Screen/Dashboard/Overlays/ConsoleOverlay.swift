@@ -72,15 +72,14 @@ final class ConsoleOverlay: Overlay {
     /// Runs the line. A list or a question that it opens lies over the console.
     private func submit(in model: inout Model) {
         let text = prompt.line.line
-        let words = text.lowercased().split(separator: " ")
-        if !words.isEmpty { model.remember(text) }
+        if !text.allSatisfy({ $0 == " " }) { model.remember(text) }
         let next = ConsoleOverlay(prompt.next(after: model.setup.history), .lastAnswer)
         model.overlays.show(next)
-        guard words != ["clear"] else { return model.run.console = ConsoleLog() }
         do {
             guard
                 let line = try PromptLine(parsing: text, nodes: model.present.highestNodeNumber, names: model.run.names)
             else { return }
+            guard line != .clear else { return model.run.console = ConsoleLog() }
             guard line != .quit else {
                 model.overlays.pop()
                 return model.say("the console is closed: > opens it again")

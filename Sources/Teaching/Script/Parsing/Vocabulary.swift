@@ -30,12 +30,12 @@ package enum Vocabulary {
         "log": ["logs", "show log", "show logs"],
         "back": ["rewind", "go back"],
         "lesson": ["lessons", "demo", "tutorial", "course", "exercise", "story", "task", "tasks"],
+        "clear": ["cls"],
         "help": ["h", "man", "commands"],
     ]
 
     /// Words for things that the language doesn't have, with what to do instead.
     private static let advice: KeyValuePairs<String, [String]> = [
-        "it works in the console (>), and Ctrl-L redraws the screen": ["clear", "cls"],
         "incr x -5 subtracts": ["decr", "decrby", "decrement"],
         "a command has one key, and there are no transactions": ["multi", "exec", "mget", "mset"],
         "faq lists the frequent questions": ["f"],

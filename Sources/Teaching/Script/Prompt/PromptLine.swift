@@ -50,6 +50,8 @@ package enum PromptLine: Hashable, Sendable {
     case summary(String?)
     /// Opens the help, filtered by this text.
     case help(String)
+    /// Empties the console.
+    case clear
     case quit
 
     /// Parses a line; `nil` if it is empty or a comment.
@@ -116,6 +118,7 @@ package enum PromptLine: Hashable, Sendable {
         case .screenshot: self = .screenshot(try parser.text("a file"))
         case .save: self = .save(try parser.text("a file"))
         case .record: self = .record(parser.takes("off") ? nil : try parser.text("a file, or off,"))
+        case .clear: self = .clear
         case .quit: self = .quit
         }
         try parser.finish()
