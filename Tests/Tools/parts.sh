@@ -61,6 +61,7 @@ page=(
     'then' "phones=node $web/phones.mjs $binary"
     'then' "hosts=node $web/hosts.mjs $binary && xvfb-run -a -s -noreset node $web/webkit.mjs"
 )
+if [ -n "${THOROUGH:-}" ]; then page+=('then' "lecture=node $web/lecture.mjs $binary 80 24 20"); fi
 
 case $1 in
 test)

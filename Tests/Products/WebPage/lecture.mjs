@@ -1,4 +1,4 @@
-// Gives the whole lecture with its encore by Page Down. It takes minutes, so `make test-page` leaves it out.
+// Gives the whole lecture with its encore by Page Down. It takes minutes, so only `make test-release` runs it.
 // With phones, five of them are browsers and become the nodes, and the others are connections that vote.
 //
 // usage: node Tests/Products/WebPage/lecture.mjs BINARY COLUMNS ROWS PHONES [FOLDER FOR PICTURES]
