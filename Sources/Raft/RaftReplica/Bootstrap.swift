@@ -4,6 +4,9 @@ import RaftCore
 ///
 /// The question is a request for a pre-vote in term 0. Nodes of every version reject it without any other effect, and
 /// their response is stamped with their cluster ID and first members.
+///
+/// The node starts no cluster if a peer belongs to one already, was started with other members, or rejects the connection.
+/// It goes ahead without a silent peer after one second or one election timeout, whichever is longer.
 package struct Bootstrap: Sendable {
     /// A peer's reason against a new cluster.
     package enum Objection: Hashable, Sendable {

@@ -2,7 +2,7 @@ import RaftCore
 import RaftStorage
 
 // The first members of standalone nodes: an empty node proposes them or adopts a leader's, and any other one keeps
-// those on its disk. cluster.md has the whole rule.
+// those on its disk.
 
 extension Replica {
     /// Returns the identity for a run from this disk, and starts the bootstrap of an empty node.

@@ -1,7 +1,9 @@
 import ArgumentParser
-import TestSupport
+import Exam
 import Foundation
 import ProgramCluster
+import Script
+import TestSupport
 import Testing
 
 @testable import Program
@@ -19,6 +21,22 @@ struct DocumentationTests {
             let anchors = try Page(target.standardized).anchors
             #expect(anchors.contains(String(parts[1])), "\(page): \(match.1) names no heading")
         }
+    }
+
+    @Test("the manual's index leads to every page, and the README to the index")
+    func index() throws {
+        let folder = "assets/docs/"
+        let index = try Page(Page.root.appending(path: folder + "README.md"))
+        for page in Page.all where page.description.hasPrefix(folder) && page.description != index.description {
+            #expect(index.prose.contains("](\(page.description.dropFirst(folder.count)))"), "\(page)")
+        }
+        #expect(try Page(Page.root.appending(path: "README.md")).prose.contains("](\(index))"))
+    }
+
+    @Test("the manual lists exactly the exam's scenarios")
+    func scenarios() throws {
+        let page = try Page(Page.root.appending(path: "assets/docs/reference/exam.md"))
+        #expect(page.text.matches(of: /(?m)^\| `([a-z-]+)` \| [A-Z]/).map { String($0.1) } == Mistake.names)
     }
 
     @Test("the tables, screens and output in a page are the program's own", arguments: Page.all)

@@ -70,7 +70,7 @@ struct ModuleTests {
     func diagram() throws {
         let package = try String(contentsOf: Self.root.appending(path: "Package.swift"), encoding: .utf8)
         let layers = package.matches(of: /(?m)^    "(\w+)": \[$((?s).*?)^    \],$/)
-        let page = try Page(Self.root.appending(path: "assets/docs/architecture.md"))
+        let page = try Page(Self.root.appending(path: "assets/docs/contributors/architecture.md"))
         let diagram = try #require(page.text.firstMatch(of: /```mermaid\n((?s).*?)```/)).1
         let boxes = diagram.replacing("<br/>", with: " ").matches(of: /\["(\w+): (.*)"\]/).reversed()
         #expect(layers.count > 3)

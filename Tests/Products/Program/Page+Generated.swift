@@ -5,7 +5,7 @@ import Testing
 /// The parts of a page that `make goldens` writes.
 extension Page {
     /// Returns the text with today's tables, included files and output of commands.
-    func regenerated() throws -> String { try withOutput(Page.withFiles(Page.withTables(text))) }
+    func regenerated() throws -> String { try withOutput(Page.withFiles(Page.withStarts(Page.withTables(text)))) }
 
     /// Returns a new directory with the files that a reader is asked to save.
     func readersDirectory() throws -> TemporaryDirectory {
@@ -24,6 +24,12 @@ extension Page {
     private static func withTables(_ text: String) throws -> String {
         try text.replacing(/(?m)^(<!-- raft-tui help --markdown (\w+) -->\n)(?s).*?(<!-- end -->)/) { match in
             match.1 + (try Program.run(["help", "--markdown", String(match.2)]).output) + match.3
+        }
+    }
+
+    private static func withStarts(_ text: String) throws -> String {
+        try text.replacing(/(?m)^(<!-- (options|defaults) -->\n)(?s).*?(<!-- end -->)/) { match in
+            match.1 + (try match.2 == "options" ? StartTables.options() : StartTables.defaults()) + match.3
         }
     }
 

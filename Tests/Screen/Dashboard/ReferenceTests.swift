@@ -9,7 +9,7 @@ import Testing
 struct ReferenceTests {
     /// Returns the keys in the table's rows for these places.
     private func documentedKeys(for places: [String]) throws -> Set<Key> {
-        let file = URL(filePath: #filePath).appending(path: "../../../../assets/docs/dashboard-reference.md")
+        let file = URL(filePath: #filePath).appending(path: "../../../../assets/docs/reference/keys.md")
         let rows = try String(contentsOf: file.standardized, encoding: .utf8).split(separator: "\n")
         let cells = rows.map { $0.split(separator: "|") }.filter { row in
             row.count == 3 && places.contains(row[0].trimmingCharacters(in: .whitespaces))

@@ -26,7 +26,7 @@ let package = Package(
     targets: [.executableTarget(name: "counter", dependencies: [.product(name: "RaftCore", package: "raft-tui")])])
 END
 mkdir -p Sources/counter
-page="$directory/raft-tui/assets/docs/library.md"
+page="$directory/raft-tui/assets/docs/reference/library.md"
 # shellcheck disable=SC2016 # The backquotes are Markdown's.
 sed -n '/^```swift$/,/^```$/p' "$page" | grep -v '^```' >Sources/counter/main.swift
 # Each module in one compiler run, without an index and debug information, because the build is used once.
