@@ -73,11 +73,18 @@ struct QuestionTests {
             "\"S1\",\"1\",\"1\",\"2\"\n\"S2\",\"1\",\"1\",\"\"\n\"S3\",\"1\",\"\",\"\"\n",
             ",1,2,3\nS1,1,1,2\nS2,1,1,\nS3,1,,\n,,,\n", "Question 4,,,\n,,,\nindex,1,2,3\na,1,1,2\nb,1,1,\nc,1,,",
             "Node,Entry 1,Entry 2,Entry 3\n1,1,1,2\n2,1,1,\n3,1,,", "Server 1,1,1,2\nServer 2,1,1,\nServer 3,1,,",
-            "Knoten,1,2,3\nS1,1,1,2\nS2,1,1,\nS3,1,,", "sep=,\nAlice,1 1 2\nBob,1 1\nCarol,1",
+            "Server/Index,1,2,3\nS1,1,1,2\nS2,1,1,\nS3,1,,", ",1,1,2\n,1,1,\n,1,,",
+            "sep=,\nAlice,1 1 2\nBob,1 1\nCarol,1",
             "S1, 1, 1, 2\nS2, 1, 1,\nS3, 1, ,",
         ], [",", ";", "\t"])
     func sheets(text: String, separator: String) throws {
         #expect(try Board(parsing: text.replacing(",", with: separator)).line == "futures 1,1,2 1,1 1")
+    }
+
+    @Test("pasted rows are recognized although a name has a remark")
+    func pastedRows() {
+        #expect(Board.areRows(["S1: 3", "S2: 3 3 4", "S3 (leader): 3 3 5"]))
+        #expect(!Board.areRows(["kill 2", "set x (a): 1"]))
     }
 
     @Test("a table can have its first index, marks and options")
@@ -89,15 +96,21 @@ struct QuestionTests {
 
     @Test(
         "typed logs with commas and semicolons aren't mistaken for a table",
-        arguments: ["1,1,2; 1,1\n1", "1,1,2;\n1,1;\n1;", "S1 1,1,2\nS2 1,1\nS3 1", "S1: 1,1,2;\nS2: 1,1;\nS3: 1"])
+        arguments: [
+            "1,1,2; 1,1\n1", "1,1,2;\n1,1;\n1;", "S1 1,1,2\nS2 1,1\nS3 1", "S1: 1,1,2;\nS2: 1,1;\nS3: 1",
+            "a:\t\t1\t1\t2\nfollower1:\t1\t1\nfollower2:\t1",
+        ])
     func noSheet(text: String) throws { #expect(try Board(parsing: text).line == "futures 1,1,2 1,1 1") }
 
     @Test(
         "the error for an unclear table names the cause",
         arguments: [
-            ("1;1\n;\n1;", "row 2 of the table is empty"), ("S1,1,,2\nS2,1,,", "row 1 of the table has an empty cell"),
+            ("1;1\n;\n1;", "row 2 of the table is empty"), ("1\t1\n1\t\n\t\n", "row 3 of the table is empty"),
+            ("S1,1,,2\nS2,1,,", "row 1 of the table has an empty cell"),
             ("S1,S2,S3\n1,1,1\n2,2,", "transpose"), ("index,Ann,Bob\n1,1,1\n2,2,", "transpose"),
-            ("S1,1,2\nS2,x,\nS3,1,", "not 'x'"), ("Logs,,\nS1,1,2\nS2,1,", "title"),
+            ("Knoten,1,2\nA,1,1\nB,1,", "may be the header"), ("A,1,1\nB,1,\nTotal,2,1", "'Total' isn't"),
+            ("Server,Entry 1,currentTerm\nA,1,2\nB,1,2", "'currentTerm' isn't"), ("S1,1,2\nS2,x,\nS3,1,", "not 'x'"),
+            ("Logs,,\nS1,1,2\nS2,1,", "title"),
             ("S1,1,2\nS3,1,", "numbered in order"),
         ])
     func unclearSheet(text: String, cause: String) {

@@ -32,6 +32,12 @@ struct ShowFuturesTests {
         #expect(try Program.run(["futures", "2,x"], status: 2).errors.contains("not 'x'"))
     }
 
+    @Test("options on the command line apply to logs on standard input")
+    func pipedWithOptions() throws {
+        let output = try Program.run(["futures", "down=Bob"], input: "Alice;1;1\nBob;1;\nCarol;;\n").output
+        #expect(output.contains("n2 (Bob): 1 (down)"))
+    }
+
     @Test("in a script, typed logs with a leader stay frozen until a line needs time")
     func scriptWithLeader() throws {
         let script = "futures 1,1,3 1,2 1 leader=1\nexpect log 2 = 1,2\nwait converged\nexpect log 2 = 1,1,3\n"

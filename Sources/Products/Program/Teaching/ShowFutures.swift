@@ -42,7 +42,8 @@ struct ShowFutures: DashboardCommand {
 
     func run() throws {
         let isPiped = isatty(STDIN_FILENO) == 0
-        let input = logs.isEmpty && isPiped ? [try Files.read("-")] : logs
+        let hasOnlyOptions = logs.allSatisfy { $0.prefix { $0 != " " }.contains("=") }
+        let input = hasOnlyOptions && isPiped ? [([try Files.read("-")] + logs).joined(separator: "\n")] : logs
         let board: Board
         do { board = try Board(arguments: input) } catch { throw Failure(error.description) }
         let hasScreen = dashboard.screen.plain || !isPiped && isatty(STDOUT_FILENO) == 1

@@ -82,10 +82,14 @@ extension Board {
     package static func areRows(_ lines: [String]) -> Bool {
         lines.count > 1
             && lines.allSatisfy {
-                isRow($0) || $0.first?.isLetter == false || $0.hasPrefix("down=") || $0.hasPrefix("leader=")
+                isRow($0) || hasRemarkedName($0) || $0.first?.isLetter == false || $0.hasPrefix("down=")
+                    || $0.hasPrefix("leader=")
             }
             && (try? Board(parsing: lines.joined(separator: ";"))) != nil
     }
+
+    /// Returns true for a row such as `S1 (leader): 1 1 2`.
+    private static func hasRemarkedName(_ line: String) -> Bool { line.drop { $0 != ")" }.hasPrefix("):") }
 
     private mutating func addRow(_ words: ArraySlice<String>) throws(BoardError) {
         var (row, words) = (Row(log: []), words)

@@ -7,19 +7,23 @@ package struct BoardSheet {
     /// The cells such as `leader=1`.
     private var options: [String] = []
 
+    /// True if tabs separate the cells. Such text may also be typed, with names and columns of any kind.
+    private let hasTabs: Bool
+
     private static let nodeWords = ["server", "node", "follower", "replica", "peer"]
     /// The titles of a first column, in a header whose other titles are indices.
-    private static let corners = [
-        "", "name", "log", "server", "node", "index", "idx", "logindex", "log index", "entry",
-    ]
+    private static let corners = ["", "name", "log", "server", "node", "replica", "peer", "idx", "entry", "position"]
+    /// The names of rows that aren't logs.
+    private static let otherRows = ["logs", "total", "sum", "commit", "commitindex", "term", "currentterm", "votedfor"]
 
     /// Reads a table of several rows; `nil` for any other text.
     package init?(_ text: String) {
         let lines = text.drop { $0 == "\u{feff}" }.split { $0.isNewline }.filter { line in
-            !line.allSatisfy { $0.isWhitespace } && !line.hasPrefix("sep=")
+            !line.allSatisfy { $0 == " " } && !line.hasPrefix("sep=")
         }
         let separators: [Character] = ["\t", ";", ","]
         guard lines.count > 1, let separator = separators.first(where: { text.contains($0) }) else { return nil }
+        hasTabs = separator == "\t"
         for line in lines {
             var cells = BoardSheet.cells(in: line, separator: separator)
             while cells.last == "" { cells.removeLast() }
@@ -31,6 +35,11 @@ package struct BoardSheet {
             options.append(cells[option...].joined(separator: separator == "," ? "," : " "))
             if cells[..<option].contains(where: { !$0.isEmpty }) { rows.append(Array(cells[..<option])) }
         }
+        while rows.contains(where: { !$0.isEmpty }), rows.allSatisfy({ $0.first ?? "" == "" }) {
+            rows = rows.map { Array($0.dropFirst()) }
+        }
+        // In typed text, several tabs in a row only align the columns.
+        if hasTabs, header == nil, rows.contains(where: { $0.contains("") }) { return nil }
         let logs = rows.dropFirst(header.map { $0 + 1 } ?? 0)
         guard logs.contains(where: { $0.count > 1 }), logs.allSatisfy({ BoardSheet.isLog($0) }),
             logs.joined().contains(where: { $0.first?.isNumber == true })
@@ -40,7 +49,7 @@ package struct BoardSheet {
     /// The logs as they would be typed, such as `S1: 1 1 2; S2: 1`.
     package func typed() throws(BoardError) -> String {
         let start = header.map { $0 + 1 } ?? 0
-        try checkHeading()
+        if let header { try check(header: header) } else { try checkFirstRow() }
         let hasNames = header != nil || rows.contains { $0.first.map { BoardSheet.isName($0) } == true }
         var logs: [String] = []
         for (index, row) in rows.enumerated().dropFirst(start) where !row.isEmpty || !hasNames {
@@ -49,6 +58,9 @@ package struct BoardSheet {
             }
             guard !row.contains("") else {
                 throw BoardError("row \(index + 1) of the table has an empty cell before its end: fill it in")
+            }
+            guard !BoardSheet.otherRows.contains(row[0].lowercased()) else {
+                throw BoardError("the row '\(row[0])' isn't a node's log: delete it")
             }
             let isNamed = header != nil || BoardSheet.isName(row[0])
             let name = row[0].first?.isNumber == true ? "n\(row[0]):" : row[0].hasSuffix(":") ? row[0] : "\(row[0]):"
@@ -60,7 +72,7 @@ package struct BoardSheet {
 
     /// The row with the titles of the columns. The rows above it are the table's title, so they have no terms.
     private var header: Int? {
-        let firstWithTerms = rows.firstIndex { $0.contains { UInt8($0) != nil } } ?? rows.count - 1
+        let firstWithTerms = rows.firstIndex { $0.contains { UInt8($0.prefix { $0 != " " }) != nil } } ?? rows.count - 1
         return rows.indices.first { $0 <= firstWithTerms && isHeader(at: $0) }
     }
 
@@ -70,29 +82,40 @@ package struct BoardSheet {
         if titles.allSatisfy({ $0.first?.isLetter == true && !BoardSheet.isMark($0) }) {
             return !BoardSheet.isNumbered(corner) || titles.contains { BoardSheet.isNumbered($0) }
         }
-        guard let first = Int(titles[1]), first < Int(Int32.max) / 2,
-            zip(titles, first...).allSatisfy({ Int($0) == $1 })
-        else { return false }
-        // Above rows such as S1 and S2, any other name is the column's title, in whatever language.
-        let isStranger =
-            BoardSheet.isName(corner) && !BoardSheet.isNumbered(corner) && !BoardWords.isLeaderMark(corner)
-            && rows.dropFirst(index + 1).allSatisfy { $0.first.map { BoardSheet.isNumbered($0) } ?? true }
-        return isStranger || BoardSheet.corners.contains(corner)
+        return BoardSheet.counts(titles) && (BoardSheet.corners.contains(corner) || corner.contains("index"))
     }
 
-    /// Throws if the header names the nodes, or if the first row of a table without a header is a title.
-    private func checkHeading() throws(BoardError) {
-        if let header {
-            let corner = rows[header][0].lowercased()
-            let hasNames = rows.dropFirst(header + 1).allSatisfy { $0.first.map { BoardSheet.isName($0) } ?? true }
-            guard Int(rows[header][1]) == nil, !hasNames, !BoardSheet.nodeWords.contains(corner) else { return }
+    /// Returns true for consecutive numbers.
+    private static func counts(_ cells: ArraySlice<String>) -> Bool {
+        guard let first = cells.first.flatMap({ Int32($0) }) else { return false }
+        return zip(cells, Int64(first)...).allSatisfy { Int64($0) == $1 }
+    }
+
+    /// Throws unless each row is a node, and each column after the first an entry.
+    private func check(header: Int) throws(BoardError) {
+        let titles = rows[header].dropFirst()
+        guard !BoardSheet.counts(titles) else { return }
+        let hasNames = rows.dropFirst(header + 1).allSatisfy { $0.first.map { BoardSheet.isName($0) } ?? true }
+        guard hasNames || BoardSheet.nodeWords.contains(rows[header][0].lowercased()) else {
             throw BoardError("the table has a column for each node: transpose it, so that each node has a row")
         }
-        guard let title = rows[0].first, rows[0].count == 1, BoardSheet.isName(title), !BoardSheet.isNumbered(title)
+        let isOneLog = titles.count == 1 && ["log", "entries", "terms"].contains(titles[1].lowercased())
+        guard !isOneLog, let other = titles.first(where: { $0.last?.isNumber != true }) else { return }
+        throw BoardError("the column '\(other.prefix(20))' isn't an entry: delete it, or title the entries 1, 2, 3")
+    }
+
+    /// Throws if the first row of a table without a known header may be a header or a title.
+    private func checkFirstRow() throws(BoardError) {
+        guard let name = rows[0].first, BoardSheet.isName(name), !BoardSheet.isShort(name), !BoardSheet.isMark(name)
         else { return }
         let others = rows.dropFirst().compactMap { $0.first }
-        if title.contains(" ") || others.allSatisfy({ BoardSheet.isNumbered($0) || !BoardSheet.isName($0) }) {
-            throw BoardError("'\(title.prefix(20))' looks like the table's title: delete that row, or add - for a node")
+        let standsOut = others.allSatisfy { BoardSheet.isShort($0) || !BoardSheet.isName($0) }
+        if rows[0].count == 1, standsOut || name.contains(" ") {
+            throw BoardError("'\(name.prefix(20))' looks like the table's title: delete that row, or add - for a node")
+        }
+        if standsOut, !hasTabs, !name.hasSuffix(":"), BoardSheet.counts(rows[0].dropFirst()) {
+            throw BoardError(
+                "the row '\(name.prefix(20))' may be the header: delete it, or add a colon to a node's name")
         }
     }
 
@@ -125,6 +148,9 @@ package struct BoardSheet {
     }
 
     private static func isNumbered(_ cell: String) -> Bool { BoardWords.isLabel(cell.filter { $0 != " " }) }
+
+    /// Returns true for a name such as `S1` or `A`.
+    private static func isShort(_ cell: String) -> Bool { cell.count == 1 || isNumbered(cell) }
 
     /// Returns true for `S1`, `(a)` or `Server 1`, but not for `S1 1`, which has an entry, too.
     private static func isName(_ cell: String) -> Bool {
