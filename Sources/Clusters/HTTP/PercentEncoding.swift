@@ -17,18 +17,28 @@ extension [UInt8] {
     }
 
     /// Decodes a part of a URL. Returns `nil` if a % isn't followed by two hexadecimal digits.
-    package init?(percentEncoded text: some Sequence<UInt8>) {
+    package init?(percentEncoded text: some Collection<UInt8>) {
         self = []
-        var rest = [UInt8](text)[...]
-        while let byte = rest.popFirst() {
+        reserveCapacity(text.count)
+        var rest = text.makeIterator()
+        while let byte = rest.next() {
             guard byte == UInt8(ascii: "%") else {
                 append(byte)
                 continue
             }
-            let digits = rest.prefix(2).compactMap { Character(Unicode.Scalar($0)).hexDigitValue }
-            guard digits.count == 2 else { return nil }
-            append(UInt8(digits[0] << 4 | digits[1]))
-            rest = rest.dropFirst(2)
+            guard let high = rest.next()?.hexDigit, let low = rest.next()?.hexDigit else { return nil }
+            append(high << 4 | low)
+        }
+    }
+}
+
+extension UInt8 {
+    /// The value of a hexadecimal digit in ASCII; `nil` for any other byte.
+    var hexDigit: UInt8? {
+        switch self {
+        case 0x30...0x39: self - 0x30
+        case 0x41...0x46, 0x61...0x66: (self & 7) + 9
+        default: nil
         }
     }
 }

@@ -29,7 +29,8 @@ import Testing
             ("PUT", "/kv/n?if_version=7", "9"), ("POST", "/set", #"{"key":"n","value":"9","expectedValue":"8"}"#),
             ("POST", "/kv/n/incr?version=7", ""), ("DELETE", "/kv/n?IF-VALUE=8", ""), ("POST", "/kv/n/incr", "-3"),
             ("POST", "/kv/n/incr", "+3\n"), ("POST", "/kv/n/incr?3", ""), ("POST", "/kv/n/incr", #"{"value":3}"#),
-            ("POST", "/kv/n/incr?By=3", ""),
+            ("POST", "/kv/n/incr?By=3", ""), ("POST", "/kv/n/incr", "by: 3"), ("PUT", "/kv/n?putIfAbsent=true", "9"),
+            ("PUT", "/kv/n?overwrite=false", "9"), ("PUT", "/kv/n?not_exists=1", "9"), ("DELETE", "/kv/n?value=1", ""),
         ])
     func refused(method: String, target: String, body: String) async throws {
         let answer = try await site.ask(method, target, body: body)
@@ -66,8 +67,8 @@ import Testing
         let answer = try await site.ask(
             "POST", "/set?a%0Ab", body: #"{"key":"x","value":"1","note":[{"a":"\":"}],"ttl":0}"#)
         #expect((answer.code, answer.headers["ignored-arguments"]) == (200, "a%0Ab, note, ttl"))
-        let alike = try await site.ask("POST", "/kv/x/incr?by=2&count=7&iface=a&preview=1&prev_kv=false")
-        #expect((alike.code, alike.headers["ignored-arguments"]) == (200, "count, iface, preview, prev_kv"))
+        let alike = try await site.ask("POST", "/kv/x/incr?by=2&count=7&iface=a&preview=1&prev_kv=false&overwrite=1")
+        #expect((alike.code, alike.headers["ignored-arguments"]) == (200, "count, iface, preview, prev_kv, overwrite"))
         #expect(try await site.ask("GET", "/kv/x?key=y").headers["ignored-arguments"] == "key")
     }
 

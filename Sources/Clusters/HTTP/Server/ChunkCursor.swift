@@ -29,7 +29,7 @@ enum ChunkCursor {
         switch self {
         case .sizeLine(let size, _) where byte == 0x0a: self = size == 0 ? .trailers : .data(left: size)
         case .sizeLine(let size, hasAllDigits: false):
-            let digit = Character(Unicode.Scalar(byte)).hexDigitValue
+            let digit = byte.hexDigit.map(Int.init)
             // No body may be as large as the cap, which only prevents an overflow.
             self = .sizeLine(size: digit.map { min(size, 1 << 40) * 16 + $0 } ?? size, hasAllDigits: digit == nil)
         case .lineEndAfterData where byte == 0x0a: self = .start

@@ -11,8 +11,8 @@ struct ArgumentTable: Sendable {
         let advice: String
         /// Whether the values `0` and `false` have a meaning, too, as in `cas=0` and `prevExist=false`.
         var countsWhenOff = false
-        /// The first words of further names, such as `if` for `if_version` and `ifNotExists`.
-        var firstWords: Set<String> = []
+        /// Words that mark further names, such as `if` in `if_version` and `putIfAbsent`.
+        var words: Set<String> = []
     }
 
     private let used: [String]
@@ -28,7 +28,7 @@ struct ArgumentTable: Sendable {
 
     static let set = ArgumentTable(["key", "value"], refusing: ofWrites)
     static let put = ArgumentTable([], refusing: ofWrites + [valueInQuery], readsBody: false)
-    static let delete = ArgumentTable(["key"], refusing: ofWrites)
+    static let delete = ArgumentTable(["key"], refusing: ofWrites + [valueOfDeletion])
     static let increment = ArgumentTable(["by"], refusing: ofWrites + [otherAmount])
     static let compareAndSet = ArgumentTable(["old", "new"], refusing: ofWrites)
     static let get = ArgumentTable(["key", "read"], refusing: ofReads + [severalValues])
@@ -41,12 +41,16 @@ struct ArgumentTable: Sendable {
             names: [
                 "cas", "prevexist", "prevvalue", "previndex", "acquire", "release", "oldvalue", "ifeq", "ifne",
                 "ifmatch", "ifexists", "ifnotexists", "version", "revision", "rev", "modrevision", "createrevision",
-                "modifyindex", "etag",
+                "modifyindex", "etag", "resourceversion", "currentvalue", "oldval", "ifabsent", "expectedversion",
+                "expectedvalue",
             ],
             advice: #"use POST /kv/{key}/cas with {"old": "1", "new": "2"}"#, countsWhenOff: true,
-            firstWords: ["if", "unless", "old", "prev", "previous", "expect", "expected", "compare", "condition"]),
+            words: [
+                "if", "unless", "exists", "old", "prev", "previous", "expect", "expected", "compare", "condition",
+                "precondition",
+            ]),
         Refusal(
-            names: ["nx", "xx", "setnx", "createonly", "onlyif", "exists", "mustexist"],
+            names: ["nx", "xx", "setnx", "createonly", "onlyif", "mustexist", "nooverwrite"],
             advice: "use POST /kv/{key}/cas for a key that exists"),
         Refusal(
             names: ["ttl", "lease", "expire", "ex", "px", "exat", "pxat", "refresh"],
@@ -59,12 +63,15 @@ struct ArgumentTable: Sendable {
     ]
     private static let valueInQuery = Refusal(
         names: ["value"], advice: "send the value as the body, or use POST /set", countsWhenOff: true)
+    private static let valueOfDeletion = Refusal(
+        names: ["value"], advice: "a deletion has no condition, so leave it out")
     private static let otherAmount = Refusal(
         names: ["increment", "decrement", "amount", "delta"], advice: "use ?by=1", countsWhenOff: true)
     /// Names that are taken for the amount of an increment that lacks `by`.
     private static let amountsWithoutBy: Set = [
-        "by", "value", "val", "n", "num", "number", "count", "step", "add", "sub", "subtract", "inc", "incr", "incrby",
-        "incrementby", "dec", "decr", "decrby", "decrementby", "diff", "offset",
+        "value", "val", "n", "num", "number", "count", "step", "add", "sub", "subtract", "inc", "incr", "incrby",
+        "incrementby", "dec", "decr", "decrby", "decrementby", "diff", "offset", "amt", "qty", "quantity", "plus",
+        "minus",
     ]
 
     private static let ofReads = [
@@ -102,17 +109,24 @@ struct ArgumentTable: Sendable {
 
     /// Returns what to send instead of an argument that the route doesn't use; `nil` if the argument may be ignored.
     private func advice(about argument: Arguments.Argument, lacksAmount: Bool) -> String? {
-        let start = argument.name.prefix(20)
+        let start = argument.name.prefix(40)
         let name = start.lowercased().filter { $0 != "_" && $0 != "-" }
+        let words = ArgumentTable.words(in: start)
         // A bare number, as in `curl -d -3`, arrives as a name.
         let isNumber = start.drop { "+- ".contains($0) }.first?.isNumber == true
-        if lacksAmount, isNumber || ArgumentTable.amountsWithoutBy.contains(name) {
+        if lacksAmount, isNumber || words.first == "by" || ArgumentTable.amountsWithoutBy.contains(name) {
             return "name the amount 'by', as in ?by=-3"
         }
-        let word = start.prefix(1).lowercased() + start.dropFirst().prefix { $0.isLowercase }
-        let refusal =
-            refusals.first { $0.names.contains(name) }
-            ?? refusals.first { !$0.firstWords.isDisjoint(with: [word, start.prefix { $0.isLetter }.lowercased()]) }
+        if name == "overwrite", argument.value.isOff {
+            return refusals.first { $0.names.contains("nooverwrite") }?.advice
+        }
+        let refusal = refusals.first { $0.names.contains(name) } ?? refusals.first { !$0.words.isDisjoint(with: words) }
         return refusal.flatMap { $0.countsWhenOff || !argument.value.isOff ? $0.advice : nil }
+    }
+
+    /// Splits a name such as `only_if` or `onlyIf` into lowercase words.
+    private static func words(in name: Substring) -> [String] {
+        let spaced = zip(" " + name, name).map { $0.isLowercase && $1.isUppercase ? " \($1)" : String($1) }
+        return spaced.joined().lowercased().split { !$0.isLetter }.map(String.init)
     }
 }
