@@ -46,6 +46,9 @@ final class NodeCommands: Sendable {
         case .members(let added, let removed):
             let removed = NodeSet(removed.compactMap { if case .node(let node) = $0 { node } else { nil } })
             return try await changeMembers(adding: NodeSet(added), removing: removed)
+        // The planner must not take the other nodes for changed: each of them needs the command itself.
+        case .nodes(let action, let nodes) where nodes.count > 1 && nodes.contains(.node(id)):
+            return try await begin(.nodes(action, [.node(id)]))
         default:
             let orders = try orders(for: command)
             // The node must have the orders before the answer. Its loop reads sockets first, so a later message could

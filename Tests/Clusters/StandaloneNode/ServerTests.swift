@@ -271,10 +271,10 @@ struct ServerTests {
     func revival() async throws {
         let trio = try Trio()
         let node = trio.servers[0].servedNode
-        #expect(await node.perform(line: "kill 1") == nil)
+        #expect(await node.perform(line: "kill 1 2") == nil)
         #expect(await node.perform(line: "revive 1") == nil)
         #expect(await node.status() != nil)
-        #expect(await node.perform(line: "kill 1") == nil)
+        #expect(await node.perform(line: "kill 1 2") == nil)
         try "damaged".write(toFile: trio.directory + "/n1/identity", atomically: false, encoding: .utf8)
         #expect(await node.perform(line: "revive 1")?.hasPrefix("n1 can't start") == true)
     }
