@@ -131,7 +131,7 @@ extension KeyDecoder {
     /// Whether these bytes, which follow an escape character, are the start or the whole of an answer that was asked for:
     /// the cursor's position, the background's colour, or the device attributes.
     static func mayBeginAnswer(_ bytes: [UInt8]) -> Bool {
-        if bytes.first == UInt8(ascii: "]") { return zip(bytes, "]11;".utf8).allSatisfy { $0 == $1 } }
+        if bytes.first == UInt8(ascii: "]") { return zip(bytes, colorStart).allSatisfy { $0 == $1 } }
         guard bytes.first == UInt8(ascii: "[") else { return false }
         let body = bytes.dropFirst().prefix { "0123456789;?".utf8.contains($0) }
         guard let end = bytes.dropFirst(1 + body.count).first else { return true }

@@ -36,6 +36,8 @@ package struct KeyDecoder: Sendable {
     private static let answerDelay: Int64 = 5_000_000_000
     /// How long after the question its answers are expected, even over a slow connection.
     private static let answerWindow: Int64 = 30_000_000_000
+    /// The first bytes of the background's answer, after the escape character. No user types them in one go.
+    static let colorStart = Array("]11;".utf8)
     private static let colorBytes = Set(";rg:/#0123456789abcdefABCDEF\u{1b}".utf8)
     /// The number of bytes of an answer that are read.
     private static let answerMax = 40
@@ -70,7 +72,7 @@ package struct KeyDecoder: Sendable {
         restoreEscape(before: bytes, at: now)
         // A terminal sends Alt with a letter in one go. Here Esc was pressed, and then another key.
         if isEscape, let first = bytes.first, !KeyDecoder.introducers.contains(first),
-            askedAt == nil || first != UInt8(ascii: "]")
+            askedAt == nil || first != UInt8(ascii: "]"), !bytes.starts(with: KeyDecoder.colorStart)
         {
             keys += pending.map { _ in .escape }
             pending = []
@@ -115,8 +117,11 @@ package struct KeyDecoder: Sendable {
     /// connection. Removes it again if the bytes turn out to be keys.
     private mutating func restoreEscape(before bytes: some Collection<UInt8>, at now: Int64) {
         defer { lastEscape = nil }
+        let isColor = bytes.starts(with: KeyDecoder.colorStart)
         if pending.isEmpty, let lastEscape {
-            hasEscapeActed = askedAt != nil && KeyDecoder.mayBeginAnswer(Array(bytes))
+            // Long after Esc, a single byte is a key.
+            let isExpected = askedAt != nil && (bytes.count > 1 || now - lastEscape < KeyDecoder.answerDelay)
+            hasEscapeActed = isColor || isExpected && KeyDecoder.mayBeginAnswer(Array(bytes))
             if hasEscapeActed || now - lastEscape < KeyDecoder.partDelay && KeyDecoder.isRest(bytes) {
                 pending = [KeyDecoder.escape]
             }
@@ -186,11 +191,12 @@ package struct KeyDecoder: Sendable {
                 return byte < 0x20 ? index : index + 1
             }
             if byte == 0x07 || byte == KeyDecoder.escape { background = Background(answer: answer) ?? background }
+            let isSecondColon = byte == UInt8(ascii: ":") && answer.contains(byte)
             let isEnd = byte == 0x07 || isAfterEscape && byte == 0x5c
             // A colour that is cut short mustn't swallow the keys after it.
             if isEnd
                 || askedAt != nil && answer.first == UInt8(ascii: "1")
-                    && (isAfterEscape || !KeyDecoder.colorBytes.contains(byte))
+                    && (isAfterEscape || !KeyDecoder.colorBytes.contains(byte) || isSecondColon)
             {
                 skip = nil
                 if isAfterEscape, byte == UInt8(ascii: "[") { pending.insert(KeyDecoder.escape, at: index) }

@@ -71,10 +71,21 @@ struct BackgroundTests {
         "keys work if the answer is missing or cut short",
         arguments: ["", "\u{1b}]11;", "\u{1b}]11;rgb:ff", "\u{1b}]11;rgb:f/f/f\u{1b}"])
     func missingAnswer(text: String) {
+        for key in text.contains(":") ? "=:" : "=" {
+            var decoder = KeyDecoder()
+            _ = decoder.askForBackground(at: 0)
+            #expect(decoder.decode(Array(text.utf8), at: 1).isEmpty)
+            #expect(decoder.decode(Array(key.utf8), at: 2) == [.character(key)])
+        }
+    }
+
+    @Test("a colour that comes after the last answer presses no key", arguments: [1, 100] as [Int64])
+    func lateColor(pause: Int64) {
         var decoder = KeyDecoder()
         _ = decoder.askForBackground(at: 0)
-        #expect(decoder.decode(Array(text.utf8), at: 1).isEmpty)
-        #expect(decoder.decode(Array("=".utf8), at: 2) == [.character("=")])
+        var keys = decoder.decode(Array("\u{1b}[?62c\u{1b}".utf8), at: 0)
+        keys += decoder.decode(Array("]11;rgb:ff/ff/ff\u{7}=".utf8), at: pause * 1_000_000)
+        #expect(keys.filter { $0 != .escape } == [.character("=")] && decoder.background == .light)
     }
 
     @Test(
