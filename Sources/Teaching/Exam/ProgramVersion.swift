@@ -13,10 +13,11 @@ package enum ProgramVersion: Hashable, Sendable {
 
     /// The variables with folders from which programs load code.
     private static let searchPaths = ["PYTHONPATH", "NODE_PATH", "CLASSPATH", "RUBYLIB", "PERL5LIB", "LD_LIBRARY_PATH"]
+    private static let signsOfOtherFolders = ["../", "sys.path", "$LOAD_PATH"]
     private static let shells = ["sh", "bash", "dash", "zsh", "ksh", "fish"]
 
-    /// Looks at the executable, and at the folders of the files that the command names. A script or an interpreter may load
-    /// code from elsewhere, so the working directory counts too, unless the command is a compiled program alone.
+    /// Looks at the executable, at the folders of the files that the command names, and at the working directory. A compiled
+    /// program outside the working directory is taken to be independent of it.
     ///
     /// - Parameter others: Other programs. Their folders are left out of the working directory.
     init(of command: ProgramCommand, besides others: [ProgramCommand], resultsAt results: String) {
@@ -28,27 +29,45 @@ package enum ProgramVersion: Hashable, Sendable {
         let folders = ProgramVersion.folders(namedBy: command)
         let here = ProgramVersion.resolved(".").path
         let loadsCode = interpreter != nil || command.words.count > 1
-        let names = (interpreter ?? []) + command.words
+        let countsHere = loadsCode || folders.contains { $0.hasPrefix(here) }
+        // A version manager's python3 is a shell script, too, but only starts the interpreter.
+        let isInstalled = !command.words[0].contains("/") && !folders.isEmpty
+        let names = (isInstalled ? [] : interpreter ?? []) + command.words
+        let scripts = command.words.compactMap(ProgramVersion.text).joined()
         if names.contains(where: { ProgramVersion.shells.contains(URL(filePath: $0).lastPathComponent) }) {
             self = .unknown(because: "a shell script can start any program")
         } else if folders.isEmpty, loadsCode {
             self = .unknown(because: "its command names none of its files")
-        } else if (folders + (loadsCode ? [here] : [])).contains(ProgramVersion.resolved(results).path) {
+        } else if let sign = ProgramVersion.signsOfOtherFolders.first(where: scripts.contains) {
+            self = .unknown(because: "with \(sign), it can load code from other folders")
+        } else if (folders + (countsHere ? [here] : [])).contains(ProgramVersion.resolved(results).path) {
             self = .unknown(because: "its files aren't apart from the results")
         } else {
             let environment = ProcessInfo.processInfo.environment
             let libraries = ProgramVersion.searchPaths.flatMap { environment[$0]?.split(separator: ":") ?? [] }
             var listing = FileListing(leavingOut: [results])
             for path in [executable] + folders + libraries.map(String.init) { listing.add(path) }
-            if loadsCode {
+            if countsHere {
                 listing.leaveOut(others.flatMap(ProgramVersion.folders).filter { $0 != here })
                 listing.add(here)
             }
+            let words = Set(scripts.split { !$0.isLetter && !$0.isNumber && $0 != "_" })
+            let variables = environment.filter { $0.key != "_" && words.contains($0.key[...]) }
+            let settings = variables.map { "\($0.key)=\($0.value)" }.sorted().joined(separator: "\n")
             self =
                 listing.isComplete
-                ? .known(digest: String(listing.digest, radix: 16))
+                ? .known(digest: String(FNV1a.hash(ArraySlice(settings.utf8), seed: listing.digest), radix: 16))
                 : .unknown(because: "its folders are unreadable, or have more than \(FileListing.countMax) files")
         }
+    }
+
+    /// Returns the text of a script; `nil` for any other file.
+    private static func text(ofFile path: String) -> String? {
+        var status = stat()
+        guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG, status.st_size < 1 << 20,
+            let bytes = FileManager.default.contents(atPath: path), !bytes.contains(0)
+        else { return nil }
+        return String(decoding: bytes, as: UTF8.self)
     }
 
     private static func resolved(_ path: String) -> URL { URL(filePath: path).absoluteURL.resolvingSymlinksInPath() }

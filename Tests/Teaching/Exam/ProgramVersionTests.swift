@@ -15,7 +15,10 @@ import Testing
         directory = try TemporaryDirectory()
         try FileManager.default.createDirectory(atPath: home + "/lib", withIntermediateDirectories: true)
         try FileManager.default.createDirectory(atPath: home + "/results", withIntermediateDirectories: true)
-        for (name, text) in ["node": "\u{7f}ELF\0", "lib/raft.so": "one", "run": "#!/bin/sh\n", "bare": "exec x\n"] {
+        for (name, text) in [
+            "node": "\u{7f}ELF\0", "lib/raft.so": "one", "run": "#!/bin/sh\n", "bare": "exec x\n",
+            "far": "#!/bin/node\nrequire('../raft')",
+        ] {
             try Files.write(text, to: "\(home)/\(name)")
         }
     }
@@ -54,7 +57,9 @@ import Testing
 
     @Test("the version is unknown if the command doesn't show where the program's files are")
     func unknown() throws {
-        for command in [home + "/run", home + "/bare", "sh \(home)/run", "env raft --fast", "no-such-program"] {
+        for command in [
+            home + "/run", home + "/bare", home + "/far", "sh \(home)/run", "env raft --fast", "no-such-program",
+        ] {
             #expect(try version(of: command).digest == nil, "\(command)")
         }
         #expect(try version(of: home + "/node", resultsAt: "").digest == nil)

@@ -138,6 +138,9 @@ struct Examine: ParsableCommand {
         if !unchanged, let doubt = earlier.lazy.compactMap({ [examination] in examination.doubt(about: $0) }).first {
             Console.report("\(command.text) is examined again, because \(doubt): --unchanged reuses its results")
         }
+        if !unchanged, !reused.isEmpty {
+            Console.report("\(command.text) keeps its earlier results, because no file in its folders has changed")
+        }
         for question in questions {
             if let result = reused.first(where: { $0.name == question.name }) {
                 try handle(result)
