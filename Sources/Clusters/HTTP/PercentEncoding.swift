@@ -20,7 +20,8 @@ extension [UInt8] {
     package init?(percentEncoded text: some Collection<UInt8>) {
         self = []
         reserveCapacity(text.count)
-        var rest = text.makeIterator()
+        // A generic iterator from another module would cost ten times as much for each byte.
+        var rest = [UInt8](text).makeIterator()
         while let byte = rest.next() {
             guard byte == UInt8(ascii: "%") else {
                 append(byte)

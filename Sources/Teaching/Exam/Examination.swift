@@ -50,7 +50,7 @@ package struct Examination {
     /// Returns why an earlier result may not hold any more; `nil` if the program is known to be unchanged.
     package func doubt(about result: ExamResult) -> String? {
         switch version {
-        case .known(let digest): digest == result.version ? nil : "files in its folders have changed"
+        case .known(let digest): digest == result.version ? nil : "its files or its environment variables have changed"
         case .unknown(let reason): "it may have changed (\(reason))"
         }
     }
