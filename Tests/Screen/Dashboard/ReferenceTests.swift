@@ -24,7 +24,7 @@ struct ReferenceTests {
     @Test(
         "the reference has exactly the keys of each page",
         arguments: [
-            (Page.rules, "the rules"), (.messages, "messages"), (.audience, "the audience's page"), (.options, ""),
+            (Page.rules, "the rules"), (.messages, "messages"), (.audience, "the audience (`A`)"), (.options, ""),
         ])
     func pages(page: Page, place: String) throws {
         var model = Stage(3).model

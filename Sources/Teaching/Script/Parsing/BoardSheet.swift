@@ -1,4 +1,5 @@
 import Futures
+import RaftCore
 
 /// Logs as a spreadsheet saves or copies them: a row for each node, and a cell for each entry.
 package struct BoardSheet {
