@@ -42,6 +42,7 @@ import Testing
         let before = try version(of: home + "/node")
         // The file system's clock advances in ticks of a few milliseconds.
         while try version(of: home + "/node") == before {
+            try Task.checkCancellation()
             try Files.write("two", to: file)
             try FileManager.default.setAttributes(old, ofItemAtPath: file)
         }
