@@ -1,6 +1,5 @@
 import ClusterControl
 import Dispatch
-import Foundation
 import KeyValue
 import NIOCore
 import NodeForHTTP
@@ -11,6 +10,7 @@ import RaftReplica
 import RaftStorage
 import RaftTransport
 import Script
+import Shell
 import Synchronization
 import TestSupport
 import Testing
@@ -275,7 +275,7 @@ struct ServerTests {
         #expect(await node.perform(line: "revive 1") == nil)
         #expect(await node.status() != nil)
         #expect(await node.perform(line: "kill 1 2") == nil)
-        try "damaged".write(toFile: trio.directory + "/n1/identity", atomically: false, encoding: .utf8)
+        try Files.write("damaged", to: trio.directory + "/n1/identity")
         #expect(await node.perform(line: "revive 1")?.hasPrefix("n1 can't start") == true)
     }
 
