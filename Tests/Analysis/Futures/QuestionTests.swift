@@ -97,7 +97,8 @@ struct QuestionTests {
     @Test(
         "typed logs with commas and semicolons aren't mistaken for a table",
         arguments: [
-            "1,1,2; 1,1\n1", "1,1,2;\n1,1;\n1;", "S1 1,1,2\nS2 1,1\nS3 1", "S1: 1,1,2;\nS2: 1,1;\nS3: 1",
+            "1,1,2; 1,1\n1", "1,1,2;\n1,1;\n1;", "S1 1,1,2\nS2 1,1\nS3 1", "S1 (1,1,2)\nS2 (1,1)\nS3 1",
+            "a \"1,1,2\"\nb \"1,1\"\nc 1", "S1: 1,1,2;\nS2: 1,1;\nS3: 1",
             "a:\t\t1\t1\t2\nfollower1:\t1\t1\nfollower2:\t1",
         ])
     func noSheet(text: String) throws { #expect(try Board(parsing: text).line == "futures 1,1,2 1,1 1") }

@@ -153,14 +153,14 @@ package struct BoardSheet {
     /// Returns true for a name such as `S1` or `A`.
     private static func isShort(_ cell: String) -> Bool { cell.count == 1 || isNumbered(cell) }
 
-    /// Returns true for `S1`, `(a)` or `Server 1`, but not for `S1 1`, which has an entry, too.
+    /// Returns true for `S1`, `(a)` or `Server 1`, but not for `S1 1` or `S1 (1`, which have an entry, too.
     private static func isName(_ cell: String) -> Bool {
         let words = cell.split(separator: " ")
         guard let first = words.first, first.drop(while: { $0 == "(" }).first?.isLetter == true,
             !cell.dropLast().contains(where: { ":,[{".contains($0) })
         else { return false }
         return words.dropFirst(nodeWords.contains(first.lowercased()) ? 2 : 1).allSatisfy {
-            $0.first?.isNumber == false && $0 != "-"
+            !$0.contains { $0.isNumber } && $0 != "-"
         }
     }
 }
