@@ -2,6 +2,7 @@ import Basics
 import Essentials
 import Platform
 import ProgramCluster
+import Shell
 
 /// The state of the files that a program consists of. An exam reuses a result only for the same version.
 package enum ProgramVersion: Hashable, Sendable {
@@ -27,7 +28,7 @@ package enum ProgramVersion: Hashable, Sendable {
         }
         let interpreter = ProgramVersion.interpreter(of: executable)
         let folders = ProgramVersion.folders(namedBy: command)
-        let here = ProgramVersion.resolved(".").path
+        let here = (try? Files.realPath(".")) ?? "."
         let loadsCode = interpreter != nil || command.words.count > 1
         let countsHere = loadsCode || folders.contains { $0.hasPrefix(here) }
         // A version manager's python3 is a shell script, too, but only starts the interpreter.
@@ -40,7 +41,7 @@ package enum ProgramVersion: Hashable, Sendable {
             self = .unknown(because: "its command names none of its files")
         } else if let sign = ProgramVersion.signsOfOtherFolders.first(where: scripts.contains) {
             self = .unknown(because: "with \(sign), it can load code from other folders")
-        } else if (folders + (countsHere ? [here] : [])).contains(ProgramVersion.resolved(results).path) {
+        } else if (folders + (countsHere ? [here] : [])).contains((try? Files.realPath(results)) ?? results) {
             self = .unknown(because: "its files aren't apart from the results")
         } else {
             let environment = ProcessInfo.processInfo.environment
@@ -70,8 +71,6 @@ package enum ProgramVersion: Hashable, Sendable {
         return String(decoding: bytes, as: UTF8.self)
     }
 
-    private static func resolved(_ path: String) -> URL { URL(filePath: path).absoluteURL.resolvingSymlinksInPath() }
-
     /// Returns the words of a script's first line, such as `/usr/bin/env python3`; `nil` for a compiled program.
     private static func interpreter(of path: String) -> [String]? {
         var bytes = [UInt8](repeating: 0, count: 256)
@@ -91,8 +90,8 @@ package enum ProgramVersion: Hashable, Sendable {
         let words = command.words.dropFirst(command.words[0].contains("/") ? 0 : 1)
         return words.flatMap { [$0] + $0.split { "=:".contains($0) }.map(String.init) }.compactMap { path in
             var status = stat()
-            guard stat(path, &status) == 0 else { return nil }
-            let file = resolved(path)
+            guard stat(path, &status) == 0, let real = try? Files.realPath(path) else { return nil }
+            let file = URL(filePath: real)
             let folder = status.st_mode & S_IFMT == S_IFDIR ? file : file.deletingLastPathComponent()
             return ["/bin", "/usr/bin", "/dev"].contains(folder.path) ? nil : folder.path
         }

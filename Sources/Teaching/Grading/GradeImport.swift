@@ -1,4 +1,5 @@
 import RaftEvents
+import Script
 import Shell
 
 /// The class list with its grades filled in, so that the course's system can import it. All other cells stay as they are.

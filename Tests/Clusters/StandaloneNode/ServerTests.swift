@@ -285,7 +285,9 @@ struct ServerTests {
         while await trio.servers[0].servedNode.call(.write(.set(key: [1], value: [1])), once: nil) != .ok {}
         let leader = try await trio.leader().servedNode
         let others = trio.servers.map(\.servedNode).filter { $0.id != leader.id }
-        let (own, dead, next) = (leader.id.rawValue, others[0].id.rawValue, others[1].id.rawValue)
+        let own = leader.id.rawValue
+        let dead = others[0].id.rawValue
+        let next = others[1].id.rawValue
         #expect(await leader.perform(line: "timeout \(own)") == "\(leader.id) is already the leader")
         #expect(await leader.perform(line: "snapshot \(own)") == nil)
         #expect(await leader.status()?.state.snapshot != nil)

@@ -1,7 +1,8 @@
-import Shell
-import TestSupport
 import Foundation
 import RaftCore
+import Script
+import Shell
+import TestSupport
 import Testing
 
 @testable import Grading

@@ -65,12 +65,9 @@ final class RequestReader: ChannelInboundHandler {
         }
         let lineEnd = bytes.withUnsafeReadableBytes { $0[seen...].firstIndex(of: 0x0a) }
         let length = lineEnd.map { $0 + 1 - seen } ?? backlog
-        switch place {
-        case .headers, .body: return length
-        case .beforeRequest, .requestLine:
-            place = lineEnd == nil ? .requestLine : .headers
-            return encodeOutsideASCII(inNext: length)
-        }
+        if case .headers = place { return length }
+        place = lineEnd == nil ? .requestLine : .headers
+        return encodeOutsideASCII(inNext: length)
     }
 
     /// Percent-encodes the bytes that the decoder would reject. curl sends a query as it was typed. Returns the new length.

@@ -79,8 +79,9 @@ extension Model {
     /// Handles pasted text: it is typed where text can be typed, and never acts as keys.
     private mutating func paste(_ text: String) {
         var pasted = text.split(whereSeparator: { $0.isNewline })
-        let areCommands = pasted.allSatisfy { Catalogue.entry(for: String($0.prefix { $0.isLetter })) != nil }
-        if !areCommands, text.utf8.count <= LineEditor.lengthMax, let sheet = BoardSheet(text) {
+        if text.utf8.count <= LineEditor.lengthMax, let sheet = BoardSheet(text),
+            !pasted.allSatisfy({ Catalogue.entry(for: String($0.prefix { $0.isLetter })) != nil })
+        {
             do { pasted = try sheet.typed().split(separator: ";") } catch { return reject(error.description) }
         }
         if let long = pasted.first(where: { $0.count > LineEditor.lengthMax }) {

@@ -1,3 +1,5 @@
+import Script
+
 /// The cells of a class list as they were written, and the meaning of its columns.
 struct RosterTable {
     let rows: [[String]]

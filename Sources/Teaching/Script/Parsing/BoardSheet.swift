@@ -5,6 +5,8 @@ import RaftCore
 package struct BoardSheet {
     /// The cells of each row, without the empty ones at its end.
     private var rows: [[String]] = []
+    /// The row with the titles of the columns.
+    private var header: Int?
     /// The cells such as `leader=1`.
     private var options: [String] = []
 
@@ -26,7 +28,9 @@ package struct BoardSheet {
         guard lines.count > 1, let separator = separators.first(where: { text.contains($0) }) else { return nil }
         hasTabs = separator == "\t"
         for line in lines {
-            var cells = BoardSheet.cells(in: line, separator: separator)
+            var cells = Spreadsheet.allRows(in: String(line), divider: separator).joined().map {
+                Spreadsheet.trimmed($0)
+            }
             while cells.last == "" { cells.removeLast() }
             guard let option = cells.firstIndex(where: { $0.contains("=") }) else {
                 rows.append(cells)
@@ -39,6 +43,7 @@ package struct BoardSheet {
         while rows.contains(where: { !$0.isEmpty }), rows.allSatisfy({ $0.first ?? "" == "" }) {
             rows = rows.map { Array($0.dropFirst()) }
         }
+        header = findHeader()
         // In typed text, several tabs in a row only align the columns.
         if hasTabs, header == nil, rows.contains(where: { $0.contains("") }) { return nil }
         let logs = rows.dropFirst(header.map { $0 + 1 } ?? 0)
@@ -71,8 +76,8 @@ package struct BoardSheet {
         return (logs + first + options).joined(separator: "; ")
     }
 
-    /// The row with the titles of the columns. The rows above it are the table's title, so they have no terms.
-    private var header: Int? {
+    /// The rows above the header are the table's title, so they have no terms.
+    private func findHeader() -> Int? {
         let firstWithTerms = rows.firstIndex { $0.contains { UInt8($0.prefix { $0 != " " }) != nil } } ?? rows.count - 1
         return rows.indices.first { $0 <= firstWithTerms && isHeader(at: $0) }
     }
@@ -118,22 +123,6 @@ package struct BoardSheet {
             throw BoardError(
                 "the row '\(name.prefix(20))' may be the header: delete it, or add a colon to a node's name")
         }
-    }
-
-    /// Splits a line. A cell in double quotes may contain the separator.
-    private static func cells(in line: Substring, separator: Character) -> [String] {
-        var cells = [""]
-        var isQuoted = false
-        for letter in line {
-            if letter == "\"" {
-                isQuoted.toggle()
-            } else if letter == separator, !isQuoted {
-                cells.append("")
-            } else {
-                cells[cells.count - 1].append(letter)
-            }
-        }
-        return cells.map { $0.split { $0.isWhitespace }.joined(separator: " ") }
     }
 
     /// Returns true for a name with its entries, or for one term in each cell. Typed logs such as `1,1; 1,2` are neither.

@@ -1,9 +1,11 @@
+import RaftCore
+
 /// Tables as CSV (RFC 4180).
-enum Spreadsheet {
+package enum Spreadsheet {
     /// Returns a table that spreadsheets open as UTF-8.
     ///
     /// - Parameter guardsFormulas: Whether a cell that would be a formula gets an apostrophe before it.
-    static func text(of rows: [[String]], divider: Character = ",", guardsFormulas: Bool = true) -> String {
+    package static func text(of rows: [[String]], divider: Character = ",", guardsFormulas: Bool = true) -> String {
         func cell(_ text: String) -> String {
             let safe = guardsFormulas && text.first.map { "=+-@\t\r".contains($0) } == true ? "'" + text : text
             let isPlain = !safe.unicodeScalars.contains { ",;\t\"\r\n".unicodeScalars.contains($0) }
@@ -13,20 +15,24 @@ enum Spreadsheet {
     }
 
     /// Returns the comma, the semicolon or the tab, whichever the first line has most.
-    static func divider(in text: String) -> Character {
+    package static func divider(in text: String) -> Character {
         let first = text.prefix { !$0.isNewline }
         return [",", ";", "\t"].max { one, other in first.count { $0 == one } < first.count { $0 == other } } ?? ","
     }
 
     /// Returns a cell with single spaces between its words.
-    static func trimmed(_ cell: String) -> String { cell.split(whereSeparator: \.isWhitespace).joined(separator: " ") }
+    package static func trimmed(_ cell: String) -> String { cell.split { $0.isWhitespace }.joined(separator: " ") }
 
     /// Returns the rows that aren't empty, with trimmed cells.
-    static func rows(in text: String) -> [[String]] { verbatimRows(in: text).map { $0.map(trimmed) } }
+    package static func rows(in text: String) -> [[String]] { verbatimRows(in: text).map { $0.map(trimmed) } }
 
     /// Returns the rows that aren't empty, with their cells as they are.
-    static func verbatimRows(in text: String) -> [[String]] {
-        let divider = divider(in: text)
+    package static func verbatimRows(in text: String) -> [[String]] {
+        allRows(in: text, divider: divider(in: text)).filter { $0.contains { !$0.allSatisfy { $0.isWhitespace } } }
+    }
+
+    /// Returns all rows, even empty ones, with their cells as they are.
+    static func allRows(in text: String, divider: Character) -> [[String]] {
         var rows: [[String]] = []
         var row: [String] = []
         var cell = ""
@@ -37,7 +43,7 @@ enum Spreadsheet {
             defer { before = letter }
             if letter == "\"" { quotesLeft -= 1 }
             // A quote within a cell, or one that is never closed, is a letter.
-            if letter == "\"", isQuoted || quotesLeft > 0 && (cell.allSatisfy(\.isWhitespace) || before == "\"") {
+            if letter == "\"", isQuoted || quotesLeft > 0 && (cell.allSatisfy({ $0.isWhitespace }) || before == "\"") {
                 if !isQuoted, before == "\"" { cell.append(letter) }
                 isQuoted.toggle()
             } else if isQuoted || letter != divider && !letter.isNewline {
@@ -46,7 +52,7 @@ enum Spreadsheet {
                 row.append(cell)
                 cell = ""
                 guard letter.isNewline else { continue }
-                if row.contains(where: { !$0.allSatisfy(\.isWhitespace) }) { rows.append(row) }
+                rows.append(row)
                 row = []
             }
         }
