@@ -14,7 +14,10 @@ package struct Released: Sendable, CustomStringConvertible {
     package static let sixth = Released(description: "e90ab37")
     /// Version 0.4.0, with samples of the course's progress and of tasks' scripts.
     package static let seventh = Released(description: "27a8bae")
-    package static let all = [first, Released(description: "7f972f3")] + withHomework + [fifth, sixth, seventh]
+    /// Version 0.5.0, with samples of exercises' scripts.
+    package static let eighth = Released(description: "c6de2e1")
+    package static let all =
+        [first, Released(description: "7f972f3")] + withHomework + [fifth, sixth, seventh, eighth]
 
     /// The versions that have links, homework, folders of results and a list of the fields of `why --json`.
     package static let withHomework = [Released(description: "eaea8c3"), fourth]

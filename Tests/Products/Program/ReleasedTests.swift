@@ -70,7 +70,7 @@ import Testing
     @Test("a copy of a released version's lesson still passes", arguments: [[], ["--paper"]] as [[String]])
     func lesson(options: [String]) throws {
         try Program.run(["run", "--simulated", "\(Released.fourth.directory)/split-vote.raft"] + options)
-        for version in [Released.sixth, .seventh] {
+        for version in [Released.sixth, .seventh, .eighth] {
             try Program.run(["run", "--simulated", "\(version.directory)/figure-7.raft"] + options)
         }
     }

@@ -146,7 +146,10 @@ struct SlipsInTmux {
 
     @Test(
         "a run that a released version has saved resumes with its settings", arguments: ["live", "simulated"],
-        [(Released.fifth, "150ms..300ms"), (.sixth, "150ms..900ms"), (.seventh, "150ms..900ms")])
+        [
+            (Released.fifth, "150ms..300ms"), (.sixth, "150ms..900ms"), (.seventh, "150ms..900ms"),
+            (.eighth, "150ms..900ms"),
+        ])
     func releasedRun(kind: String, saved: (version: Released, timeouts: String)) throws {
         let file = "\(saved.version.directory)/last-run-\(kind).json.gz"
         try tmux.shell("mkdir -p ~/state/raft-tui; gzip -dc '\(file)' > \(lastRun); \(Program.path) --resume")
@@ -163,6 +166,21 @@ struct SlipsInTmux {
         try tmux.press("Tab", "Up", "Up", "Enter", until: "kill n4 and n5")
         try tmux.press("Enter", until: "n5 ✕")
         try tmux.type(":kill 4\n=", until: "Solved!")
+    }
+
+    @Test("exercises that were begun in a released version keep their ticks, their moves and their earlier scripts")
+    func releasedExercises() throws {
+        let state = Released.eighth.directory + "/state"
+        try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path) course")
+        try tmux.wait(for: "✓ exercise vote-twice")
+        try tmux.press("Escape", until: "q quit")
+        try tmux.type(":lesson new-leader\n", until: "n1 leads. Kill it")
+        try tmux.press("Enter", until: "2 of 3 goals")
+        try tmux.type("=", until: "Solved!")
+        try tmux.type(":lesson vote-twice\n", until: "This rule is off")
+        try tmux.press("Enter", until: "n2 ★ LEADER")
+        // The first undo takes back the only move, and the second restores the solution from before a reset.
+        try tmux.type("uu", until: "Solved!")
     }
 
     @Test("a write that a node rejects doesn't replace the saved data")
