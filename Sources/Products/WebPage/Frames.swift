@@ -77,15 +77,16 @@ struct Frames {
     }
 
     private mutating func state(of screen: Screen, at link: PageLink?, on bench: Workbench?) -> JSON {
-        let events = screen.spokenEvents(after: announced)
-        announced = events.last?.index ?? announced
+        let events = screen.spokenNews(after: announced)
+        announced = events.map { $0.index }.max() ?? announced
         return JSON(fields: [
             "task": JSON(taskAt: screen.moment), "item": screen.moment.courseItem.map { JSON($0) },
             "archive": bench?.draft.archive.map { JSON($0) }, "isOpen": JSON(screen.isAnythingOpen),
             "wantsLink": JSON(wantsLink),
             "isLesson": JSON(screen.presentation != nil), "link": link.map { JSON($0.description) },
             "typed": screen.typedLine.map { JSON(fields: ["purpose": JSON($0.purpose), "text": JSON($0.text)]) },
-            "events": JSON(strings: events.map { $0.text }), "notice": JSON(screen.moment.run.notice.text),
+            "events": JSON(strings: events.map { $0.text }), "now": screen.spokenHeadline.map { JSON($0) },
+            "notice": JSON(screen.moment.run.notice.text),
             "lesson": screen.spokenLesson.map { JSON($0) }, "chosen": screen.chosenLine.map { JSON($0) },
             "work": bench.map { JSON($0.draft.text) }, "workProblem": bench?.problem.map { JSON($0) },
             "copied": copied.map { JSON($0) }, "files": JSON(list: files.map { JSON(strings: [$0.name, $0.text]) }),

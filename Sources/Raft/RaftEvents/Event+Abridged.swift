@@ -129,7 +129,7 @@ extension ClientResult {
     private static let keysMax = 64
 
     /// The result with long values and long lists of keys truncated.
-    fileprivate var abridged: ClientResult {
+    package var abridged: ClientResult {
         switch self {
         case .value(let value): return .value(value.abridged)
         case .mismatch(let value): return .mismatch(value?.abridged)

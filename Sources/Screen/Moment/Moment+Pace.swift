@@ -17,9 +17,9 @@ extension Moment {
         guard paceRefusal == nil, setup.slowsTo == nil else { return .none }
         if let presentation, presentation.ending == nil, !presentation.allowsSlowMotion { return .none }
         guard isInLesson || setup.hasAutomaticPace && setup.speed < 1 else { return .none }
-        let isSentenceShown =
-            display.hasSentence && presentation?.isSilent != false && run.past == nil && lens == nil && !needsCells
-        return isSentenceShown && setup.speed <= Performance.defaultPace ? .waits : .slows
+        let isHistoryRead =
+            display.hasSentence && presentation?.isSilent != false && !isPast && lens == nil && !needsCells
+        return isHistoryRead && setup.speed <= Performance.defaultPace ? .waits : .slows
     }
 
     /// Why this cluster has no automatic pace; `nil` if it can have one.
@@ -28,27 +28,13 @@ extension Moment {
             ? "only raft-tui's own nodes have an automatic pace: give a rate, such as speed 1/3" : setup.limits[.clock]
     }
 
-    /// The sentence of the moving picture; `nil` while the screen shows the past, or a step of a lesson.
-    var subtitle: Picture.Claim? {
-        run.past == nil && (!isStaged || presentation?.isWorking == true) ? run.pace.subtitle : nil
-    }
-
-    /// Chooses the picture's sentence, and the messages that have words.
-    func addStory(to context: inout Picture.Context) {
+    /// Chooses the messages that have words, and the columns that the logs keep.
+    func addFocus(to context: inout Picture.Context) {
         // A board with a leader opens as if a step had sent its requests.
         let hasStepped = run.shownRecent.isStepping || run.prologueEnd > 0 && presentation?.isTouched == false
         context.isStepping = run.past.map { $0.isAtEvent } ?? (isFrozen && hasStepped && !isStaged)
-        if let subtitle {
-            context.sentence = .subtitle(subtitle)
-            context.heldLogs = run.pace.heldLogs
-        } else if isPast, presentation?.isAtLatest != false {
-            context.sentence = .recalled
-        } else {
-            return
-        }
-        if isPast || isFrozen || paceControl != .waits {
-            context.news = run.chronicle.news.news(at: run.shownIndex, clusterState)
-        }
+        if !isPast, !isStaged || presentation?.isWorking == true { context.heldLogs = run.pace.heldLogs }
+        context.news = pacedHistory.freshNews(in: clusterState, at: run.now)
         // A user who freezes the clock without news wants to inspect the messages. A lesson has its own sentence, and
         // the news doesn't cover all messages of other programs.
         let isInspected = !isPast && isFrozen && context.news.isEmpty

@@ -78,33 +78,43 @@ package final class Moment: Sendable {
 
     // MARK: - The picture and the lenses
 
-    package var picture: Picture {
+    /// True if the picture is below the overlays, and not a lens or the details.
+    package var showsPicture: Bool { lens == nil && !display.showsDetails }
+
+    /// True while the audience is asked. The way to a typed board is no part of the lecture either.
+    var keepsSecrets: Bool { isAsking || presentation.map { $0.typed != nil && $0.ending == nil } ?? false }
+
+    package var picture: Picture { Picture(clusterState, run.shownRecent, context) }
+    package var headline: Headline { Headline(clusterState, run.shownRecent, context) }
+
+    package var showsStaleRead: Bool { Picture.showsStaleRead(clusterState, run.shownRecent, context) }
+
+    private var context: Picture.Context {
         var context = Picture.Context(now: run.now)
         context.isStill = run.isStill
+        context.isPast = isPast
         context.chosenMessage = chosenMessage
-        // The way to a typed board is no part of the lecture.
-        context.keepsSecrets = isAsking || presentation.map { $0.typed != nil && $0.ending == nil } == true
+        context.keepsSecrets = keepsSecrets
         context.findings = run.audit.findings.filter(isShown)
         context.staleReads = run.staleReads.map { $0.call }
         context.removalsSince = presentation.flatMap { $0.isSilent || $0.isDisturbed ? nil : $0.indexOfChanges }
-        context.storyEnd = presentation?.indexBeforeQuestion ?? .max
-        context.storyStart = run.prologueEnd
+        context.firstIndex = run.prologueEnd
         context.plannedSide = plannedSide
         context.boardStart = run.boardStart
         context.boardOpening = run.prologueEnd > 0 ? run.chronicle.firstMoment : nil
         context.names = run.names
         context.electionInput = isPast ? nil : electionInput
-        addStory(to: &context)
+        addFocus(to: &context)
         // While a message is chosen, the picture labels the other messages, too.
         if chosenMessage != nil {
             context.isFocused = false
             context.isStepping = false
         }
-        return Picture(clusterState, run.shownRecent, context)
+        return context
     }
 
     package var timeDiagram: TimeDiagram? {
-        var diagram = run.chronicle.history?.diagram(
+        var diagram = run.chronicle.diagramLog?.diagram(
             upTo: run.shownIndex, clusterState, now: run.now, staleReads: run.staleReads.map { $0.call })
         diagram?.names = run.names
         return diagram

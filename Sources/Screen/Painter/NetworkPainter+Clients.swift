@@ -20,7 +20,7 @@ extension NetworkPainter {
                     (lines: form.lines, rect: $0.rect, cost: $0.cost + 2 * Double(rank * rank))
                 }
             }
-            // Without room, the row of calls or the console still shows the client.
+            // Without room, the headline or the history still shows the call.
             guard let best = places.min(by: { $0.cost < $1.cost }) else { continue }
             var place = best.rect
             for line in best.lines {

@@ -10,8 +10,6 @@ extension Painter {
         case link(NodeID, NodeID)
         case message(UInt64)
         case wall
-        /// A line of the story, by the timeline index of its event.
-        case story(Int)
     }
 
     /// The distance up to which a tap reaches a link or a wall, in columns.
@@ -21,9 +19,6 @@ extension Painter {
     ///
     /// - Parameter messages: The numbers of the messages that can be chosen. The others belong to their links.
     package func target(row: Int, column: Int, messages: [UInt64] = []) -> Target? {
-        if let line = storyRows.first(where: { $0.row == row }), layout.story.columns.contains(column) {
-            return .story(line.line.index)
-        }
         guard let ring = layout.ring else {
             return listRows.first { $0.row == row }.flatMap { $0.node.map { .node($0) } }
         }

@@ -11,30 +11,25 @@ package struct Painter {
     package struct Options: Sendable {
         package var isASCII = false
         package var selected: NodeID?
-        /// Whether the sentence has rows. They stay empty while the picture has no claims.
-        package var hasSentence = true
-        package var isSentenceBlank = false
-        /// Whether the clients' calls have a row.
-        package var hasCalls = true
+        /// True if the rows of the headline stay empty.
+        package var isHeadlineBlank = false
         /// True if the logs keep room for one more entry. A lesson needs that room for the entries that it talks about.
         package var expectsEntries: Bool = false
-        /// A text before the calls, such as the rate of a load.
-        package var callsNote = ""
         /// The seats that the cards are leaving, and the share of their way that they have covered.
         package var glide: (from: [NodeID], share: Double)?
 
         package init() {}
     }
 
-    package init(_ picture: Picture, size: Size, options: Options = Options()) {
+    package init(_ picture: Picture, in layout: Layout, options: Options) {
         self.picture = picture
         self.options = options
-        layout = Layout(size, nodes: picture.cards.count, hasSentence: options.hasSentence, hasCalls: options.hasCalls)
+        self.layout = layout
     }
 
     package func paint() -> Canvas {
         var canvas = Canvas(layout.size)
-        if !options.isSentenceBlank { drawSentence(on: &canvas) }
+        if !options.isHeadlineBlank { drawHeadline(on: &canvas) }
         if let ring = layout.ring {
             var network = NetworkPainter(picture, ring, options)
             canvas.draw(network.paint(), row: layout.network.row, column: layout.network.column)
@@ -45,8 +40,6 @@ package struct Painter {
         } else {
             drawList(on: &canvas)
         }
-        drawCalls(on: &canvas)
-        drawStory(on: &canvas)
         return canvas
     }
 

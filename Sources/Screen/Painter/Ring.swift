@@ -11,7 +11,7 @@ struct Ring {
     /// network's width that it may take.
     private static let cardSizes: [(card: Size, gap: Size, share: Double)] = [
         (Size(rows: 7, columns: 36), Size(rows: 4, columns: 14), 0.26),
-        (Size(rows: 5, columns: 23), Size(rows: 2, columns: 7), 0.28),
+        (Size(rows: 5, columns: 23), Size(rows: 2, columns: 6), 0.28),
         (Size(rows: 3, columns: 18), Size(rows: 2, columns: 9), 0.3),
         (Size(rows: 3, columns: 14), Size(rows: 2, columns: 6), 0.4),
         (Size(rows: 2, columns: 19), Size(rows: 1, columns: 6), 0.3),

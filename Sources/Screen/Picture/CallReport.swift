@@ -17,7 +17,10 @@ package struct CallReport: Hashable, Sendable {
         var remark = ""
         if answer.result.isAnswer, let mode = state.lastAnswered?.readMode {
             parts.append(mode.isLinearizable ? "read" : "unconfirmed read")
-            if let node { parts[0] += " in term \(node.term)" }
+            // A leader that trusts itself may hear of a later term right after it has answered.
+            if let node {
+                parts[0] += " in term \(mode == .leader ? recent.ledTerms[node.id] ?? node.term : node.term)"
+            }
             if mode.isLinearizable, let node, let leader = node.leader, leader != node.id {
                 remark = " after asking the leader \(leader)"
             }
@@ -55,6 +58,9 @@ package struct CallReport: Hashable, Sendable {
             if node.role == .leader, recent.isReplaced(node, in: state) { return "hears no majority: it was replaced" }
             return state.isHeardByMajority(node) ? "hears no majority" : "reaches no majority"
         }
+        func isInTouchWithLeader(_ node: NodeState) -> Bool {
+            state.ableLeader.map { state.reaches(node, from: $0) } ?? false
+        }
         if state.rate == 0 { return "the clock is frozen; thaw starts it" }
         let asked = record?.node.flatMap { state[$0] }
         if let asked, asked.isPaused { return "\(asked.id) is paused" }
@@ -67,8 +73,10 @@ package struct CallReport: Hashable, Sendable {
             return "\(leader.id) must first commit an entry of its term"
         }
         guard let record, let leader = asked, leader.standing == .leader else {
-            guard state.hasMajority else { return "no majority of the nodes can talk" }
-            if let asked, !state.hasMajority(around: asked.id) { return "\(asked.id) \(lack(of: asked))" }
+            guard state.hasMajority else { return "no majority can take part" }
+            if let asked, !state.hasMajority(around: asked.id), !isInTouchWithLeader(asked) {
+                return "\(asked.id) \(lack(of: asked))"
+            }
             if let asked, asked.isRunning, isConfirmedRead, let leader = asked.leader {
                 return "\(asked.id) needs the commit index of \(leader), and the entries up to it"
             }

@@ -20,16 +20,13 @@ extension ClusterState {
     package var workingNodes: NodeSet { workingNodes(among: members) }
 
     private func workingNodes(among members: Configuration) -> NodeSet {
-        let countsWipedNodes = settings?.rulesOff.contains(Rule.rememberIdentity.name) == true
-        let working = nodes.filter { node in
-            let isMember = members.incarnation(of: node.id) == node.incarnation || isForeign || countsWipedNodes
-            return node.isUnseen || node.isStarting || node.isAwake && isMember
-        }
-        return NodeSet(working.map { $0.id })
+        NodeSet(nodes.filter { impediment(of: $0, among: members) == nil }.map { $0.id })
     }
 
+    /// The leader that can exchange messages with a majority.
+    var ableLeader: NodeState? { leaders.first { $0.isAwake && canReachMajority($0) } }
     /// Whether some working node can exchange messages with a majority.
-    package var hasMajority: Bool { nodes.contains { isWorking($0) && hasMajority(around: $0.id) } }
+    package var hasMajority: Bool { nodes.contains { canLead($0) && hasMajority(around: $0.id) } }
 
     /// Whether a node can exchange messages with a majority of the members that it knows.
     func hasMajority(around id: NodeID) -> Bool {
@@ -48,7 +45,7 @@ extension ClusterState {
     /// Returns the quorum of the node that has the best chance to lead a side of a partition. Each node uses the latest
     /// members in its own log (paper §6), so two sides may count differently.
     func quorum(in side: NodeSet) -> Quorum {
-        let candidates = nodes.filter { side.contains($0.id) && isWorking($0) }.sorted { $0.log.end > $1.log.end }
+        let candidates = nodes.filter { side.contains($0.id) && canLead($0) }.sorted { $0.log.end > $1.log.end }
         let quorums = candidates.map { quorum(of: $0, among: side) }
         return quorums.first { $0.isMajority } ?? quorums.first ?? Quorum(members: members, voters: [])
     }
@@ -61,9 +58,12 @@ extension ClusterState {
         return Quorum(members: members, voters: voters.subtracting(NodeSet(refusing.map { $0.id })))
     }
 
-    private func isWorking(_ node: NodeState) -> Bool { node.isUnseen || node.isStarting || node.isAwake }
+    /// Whether a node leads or could be elected. A leader can commit without its own disk (thesis §10.2.1).
+    func canLead(_ node: NodeState) -> Bool {
+        node.isUnseen || node.isStarting || node.isAwake && (node.disk == .ok || node.role == .leader)
+    }
 
-    private func isOpen(between one: NodeID, and other: NodeID) -> Bool {
+    func isOpen(between one: NodeID, and other: NodeID) -> Bool {
         !link(from: one, to: other).isCut && !link(from: other, to: one).isCut
     }
 
@@ -105,6 +105,18 @@ extension ClusterState {
         let members = leader.members ?? members
         let working = workingNodes(among: members)
         let reached = nodes.filter { working.contains($0.id) && ($0.id == leader.id || isConnected($0, to: leader)) }
+        return members.isMajority(NodeSet(reached.map { $0.id }))
+    }
+
+    /// Whether a leader reaches a majority over links that neither hold messages nor lose all of them.
+    func hasFreeWayToMajority(_ leader: NodeState) -> Bool {
+        func isFree(_ link: LinkState) -> Bool { !link.isHeld && link.loss < 1 }
+        let members = leader.members ?? members
+        let working = workingNodes(among: members)
+        let reached = nodes.filter { node in
+            let ways = [link(from: leader.id, to: node.id), link(from: node.id, to: leader.id)]
+            return working.contains(node.id) && isConnected(node, to: leader) && ways.allSatisfy(isFree)
+        }
         return members.isMajority(NodeSet(reached.map { $0.id }))
     }
 

@@ -1,28 +1,28 @@
 import RaftCore
 import RaftEvents
 
-/// The messages that a sentence is about.
+/// The messages that the newest line of the history is about, or else the headline.
 struct Focus {
     /// The messages on one subject that a node sends or receives.
     fileprivate typealias Conversation = (subject: News.Subject, node: NodeID)
 
-    private let conversations: [Conversation]
+    private let conversation: Conversation?
 
-    init(on claims: [Picture.Claim]) { conversations = claims.compactMap { $0.conversation } }
+    init(on news: [News], _ claims: [Claim]) {
+        conversation = news.compactMap { $0.conversation }.last ?? claims.compactMap { $0.conversation }.first
+    }
 
     func includes(_ message: RecordedMessage) -> Bool {
-        conversations.contains {
-            $0.subject.includes(message.kind) && (message.from == $0.node || message.to == $0.node)
-        }
+        guard let (subject, node) = conversation else { return false }
+        return subject.includes(message.kind) && (message.from == node || message.to == node)
     }
 }
 
-extension Picture.Claim {
+extension Claim {
     fileprivate var conversation: Focus.Conversation? {
         switch self {
-        case .news(let news): news.conversation
-        case .asksForVotes(let node, _, _, _): (.votes, node)
-        case .waitsForCopies(_, let node, _, _, _), .repairs(let node, _), .sendsSnapshot(_, let node): (.entries, node)
+        case .asksForVotes(let node, _, _, _, _): (.votes, node)
+        case .waits(_, .copies(let node, _, _, _)), .repairs(let node, _), .sendsSnapshot(let node, _): (.entries, node)
         default: nil
         }
     }
@@ -31,20 +31,18 @@ extension Picture.Claim {
 extension News {
     fileprivate var conversation: Focus.Conversation? {
         switch self {
-        case .lost(_, let node, _, _), .askedToWrite(let node, _), .sends(let node, _, _),
+        case .lost(_, let node, _, _, _), .duplicated(_, let node, _), .reached(_, let node, _, _),
+            .sent(let node, _, _),
             .stored(_, _, leader: let node), .retried(let node, _), .askedAgain(let node, _),
             .committed(let node, _, _, _, _), .committedOlder(let node, _, _), .repaired(let node, _, _),
-            .overwritten(_, _, on: let node), .caughtUp(let node), .sentSnapshot(_, to: let node),
-            .installedSnapshot(let node):
+            .overwritten(_, _, on: let node), .sentSnapshot(_, to: let node), .installedSnapshot(let node):
             (.entries, node)
-        case .forwardedRead(_, leader: let node), .checkedLeadership(let node), .confirmedLeader(let node, _, _):
+        case .forwardedRead(_, _, leader: let node), .checkedLeadership(let node, _), .confirmedLeader(let node, _, _):
             (.read, node)
-        case .askedForVotes(let node, _, _), .refusedOlderLog(_, candidate: let node), .won(let node, _, _),
-            .wonAnyway(let node, _, _, _), .handedOver(let node, _), .disturbed(let node):
+        case .askedForVotes(let node, _, _), .refusedOlderLog(_, candidate: let node, _), .won(let node, _, _),
+            .handedOver(let node, _):
             (.votes, node)
-        case .answered, .askedForPreVotes, .splitVote, .steppedDown, .fault, .step, .fate, .lostWithSender,
-            .gaveUpTransfer, .clientOfOverwritten, .alsoRepaired, .alsoRemoved, .tookSnapshot:
-            nil
+        default: nil
         }
     }
 }

@@ -5,13 +5,17 @@ import RaftEvents
 package struct LinkWords: Hashable, Sendable, CustomStringConvertible {
     package let description: String
     private let count: Int
+    /// The number of links in words.
+    private let number: String
 
-    init(_ links: Set<ClusterState.LinkID>, in state: ClusterState) {
+    /// - Parameter areFurther: True if other links were named before, so that a number means "more".
+    init(_ links: Set<ClusterState.LinkID>, in state: ClusterState, areFurther: Bool = false) {
         let senders = NodeSet(links.map { $0.from })
         let receivers = NodeSet(links.map { $0.to })
         let names = links.filter { $0.from < $0.to || !links.contains($0.back) }
             .map { "\($0.from)\(links.contains($0.back) ? "–" : "→")\($0.to)" }.sorted()
         count = names.count
+        number = areFurther ? count.of("more link", "more links") : count.of("link", "links")
         if senders.count == 1 || receivers.count == 1 {
             description = "the \(count == 1 ? "link" : "links") from \(senders.inWords) to \(receivers.inWords)"
         } else if count == 1 {
@@ -23,14 +27,24 @@ package struct LinkWords: Hashable, Sendable, CustomStringConvertible {
         } else if count == 2 {
             description = "the links \(names[0]) and \(names[1])"
         } else {
-            description = links.count == state.nodes.count * (state.nodes.count - 1) ? "all links" : "\(count) links"
+            description = links.count == state.nodes.count * (state.nodes.count - 1) ? "all links" : number
         }
     }
 
-    /// The beginning of a sentence, up to its `was` or `were`.
-    var were: String {
-        "\(description.prefix(1).uppercased())\(description.dropFirst()) \(count == 1 ? "was" : "were")"
+    private init(count: Int, number: String) {
+        self.count = count
+        self.number = number
+        description = number
     }
+
+    /// The shorter of this and the mere number of links.
+    var brief: LinkWords { description == "all links" ? self : LinkWords(count: count, number: number) }
+
+    /// The beginning of a sentence, up to its verb.
+    var were: String { "\(subject) \(count == 1 ? "was" : "were")" }
+    var are: String { "\(subject) \(count == 1 ? "is" : "are")" }
+
+    private var subject: String { description.prefix(1).uppercased() + description.dropFirst() }
 }
 
 extension ClusterState.LinkID {

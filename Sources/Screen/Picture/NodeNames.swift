@@ -33,41 +33,4 @@ package struct NodeNames: Hashable, Sendable {
         }
         return result
     }
-
-    /// Returns a claim's text and its short text.
-    package func texts(of claim: Picture.Claim) -> (long: String, short: String) {
-        let quotes = isEmpty ? [] : claim.quotes
-        return (put(into: claim.text, keeping: quotes), put(into: claim.shortText, keeping: quotes))
-    }
-}
-
-extension Picture.Claim {
-    fileprivate var quotes: [String] {
-        switch self {
-        case .staleRead(let call): [call.request]
-        // The evidence can quote any keys and values.
-        case .violation(let words, _), .waitsForCopies(let words, _, _, _, _), .waitsForNode(let words, _),
-            .waitsForLeader(let words), .waitsForConfirmation(let words, _, _), .removed(_, let words):
-            [words]
-        case .fate(let fate): [fate.name]
-        case .news(let news): news.quotes
-        default: []
-        }
-    }
-}
-
-extension News {
-    fileprivate var quotes: [String] {
-        switch self {
-        case .sends(_, _, let words), .stored(_, let words, _), .retried(_, let words), .askedAgain(_, let words),
-            .committed(_, _, let words, _, _), .committedOlder(_, _, let words),
-            .overwritten(_, let words?, _), .clientOfOverwritten(let words, _), .lost(let words, _, _, _),
-            .step(.got(_, let words, _)), .step(.unread(_, let words, _)):
-            [words]
-        case .fate(let fate): [fate.name]
-        case .answered(_, let request, let result, let write):
-            [request.abridged.line.brief, ": " + result.words.brief, write?.abridged.line.brief ?? ""]
-        default: []
-        }
-    }
 }

@@ -3,18 +3,6 @@ import RaftCore
 import RaftEvents
 
 extension Picture {
-    /// A call of a client.
-    package struct Call: Hashable, Sendable {
-        /// The request as it is typed: `set x 1`.
-        package let request: String
-        /// The name of the node that was asked; `nil` if that isn't known.
-        package let node: String?
-        package let outcome: Outcome
-
-        /// The request with its node: `set x 1 at n2`.
-        package var words: String { request + (node.map { " at \($0)" } ?? "") }
-    }
-
     /// A client at the node that it asks.
     package struct Client: Hashable, Sendable {
         package let node: NodeID
@@ -32,6 +20,13 @@ extension Picture {
         }
     }
 
+    /// Whether a client beside a card has just got an old value.
+    package static func showsStaleRead(_ state: ClusterState, _ recent: RecentEvents, _ context: Context) -> Bool {
+        ClusterView(state: state, recent: recent, context: context).clients.contains {
+            if case .stale = $0.outcome { true } else { false }
+        }
+    }
+
     package enum Outcome: Hashable, Sendable {
         case waiting
         /// The store has answered: `ok`, `ok 5`, `not found`.
@@ -46,20 +41,6 @@ extension Picture {
 }
 
 extension ClusterView {
-    var calls: [Picture.Call] { recent.calls.records.map { call($0) } }
-
-    /// The latest stale read, until a fault or a later call follows. The other calls of a burst don't count.
-    var staleRead: Picture.Call? {
-        guard !context.staleReads.isEmpty,
-            let read = recent.calls.records.last(where: {
-                $0.result != nil && context.staleReads.contains($0.call.call)
-            }),
-            let last = recent.calls.records.last, !last.isOutdated,
-            !read.isOutdated || last.result != nil && last.at - read.at < .milliseconds(20) && state.rate > 0
-        else { return nil }
-        return call(read)
-    }
-
     /// The clients that wait, or have just got their result: at each node the latest, and that of all nodes first.
     var clients: [Picture.Client] {
         let removed = state.nodes.compactMap { recentRemoval(by: $0.id)?.position }
@@ -70,23 +51,21 @@ extension ClusterView {
         var clients: [Picture.Client] = []
         for record in (overwritten + current).reversed() {
             guard let node = record.node, !clients.contains(where: { $0.node == node }) else { continue }
-            let call = call(record)
-            let outcome = record.result?.shortOutcome ?? call.outcome
-            clients.append(Picture.Client(node: node, request: call.request, outcome: outcome))
+            let request = record.call.request.abridged.line
+            clients.append(Picture.Client(node: node, request: request, outcome: outcome(of: record)))
         }
         return clients
     }
 
-    private func call(_ record: RecentCalls.Record) -> Picture.Call {
-        let outcome: Picture.Outcome =
-            switch record.result {
-            case nil: .waiting
-            case let result? where context.staleReads.contains(record.call.call): .stale(result.words)
-            case let result?: result.outcome(isOfRead: record.call.request.isRead)
-            }
-        return Picture.Call(
-            request: record.call.request.abridged.line, node: record.node.map { names.put(into: "\($0)") },
-            outcome: outcome)
+    private func outcome(of record: RecentCalls.Record) -> Picture.Outcome {
+        switch record.result {
+        case nil: .waiting
+        case .notLeader(let leader): .redirected(leader.map { "ask \($0)" } ?? "not leader")
+        case .unknown: .failed("no answer")
+        case .error: .failed("error")
+        case let result? where context.staleReads.contains(record.call.call): .stale(result.words)
+        case let result?: result.isAnswer ? .answered(result.words) : .failed(result.words)
+        }
     }
 }
 
@@ -97,16 +76,6 @@ extension ClientResult {
             "not the leader: ask \(leader)"
         } else {
             words(isOfRead: request?.isRead != false)
-        }
-    }
-
-    /// The usual results without an answer, in words that fit beside a card.
-    fileprivate var shortOutcome: Picture.Outcome? {
-        switch self {
-        case .notLeader(let leader): .redirected(leader.map { "ask \($0)" } ?? "not leader")
-        case .unknown: .failed("no answer")
-        case .error: .failed("error")
-        default: nil
         }
     }
 

@@ -137,7 +137,7 @@ extension ClusterView {
         case .preCandidate:
             return state.isOnlyAsked
                 ? nil : .preVotes(node.votes?.votes ?? (voters.contains(node.id) ? 1 : 0), of: voters.count)
-        case .follower where node.hasForgottenVotes && !state.workingNodes.contains(node.id): return .mayNotVote
+        case .follower where node.hasForgottenVotes && state.remembersDisks: return .mayNotVote
         case .follower, .learner, .outsider: return allegiance(of: node)
         case .paused: return .pausedAs(node.role)
         case .down: return node.failure != nil ? .failed : node.isWiped ? .wiped : nil
@@ -187,7 +187,7 @@ extension ClusterView {
         let counted = senders.filter { sender in
             let incarnation = recent.traffic.lastArrival(from: sender, to: leader.id)?.incarnation
             let isWiped = incarnation.map { $0 != leader.members?.incarnation(of: sender) ?? $0 } ?? false
-            return leader.peers[sender]?.isCounted != false && (!isWiped || state.workingNodes.contains(sender))
+            return leader.peers[sender]?.isCounted != false && (!isWiped || !state.remembersDisks)
         }
         let heard = NodeSet(counted).with(leader.id)
         return recent.traffic.isComplete(since: start) || heard.count == state.nodes.count ? heard : nil

@@ -269,7 +269,7 @@ extension ClusterView {
 
     /// Returns the entries that a node has just removed.
     func recentRemoval(by node: NodeID) -> RecentEvents.Removal? {
-        guard let removal = recent.removals[node], removal.index >= context.storyStart else { return nil }
+        guard let removal = recent.removals[node], removal.index >= context.firstIndex else { return nil }
         guard let since = context.removalsSince else { return context.now - removal.at < heartbeat * 8 ? removal : nil }
         return removal.index > since && context.now - removal.at < heartbeat * 16 ? removal : nil
     }

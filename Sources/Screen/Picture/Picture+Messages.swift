@@ -70,7 +70,7 @@ extension ClusterView {
         var byLink: [ClusterState.LinkID: [Picture.Message]] = [:]
         var chosen: [Picture.Message] = []
         // A step that sends nothing has no label. That of an earlier step would seem to belong to its sentence.
-        let tellsStep = if case .subtitle = context.sentence { recent.isStepping } else { false }
+        let tellsStep = !context.isPast && recent.isStepping
         let latest = !context.isStepping ? nil : tellsStep ? state.now : state.inFlight.all.map { $0.at }.max()
         func add(_ flight: ClusterState.InFlight, _ progress: Picture.Progress) {
             guard flight.sent.number != context.chosenMessage || state.inFlight[flight.sent.number] == nil else {
@@ -126,7 +126,7 @@ extension ClusterView {
                 content = message.isHeartbeat ? .heartbeat : message.isRoutine ? .acknowledgement : .sign(.other)
             }
         }
-        let isRetold = if case .recalled = context.sentence { focus != nil } else { false }
+        let isRetold = context.isPast && focus != nil
         let refusal = recent.traffic.refusals[number].map { names.put(into: $0) }
         let ownWords = isLatest ? wording.steppingWords(refusal: refusal) : nil
         if isLatest { content = ownWords.map { .words($0) } ?? wording.content }

@@ -3,15 +3,14 @@ import RaftCore
 // The picture in words, for screen readers.
 
 extension Picture {
-    /// The sentence, the sides, the faulty links, each node with its log, and the calls.
+    /// The sides, the faulty links, and each node with its log.
     package var spokenLines: [String] {
-        let sentence = claims.isEmpty ? [] : [claims.map { names.texts(of: $0).long }.joined(separator: " ")]
         let sides = sides.map {
             "Side of \($0.nodes): \($0.share) voters" + ($0.verdict.isEmpty ? "" : ", \($0.verdict)")
         }
         let faults = links.flatMap { [spoken($0.there, $0.one, $0.other), spoken($0.back, $0.other, $0.one)] }
         let nodes = zip(cards, logs.rows).flatMap { [spoken($0), spoken($1)] }
-        return sentence + sides + faults.compactMap { $0 } + nodes + calls.suffix(3).map(spoken)
+        return sides + faults.compactMap { $0 } + nodes
     }
 
     private func spoken(_ passage: Passage, _ from: NodeID, _ to: NodeID) -> String? {
@@ -35,13 +34,5 @@ extension Picture {
         let store = row.store?.words.first.map { $0.isEmpty ? "" : ". Store: " + $0 } ?? ""
         let repair = row.repair.map { ". The nextIndex of \($0.leader) for it is \($0.next)" } ?? ""
         return "Log of \(row.node): " + (parts.isEmpty ? "empty" : parts.joined(separator: "; ")) + repair + store
-    }
-
-    private func spoken(_ call: Call) -> String {
-        switch call.outcome {
-        case .waiting: "\(call.words) waits"
-        case .answered(let text), .redirected(let text), .failed(let text): "\(call.words): \(text)"
-        case .stale(let text): "\(call.words): \(text), stale"
-        }
     }
 }

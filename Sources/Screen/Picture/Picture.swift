@@ -22,15 +22,10 @@ package struct Picture: Sendable {
     package let showsMessages: Bool
     package let logs: Logs
     package let heldLogs: HeldLogs?
-    /// The clients' latest calls, the oldest first.
-    package let calls: [Call]
     /// The clients beside the cards, the latest first.
     package let clients: [Client]
-    /// The sentence that says what is going on, in parts. The most important one is first.
-    package let claims: [Claim]
+    package let headline: Headline
     package let names: NodeNames
-    /// The turning points so far, the oldest first.
-    package let story: [StoryLine]
 
     /// What the picture depends on besides the cluster's events.
     package struct Context: Sendable {
@@ -46,10 +41,8 @@ package struct Picture: Sendable {
         package var staleReads: [UInt64] = []
         /// The timeline index since which removed entries are shown; `nil` to show them for a short time.
         package var removalsSince: Int?
-        /// The timeline index at which the story ends.
-        package var storyEnd = Int.max
-        /// The timeline index at which the story begins. What a typed board did before is unseen.
-        package var storyStart: Int = 0
+        /// The timeline index at which a typed board was set up. What it did before is unseen.
+        package var firstIndex: Int = 0
         /// The first index of a typed board; `nil` for other clusters. A board's entries are all in sight.
         package var boardStart: LogIndex?
         /// The time at which a typed board was set up.
@@ -62,25 +55,17 @@ package struct Picture: Sendable {
         package var plannedSide: NodeSet?
         /// The number of the message that the user points at.
         package var chosenMessage: UInt64?
-        package var sentence: Sentence = .wholeMoment
-        /// The news that is fresh at this moment, unless the subtitle keeps up with it.
+        /// True if the moment is an earlier one.
+        package var isPast: Bool = false
+        /// The news that is fresh at this moment, the latest last.
         package var news: [News] = []
-        /// True if only the messages that the sentence and ``news`` are about have words.
+        /// True if only the messages that ``news`` or the headline is about have words.
         package var isFocused: Bool = false
         /// True if the user goes through the events one by one. The messages that were sent last then say all they do.
         package var isStepping: Bool = false
         package var heldLogs: HeldLogs?
 
         package init(now: Instant) { self.now = now }
-    }
-
-    /// The source of a picture's sentence.
-    package enum Sentence: Sendable {
-        /// All claims, for a lesson's step, which leaves time to read them.
-        case wholeMoment
-        case subtitle(Claim)
-        /// The subtitle that belongs to an earlier moment.
-        case recalled
     }
 
     package init(_ state: ClusterState, _ recent: RecentEvents, _ context: Context) {
@@ -92,16 +77,12 @@ package struct Picture: Sendable {
         sides = groups.count > 1 ? groups.map { view.side(of: $0) } : []
         seats = Seating.seats(for: groups)
         links = view.links(within: groups)
-        claims = isPreview ? [.preview] : context.keepsSecrets ? [] : view.sentence
-        messages = view.messages(in: context.isFocused ? Focus(on: claims + context.news.map { .news($0) }) : nil)
+        headline = Headline(state, recent, context)
+        messages = view.messages(in: context.isFocused ? Focus(on: context.news, headline.claims) : nil)
         showsMessages = !state.isOnlyAsked
         logs = view.logs
-        calls = view.calls
         clients = view.clients
         heldLogs = context.heldLogs
-        story = recent.story.lines.filter { $0.index >= context.storyStart && $0.index <= context.storyEnd }.map {
-            [names] in $0.with(names)
-        }
     }
 }
 

@@ -17,15 +17,6 @@ package struct RecentEvents: Sendable {
         var count: Int { entries.lowerBound.distance(to: entries.upperBound) }
     }
 
-    /// A leader that has become a follower.
-    struct StepDown: Sendable {
-        let node: NodeID
-        let change: RoleChange
-        /// The node's term afterwards.
-        let term: Term
-        let at: Instant
-    }
-
     /// An election that no node has won so far.
     struct Campaign: Sendable {
         let node: NodeID
@@ -37,23 +28,20 @@ package struct RecentEvents: Sendable {
     private(set) var traffic = Traffic()
     private(set) var calls = RecentCalls()
     private(set) var retries = Retries()
-    private(set) var fates = WriteFates()
+
     package private(set) var peaks: Peaks = Peaks()
-    private(set) var story = Story()
+
     package private(set) var rules = RuleChanges()
     /// The latest removal of each node.
     private(set) var removals: [NodeID: Removal] = [:]
-    private(set) var stepDown: StepDown?
+    /// The last term that each node has won.
+    private(set) var ledTerms: [NodeID: Term] = [:]
     private(set) var campaign: Campaign?
     package var hasOpenCampaign: Bool { campaign != nil }
     /// The winner of the latest term that has had one.
     private(set) var lastLeader: (node: NodeID, term: Term)?
     /// The candidate that each node has refused last, and the term that it asked about.
     private(set) var refusedVotes: [NodeID: (candidate: NodeID, term: Term)] = [:]
-    /// For each node, the voters that have refused it because they hear a leader, since the last command or win.
-    private(set) var loyalVoters: [NodeID: NodeSet] = [:]
-    /// The last node that has started an election after its removal.
-    private(set) var removedCandidate: NodeID?
     /// True once a node has left the others for a new cluster.
     private(set) var hasSalvage = false
     /// True from a step of the frozen clock until the clock runs again.
@@ -85,16 +73,10 @@ package struct RecentEvents: Sendable {
         if case .began = event.kind { self = RecentEvents() }
         if case .stepped = event.kind { isStepping = true }
         if case .clock(let rate) = event.kind, rate > 0 { isStepping = false }
-        if case .command(let command) = event.kind, command.changesCluster {
-            stepDown = nil
-            loyalVoters = [:]
-        }
         traffic.apply(event, index: index, before: state)
         rules.apply(event, index: index)
-        fates.apply(event, before: state, calls)
         calls.apply(event, before: state)
         retries.apply(event, before: state)
-        story.apply(event, index: index, before: state, calls)
         guard case .node(let id, let term, let nodeEvent) = event.kind else { return }
         peaks.apply(nodeEvent, of: id, in: term, before: state)
         switch nodeEvent {
@@ -108,22 +90,15 @@ package struct RecentEvents: Sendable {
             removals[id] = Removal(
                 entries: truncated.range, entry: log.entry(at: position.index), position: position, at: event.at,
                 index: index)
-        case .raft(.skipped(let skipped)) where rules.firstSkips[skipped.rule]?.index == index:
-            story.add(skipped, of: id, index: index)
         case .raft(.roleChanged(let change)) where change.role == .leader:
             if term >= lastLeader?.term ?? .zero { lastLeader = (id, term) }
-            loyalVoters = [:]
+            ledTerms[id] = term
             campaign = nil
         case .raft(.roleChanged(let change)) where change.role == .candidate:
             campaign = Campaign(node: id, term: term, at: event.at)
-            if !state.members.contains(id) { removedCandidate = id }
-        case .raft(.voteCast(let cast)) where !cast.isGranted:
-            if cast.reason == .leaderAlive { loyalVoters[cast.candidate, default: []].insert(id) }
-            guard !cast.isPreVote else { break }
+        case .raft(.voteCast(let cast)) where !cast.isGranted && !cast.isPreVote:
             refusedVotes[id] = (cast.candidate, cast.forTerm)
             if campaign?.node == cast.candidate, campaign?.term == cast.forTerm { campaign?.refusals[id] = cast.reason }
-        case .raft(.roleChanged(let change)) where change.role == .follower && state[id]?.role == .leader:
-            stepDown = StepDown(node: id, change: change, term: term, at: event.at)
         default: break
         }
     }

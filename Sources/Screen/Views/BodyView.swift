@@ -17,8 +17,12 @@ package enum MouseTarget: Hashable, Sendable {
     case message(UInt64)
     /// The wall of a partition.
     case wall
-    /// A line of the events pane or of the story, by the timeline index of its event.
+    /// A line of the events pane, by the timeline index of its event.
     case event(Int)
+    /// The same for a line of the history.
+    case historyLine(Int)
+    /// The headline, or the history's title.
+    case history
     /// Anything else in a pane.
     case pane(Pane)
     /// A column of the timeline bar, by the timeline index of the last event that had happened by then.

@@ -11,47 +11,68 @@ package struct PictureView: View {
     let room: Rect
 
     /// The part of the screen that the picture itself takes.
-    package var area: Rect {
-        var room = room
-        return room.takeTop(room.size.rows - moment.counterRows)
+    package let area: Rect
+    package let layout: Layout
+
+    init(moment: Moment, room: Rect) {
+        self.moment = moment
+        self.room = room
+        area = Rect(
+            row: room.row, column: 0, size: Size(rows: room.size.rows - moment.counterRows, columns: room.size.columns))
+        // A lesson's own sentence comes first where there is room for only one.
+        let hasHeadline = moment.display.hasSentence && (!moment.hasLessonText || area.size.rows >= 26)
+        layout = Layout(
+            area.size, nodes: moment.clusterState.nodes.count, hasHeadline: hasHeadline, history: moment.historyShare)
+    }
+
+    /// True if the history has rows or a column.
+    package var hasHistory: Bool {
+        moment.display.hasSentence && (layout.historyColumn != nil || layout.historyRows > 0)
+    }
+
+    /// The waiting calls, if the headline has no room for them.
+    var callsOutOfSight: [String] {
+        guard clusterState.openCalls.contains(where: { Load.number(of: $0.client) == nil }) else { return [] }
+        let headline = moment.headline
+        let version = moment.hidesWords ? nil : Painter.version(of: headline, in: layout.headline.size)
+        return version?.hasCalls == true ? [] : headline.waitingCalls
     }
 
     func draw(on canvas: inout Canvas) {
-        canvas.draw(painter(size: area.size).paint(), row: area.row, column: 0)
-        if moment.counterRows > 0 { drawPromises(row: area.rows.upperBound, on: &canvas) }
+        canvas.draw(painter.paint(), row: area.row, column: 0)
+        if moment.counterRows > 0 { drawPromises(row: area.rows.upperBound - layout.historyRows, on: &canvas) }
     }
 
     func target(row: Int, column: Int) -> MouseTarget? {
         guard area.contains(row: row, column: column) else { return nil }
+        if layout.headline.contains(row: row - area.row, column: column) { return .history }
         let messages = moment.run.isStill ? clusterState.choosableMessages(at: now).map { $0.sent.number } : []
-        return switch painter(size: area.size).target(row: row - area.row, column: column, messages: messages) {
+        return switch painter.target(row: row - area.row, column: column, messages: messages) {
         case .message(let number)?: .message(number)
         case .node(let node)?: .node(node, nil)
         case .link(let one, let other)?: .link(one, other)
         case .wall?: .wall
-        case .story(let index)?: .event(index)
         case nil: nil
         }
     }
 
     /// The picture for the summary of a lecture.
-    package var svg: String { painter(size: Size(rows: 19, columns: 80)).paint().svg(.light) }
+    package var svg: String {
+        let layout = Layout(
+            Size(rows: 19, columns: 80), nodes: clusterState.nodes.count, hasHeadline: false, history: .none)
+        return Painter(moment.picture, in: layout, options: options).paint().svg(.light)
+    }
 
-    func painter(size: Size) -> Painter {
+    var painter: Painter { Painter(moment.picture, in: layout, options: options) }
+
+    private var options: Painter.Options {
         var options = Painter.Options()
         options.isASCII = symbols.isASCII
         options.selected = viewport.selected
-        // A lesson's own sentence comes first where there is room for only one.
-        options.hasSentence = moment.display.hasSentence && (presentation?.isSilent != false || size.rows >= 26)
-        options.isSentenceBlank = presentation?.isBeforeQuestion == true
-        let hasCounter = moment.counterRows > 0
-        options.hasCalls =
-            presentation.map { $0.isSilent || !hasCounter && ($0.hasCalls || $0.promises != nil) } ?? true
-        options.callsNote = hasCounter ? "" : moment.promiseLine ?? moment.loadNote
-        if moment.consoleRows > 0, moment.promiseLine == nil || hasCounter { options.hasCalls = false }
+        options.isHeadlineBlank = moment.hidesWords
         options.expectsEntries = !moment.isStaged && moment.run.look == nil
         options.glide = moment.run.glide.way.map { ($0.from, $0.share * $0.share * (3 - 2 * $0.share)) }
-        return Painter(moment.picture, size: size, options: options)
+        return options
     }
 
     /// Draws the counter, readable from the last row.
@@ -72,6 +93,17 @@ package struct PictureView: View {
 }
 
 extension Moment {
+    fileprivate var hasLessonText: Bool { presentation.map { !$0.isSilent } ?? false }
+
+    /// Lessons, tasks and many nodes need the room for their cards.
+    fileprivate var historyShare: Layout.HistoryShare {
+        guard display.hasSentence else { return .none }
+        if !hasLessonText, !activity.isTask, clusterState.nodes.count <= 5 { return .full }
+        // The console and the counter have the answers, and some lessons have no calls.
+        let needsAnswers = consoleRows == 0 && counterRows == 0 && (!hasLessonText || presentation?.hasCalls == true)
+        return .spare(rowsMin: needsAnswers ? 1 : 0)
+    }
+
     /// The height of the counter in large digits; 0 if the lesson has none, or if there is no room for them.
     var counterRows: Int {
         presentation?.promises != nil && size.rows >= Moment.fullSize.rows && !display.showsDetails ? 3 : 0

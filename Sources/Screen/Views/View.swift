@@ -41,7 +41,7 @@ extension Moment {
 
     /// The height of the console above the prompt, with its title. A browser draws the console itself.
     ///
-    /// In a low window, the console and its prompt take only the four rows of the calls, the timeline and the keys.
+    /// In a low window, the console and its prompt take only the rows of the history and the keys.
     package var consoleRows: Int {
         guard hasConsole, !display.hasButtons else { return 0 }
         return isLow ? 3 : size.rows / (!activity.isScript ? 5 : 6)

@@ -1,11 +1,12 @@
 import Picture
 import RaftCore
 
-// The logs, the clients' calls and the story.
+// The logs, the waiting calls and the history.
 
 extension JSON {
-    /// The number of the story's latest lines that a browser gets.
-    private static let storyMax = 8
+    /// The numbers of the history's lines that a browser gets: up to the moment on the screen, and after it.
+    private static let linesMax = 40
+    private static let laterLinesMax = 8
 
     /// - Parameter cards: The card of each row.
     init(_ logs: Picture.Logs, _ cards: [Picture.Card], held: Picture.HeldLogs? = nil) {
@@ -57,19 +58,8 @@ extension JSON {
         }
     }
 
-    init(_ calls: [Picture.Call], note: String, isAlarming: Bool) {
-        let list = calls.map { call in
-            let answer =
-                switch call.outcome {
-                case .waiting: "waits"
-                case .answered(let text), .redirected(let text), .failed(let text): "→ \(text)"
-                case .stale(let text): "→ \(text): STALE"
-                }
-            return JSON(fields: [
-                "request": JSON(call.words), "look": JSON(lookOf: call.outcome), "answer": JSON(answer),
-            ])
-        }
-        self.init(fields: ["calls": JSON(list: list), "note": JSON(note), "isAlarming": JSON(isAlarming)])
+    init(waiting calls: [String], note: String, isAlarming: Bool) {
+        self.init(fields: ["waiting": JSON(strings: calls), "note": JSON(note), "isAlarming": JSON(isAlarming)])
     }
 
     /// The class of a call's outcome in `scene.css`.
@@ -84,16 +74,22 @@ extension JSON {
         self.init(name)
     }
 
-    init(_ story: [Picture.StoryLine]) {
-        let lines = story.suffix(JSON.storyMax).map { line in
+    init(_ history: ShownHistory) {
+        func json(_ line: History.Line) -> JSON {
             let ink =
-                switch line.tone {
+                switch history.tone(of: line) {
                 case .plain: JSON("plain")
+                case .step: JSON("quiet")
                 case .term(let term): JSON(inkOf: term)
                 case .fault: JSON("red")
                 }
-            return JSON(fields: ["text": JSON(line.text), "ink": ink, "index": JSON(line.index)])
+            return JSON(fields: [
+                "time": JSON(line.time), "text": JSON(history.text(of: line)), "ink": ink, "index": JSON(line.index),
+            ])
         }
-        self.init(list: lines)
+        self.init(fields: [
+            "lines": JSON(list: history.lines.suffix(JSON.linesMax).map(json)),
+            "later": JSON(list: history.laterLines.prefix(JSON.laterLinesMax).map(json)),
+        ])
     }
 }

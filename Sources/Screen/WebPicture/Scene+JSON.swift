@@ -12,33 +12,37 @@ extension Scene {
         var picture: Picture?
         var logs: JSON?
         var lens: JSON?
-        var sentence: [JSON] = []
+        var versions: [JSON] = []
         switch content {
         case .picture(let shown):
             picture = shown
-            sentence = claims.map { shown.names.texts(of: $0) }.map { JSON(strings: [$0.long, $0.short]) }
+            versions = (headline?.versions ?? []).map { version in
+                JSON(fields: [
+                    "text": JSON(version.text), "remark": JSON(version.remark), "hasCalls": JSON(version.hasCalls),
+                ])
+            }
             logs = JSON(shown.logs, shown.cards, held: shown.heldLogs)
         case .time(let diagram): lens = JSON(fields: ["diagram": JSON(diagram)])
         case .viewpoint(let view):
             lens = JSON(fields: ["viewpoint": JSON(view)])
             logs = JSON(view.logs, [view.card])
-            sentence = [JSON(strings: [view.sentence])]
+            versions = [JSON(fields: ["text": JSON(view.sentence)])]
         case .checks(let checks, let age, let shown):
             lens = JSON(fields: ["checks": JSON(checks, age: age)])
             logs = JSON(shown.logs, shown.cards)
         case .futures(let futures): lens = JSON(fields: ["futures": JSON(futures)])
         case .lacking(let reason): lens = JSON(fields: ["lack": JSON(reason)])
         }
-        let headline = JSON(fields: [
-            "claims": JSON(list: sentence), "isAlarming": JSON(claims.first?.isAlarming ?? false),
+        let top = JSON(fields: [
+            "versions": JSON(list: versions), "isAlarming": JSON(headline?.isAlarming ?? false),
             "alarms": JSON(strings: alarms), "notes": JSON(strings: notes),
         ])
         let parts: [(String, JSON?)] = [
-            ("step", step.map { JSON($0) }), ("headline", headline), ("lens", lens),
+            ("step", step.map { JSON($0) }), ("headline", top), ("lens", lens),
             ("network", picture.map { JSON(networkOf: $0, selected: selected) }),
             ("motion", picture.map { JSON(motionIn: $0, rate: rate) }), ("logs", logs),
-            ("calls", picture.map { JSON($0.calls, note: note, isAlarming: isNoteAlarming) }),
-            ("story", picture.map { JSON($0.story) }),
+            ("calls", picture.map { JSON(waiting: $0.headline.waitingCalls, note: note, isAlarming: isNoteAlarming) }),
+            ("history", history.map { JSON($0) }),
         ]
         return parts.map { ($0, $1 ?? .null) }
     }

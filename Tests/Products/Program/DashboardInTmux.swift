@@ -33,7 +33,7 @@ struct DashboardInTmux {
         let tmux = try Tmux()
         _ = try start(tmux, "--paper")
         try tmux.wait(for: "AUTO 1/")
-        try tmux.type(":set x 5\n", until: "set x 5 → ok")
+        try tmux.type(":set x 5\n", until: "set x 5: ok")
         try tmux.type(":speed 1/3\n", until: "LIVE 1/3")
         try tmux.type(":speed auto\n", until: "AUTO 1/")
         try tmux.type(":save ~/a.raft\n", until: "saved")
@@ -53,18 +53,17 @@ struct DashboardInTmux {
         #expect(screen.contains("follower"))
 
         try tmux.type(":speed 1\n", until: "LIVE 1")
-        try tmux.type(":set x 5\n", until: "set x 5 → ok")
+        try tmux.type(":set x 5\n", until: "set x 5: ok")
         screen = try tmux.wait("the value on all servers") { $0.matches(of: /x=5/).count == 5 }
 
         let first = try leader(in: screen)
         try tmux.type("X")
-        try tmux.wait("another leader") {
-            $0.contains("leader n") && !$0.contains("leader \(first)") && $0.contains("\(first) ✕ down")
-        }
+        try tmux.waitForSuccessor(of: first)
+        try tmux.wait(for: "\(first) ✕ down")
         try tmux.wait(for: "4 of 5")
-        try tmux.type(":get x\n", until: "get x → ok 5")
+        try tmux.type(":get x\n", until: "get x: 5")
         try tmux.type("u")
-        try tmux.wait("all servers") { !$0.contains("down") }
+        try tmux.wait("all servers") { !$0.contains(/(✕|is) down/) }
 
         try tmux.type("1c2", until: "n1–n2")
         try tmux.type("H")
@@ -97,7 +96,7 @@ struct DashboardInTmux {
     func sizes() throws {
         let tmux = try Tmux(columns: 120, rows: 40)
         _ = try start(tmux)
-        try tmux.wait(for: "what happened")
+        try tmux.wait(for: "History")
         try tmux.type("b", until: "Store")
         try tmux.resize(columns: 80, rows: 24)
         try tmux.wait("80x24") { !$0.contains("Store") && $0.contains("Logs") && $0.contains("Events") }
@@ -255,15 +254,15 @@ struct DashboardInTmux {
     func firstMinute() throws {
         let tmux = try Tmux()
         _ = try start(tmux, "--speed 1")
-        try tmux.type("put kept 1\n", until: "set kept 1 → ok")
+        try tmux.type("put kept 1\n", until: "set kept 1: ok")
         try tmux.type("nodes 3\n", until: "That deletes all data")
         try tmux.type("y")
         try tmux.wait("three nodes") { $0.contains("3 nodes") && $0.contains("LEADER") && !$0.contains("kept=") }
         try tmux.type("=", until: "x=1")
         try tmux.type("||", until: "CheckQuorum made")
         try tmux.type("HM")
-        try tmux.wait("one cluster") { $0.contains("heard 3 of 3") && !$0.contains("majority") }
-        try tmux.type("||", until: "still leads")
+        try tmux.wait("one cluster") { $0.contains("heard 3 of 3") && !$0.contains(/of 3: (no )?majority/) }
+        try tmux.type("||", until: "replaced leader")
         try tmux.type("rr")
         try tmux.wait("empty disks") { $0.contains("LEADER") && !$0.contains("x=1") }
     }
@@ -283,7 +282,7 @@ struct DashboardInTmux {
         let (cast, script) = (tmux.homePath + "/demo.cast", tmux.homePath + "/demo.raft")
         _ = try start(tmux, "--nodes 3 --speed 1 --record \(cast)")
         try tmux.wait(for: "recording to")
-        try tmux.type(":set x 1\n", until: "set x 1 → ok")
+        try tmux.type(":set x 1\n", until: "set x 1: ok")
         try tmux.resize(columns: 90, rows: 30)
         try tmux.wait("the new size") { $0.split(separator: "\n").contains { $0.count == 90 } }
         try tmux.type(":record off\n", until: "recording saved to")
@@ -307,10 +306,10 @@ struct DashboardInTmux {
         try tmux.type(":record ~/two.cast\n", until: "saved to \(tmux.homePath)/one.cast; ")
         for command in ["record", "save", "screenshot"] {
             try tmux.type(":\(command) ~/pipe\n", until: "/pipe is not")
-            try tmux.type(":set x 1\n", until: "set x 1 → ok")
+            try tmux.type(":set x 1\n", until: "set x 1: ok")
         }
         try tmux.type(":kill 3\n", until: "✕")
-        try tmux.type("u", until: "undo: reverts kill 3")
+        try tmux.type("u", until: "n3 started again")
         try tmux.type("q")
     }
 

@@ -23,9 +23,8 @@ struct EtcdLessons {
         _ = try LessonsInTmux().present(tmux)
         try tmux.wait(for: "leader n1")
         try tmux.type("X")
-        try tmux.wait("another leader") {
-            $0.contains("leader n") && !$0.contains("leader n1") && $0.contains("n1 ✕ down")
-        }
+        try tmux.waitForSuccessor(of: "n1")
+        try tmux.wait(for: "n1 ✕ down")
     }
 
     @Test("after a disturbance, the next step is played on a new cluster")

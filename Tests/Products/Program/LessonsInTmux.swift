@@ -95,9 +95,9 @@ struct LessonsInTmux {
         } else {
             _ = try present(tmux)
         }
-        try tmux.wait(for: "leader n1")
+        try tmux.wait(for: "★ leader n1")
         try tmux.type("X")
-        try tmux.wait("another leader") { $0.contains("leader n") && !$0.contains("leader n1") }
+        try tmux.waitForSuccessor(of: "n1")
     }
 
     @Test(

@@ -57,7 +57,7 @@ struct SlipsInTmux {
         "--resume brings back data, faults, options and the console", arguments: ["", "--data-dir ~/d", "--simulated"])
     func resume(arguments: String) throws {
         try startAndWrite(arguments)
-        try tmux.type(":kill 5\n:isolate 4\n", until: "all links of n4")
+        try tmux.type(":kill 5\n:isolate 4\n", until: "n4 was cut off")
         try tmux.type("M", until: "turn CheckQuorum on")
         try tmux.type("q", until: "To continue where you were")
         #expect(try FileManager.default.attributesOfItem(atPath: lastRun)[.posixPermissions] as? Int == 0o600)
@@ -75,7 +75,7 @@ struct SlipsInTmux {
         kill(try tmux.process(), SIGHUP)
         try tmux.wait(for: "To continue where you were")
         try tmux.shell("\(Program.path) -n 3; \(Program.path) --resume", until: "press q, and start with --resume")
-        try tmux.type(":get mine\n", until: "not-found")
+        try tmux.type(":get mine\n", until: "get mine: not found")
         try tmux.type("q", until: "│ 2 of")
         try tmux.type("qq", until: "mine=7")
     }
@@ -90,7 +90,7 @@ struct SlipsInTmux {
         try tmux.type("q", until: "To continue where you were")
         try tmux.shell("\(Program.path) --resume", until: "your cluster is back")
         try tmux.type(":undo\n", until: "leader n1")
-        try tmux.type(":get mine\n", until: "get mine → ok 7")
+        try tmux.type(":get mine\n", until: "get mine: 7")
         try tmux.type(":reset\n:reset\n")
         try tmux.wait { $0.contains("leader n1") && !$0.contains("mine=7") }
         try tmux.type(":undo\n", until: "mine=7")
@@ -189,7 +189,7 @@ struct SlipsInTmux {
         try tmux.type("q", until: "To continue where you were")
         try tmux.shell("clear; \(Program.path) --speed 1", until: "★ leader")
         try tmux.type(":kill 1\n", until: "n1 ✕ down")
-        try tmux.type(":set b 1 via 1\n", until: "via 1 →")
+        try tmux.type(":set b 1 via 1\n", until: "set b 1 at n1")
         try tmux.type("q", until: "this run wrote nothing")
     }
 
@@ -233,12 +233,12 @@ struct SlipsInTmux {
         arguments: ["", "--simulated"])
     func emptyRun(arguments: String) throws {
         try startAndWrite(arguments)
-        try tmux.type(":kill 5\n:cut 1>2\n", until: "can't hear")
+        try tmux.type(":kill 5\n:cut 1>2\n", until: "not the way back")
         try tmux.type("q", until: "To continue where you were")
         try tmux.shell("clear; \(Program.path) lesson election --step 2", until: "│ 2 of")
         try tmux.press("C-c", until: "this run wrote nothing")
         try tmux.shell("\(Program.path) --resume", until: "│ 2 of")
         try tmux.type("qq", until: "mine=7")
-        try tmux.type(":undo\n", until: "reverts cut 1>2")
+        try tmux.type(":undo\n", until: "was healed")
     }
 }

@@ -12,7 +12,7 @@ struct TerminalsInTmux {
         try tmux.shell("TERM=\(term) \(Program.path) --nodes 3 --speed 1", until: "leader n")
         try tmux.press("KP8", "KP1", "M-x", "C-Left", "F5")
         try tmux.type(":set x ")
-        try tmux.press("KP4", "KP2", "KPEnter", until: "set x 42 \(term == "linux" ? "->" : "→") ok")
+        try tmux.press("KP4", "KP2", "KPEnter", until: "set x 42: ok")
         #expect(try !tmux.screen.contains("down"))
     }
 
@@ -23,7 +23,7 @@ struct TerminalsInTmux {
         try tmux.paste("x\nq\n", until: "press : first")
         try tmux.type(":")
         try tmux.paste("kill 3\nset x 1\n", until: "1 more: set x 1")
-        try tmux.press("Enter", "Enter", until: "set x 1 → ok")
+        try tmux.press("Enter", "Enter", until: "set x 1: ok")
         #expect(try tmux.screen.contains("down"))
     }
 
@@ -35,7 +35,7 @@ struct TerminalsInTmux {
         try tmux.press("C-z", until: "Stopped")
         try tmux.shell("fg", until: "? help")
         try tmux.press("C-s")
-        try tmux.type(":set x 1\n", until: "set x 1 → ok")
+        try tmux.type(":set x 1\n", until: "set x 1: ok")
     }
 
     @Test("the cluster's clock stands still while the dashboard is suspended")

@@ -116,6 +116,11 @@ final class Tmux {
     func wait(for text: String, within seconds: Double = 60) throws -> String {
         try wait("'\(text)'", within: seconds) { $0.contains(text) }
     }
+
+    /// Waits until the first line names another leader. The history still names the old one.
+    func waitForSuccessor(of old: String) throws {
+        try wait("another leader") { $0.contains("★ leader n") && !$0.contains("★ leader \(old)") }
+    }
 }
 
 struct TmuxError: Error, CustomStringConvertible {

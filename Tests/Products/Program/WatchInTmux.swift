@@ -18,18 +18,16 @@ struct WatchInTmux {
         try tmux.shell("clear; \(Program.path) watch \(nodes.addresses) --secret-file \(nodes.secretFile)")
         try tmux.wait("all three") { $0.contains("WATCHED") || $0.contains("leader n") }
         try tmux.type(":set x 17")
-        try tmux.press("Enter", until: "set x 17 → ok")
+        try tmux.press("Enter", until: "set x 17: ok")
         let screen = try tmux.screen
         #expect(screen.contains("safe ?") && screen.contains("linearizable ?"))
         let leader = try #require(screen.firstMatch(of: #/leader n(\d)/#)?.1.first?.wholeNumberValue)
         nodes.kill(leader)
-        try tmux.wait("another leader") { screen in
-            screen.firstMatch(of: #/leader n(\d)/#).map { $0.1.first?.wholeNumberValue != leader } ?? false
-        }
+        try tmux.waitForSuccessor(of: "n\(leader)")
         // The end of the old leader's events can arrive after those of the election.
         try tmux.wait("the killed node") { $0.contains("✕ down") }
         try tmux.type(":get x")
-        try tmux.press("Enter", until: "get x → ok 17")
+        try tmux.press("Enter", until: ": 17.")
         try nodes.start(leader)
         try nodes.wait { !$0.contains("down") }
         try tmux.wait("the node again") { !$0.contains("✕ down") }

@@ -26,14 +26,14 @@ const on = (device, link, name, body) => test(name, async () => {
 await on(laptop, '', 'keys write, kill the leader and go back in time, and a screen reader gets all of it', async tab => {
   const [, leader] = await tab.sees(/(n\d) ★ LEADER/)
   await tab.press(...']]:set x 17', 'Enter')
-  await tab.sees(/set x 17 → ok/)
+  await tab.sees(/answered set x 17: ok/)
   await tab.press('X')
   await tab.sees(new RegExp(`(?!${leader})n\\d ★ LEADER`))
   await tab.press('ArrowLeft')
   await tab.sees(/This is the past/)
   const names = async () => (await tab.call('Accessibility.getFullAXTree')).nodes.filter(node => !node.ignored).map(node => node.name?.value ?? '')
   const heard = await names()
-  for (const text of [`${leader} ✕ down`, `${leader} is killed`, 'x←17 term 1']) assert(heard.some(name => name.startsWith(text)), text)
+  for (const text of [`${leader} ✕ down`, `The leader ${leader} was killed.`, 'Now: ', 'x←17 term 1']) assert(heard.some(name => name.startsWith(text)), text)
   await tab.press('b')
   await tab.until("$('spoken').textContent.includes('PAST')")
   assert((await names()).includes('Nodes'))
@@ -42,7 +42,7 @@ await on(laptop, '', 'keys write, kill the leader and go back in time, and a scr
 await on(laptop, '#v1', 'in the past, * points at a message, and the death of the leader loses the write', async tab => {
   await tab.until("document.querySelectorAll('.box.committed').length >= 5")
   await tab.press('=')
-  await tab.sees(/set x 1 via \d → ok/)
+  await tab.sees(/answered set x 1: ok/)
   for (let count = 0; count < 3; count++) {
     await tab.call('Input.dispatchKeyEvent', { type: 'keyDown', key: 'ArrowLeft', modifiers: 8 })
   }
@@ -51,7 +51,7 @@ await on(laptop, '#v1', 'in the past, * points at a message, and the death of th
   await tab.press('x')
   await tab.sees(/message with x←1 was lost on its way/)
   await tab.press('X', ' ')
-  await tab.sees(/x←1 is lost/)
+  await tab.sees(/x←1 was lost/)
 })
 
 for (const device of [laptop, phone]) {
@@ -59,11 +59,11 @@ for (const device of [laptop, phone]) {
     await tab.until("document.querySelectorAll('.box.committed').length >= 5")
     await tab.evaluate(`(${watchPicture})()`)
     await tab.press('=')
-    await tab.sees(/set x 1 → ok|set x 1 at n1\s+→ ok/)
+    await tab.sees(/answered set x 1: ok/)
     await tab.press('|', '|')
     await tab.sees(/two leaders/)
     await tab.press('1', '@', '=')
-    await tab.sees(/set x 3 at n\d\s+→ ok/)
+    await tab.sees(/answered set x 3: ok/)
     assert.deepEqual(await tab.evaluate('[...flaws]'), [])
     assert(await tab.evaluate('labelCount') > 0)
     await tab.call('Input.dispatchKeyEvent', { type: 'keyDown', key: 'ArrowLeft', modifiers: 8 })
@@ -83,7 +83,7 @@ await on(laptop, '', 'a mouse alone begins, writes, kills, revives, partitions, 
   await tab.tapButton('Write x←1')
   await tab.until("document.querySelectorAll('.box.command.committed').length >= 5")
   await tab.tapButton('Read x')
-  await tab.sees(/get x.*\s+→ 1/)
+  await tab.sees(/answered get x.*: 1/)
   await tab.tapButton('Kill the leader')
   await tab.sees(/✕ down/)
   await tab.tapButton('Revive')
@@ -235,9 +235,9 @@ await on(laptop, '#v1', 'text can be pasted and selected, and the colours follow
   }`)
   await tab.until("$('field').value")
   await tab.press('Enter')
-  await tab.sees(/client\s+set x "?<b>日本<.b>/)
+  await tab.sees(/answered set x "?<b>日本<.b>/)
   await tab.press('b')
-  await tab.until("showsCells() && /<b>日本<.b>\"? → ok/.test($('letters').textContent)")
+  await tab.until("showsCells() && /<b>日本<.b>/.test($('letters').textContent)")
   assert.match(await tab.evaluate("getSelection().selectAllChildren($('letters')), String(getSelection())"), /<b>日本/)
   await tab.prefer('light')
   await tab.until("colours.paper === '#ffffff' && getComputedStyle(document.documentElement).backgroundColor === 'rgb(255, 255, 255)'")
@@ -293,7 +293,7 @@ await on(phone, '#v1', 'fingers kill a node, cut and heal a link, and reach ever
   // Until then, a label of another link may lie over this one.
   await tab.until("document.querySelectorAll('.box.committed').length >= 5")
   await tab.tapButton('Freeze')
-  for (const [action, pattern] of [['Cut', /cut 3-4/], ['Heal', /heal 3-4/]]) {
+  for (const [action, pattern] of [['Cut', /between n3 and n4 was cut/], ['Heal', /was healed/]]) {
     await tab.tap(await tab.placeOf("document.querySelector('[data-link=n3-n4] line')"))
     await tab.until("!$('actions').hidden")
     await tab.tapButton(action)
@@ -320,7 +320,7 @@ await on(phone, '#v1', "the prompt opens the phone's keyboard, and completes", a
   await tab.until("$('field').value === 'incr ' && document.activeElement === $('field')")
   await tab.call('Input.insertText', { text: 'n 17' })
   await tab.tapButton('Run')
-  await tab.sees(/incr n 17 → ok 17/)
+  await tab.sees(/answered incr n 17: 17/)
 })
 
 await on(phone, '#v1&amp;lesson=commit.', 'swipes lead through a lesson from a link in a sentence, and the address follows', async tab => {
@@ -519,7 +519,7 @@ for (const device of [laptop, phone]) {
     await tab.tap(await tab.placeOf("[...document.querySelectorAll('.message span')].findLast(label => label.textContent.includes('x←1'))"))
     await tab.sees(/AppendEntries[^]*prevLogIndex/)
     await tab.tapButton('Drop it')
-    await tab.until("$('events').textContent.includes('» drop #')")
+    await tab.until("$('events').textContent.includes('with x←1 was lost')")
   })
 }
 

@@ -24,7 +24,7 @@ async function leader(other = 0) {
 await test('seats are closed until the lecturer opens them, and the first five phones become n1 to n5', async () => {
   assert.equal(await status(spare, '/seat'), 409)
   room.press('Escape')
-  await room.sees(/what happened|log .*store/)
+  await room.sees(/History|log .*store/)
   room.press('N', 'N')
   // Browsers run in real time. With timeouts of 15 s, a busy machine causes no election.
   await room.sees(/│ phones │/)
@@ -70,7 +70,7 @@ await test('a reloaded page, a revived node and another phone in a seat have the
   tabs[2] = spare
   for (const tab of tabs) await Promise.all([role(tab, /follows|LEADER/), hasLog(tab)])
   room.command('get x')
-  await room.sees(/safe ✓ linearizable ✓[^]*get x → ok "?<i>1/)
+  await room.sees(/safe ✓ linearizable ✓[^]*get x was answered: <i>1/)
 })
 
 await test("the lecturer's phone gets notes and Page Down after its code is typed, and others get neither", async () => {
@@ -79,7 +79,7 @@ await test("the lecturer's phone gets notes and Page Down after its code is type
   await room.sees(/deletes your cluster's data for good/)
   room.press('y')
   // The lesson changes the height of all that stands above the button, and a finger would miss it meanwhile.
-  await own.until("$('seat').hidden && $('takeSeat').hidden && /1 of 8[^]*set x owl at n1 → ok/.test($('scene').textContent) && document.querySelectorAll('.disc').length === 5")
+  await own.until("$('seat').hidden && $('takeSeat').hidden && /1 of 8[^]*set x owl( at n1 →|:) ok/.test($('scene').textContent) && document.querySelectorAll('.disc').length === 5")
   await own.tapButton('I am the lecturer')
   assert.equal(await status(own, '/lectern'), 409)
   room.command(`presenter ${(await own.until("$('lecternCode').textContent.match(/\\d{6}/)"))[0]}`)

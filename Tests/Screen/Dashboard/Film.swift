@@ -83,7 +83,8 @@ struct Film {
     private mutating func look() {
         update(.events(cluster.takeEvents(), now: cluster.now))
         _ = model.keepPace(at: Int64(time * 1e9))
-        if let text = model.moment.subtitle?.text, text != sentence { sentences.append((text, time)) }
+        let history = model.moment.history
+        if let text = history.lines.last.map(history.text), text != sentence { sentences.append((text, time)) }
     }
 
     private mutating func update(_ message: DashboardMessage) {

@@ -96,7 +96,7 @@ struct FirstMinuteTests {
     }
 
     @Test(
-        "the answer to a command says what it did",
+        "without a history, the answer to a command says what it did",
         arguments: [
             ("partition 2|3", "3 groups: n2 | n3 | n1,n4,n5"), ("stop leader", "kill leader → n3 is down"),
             ("cut 1>2", "n2 can't hear n1"), ("status", "n3 leads term 1; running: n1,n2,n3,n4,n5"),
@@ -104,7 +104,7 @@ struct FirstMinuteTests {
         ])
     func answers(line: String, answer: String) {
         var stage = stage()
-        stage.type(":\(line)\n")
+        stage.type("S:\(line)\n")
         #expect(stage.screen.contains(answer), "\(stage.screen)")
     }
 

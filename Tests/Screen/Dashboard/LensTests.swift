@@ -20,9 +20,9 @@ struct LensTests {
     mutating func toggles(key: String) {
         let before = stage.screen
         stage.type(key)
-        #expect(stage.screen != before && (stage.model.run.chronicle.history == nil) == (key == "V"))
+        #expect(stage.screen != before && (stage.model.run.chronicle.diagramLog == nil) == (key == "V"))
         stage.type(key)
-        #expect(stage.screen == before && stage.model.run.chronicle.history == nil)
+        #expect(stage.screen == before && stage.model.run.chronicle.diagramLog == nil)
         stage.type(key)
         stage.press(.escape)
         #expect(stage.screen == before)

@@ -46,7 +46,7 @@ struct LessonScreenTests {
         var asked: Model?
         while let slide = played.next() {
             defer { asked = played.model }
-            if played.model.moment.isAsking { #expect(played.model.moment.picture.claims.isEmpty) }
+            if played.model.moment.isAsking { #expect(played.model.moment.headline.claims.isEmpty) }
             guard case .question(let question, isAnswered: true) = slide, let asked else { continue }
             #expect(BodyView(asked.moment).picture.area == BodyView(played.model.moment).picture.area)
             for text in question.lines.map({ String($0.prefix(12)) })
@@ -82,8 +82,14 @@ struct LessonScreenTests {
             guard entries.contains("\(key)←\(value)"), model.setup.size.columns >= 80 else { continue }
             needed.append(["\(key)←\(value)", "\(key)=\(value)"])
         }
-        if !Set(words).isDisjoint(with: ["client", "clients", "ok"]), let call = picture.calls.last {
-            needed.append([model.run.presentation?.promises == nil ? String(call.request.prefix(5)) : "promised"])
+        // The last call to begin, and the last one to end.
+        let operations = model.run.shownCalls.operations
+        let latest = [operations.last, operations.max { $0.answer?.index ?? 0 < $1.answer?.index ?? 0 }]
+        let calls = latest.compactMap { $0.map { String($0.call.request.line.prefix(5)) } }
+        if !Set(words).isDisjoint(with: ["client", "clients", "ok"]),
+            !calls.isEmpty
+        {
+            needed.append(model.run.presentation?.promises == nil ? calls : ["promised"])
         }
         // A sentence names only nodes that exist, unless it announces them.
         if !slide.text.contains("Next") {

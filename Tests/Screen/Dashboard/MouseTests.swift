@@ -62,7 +62,7 @@ struct MouseTests {
         #expect(stage.model.run.shownLines.last?.text.contains("n3 gets n2's vote") == true)
         #expect(stage.model.run.clusterState[NodeID(3)]?.role == .candidate)
         #expect(stage.model.run.viewport.focus == .events)
-        let row = try #require(stage.model.screen.footer.timelineRow)
+        let row = try #require(stage.model.screen.footer.history.timelineRow)
         stage.press(.mouse(Mouse(.press, row: row, column: 119)))
         #expect(stage.model.run.past == nil, "the end of the timeline bar is now")
         stage.press(.mouse(Mouse(.press, row: row, column: 0)))
@@ -84,12 +84,12 @@ struct MouseTests {
     @Test("in a small terminal the timeline bar shares the prompt's row, and is hidden by messages")
     func smallTerminal() throws {
         var stage = Stage.scene(rows: 24, columns: 80)
-        #expect(stage.model.screen.footer.timelineRow == 22)
+        #expect(stage.model.screen.footer.history.timelineRow == 22)
         stage.press(.mouse(Mouse(.press, row: 22, column: 2)))
         #expect(stage.model.run.past != nil)
         stage.press(.end)
         stage.type("T")
-        #expect(stage.model.screen.footer.timelineRow == nil)
+        #expect(stage.model.screen.footer.history.timelineRow == nil)
         stage.press(.mouse(Mouse(.press, row: 22, column: 2)))
         #expect(stage.model.run.past == nil)
     }
@@ -159,7 +159,7 @@ struct MouseTests {
         let selected = stage.model.run.viewport.selected
         try turn(.wheelDown, over: "★ LEADER", &stage)
         #expect(stage.model.run.viewport.selected == selected, "a wheel that slips selects nothing")
-        let row = try #require(stage.model.screen.footer.timelineRow)
+        let row = try #require(stage.model.screen.footer.history.timelineRow)
         stage.press(.mouse(Mouse(.wheelUp, row: row, column: 5)))
         #expect(stage.model.run.past != nil)
         stage.press(.mouse(Mouse(.wheelDown, row: row, column: 5)))

@@ -26,9 +26,9 @@ struct PaceTests {
             film.type("", andWait: 8)
             let expected = [
                 keys == "=" || leader == 1
-                    ? "The client asked n\(leader) to write." : "n1 redirected the client to n\(leader).",
-                "n\(leader) sends x←1.", "stored x←1 in its log.", "\(nodes / 2 + 1) of \(nodes) have x←1: committed.",
-                "n\(leader) answered the client: ok.", "n\(leader) leads term",
+                    ? "set x 1 reached the leader n\(leader)." : "n1 redirected set x 1 to n\(leader).",
+                "n\(leader) sent x←1.", "stored x←1 in its log.", "\(nodes / 2 + 1) of \(nodes) had x←1: committed.",
+                "n\(leader) answered set x 1: ok.",
             ]
             let shown = film.sentences[count...].map(\.text)
             #expect(shown.elementsEqual(expected) { $0.contains($1) }, "seed \(seed): \(shown)")
@@ -85,14 +85,15 @@ struct PaceTests {
         let old = film.leader
         film.type("M||", andWait: 20)
         film.type("\(old)@", andWait: 10)
-        #expect(film.sentence == "x←1 waits: the replaced leader n\(old) knows of 2 copies, and can't get 3.")
+        #expect(film.screen.contains("x←1 waits: the replaced leader n\(old) knows of 2 copies, and can't get 3. +"))
         for _ in 1...laterWrites { film.type("=", andWait: 20) }
         film.type("H")
-        film.wait { $0.sentence.contains("removed its entry 2, x←1") }
-        #expect(film.wait { $0.sentence.contains("client") } > 3)
-        #expect(film.sentence == "The client never got ok for the overwritten x←1.")
+        film.wait { $0.sentence.contains("removed its conflicting entry 2, x←1") }
         #expect(film.model.moment.picture.clients.contains { $0.request == "set x 1" && $0.words[0] == "→ no answer" })
-        #expect(film.type("", andWait: 6).isEmpty)
+        #expect(film.screen.contains("removed its conflicting entry 2, x←1") && film.type("", andWait: 3).isEmpty)
+        film.type("", andWait: 10)
+        let answer = laterWrites == 1 ? "set x 1 at n\(old) got no answer." : "1 without an answer"
+        #expect(film.model.moment.history.lines.contains { $0.news.text.contains(answer) })
     }
 
     @Test("the start has no slow motion")
@@ -119,7 +120,8 @@ struct PaceTests {
         var film = Film()
         for keys in ["M||", "\(film.leader)@", "@", "=", ":snapshot leader\n"] { film.type(keys, andWait: 20) }
         let shown = film.type("H", andWait: 30)
-        #expect(shown.contains { $0.contains("removed its entries 2 to 3, including x←2") }, "\(shown)")
+        #expect(
+            shown.contains { $0.contains("removed its conflicting entries 2 to 3, including x←1 and x←2") }, "\(shown)")
     }
 
     @Test(
@@ -151,14 +153,15 @@ struct PaceTests {
         film.type(":set x 1\n", andWait: 0.3)
         for key in ":get x\n" { film.type(String(key), andWait: 0.2) }
         film.type("", andWait: 1.5)
-        #expect(film.model.moment.picture.calls.last?.outcome == .answered("1"))
+        #expect(film.model.moment.picture.clients.first?.outcome == .answered("1"))
     }
 
-    @Test("a key replaces the sentence at once, and a frozen clock keeps it")
+    @Test("a frozen clock shows the lines that were waiting, and a fault's line comes at once")
     func keys() {
         var film = Film()
         film.type("=", andWait: 0.3)
-        #expect(film.type(" ", andWait: 10).isEmpty && film.sentence.hasPrefix("The client asked"))
+        #expect(film.sentence.hasPrefix("set x 1 reached"))
+        #expect(film.type(" ", andWait: 10) == ["n\(film.leader) sent x←1."])
         #expect(film.type("X", andWait: 0.3).count == 1)
     }
 
@@ -177,7 +180,7 @@ struct PaceTests {
             film.type("=")
             let seconds = film.wait { $0.model.present.acknowledgedWrites > number }
             #expect(step.seconds.contains(seconds), "\(step.label)")
-            #expect(film.wait(atMost: 4) { $0.sentence.hasSuffix("committed.") } < 4, "\(step.label)")
+            #expect(film.wait(atMost: 5) { $0.screen.contains("committed.") } < 4, "\(step.label)")
         }
     }
 
@@ -186,7 +189,7 @@ struct PaceTests {
         var film = Film(nodes: 3)
         film.type("=", andWait: 10)
         let shown = film.type(":snapshot all\n", andWait: 5) + film.type(":add 4\n", andWait: 40)
-        for words in ["took a snapshot", "send n4 a snapshot", "n4 installed", "the list of 4 voters: committed"] {
+        for words in ["took snapshots", "send n4 a snapshot", "n4 installed", "the new list of voters: n1,n2,n3,n4"] {
             #expect(shown.contains { $0.contains(words) }, "\(words): \(shown)")
         }
     }
@@ -209,7 +212,7 @@ struct PaceTests {
         var film = Film()
         let old = film.leader
         for keys in ["=", "M||", "=", ":get x leader via \(old)\n"] { film.type(keys, andWait: 20) }
-        #expect(film.screen.contains("STALE READ"))
+        #expect(film.screen.contains("Stale read"))
         film.type(":get x via leader\n", andWait: 10)
         #expect(film.screen.contains("had stale read") && !film.screen.contains("linearizable"), "\(film.screen)")
     }

@@ -36,18 +36,18 @@ struct PictureViewTests {
         #expect(stage.screen.contains("Nodes"))
         if stage.model.screen.typedLine != nil { stage.press(.enter) }
         stage.type("b")
-        #expect(stage.screen.contains("n3 leads term 2."))
+        #expect(stage.screen.contains("n3 can commit."))
         stage.press(.left)
         #expect(stage.model.run.past != nil, "no pane has kept the arrow keys")
     }
 
-    @Test("S hides the sentence, and shows it again")
+    @Test("S hides the headline and the history, and shows them again")
     func sentence() {
         var stage = stage
         stage.type("S")
-        #expect(!stage.screen.contains("leads term"))
+        #expect(!stage.screen.contains("can commit") && !stage.screen.contains("n3 sent"))
         stage.type("S")
-        #expect(stage.screen.contains("leads term"))
+        #expect(stage.screen.contains("can commit") && stage.screen.contains("n3 sent"))
     }
 
     @Test("cards glide to other seats in real time, also while the cluster is frozen")
@@ -106,7 +106,9 @@ struct PictureViewTests {
     func stale() throws {
         var played = try PlayedLesson(try #require(Lesson(named: "split-brain")), rows: 24, columns: 120)
         while played.next() != nil {}
-        #expect(played.model.moment.picture.calls.suffix(2).map(\.outcome) == [.stale("cat"), .answered("owl")])
+        let history = played.model.moment.history
+        let lines = history.lines.map(history.text).filter { $0.contains("answered get") }.suffix(2)
+        #expect(lines.map { $0.contains("Stale read") } == [true, false], "\(lines)")
     }
 
     @Test("the end of a lesson names the nodes that stay down")

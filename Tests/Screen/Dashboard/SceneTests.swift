@@ -39,7 +39,8 @@ struct SceneTests {
         let open = text(of: played.model.screen.scene)
         #expect(open.contains("only x = owl") && open.contains("3 of 5"))
         #expect(
-            !open.contains("\"isRight\":true") && !open.contains("majority") && played.model.screen.scene.claims.isEmpty
+            !open.contains("\"isRight\":true") && !open.contains("majority")
+                && played.model.screen.scene.headline == nil
         )
         _ = played.next()
         #expect(played.model.screen.scene.step?.choices.map(\.isRight) == [false, false, false, true])

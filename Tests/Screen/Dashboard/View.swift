@@ -76,7 +76,7 @@ enum View: String, CaseIterable {
         case .viewpoint: ["n3 believes that it leads term 2.", "n5"]
         case .futures: ["can win"]
         case .checks: ["Does a majority store entry 9?", "n3 commits entry 9"]
-        case .picture: ["n3 ★ LEADER", "n3 leads term 2.", "1/5", "n1→n2 cut"]
+        case .picture: ["n3 ★ LEADER", "can commit.", "1/5", "n1→n2 cut"]
         }
     }
 

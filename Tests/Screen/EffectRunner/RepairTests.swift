@@ -5,6 +5,7 @@ import Moment
 import Picture
 import RaftCore
 import RaftEvents
+import ScreenSupport
 import Testing
 
 /// The repair of logs as a class sees it. The boards are from Ongaro's slides for the Raft user study, and from
@@ -23,7 +24,7 @@ struct RepairTests {
             session = SimulatedSession(seed: seed, nodes: nodes, size: size, isPaced: true)
             for line in lines { enter(line, andWait: 2) }
             session.onLook = { [unowned self] session in
-                guard let text = session.model.run.pace.subtitle?.text, text != frames.last?.sentence else { return }
+                guard let text = session.model.moment.subtitle, text != frames.last?.sentence else { return }
                 frames.append((text, session.screen, Double(session.time) / 1e9))
             }
         }
@@ -68,17 +69,17 @@ struct RepairTests {
         let story = film.sentences.drop { !$0.contains("won") }.dropFirst()
         #expect(
             Array(story.prefix(3)) == [
-                "n3 said no: its entry 10 is of term 3, but n1's is of term 6.",
+                "n3 said no: its entry 10 was of term 3, but n1's of term 6.",
                 "n1 moved nextIndex (↑) for n3 back to 10, to compare entry 9.",
-                "n3 said no again: its entry 9 differs. n1 checks entry 8.",
+                "n3 said no again: its entry 9 differed. n1 tried entry 8 next.",
             ])
         #expect(Set(story).count == story.count, "a sentence comes twice")
         let elected = try film.frame("won").screen
         #expect(row(1, of: elected).contains("‹t6") && row(2, of: elected).contains(/none ?↑ next(Index)? 11/))
         #expect(row(3, of: elected).contains(/≠t3.*≠↑t3/))
-        let matched = try film.frame("Entry 3 matches, but n3's entry 4 conflicts: entries 4 to 11 must go.").screen
+        let matched = try film.frame("Entry 3 matched, but n3's entry 4 conflicted with n1's.").screen
         #expect(row(3, of: matched).contains("=t1=↑t2✕") && row(3, of: matched).count { $0 == "✕" } == 8)
-        #expect(row(3, of: try film.frame("n3 removed its entries 4 to 11").screen).contains("4 to 11"))
+        #expect(row(3, of: try film.frame("n3 removed its conflicting entries 4 to 11").screen).contains("4 to 11"))
         #expect(!film.session.screen.contains(/[↑‹≠]/), "\(film.session.screen)")
     }
 
@@ -94,8 +95,8 @@ struct RepairTests {
     func gap() throws {
         let film = Film("futures 1,1,2 1,1,2 1")
         film.enter("timeout 1", andWait: 40)
-        _ = try film.frame("n3 said no: it has no entry 3 to compare with n1's.")
-        _ = try film.frame("n1 sends entries 2 to 3, which n3 lacks. Entry 1 matches.")
+        _ = try film.frame("n3 said no: it had no entry 3 to compare with n1's.")
+        _ = try film.frame("n1 sent entries 2 to 3, which n3 lacked. Entry 1 matched.")
         _ = try film.frame("n3 caught up.")
         #expect(!film.frames.contains { $0.sentence.contains("conflict") || row(3, of: $0.screen).contains("✕") })
     }
@@ -120,13 +121,13 @@ struct RepairTests {
         film.session.wait { film.sentences.contains { $0.contains("said no") } }
         #expect(film.session.wait(atMost: 20) { film.session.present.nodes.allSatisfy { $0.log.end.term == Term(3) } })
         film.session.wait(10)
-        _ = try film.frame("Meanwhile, n2 got the entries that it lacked.")
+        _ = try film.frame("n2 caught up.")
     }
 
     @Test("a node that stops before a removal is on its disk isn't shown without these entries for sure")
     func unsyncedRemoval() {
         let film = Film("futures 1,3 1,3 1,2,2", "timeout 1")
-        film.session.wait { film.sentences.contains { $0.contains("must go") } }
+        film.session.wait { film.sentences.contains { $0.contains("conflicted") } }
         for line in ["disk 3 stall", "power 3"] { film.enter(line, andWait: 5) }
         #expect(row(3, of: film.session.screen).contains("may still have entries 2 to 3"), "\(film.session.screen)")
     }
@@ -147,9 +148,9 @@ struct RepairTests {
         film.enter("isolate \(old)", andWait: 30)
         for line in ["set x 1 via \(old)", "set y 2 via \(film.session.leader)"] { film.enter(line, andWait: 8) }
         film.enter("heal", andWait: 30)
-        let conflict = try film.frame("Entry 1 matches, but n\(old)'s entry 2 conflicts")
+        let conflict = try film.frame("Entry 1 matched, but n\(old)'s entry 2 conflicted")
         #expect(row(old, of: conflict.screen).contains(/=t1 no-op=↑ ?t1 x←1 ?✕/), "\(conflict.screen)")
-        let removal = try film.frame("n\(old) removed its entry 2, x←1, and took the leader's.")
+        let removal = try film.frame("n\(old) removed its conflicting entry 2, x←1.")
         #expect(row(old, of: removal.screen).contains("removed"), "\(removal.screen)")
         #expect(removal.seconds - conflict.seconds > 3)
     }
@@ -161,11 +162,11 @@ struct RepairTests {
         var told = ""
         for _ in 1...16 {
             film.session.press(.shiftLeft)
-            told += film.session.model.moment.picture.claims.map(\.text).joined()
+            told += film.session.model.moment.subtitle ?? ""
         }
         let steps =
-            (3...8).map { "checks entry \($0)" } + [
-                "back to 10", "its entry 10 is of term 3", "must go", "removed its",
+            (3...8).map { "tried entry \($0)" } + [
+                "back to 10", "its entry 10 was of term 3", "conflicted", "removed its",
             ]
         #expect(steps.filter { !told.contains($0) }.isEmpty, "\(told)")
     }
@@ -188,7 +189,7 @@ struct RepairTests {
 
     @Test(
         "the leader jumps, and the sentence says why, if the hint is far back or compacted",
-        arguments: [(30, "more than 20 entries back"), (3, "it has compacted")])
+        arguments: [(30, "more than 20 entries back"), (3, "it had compacted")])
     func jump(writes: Int, reason: String) throws {
         let film = Film()
         let leader = film.session.leader

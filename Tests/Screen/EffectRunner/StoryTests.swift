@@ -5,6 +5,7 @@ import Moment
 import Picture
 import RaftCore
 import RaftEvents
+import ScreenSupport
 import Testing
 
 /// What a class sees of single commands at the automatic pace: in the present, in the past, and in the console.
@@ -12,7 +13,7 @@ struct StoryTests {
     /// Three nodes, of which n1 leads.
     private let session = SimulatedSession(seed: ClusterTiming.textbook.seed, nodes: 3, isPaced: true)
 
-    private var sentence: String { session.model.moment.picture.claims.map(\.text).joined(separator: " ") }
+    private var sentence: String { session.model.moment.subtitle ?? "" }
 
     private func enter(_ lines: String..., wait seconds: Double = 10) {
         for line in lines {
@@ -21,16 +22,16 @@ struct StoryTests {
         }
     }
 
-    @Test("the console takes the last four rows, and a long answer borrows more until the next key", arguments: 1...5)
+    @Test("the console leaves the history a line, and a long answer borrows more until the next key", arguments: 1...5)
     func consoleRows(nodes: Int) {
         let session = SimulatedSession(nodes: nodes, isPaced: true)
         var picture: [String] {
             session.screen.split(separator: "\n", omittingEmptySubsequences: false)[2..<20].map { "\($0)" }
         }
-        session.type(" ", every: 1)
+        session.type(" >", every: 1)
         let before = picture
-        session.type(">")
-        #expect(picture == before)
+        #expect(
+            before.last?.contains(/^ \d\.\d\d n\d/) == true && session.screen.contains("★ LEADER"), "\(session.screen)")
         session.type("help\n")
         #expect(picture != before && session.screen.contains("Keys:") && session.screen.contains("More:"))
         session.type("s")
@@ -91,10 +92,7 @@ struct StoryTests {
         session.type("get")
         session.press(.control("s"), andWait: 1)
         #expect(session.present.rate == 0)
-        let told = [
-            "n1 learned that 2 of 3 have x←1: committed. n1 answered the client: ok.", "stored x←1 in its log.",
-            "n1 sends x←1.",
-        ]
+        let told = ["n1 answered set x 1: ok.", "stored x←1 in its log.", "n1 sent x←1."]
         for words in told {
             session.press(.shiftLeft)
             #expect(sentence.hasSuffix(words))
@@ -113,7 +111,7 @@ struct StoryTests {
         var told: [String] = []
         enter("kill leader", wait: 0.5)
         session.wait {
-            if case .news? = session.model.run.pace.subtitle, told.last != sentence { told.append(sentence) }
+            if told.last != sentence { told.append(sentence) }
             return sentence.contains("no-op")
         }
         #expect(told.count >= 5)

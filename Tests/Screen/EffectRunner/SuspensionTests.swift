@@ -68,7 +68,7 @@ struct SuspensionTests {
     @Test("undo reverts faults and resets in the order in which they were made")
     func order() {
         session.command("reset", "kill 1", "reset", "latency 40ms", "undo")
-        #expect(Faults(session.present).downNodes.isEmpty && session.screen.contains("reverts latency"))
+        #expect(Faults(session.present).downNodes.isEmpty && session.screen.contains("became 10 to 30 ms"))
         for down in [[1], [], [5]] {
             session.command("undo")
             #expect(Faults(session.present).downNodes == down.map { NodeID($0) })

@@ -51,7 +51,9 @@ struct WatchedMoveTests {
         open("task no-answer", keys: "t||=")
         session.type(" ", every: 0.5)
         #expect(session.task?.progress.phase == .resting)
-        #expect(session.screen.contains("waits: n1 knows of 2 copies") && session.screen.contains("1 of the 5"))
+        #expect(
+            session.screen.contains("waits: n1 knows of 2 copies") && session.screen.contains("1 of the 5"),
+            "\(session.screen)")
     }
 
     @Test("the last hint plays a solution, which earns no tick")

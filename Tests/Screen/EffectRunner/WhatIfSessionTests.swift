@@ -18,7 +18,7 @@ struct WhatIfSessionTests {
     private func write(with keys: String = "=", in session: SimulatedSession) {
         session.wait(3)
         session.type(keys)
-        session.wait { session.screen.contains("answered the client") }
+        session.wait { session.screen.contains("answered set") }
         session.wait(1)
     }
 
@@ -30,7 +30,7 @@ struct WhatIfSessionTests {
     private func sentences(in session: SimulatedSession) -> [String] {
         var seen: [String] = []
         session.onLook = { session in
-            if let text = session.model.run.pace.subtitle?.text, text != seen.last { seen.append(text) }
+            if let text = session.model.moment.subtitle, text != seen.last { seen.append(text) }
         }
         session.wait(30)
         session.onLook = { _ in }
@@ -41,7 +41,9 @@ struct WhatIfSessionTests {
 
     @Test(
         "one write has three endings, and the last sentence stays with its fate",
-        arguments: [(3, "x←1 is lost: "), (2, "x←1 survived: the next leader"), (1, "x←1 survived: it was committed")],
+        arguments: [
+            (3, "x←1 was lost: "), (2, "x←1 survived: the next leader"), (1, "x←1 survived: it was committed"),
+        ],
         [true, false])
     func endings(ending: (presses: Int, fate: String), isReal: Bool) throws {
         let session = SimulatedSession(seed: 10, isPaced: true, standsInForReal: isReal)
@@ -70,9 +72,12 @@ struct WhatIfSessionTests {
         try goBack(3, in: session)
         session.type("X")
         let sentences = sentences(in: session) + sentences(in: session)
-        #expect(sentences.contains { $0.contains("retried x←1") }, "\(sentences)")
-        #expect(sentences.last == "The first x←1 didn't survive. The client's retry is committed as entry 3.")
-        #expect(session.model.run.notice.text == "set x 1 → ok")
+        #expect(sentences.contains { $0.contains("was retried") }, "\(sentences)")
+        #expect(
+            session.model.moment.historyLines.dropLast().last
+                == "The first x←1 didn't survive. Its retry was committed as entry 3.",
+            "\(session.model.moment.historyLines)")
+        #expect(sentences.last?.hasSuffix("answered set x 1: ok.") == true)
     }
 
     @Test("an entry isn't called lost while its index is free")
@@ -81,9 +86,9 @@ struct WhatIfSessionTests {
         session.type("==", every: 0.2)
         session.type("X")
         let sentences = sentences(in: session)
-        #expect(sentences.contains { $0.hasPrefix("x←1 is lost") }, "\(sentences)")
-        #expect(sentences.contains { $0.hasPrefix("x←2 can't commit any more") }, "\(sentences)")
-        #expect(!sentences.contains { $0.hasPrefix("x←2 is lost") })
+        #expect(sentences.contains { $0.hasPrefix("x←1 was lost") }, "\(sentences)")
+        #expect(sentences.contains { $0.hasPrefix("x←2 could no longer commit") }, "\(sentences)")
+        #expect(!sentences.contains { $0.hasPrefix("x←2 was lost") })
     }
 
     @Test("q q returns to the real nodes at the same moment, with their clock running, and Esc to their present")
@@ -121,7 +126,7 @@ struct WhatIfSessionTests {
         }
         let earlier = session.model.run.shownIndex
         session.type("X")
-        #expect(sentences(in: session).last?.hasPrefix("x←1 is lost") == true)
+        #expect(sentences(in: session).last?.hasPrefix("x←1 was lost") == true)
         leave()
         #expect(session.model.run.past?.index == earlier && session.stage.suspended.isEmpty)
     }
@@ -206,7 +211,9 @@ struct WhatIfSessionTests {
         let board = try #require(session.cluster)
         session.press(.home)
         session.type("X", every: 1)
-        #expect(session.screen.contains("WHAT IF") && session.screen.contains("The leader A was killed."))
+        #expect(
+            session.screen.contains("WHAT IF") && session.model.moment.historyLines.contains("The leader A was killed.")
+        )
         #expect(session.present[NodeID(2)]?.log.last == LogIndex(2))
         leave()
         #expect(session.cluster === board && session.presentation?.typed != nil)

@@ -26,7 +26,7 @@ struct NewsTests {
                 }
             }
         }
-        #expect(kinds.subtracting(["askedAgain", "wonAnyway"]).count == 16, "\(kinds)")
+        #expect(kinds.subtracting(["askedAgain", "stalledAsCandidate"]).count == 16, "\(kinds)")
     }
 
     @Test("a retry is marked at once, also if a leader appends it together with other entries")

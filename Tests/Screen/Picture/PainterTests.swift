@@ -51,7 +51,7 @@ struct PainterTests {
 
     @Test("no wall runs into a card, however the ring is divided", arguments: 2...7, pictureSizes)
     func wallsAndCards(count: Int, size: Size) {
-        guard let ring = Layout(size, nodes: count, hasSentence: true, hasCalls: true).ring else { return }
+        guard let ring = Layout(size, nodes: count, hasHeadline: true, history: .full).ring else { return }
         let nodes = (1...count).map { NodeID($0) }
         // Each bit stands for a wall after one seat.
         for walls in 0..<1 << count where walls.nonzeroBitCount > 1 {
@@ -153,5 +153,13 @@ struct PainterTests {
         var session = try Session.led()
         try session.run("cut 4>1")
         #expect(text(session.picture, 80, 20).contains("✕ n4→n1 cut"))
+    }
+}
+
+extension Painter {
+    /// A painter that leaves room for the history, as in free use.
+    fileprivate init(_ picture: Picture, size: Size) {
+        let layout = Layout(size, nodes: picture.cards.count, hasHeadline: true, history: .full)
+        self.init(picture, in: layout, options: Options())
     }
 }

@@ -22,9 +22,10 @@ struct PictureTests {
         #expect(card.missedTerm == Term(2))
         #expect(session.picture.sides.map(\.hasMajority) == [false, true])
         let sentence =
-            "n4 leads term 2. The replaced leader n1 still leads term 1, but can't commit. x←2 waits: the replaced leader n1 knows of 2 copies, and can't get 3."
+            "n4 leads term 2, and can commit. The replaced leader n1 still leads term 1, but can't commit. "
+            + "n1 and n2 are cut off from the majority. x←2 waits: the replaced leader n1 knows of 2 copies, and can't get 3."
         #expect(session.sentence.hasPrefix(sentence))
-        #expect(session.picture.calls.suffix(2).map(\.words) == ["set x 2 at n1", "set x 3 at n4"])
+        #expect(session.history.last == "n4 answered set x 3: ok.")
     }
 
     @Test("a leader counts the nodes that it has heard, not those that it can reach")
@@ -41,7 +42,7 @@ struct PictureTests {
         var session = try Session.led()
         try session.run("partition 1,2 | 3,4,5", fault)
         #expect(session.picture.sides.map(\.share) == ["2 of 5", "2 of 5"])
-        #expect(session.sentence.hasPrefix("No side has a majority, so nothing can commit."))
+        #expect(session.sentence.contains(/Nothing can commit: n3 is \w+, and n1 and n2 are cut off from the others\./))
     }
 
     @Test("a bridge and a chain have no wall", arguments: ["cut 1-4 1-5 2-4 2-5", "cut 1-3 1-4 1-5 2-4 2-5 3-5"])
@@ -85,15 +86,15 @@ struct PictureTests {
         #expect(writes.first { $0.to == nodes[3] }?.progress == .undeliverable)
     }
 
-    @Test("an overwritten entry is named for a while, and the story keeps it")
+    @Test("an overwritten entry is named for a while, and the history keeps it")
     func overwritten() throws {
         var session = try twoLeaders()
         try session.run("heal")
         #expect(session.picture.logs.rows[0].remark == .removed(LogIndex(3)..<LogIndex(4), name: "x←2"))
-        #expect(session.sentence.contains("n1 stepped down: it heard of term 2."))
+        #expect(session.history.contains("The leader n1 stepped down: it heard of term 2."))
         session.pass(.milliseconds(500))
         #expect(session.picture.logs.rows[0].remark == nil)
-        #expect(session.picture.story.contains { $0.text == "n1 removes x←2" && $0.section == "§5.3" })
+        #expect(session.history.contains("n1 removed its conflicting entry 3, x←2."))
     }
 
     @Test("the cluster's commit mark stays when every node has forgotten its commit index")
@@ -102,27 +103,14 @@ struct PictureTests {
         try session.run("kill 1 2 3 4 5", "revive 1")
         #expect(session.picture.logs.committed == LogIndex(2))
         #expect(session.picture.logs.rows[0].commit == .zero)
-        #expect(session.sentence.hasPrefix("Only 1 of 5 runs: no majority, so nothing can commit."))
+        #expect(session.sentence.hasSuffix("Nothing can commit: n2, n3, n4 and n5 are down."))
     }
 
     @Test("with a rule switched off, the sentence doesn't promise that nothing can commit")
     func ruleOff() throws {
         var session = try Session.led()
         try session.run("rule electionRestriction off", "kill 3 4 5")
-        #expect(session.sentence.hasPrefix("Only 2 of 5 run: no majority. "))
-    }
-
-    @Test(
-        "the sentence gives the true reason why nothing can commit",
-        arguments: [
-            (["cut 1-4 1-5 2-4 2-5", "kill 3"], "No node has two-way links to a majority"),
-            (["wipe 3 4 5", "revive 3 4 5"], "Only 2 of 5 can take part"),
-            (["kill 2 3", "remove 4 5"], "The old and the new voters don't both have a majority"),
-        ])
-    func shortage(commands: [String], reason: String) throws {
-        var session = try Session.led()
-        for command in commands { try session.run(command) }
-        #expect(session.sentence.hasPrefix(reason))
+        #expect(session.sentence == "n1 leads term 1. There is no majority: n3, n4 and n5 are down.")
     }
 
     @Test("a voter's card says whom it has refused")
@@ -145,14 +133,13 @@ struct PictureTests {
     @Test("while the audience is asked, neither the sentence nor a side gives the answer away")
     func secrets() throws {
         let picture = try twoLeaders().picture { $0.keepsSecrets = true }
-        #expect(picture.claims.isEmpty && picture.sides.allSatisfy { $0.hasMajority == nil })
+        #expect(picture.headline.claims.isEmpty && picture.sides.allSatisfy { $0.hasMajority == nil })
     }
 
     @Test("a read names the node that has answered it")
     func readNode() throws {
         var session = try Session.led()
         try session.run("get x")
-        #expect(session.picture.calls.last?.words == "get x at n1")
-        #expect(session.picture.calls.last?.outcome == .answered("1"))
+        #expect(session.history.last == "n1 answered get x: 1.")
     }
 }

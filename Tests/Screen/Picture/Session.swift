@@ -16,7 +16,7 @@ struct Session {
     private(set) var events: [Event] = []
     /// All news, each with the index of its event.
     private(set) var news: [(news: News, index: Int)] = []
-    private var reporter = Reporter()
+    private(set) var narrator = Narrator()
     private var random: Generator
 
     init(nodes: Int = 5, seed: UInt64 = 1) {
@@ -73,7 +73,7 @@ struct Session {
 
     private mutating func takeEvents() {
         for event in cluster.takeEvents() {
-            news += reporter.news(in: event, before: state, recent).map { [index = events.count] in ($0, index) }
+            news += narrator.apply(event, index: events.count, before: state, recent).map { ($0.news, $0.index) }
             recent.apply(event, index: events.count, before: state)
             state.apply(event)
             events.append(event)
@@ -94,15 +94,18 @@ struct Session {
         Checks(at: index, in: window, isForeign: false, rulesOff: recent.rules.off(at: index))
     }
 
-    var history: History {
-        var history = History(after: -1, ClusterState())
-        history.catchUp(with: window, findings: [])
-        return history
+    var diagramLog: DiagramLog {
+        var log = DiagramLog(after: -1, ClusterState())
+        log.catchUp(with: window, findings: [])
+        return log
     }
 
-    func diagram() -> TimeDiagram { history.diagram(upTo: events.count - 1, state, now: cluster.now, staleReads: []) }
+    func diagram() -> TimeDiagram {
+        diagramLog.diagram(upTo: events.count - 1, state, now: cluster.now, staleReads: [])
+    }
 
-    var sentence: String { picture.claims.map(\.text).joined(separator: " ") }
+    var sentence: String { picture.headline.claims.map(\.text).joined(separator: " ") }
+    var history: [String] { narrator.history.lines.map(\.news.text) }
 
     // MARK: - Random faults
 

@@ -103,7 +103,7 @@ struct TimeDiagramTests {
         }
         // Later events don't change the diagram of an earlier moment.
         let (index, then, state) = try #require(earlier)
-        let again = session.history.diagram(upTo: index, state, now: then.now, staleReads: [])
+        let again = session.diagramLog.diagram(upTo: index, state, now: then.now, staleReads: [])
         #expect(again.arrows.map(\.end) == then.arrows.map(\.end) && again.marks == then.marks)
         for (rows, columns) in [(1, 1), (9, 40), (15, 80), (20, 80), (56, 200)] {
             let size = Size(rows: rows, columns: columns)

@@ -13,10 +13,8 @@ struct TruthTests {
         var kinds: Set<Substring> = []
         // The runs must reach the claims that they are meant to check.
         let wanted: Set<Substring> = [
-            "tooFewWork", "noSideHasMajority", "leads", "leadsWithoutMajority", "leaderPaused", "leaderDown",
-            "noLeader",
-            "asksForVotes", "askForPreVotes", "compete", "steppedDown", "waitsForCopies", "waitsForNode",
-            "waitsForLeader", "repairs", "removed", "sendsSnapshot", "cutOneWay", "cut", "absent", "cutLinks", "cutOff",
+            "leaders", "noLeader", "asksForVotes", "askForPreVotes", "compete", "absent", "links", "waits",
+            "othersWait", "changesMembers", "handsOver", "repairs", "sendsSnapshot",
         ]
         for seed in 1...30 as ClosedRange<UInt64>
         where Effort.rounds(10, thorough: 30).contains(seed) || !wanted.isSubset(of: kinds) {
@@ -27,7 +25,7 @@ struct TruthTests {
                 let picture = session.picture
                 let wrong = Truth(session.cluster, events: session.events).falsehoods(in: picture)
                 guard wrong.isEmpty else { return record(wrong, seed: seed, session) }
-                kinds.formUnion(picture.claims.map { "\($0)".prefix { $0 != "(" } })
+                kinds.formUnion(picture.headline.claims.map { "\($0)".prefix { $0 != "(" } })
             }
         }
         #expect(wanted.subtracting(kinds).isEmpty)

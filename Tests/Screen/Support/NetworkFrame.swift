@@ -59,7 +59,7 @@ package struct NetworkFrame {
     private var otherTexts: [String] {
         let tags = picture.clients.flatMap { client in
             let requests = ["client" + client.request, "client" + client.request.cut(to: 11), "client"]
-            return (requests + [client.request.cut(to: 11)]).flatMap { head in
+            return (requests + [client.request.cut(to: 11), "client: \(client.request)".cut(to: 26)]).flatMap { head in
                 client.words.flatMap { [head + $0, head + $0.cut(to: 11)] }
             }
         }

@@ -29,39 +29,44 @@ package struct NewsWitness {
             raft.map { $0.log.entries(from: $0.log.firstIndex).map { ObservedEntry($0).words } } ?? []
         }
         switch news {
-        case .sends(let node, let entry, _): return log(node)?.term(at: entry.index) == after[node]?.currentTerm
+        case .sent(let node, let entry, _): return log(node)?.term(at: entry.index) == after[node]?.currentTerm
         case .stored(let node, let name, _): return names(in: after[node]).contains(name)
-        case .committed(let node, let entry, _, let stored, let voters):
+        case .committed(let node, let entry, _, let copies, _):
+            let isMajority = copies.map { $0.count * 2 > $0.voters } ?? true
             return before[node]?.commitIndex ?? .zero < entry.index && entry.index <= after[node]?.commitIndex ?? .zero
-                && ((stored ?? voters) * 2 > voters || after[node]?.settings.rules[.majorityCommits] == false)
+                && (isMajority || after[node]?.settings.rules[.majorityCommits] == false)
         case .committedOlder(let node, let entry, _):
             return after[node].map { entry.index < $0.commitIndex && entry.term < $0.currentTerm } ?? false
         case .fate(let fate): return holds(fate, among: Array(after.values))
         case .askedAgain(let node, let name): return names(in: after[node]).contains(name)
-        case .won(let node, let term, let voters), .wonAnyway(let node, let term, let voters, _):
+        case .won(let node, let term, let voters):
             return after[node]?.role.name == .leader
                 && voters.compactMap { after[$0] }.allSatisfy { $0.currentTerm != term || $0.votedFor == node }
         case .repaired(let node, let leader, let step):
             guard let follower = after[node], let leader = after[leader] else { return false }
             return holds(step, of: follower, by: leader)
-        case .caughtUp(let node):
-            return after.values.contains { $0.role.name == .leader && $0.log.last == log(node)?.last }
-        case .overwritten(let entries, let name, let node):
-            return name.map { name in names(in: before[node]).contains(where: name.hasSuffix) } != false
-                && hasRemoved(entries, before: before[node], after: after[node])
-        case .alsoRemoved(let node, let entries): return hasRemoved(entries, before: before[node], after: after[node])
-        case .alsoRepaired(let nodes, _):
-            let leaders = after.values.filter { $0.role.name == .leader }
-            return nodes.allSatisfy { node in
-                leaders.contains { log(node).map { $0.last }.map($0.log.contains) == true }
+        case .caughtUp(let nodes):
+            // The nodes of a run have caught up in different turns.
+            return nodes.contains { node in
+                after.values.contains { $0.role.name == .leader && $0.log.last == log(node)?.last }
             }
+        case .changedVoters(let node, let voters):
+            return after[node].map {
+                $0.configuration.voters == voters && $0.configurations.latestIndex <= $0.commitIndex
+            }
+        case .overwritten(let entries, let name, let node):
+            return (name?.split(separator: " and ") ?? []).allSatisfy {
+                names(in: before[node]).contains(where: $0.hasSuffix)
+            }
+                && hasRemoved(entries, before: before[node], after: after[node])
         case .askedForPreVotes(let node): return after[node]?.role.name != .follower
-        case .askedForVotes(let node, let term, _):
+        case .askedForVotes(let node, let term, _), .stalledAsCandidate(let node, let term):
             // A node whose disk fails at this vote is gone within its turn.
             return after[node].map { $0.currentTerm == term && $0.votedFor == node }
                 ?? (before[node]?.currentTerm.next == term)
-        case .steppedDown(let node, _): return before[node]?.role.name == .leader && after[node]?.role.name != .leader
-        case .askedToWrite(let node, _), .checkedLeadership(let node), .confirmedLeader(let node, _, _):
+        case .steppedDown(let node, _, _):
+            return before[node]?.role.name == .leader && after[node]?.role.name != .leader
+        case .reached(_, let node, _, _), .checkedLeadership(let node, _), .confirmedLeader(let node, _, _):
             return after[node]?.role.name == .leader
         default: return nil
         }

@@ -11,7 +11,7 @@ import RaftStorage
 
 /// The state of the simulated nodes, read from their memory.
 package struct Truth {
-    private let replicas: [NodeID: Replica]
+    let replicas: [NodeID: Replica]
     private let events: [Event]
     private let now: Instant
     /// The time at which a typed board was set up.
@@ -33,18 +33,18 @@ package struct Truth {
         }
     }
 
-    private func raft(_ node: NodeID) -> Raft? { replicas[node]?.node?.raft }
+    func raft(_ node: NodeID) -> Raft? { replicas[node]?.node?.raft }
 
-    private func isAwake(_ node: NodeID) -> Bool { raft(node) != nil && replicas[node]?.isPaused == false }
+    func isAwake(_ node: NodeID) -> Bool { raft(node) != nil && replicas[node]?.isPaused == false }
 
-    private func isCut(_ from: NodeID, _ to: NodeID) -> Bool { replicas[from]?.links[to].isCut == true }
+    func isCut(_ from: NodeID, _ to: NodeID) -> Bool { replicas[from]?.links[to].isCut == true }
 
-    private func leads(_ node: NodeID, _ term: Term) -> Bool {
+    func leads(_ node: NodeID, _ term: Term) -> Bool {
         raft(node)?.role.name == .leader && raft(node)?.currentTerm == term
     }
 
     /// The latest term in which a node was elected.
-    private var latestLedTerm: Term {
+    var latestLedTerm: Term {
         // Without `stepDownOnLaterTerm`, a node also leads terms in which it wasn't elected.
         events.reduce(leaders.map(\.currentTerm).max() ?? .zero) { latest, event in
             guard case .node(_, let term, .raft(.roleChanged(let change))) = event.kind, change.role == .leader else {
@@ -54,12 +54,12 @@ package struct Truth {
         }
     }
 
-    private var leaders: [Raft] {
+    var leaders: [Raft] {
         replicas.keys.compactMap(raft).filter { $0.role.name == .leader && $0.violation == nil }
     }
 
     /// The configurations that running nodes have. An observer must use one of them.
-    private var configurations: [Configuration] {
+    var configurations: [Configuration] {
         let logged = events.compactMap { event -> Configuration? in
             switch event.kind {
             case .node(_, _, .raft(.configured(let configured))): configured.members
@@ -72,15 +72,17 @@ package struct Truth {
         return known + (replicas.keys.allSatisfy { raft($0) != nil } ? [] : logged)
     }
 
-    private func working(_ members: Configuration) -> NodeSet {
+    func working(_ members: Configuration) -> NodeSet {
         let working = members.electorate.filter { node in
-            guard let raft = raft(node), isAwake(node), raft.violation == nil else { return false }
+            guard let raft = raft(node), isAwake(node), raft.violation == nil, replicas[node]?.disk == .ok else {
+                return false
+            }
             return raft.incarnation == members.incarnation(of: node) || !raft.settings.rules[.rememberIdentity]
         }
         return NodeSet(working)
     }
 
-    private func reachesMajority(_ node: NodeID) -> Bool {
+    func reachesMajority(_ node: NodeID) -> Bool {
         guard let leader = raft(node) else { return false }
         let reached = working(leader.configuration).filter { other in
             other == node
@@ -89,7 +91,7 @@ package struct Truth {
         return leader.configuration.isMajority(NodeSet(reached))
     }
 
-    private func copies(of index: LogIndex, _ leader: Raft) -> Int {
+    func copies(of index: LogIndex, _ leader: Raft) -> Int {
         guard case .leader(let leadership) = leader.role else { return 0 }
         let followers = leadership.peers.filter {
             $0.match >= index && $0.incarnation == leader.configuration.incarnation(of: $0.peer)
@@ -98,7 +100,7 @@ package struct Truth {
         return nodes.count(where: leader.configuration.electorate.contains)
     }
 
-    private func ballot(of node: NodeID) -> Ballot? {
+    func ballot(of node: NodeID) -> Ballot? {
         switch raft(node)?.role {
         case .candidate(let ballot)?, .preCandidate(let ballot)?: ballot
         default: nil
@@ -111,7 +113,7 @@ package struct Truth {
         wrong += picture.sides.filter { !picture.isPreview && !holds($0) }.map { "\($0)" }
         wrong += picture.links.filter { !holds($0) }.map { "\($0)" }
         wrong += picture.messages.filter { !holds($0) }.map { "\($0)" }
-        wrong += picture.claims.filter { !holds($0, picture) }.map(\.text)
+        wrong += picture.headline.claims.filter { !holds($0, picture) }.map(\.text)
         let commits = events.map { event -> LogIndex in
             if case .node(_, _, .raft(.committed(let committed))) = event.kind { committed.to } else { .zero }
         }
@@ -276,17 +278,6 @@ package struct Truth {
         }
     }
 
-    private func hasTruncated(_ node: NodeID) -> Bool {
-        // A lesson shows a removal for 16 heartbeats. The times of real nodes' events aren't quite in order.
-        events.contains { event in
-            if case .node(node, _, .raft(.truncated)) = event.kind {
-                now - event.at < .milliseconds(800)
-            } else {
-                false
-            }
-        }
-    }
-
     // MARK: - The network
 
     private func holds(_ side: Picture.Side) -> Bool {
@@ -331,122 +322,23 @@ package struct Truth {
         }
     }
 
-    // MARK: - The sentence
-
-    package func holds(_ claim: Picture.Claim, _ picture: Picture) -> Bool {
-        switch claim {
-        case .leaderUnknown: return false
-        case .preview: return picture.isPreview
-        // News and findings have their own witnesses.
-        case .news: return true
-        case .fate(let fate): return NewsWitness.holds(fate, among: replicas.keys.compactMap(raft))
-        case .violation: return !areAllRulesKept || hasHad(.salvage)
-        case .lostCommit: return !areAllRulesKept || hasHad(.salvage) || hasHad(.wipe)
-        case .hearsNoMajority(let node, let term):
-            guard let members = raft(node)?.configuration, leads(node, term), !reachesMajority(node) else {
-                return false
-            }
-            return members.isMajority(NodeSet(working(members).filter { $0 == node || !isCut(node, $0) }))
-        case .leadsPastTerm(let node, let term): return leads(node, term) && replicas.values.contains { $0.term > term }
-        case .waitsForConfirmation(_, let node, let isReplaced):
-            return !reachesMajority(node) && isReplaced == (latestLedTerm > replicas[node]?.term ?? .zero)
-        case .waitsForWrite(let node, let term, _), .readWaitsForWrite(let node, let term, _):
-            return leads(node, term) && raft(node)?.log.last.term != term
-        case .refusedForLeader(let node, let voters, let leader):
-            return raft(node)?.leader == nil
-                && voters.allSatisfy { raft($0)?.leader == leader && raft($0)?.isLeaderAlive == true }
-        case .termClimbs(let nodes):
-            return nodes.allSatisfy {
-                raft($0)?.settings.options.preVote == false && (!reachesMajority($0) || Set(configurations).count > 1)
-            }
-        case .disturbs(let node):
-            return raft(node)?.configuration.contains(node) == true && configurations.contains { !$0.contains(node) }
-        case .messagesHeld:
-            return replicas.values.contains { sender in replicas.keys.contains { sender.links[$0].isHeld } }
-        case .messagesLost: return hasHad(.loss)
-        case .tooSlow(let isHeartbeat): return hasHad(.option) || !isHeartbeat && hasHad(.latency)
-        case .disksStall(let nodes): return nodes.allSatisfy { replicas[$0]?.disk == .stall }
-        case .staleRead: return !hasFaultFollowedLastAnswer
-        case .halted(let node): return raft(node)?.violation != nil
-        case .noJointMajority: return configurations.contains(where: \.isJoint) && !isAnyCommitPossible
-        case .noNodeReachesMajority: return picture.links.contains(where: \.isFaulty) && !isAnyCommitPossible
-        case .tooFewWork(let count, let all, let areOthersDown, _):
-            return configurations.contains { members in
-                working(members).count == count && members.electorate.count == all
-                    && !members.isMajority(working(members))
-                    && areOthersDown == members.electorate.subtracting(working(members)).allSatisfy { raft($0) == nil }
-            } && !isAnyCommitPossible
-        case .noSideHasMajority: return picture.sides.count > 1 && !isAnyCommitPossible
-        case .leads(let node, let term): return leads(node, term) && isAwake(node) && reachesMajority(node)
-        case .leadsWithoutMajority(let node, let term, let isReplaced, _):
-            return leads(node, term) && !reachesMajority(node)
-                && isReplaced == (latestLedTerm > term)
-        case .leaderPaused(let node, let term, let isReplaced):
-            return isReplaced == (latestLedTerm > term) && leads(node, term) && !isAwake(node)
-        case .leaderDown(let node): return raft(node) == nil && leaders.isEmpty
-        case .noLeader, .waitsForLeader: return leaders.isEmpty
-        case .majorityWaitsForUser: return !isAnyCommitPossible && Set(replicas.values.map(\.isTimerHeld)).count == 2
-        case .waitsForUser(let defeat, _):
-            return !isAnyCommitPossible && replicas.values.contains(where: \.isTimerHeld)
-                && defeat.map { !leads($0.candidate, $0.term) } ?? true
-        case .asksForVotes(let node, let term, let votes, let needed):
-            return raft(node)?.role.name == .candidate && raft(node)?.currentTerm == term
-                && ballot(of: node)?.granted.count == votes && raft(node)?.configuration.majority == needed
-        case .askForPreVotes(let nodes): return nodes.allSatisfy { raft($0)?.role.name == .precandidate }
-        case .compete(let nodes, let term, let isSplit):
-            return nodes.allSatisfy { node in
-                guard let own = raft(node), own.role.name == .candidate, own.currentTerm == term else { return false }
-                let possible = replicas.keys.compactMap(raft).filter { voter in
-                    voter.currentTerm == term && voter.votedFor == node
-                        || isAwake(voter.id) && (voter.currentTerm < term || voter.votedFor == nil)
-                            && working(own.configuration).contains(voter.id)
-                }
-                return !isSplit || !own.configuration.isMajority(NodeSet(possible.map(\.id)))
-            }
-        case .steppedDown(let node, let reason):
-            if case .laterTerm(let term) = reason, raft(node)?.currentTerm ?? .zero < term { return false }
-            return raft(node).map { $0.role.name != .leader } ?? false
-        case .waitsForCopies(let write, let node, let count, let needed, let isReplaced):
-            guard isReplaced == (latestLedTerm > replicas[node]?.term ?? .zero) || !areAllRulesKept else {
-                return false
-            }
-            guard let leader = raft(node), count < needed, needed == leader.configuration.majority else { return false }
-            return leader.log.entries(from: leader.commitIndex.next).enumerated().contains { offset, entry in
-                ObservedEntry(entry).shorthand == write.trimmingPrefix("The ok for ")
-                    && copies(of: leader.commitIndex.advanced(by: offset + 1), leader) == count
-            }
-        case .waitsForNode(_, let node): return !isAwake(node)
-        case .holdsBack(let node, let index, let term):
-            guard let leader = raft(node), leader.commitIndex < index, term < leader.currentTerm else { return false }
-            return leader.log.term(at: index) == term && copies(of: index, leader) >= leader.configuration.majority
-        case .repairs(let node, let followers):
-            return raft(node)?.role.name == .leader
-                && followers.allSatisfy { raft($0)?.log.last != raft(node)?.log.last }
-        case .removed(let nodes, _): return nodes.allSatisfy(hasTruncated)
-        case .sendsSnapshot(let node, let follower):
-            guard case .leader(let leadership)? = raft(node)?.role else { return false }
-            return leadership.peers.contains { $0.peer == follower && $0.installing != nil }
-        case .cutOneWay(let from, let to): return isCut(from, to) && !isCut(to, from)
-        case .cut(let one, let other): return isCut(one, other) && isCut(other, one)
-        case .cutLinks(let count):
-            return count == picture.links.count { isCut($0.one, $0.other) || isCut($0.other, $0.one) }
-        case .cutOff(let nodes):
-            return nodes == NodeSet(picture.sides.filter { $0.hasMajority == false }.flatMap(\.nodes)) && !nodes.isEmpty
-        case .absent(let nodes, let count, let all):
-            return configurations.contains { members in
-                members.electorate.subtracting(working(members)) == nodes && members.isMajority(working(members))
-                    && (count, all) == (working(members).count, members.electorate.count)
-            }
-        }
-    }
-
     /// False if a rule is off, or was off before.
-    private var areAllRulesKept: Bool {
+    var areAllRulesKept: Bool {
         !events.contains { if case .settings(let settings) = $0.kind { !settings.rulesOff.isEmpty } else { false } }
     }
 
-    private func hasHad(_ name: CommandName) -> Bool {
+    func hasHad(_ name: CommandName) -> Bool {
         events.contains { if case .command(let command) = $0.kind { command.name == name } else { false } }
+    }
+
+    var openCallCount: Int {
+        events.reduce(0) { count, event in
+            switch event.kind {
+            case .called(let call) where Load.number(of: call.client) == nil: count + 1
+            case .returned(let answer) where Load.number(of: answer.client) == nil: count - 1
+            default: count
+            }
+        }
     }
 
     private var wasNoopOff: Bool {
@@ -454,11 +346,4 @@ package struct Truth {
             if case .settings(let settings) = $0.kind { !settings.options.contains("noop") } else { false }
         }
     }
-
-    private var hasFaultFollowedLastAnswer: Bool {
-        let later = events.reversed().prefix { if case .returned = $0.kind { false } else { true } }
-        return later.contains { if case .command(let command) = $0.kind { command.isFault } else { false } }
-    }
-
-    private var isAnyCommitPossible: Bool { leaders.contains { isAwake($0.id) && reachesMajority($0.id) } }
 }

@@ -38,21 +38,21 @@ wait_for 'n1 leads term'
 sleep 2
 type_line "record $recording"
 press '='
-wait_for 'answered the client'
+wait_for 'answered set x'
 sleep 2
 press '|'
 sleep 1.5
 press '|'
-wait_for 'still leads'
+wait_for 'replaced leader'
 sleep 2
 press '1@'
 wait_for 'x←2 waits'
 sleep 2.5
 press '='
-wait_for 'answered the client'
+wait_for 'answered set x'
 sleep 2
 press H
-wait_for 'never got ok'
+wait_for 'removed its conflicting'
 sleep 4
 type_line 'record off'
 wait_for 'recording saved'
@@ -62,9 +62,9 @@ rm "$recording"
 # Why there is a leader: back to the command that killed the one before.
 open_dashboard 120 40 --seed 4 --speed 1
 type_line 'set x 1'
-wait_for 'set x 1 → ok'
+wait_for 'set x 1: ok'
 type_line 'kill leader'
-wait_for 'wins term [2-9]'
+wait_for 'won term [2-9]'
 tmux send-keys -t "$session" Escape
 tmux send-keys -t "$session" / && tmux send-keys -t "$session" -l 'becomes leader' && tmux send-keys -t "$session" Enter
 tmux send-keys -t "$session" e

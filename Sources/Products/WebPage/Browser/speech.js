@@ -8,10 +8,11 @@ function addLines(list, texts) {
   while (list.children.length > spokenMax) list.firstChild.remove()
 }
 
-/** Announces new events, and the notice, the lesson's text and the chosen line where they have changed. */
+/** Announces new lines of the history and what is true now, and the notice, the lesson's text and the chosen line where they have changed. */
 function speak(before) {
   // The cluster on the start page is only a decoration.
-  if (!document.body.matches('.welcome')) addLines($('events'), state.events)
+  const now = state.now && state.now !== before.now ? [`Now: ${state.now}`] : []
+  if (!document.body.matches('.welcome')) addLines($('events'), [...state.events, ...now])
   const parts = ({ lesson, chosen, notice, typed }) =>
     [lesson, chosen, notice, typed && `Type ${typed.purpose}.`]
   const news = parts(state).filter((text, index) => text && text !== parts(before)[index])

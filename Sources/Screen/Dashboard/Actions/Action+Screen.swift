@@ -53,9 +53,9 @@ extension Action {
             if $0.run.viewport.lens != nil { $0.run.show(nil) }
         }
         .button(.views) { Button("details", isPrimary: $0.run.viewport.lens == nil && $0.display.showsDetails) },
-        Action("sentence", keys: "S", does: "Hide the picture's sentence, or show it again.") {
+        Action("sentence", keys: "S", does: "Hide the second line and the history, or show them again.") {
             $0.setup.display.hasSentence.toggle()
-            if !$0.setup.display.hasSentence { $0.say("the sentence is hidden (S: show it)") }
+            if !$0.setup.display.hasSentence { $0.say("the second line and the history are hidden (S: show them)") }
         },
         Action(
             "theme", keys: "T", in: .everywhere,

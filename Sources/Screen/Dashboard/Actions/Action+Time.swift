@@ -55,18 +55,24 @@ extension Action {
         .label(.help) { $0.isPast ? "Go forward by one event" : "Go to the next event" }
         .button(.clock) { Button("later", isEnabled: $0.isPast || $0.isFrozen) },
         Action(
-            "earlier-sentence", keys: "Shift-Left", in: .everywhere,
-            does: "Go back to the previous sentence, also in the console."
-        ) { $0.goToEarlierSentence() }
-        .label(.bar) { $0.isPast ? "previous sentence" : nil }
-        .label(.help, text: "Show the previous sentence again"),
+            "earlier-sentence", keys: "Shift-Left", "(", in: .everywhere,
+            does: "Go back by one step of the history, also a folded one. Shift-Left works in the console, too."
+        ) { $0.goToEarlierStep() }
+        .button(.bar) { $0.isPast ? Button("previous step", name: "(") : nil }
+        .label(.help, text: "Go back by one step of the history"),
         Action(
-            "later-sentence", keys: "Shift-Right", in: .everywhere,
-            does: "Go to the next sentence, and at last to the present."
+            "later-sentence", keys: "Shift-Right", ")", in: .everywhere,
+            does: "Go to the history's next step, and at last to the present."
         ) {
             if !$0.moment.hasConsole { $0.say($0.moment.isPast ? "" : Run.presentNotice) }
-            $0.run.goToLaterSentence()
+            $0.run.goToLaterStep()
         },
+        opening(
+            "history", key: "L", does: "List the whole history. Up and Down choose a line, and Enter shows its moment."
+        ) {
+            $0.openHistory()
+        }
+        .label(.help, text: "List the history, and go to one of its moments"),
         Action("first", keys: "Home", does: "Go to the first event that is kept.") {
             if $0.run.past?.index == $0.run.chronicle.firstIndex { $0.say("this is the first event") }
             $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: Int($0.run.longestLog)) : $0.run.showMoment(after: 0)

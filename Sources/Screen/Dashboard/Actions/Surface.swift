@@ -114,7 +114,9 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             ids += (lectureKeys + ["write-here", "resize", "slower"]).filter { !isLesson || !notInLessons.contains($0) }
             if moment.isFrozen, !moment.isStaged { ids.append("message") }
         }
-        let others = ["explain", "lessons", "futures", "questions", "diagram", "node-view", "checks", "picture"]
+        let others = [
+            "explain", "lessons", "futures", "questions", "diagram", "history", "node-view", "checks", "picture",
+        ]
         return ids + others.filter { !ids.contains($0) } + ["end-lesson", "quit"]
     }
 }

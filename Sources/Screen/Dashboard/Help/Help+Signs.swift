@@ -18,7 +18,7 @@ extension Help {
                 sign("x←1 ►", "x=1 >", "An entry on its way to a follower."),
                 sign("got x←1", "got x=1", "The follower has this entry on disk."),
                 sign("?►", "?>", "A pre-vote: a node asks if it could win. The answer is ✓ or ✗."),
-                sign("•►", "o>", "A message that the sentence isn't about, or whose words have no room."),
+                sign("•►", "o>", "A message that the newest line isn't about, or whose words have no room."),
                 sign("✕", "x", "A node that is down, a cut link, or a message that ends here."),
                 sign("‖", "=", "A paused node, or a link that holds its messages."),
                 sign("[t2 x←1]", "[t2 x=1]", "An entry of term 2 that this node doesn't know to be committed."),

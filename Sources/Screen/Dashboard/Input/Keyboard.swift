@@ -116,7 +116,7 @@ extension Model {
         askBeforeLoss(from: count)
         run.updateLens()
         let own = Array(effects.dropFirst(count))
-        // The effect of a command replaces the subtitle.
+        // The effect of a command doesn't wait for earlier lines of the history.
         if own.contains(where: { $0.command?.isOfClock == false }) { run.pace.noteCommand() }
         keyboard.letters.note(own)
     }

@@ -59,11 +59,13 @@ extension Model {
             overlays.closeAll()
             isAnswer ? visit(name) : effects.append(.lesson(name, step: 1))
         case .moment(let place): click(TimelineBar(moment).index(atColumn: place, of: Ruler.places).map { .moment($0) })
-        case .event(let index): click(.event(index))
+        case .event(let index): click(.historyLine(index))
         }
     }
 
     private mutating func click(_ target: MouseTarget?) {
+        // The console stays open in the past.
+        if case .historyLine(let index) = target, overlays.hasConsole { return showLine(at: index) }
         // A click doesn't interrupt typing, or a choice.
         if let top = overlays.top, screen.footer.isAsking { return top.click(target, in: &self) }
         say("")
@@ -76,6 +78,8 @@ extension Model {
         case .event(let index):
             if setup.display.showsDetails { run.viewport.focus = .events }
             run.showMoment(after: index)
+        case .historyLine(let index): showLine(at: index)
+        case .history: openHistory()
         case .moment(run.chronicle.timeline.endIndex - 1): run.returnToPresent()
         case .moment(let index): run.showMoment(after: index)
         case .future(let node, let entry):
@@ -100,8 +104,9 @@ extension Model {
         case .event, .pane(.events): if setup.display.showsDetails { scrollEvents(by: -step * Mouse.wheelLines) }
         case .pane(.logs): run.scrollLogs(by: -step * Mouse.wheelLines)
         case .moment: step < 0 ? goBack(by: 1) : run.goForward(by: 1)
+        case .historyLine: step < 0 ? goToEarlierStep() : run.goToLaterStep()
         case .line: overlays.top?.scroll(by: step, in: &self)
-        case .node, .future, .pane, .link, .message, .wall, nil: break
+        case .node, .future, .pane, .link, .message, .wall, .history, nil: break
         }
     }
 

@@ -51,6 +51,20 @@ extension Command {
     }
 }
 
+extension Command {
+    /// Whether the effect has advice or a warning that neither the history nor the first line shows.
+    func needsRemark(in state: ClusterState) -> Bool {
+        switch self {
+        case .align, .timer, .nodes(.wipe, _), .reset, .speed: true
+        case .nodes(let action, let references):
+            references.compactMap { state.node($0).flatMap { state[$0] } }.contains { node in
+                node.halted != nil && action != .kill || action == .timeout && node.standing == .leader
+            }
+        default: false
+        }
+    }
+}
+
 extension NodeAction {
     /// A node with a wiped disk, or one that has halted, reacts differently from the others.
     fileprivate func effect(on nodes: NodeSet, in state: ClusterState) -> String {

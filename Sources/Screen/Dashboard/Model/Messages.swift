@@ -160,6 +160,6 @@ package enum SceneInput: Sendable {
     case logs(String)
     /// A place of the ``Ruler``.
     case moment(Int)
-    /// A line of the story, by the timeline index of its event.
+    /// A line of the history, by the timeline index of its event.
     case event(Int)
 }

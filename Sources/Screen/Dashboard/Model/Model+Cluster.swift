@@ -18,7 +18,7 @@ extension Model {
         }
     }
 
-    /// Shows a command with its effect, and carries it out.
+    /// Carries out a command. The console, and a screen without a history, show its effect.
     mutating func order(_ command: Command) {
         if case .speed(let rate) = command, !run.activity.isTask {
             setup.speed = rate
@@ -32,7 +32,10 @@ extension Model {
         let echo = command.description + (effect.map { " \(moment.symbols.arrow) \($0)" } ?? "")
         // A command has the nodes' numbers, which would seem to contradict names such as S0.
         let notice = run.spokenNames.isEmpty ? echo : effect ?? echo
-        if !deletesData(.perform(command)) { say(overlays.hasConsole ? effect ?? "accepted" : notice) }
+        if !deletesData(.perform(command)) {
+            let isToldElsewhere = showsHistory && !command.needsRemark(in: run.clusterState)
+            say(overlays.hasConsole ? effect ?? "accepted" : isToldElsewhere ? "" : notice)
+        }
         if OpenCommands.names.contains(command.name) {
             run.awaitedCommands[command.description] = min(
                 run.awaitedCommands[command.description] ?? .max, run.clusterState.sequence)

@@ -49,7 +49,7 @@ extension Model {
             }
         }
         if let first = run.audit.findings[run.reportedFindings...].min(by: { $0.sequence < $1.sequence }) {
-            // In a task, the picture's sentence is enough, and the keys must stay in sight.
+            // In a task, the headline is enough, and the keys must stay in sight.
             if !run.activity.isTask { reject("\(first)") }
             if let entry = first.entry, setup.display.showsDetails,
                 let back = BodyView(moment).details.entriesBack(toShow: entry)
@@ -70,7 +70,8 @@ extension Model {
         case .returned(let answer):
             guard let call = run.openCall, call.call == answer.call else { return }
             run.openCall = nil
-            guard !overlays.hasConsole else { return }
+            let isInHistory = call.hint == nil && answer.result.fitsIntoHistory && showsHistory
+            guard !overlays.hasConsole, !isInHistory else { return }
             let hint = call.hint.map { " (\($0))" } ?? ""
             let words =
                 answer.result.isAnswer
@@ -106,10 +107,10 @@ extension Model {
         case .node(_, _, .raft(.roleChanged(let change))) where change.role == .leader:
             if run.notice.text.hasPrefix(CommandError.noLeader.description) { say("") }
         case .command(let command):
-            guard let before = command.takesBack, !isAtPrompt || overlays.hasConsole else { return }
+            guard let before = command.takesBack, overlays.hasConsole || !isAtPrompt && !showsHistory else { return }
             say("\(command.text): reverts \(before)")
-        // Other views have no sentence, and two steps of a timer may have the same one.
-        case .stepped(let step) where step.message == nil || moment.lens != nil || moment.needsCells:
+        // The history has no steps of other programs' nodes.
+        case .stepped(let step) where !showsHistory || present.isForeign && step.message == nil:
             guard !overlays.hasConsole, overlays.top?.traits.pick == nil, run.presentation?.isWorking != true else {
                 return
             }

@@ -52,8 +52,6 @@ extension Model {
         let follows = run.past == nil
         let index = max(run.chronicle.timeline.startIndex, run.chronicle.timeline.endIndex - 1)
         let before = presentation.slides.last?.slide
-        // The news of a step is old when the next one begins.
-        if presentation.work == nil, progress.work != nil { run.pace.clearSubtitles() }
         let isNew = presentation.apply(progress, follows: follows, index: index)
         run.presentation = presentation
         if let slide = presentation.slides.last?.slide, slide != before, !presentation.isPreparing,

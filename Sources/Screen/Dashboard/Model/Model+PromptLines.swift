@@ -28,7 +28,7 @@ extension Model {
         // The prompt runs every command in the background, so the notice omits the `&`.
         let line = line.hasSuffix(" &") ? String(line.dropLast(2)) : line
         run.openCall = (call, line, run.console.add(call: call, line: line))
-        if !overlays.hasConsole { say("\(line) …") }
+        if !overlays.hasConsole, !showsHistory { say("\(line) …") }
     }
 
     /// Carries out a line. Returns the page that answers it, if there is one.

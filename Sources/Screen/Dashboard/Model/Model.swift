@@ -98,7 +98,9 @@ package struct Model: Sendable {
 
     /// Commands don't take a node for the leader once half of the nodes are in a later term, but its card still says so.
     private func explained(_ refusal: String) -> String {
-        guard refusal == CommandError.noLeader.description, let old = present.leaders.first else { return refusal }
+        guard refusal == CommandError.noLeader.description, let old = run.clusterState.leaders.first else {
+            return refusal
+        }
         return "\(refusal) in the latest term: \(old.id) is still in term \(old.term)"
     }
 
@@ -118,16 +120,6 @@ package struct Model: Sendable {
         if let reason = run.goBack(by: count) { say(reason) } else { nameEvent(ifAt: before) }
     }
 
-    mutating func goToEarlierSentence() {
-        let before = run.now
-        let hasMoved = run.goToEarlierSentence()
-        guard !moment.hasConsole else { return }
-        guard hasMoved else { return say("there is no earlier sentence") }
-        say("")
-        // The other views have no sentence.
-        if moment.lens != nil { nameEvent(ifAt: before) }
-    }
-
     mutating func goForward() {
         let before = run.now
         run.goForward(by: 1)
@@ -135,7 +127,7 @@ package struct Model: Sendable {
     }
 
     /// Events of the same instant may have the same picture. The details have their own pane for events.
-    private mutating func nameEvent(ifAt time: Instant) {
+    mutating func nameEvent(ifAt time: Instant) {
         guard moment.isPast, time.clockText == run.now.clockText, !moment.needsCells else { return }
         guard moment.lens?.hidesCluster != true else { return say("another event at the same time") }
         let requests = run.shownCalls.operations.suffix(8).map { $0.call.request.abridged.line }
@@ -144,23 +136,18 @@ package struct Model: Sendable {
 
     // MARK: - Real time
 
-    /// Updates the subtitle and the slow motion. Call this after events and keys, and at ``paceDeadline``.
+    /// Reveals the history's next line, and updates the slow motion. Call this after events and keys, and at
+    /// ``paceDeadline``.
     ///
     /// - Parameter time: The real time in nanoseconds.
     /// - Returns: Whether the screen has changed.
     package mutating func keepPace(at time: Int64) -> Bool {
         let moment = moment
-        var context = Picture.Context(now: run.presentNow)
-        context.findings = run.audit.findings
-        context.staleReads = run.staleReads.map { $0.call }
-        context.storyStart = run.prologueEnd
-        context.plannedSide = moment.plannedSide
-        context.electionInput = moment.electionInput
         var circumstances = Pace.Circumstances(control: moment.paceControl)
         circumstances.isStaged = moment.isStaged
         circumstances.isTyping = overlays.top?.traits.prompt.map { $0.isEdited && !$0.line.text.isEmpty } ?? false
-        run.pace.advance(to: Instant(nanoseconds: time), present, run.chronicle.recent, context, circumstances)
-        return moment.run.pace.subtitle != run.pace.subtitle || moment.run.pace.slowdown != run.pace.slowdown
+        run.advancePace(to: Instant(nanoseconds: time), circumstances)
+        return moment.run.pace.appearance != run.pace.appearance
     }
 
     /// The number by which the cluster must divide its clock's rate.

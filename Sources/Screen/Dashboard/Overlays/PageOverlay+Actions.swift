@@ -70,6 +70,9 @@ extension PageOverlay {
         case .showMoment(let index):
             model.overlays.closeAll()
             model.run.showMoment(after: index)
+        case .showLine(let index):
+            model.overlays.closeAll()
+            model.showLine(at: index)
         case .showChecks(let index):
             if model.run.checks(at: index) != nil { model.overlays.closeAll() }
             model.run.showChecks(at: index)

@@ -10,13 +10,14 @@ package struct Scene: Sendable {
     package let content: Content
     /// `nil` without a lesson.
     package fileprivate(set) var step: LessonStep?
-    /// The parts of the sentence above the picture.
-    package let claims: [Picture.Claim]
+    /// `nil` unless the picture is shown with its words.
+    package let headline: Headline?
+    package let history: ShownHistory?
     /// The broken properties, and the rules that are off.
     package let alarms: [String]
     /// Unusual states that are no faults, such as two leaders.
     package let notes: [String]
-    /// The counter of promised writes, or the rate of a load.
+    /// The counter of promised writes, a lesson's last answer, or the rate of a load.
     package let note: String
     /// True if that counter has a lost write.
     package let isNoteAlarming: Bool
@@ -39,15 +40,16 @@ package struct Scene: Sendable {
 extension Screen {
     package var scene: Scene {
         let content = sceneContent
-        var claims: [Picture.Claim] = []
-        if case .picture(let picture) = content, moment.display.hasSentence, presentation?.isBeforeQuestion != true {
-            claims = Array(picture.claims.prefix(Picture.Claim.shownMax))
+        var headline: Headline?
+        if case .picture(let picture) = content, moment.display.hasSentence, !moment.hidesWords {
+            headline = picture.headline
         }
         return Scene(
-            content: content, step: LessonStep(moment), claims: claims, alarms: StatusLine(moment).statusAlarms,
+            content: content, step: LessonStep(moment), headline: headline,
+            history: headline == nil ? nil : moment.history, alarms: StatusLine(moment).statusAlarms,
             notes: moment.isStaged
                 ? [] : [StatusLine(moment).leaderCount, moment.isPast ? "the past" : nil].compactMap { $0 },
-            note: moment.promiseLine ?? moment.loadNote,
+            note: moment.promiseLine ?? moment.answerOfLesson ?? moment.loadNote,
             isNoteAlarming: presentation?.promises?.count(at: moment.run.past?.index ?? .max).lost ?? 0 > 0,
             selected: moment.selected, rate: moment.isPast ? 0 : moment.actualRate)
     }

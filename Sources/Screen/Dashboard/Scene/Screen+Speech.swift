@@ -19,7 +19,9 @@ extension Screen {
         let isCovered = overlays.visible != nil || moment.lens != nil || !moment.isLargeEnough
         if !isCovered, !moment.display.showsDetails {
             let area = BodyView(moment).picture.area
-            return lines(0..<area.row, 0..<moment.size.columns) + moment.picture.spokenLines
+            let history = moment.history
+            return lines(0..<area.row, 0..<moment.size.columns) + [spokenHeadline].compactMap { $0 }
+                + moment.picture.spokenLines + history.lines.suffix(3).map(history.text)
                 + lines(area.rows.upperBound..<moment.size.rows, 0..<moment.size.columns)
         }
         let areas = isCovered ? [] : BodyView(moment).details.panes.map { $0.1 }
@@ -45,9 +47,29 @@ extension Screen {
             separator: "\n")
     }
 
+    /// The whole headline, with the calls that wait; `nil` while it is hidden.
+    package var spokenHeadline: String? {
+        guard moment.showsPicture else { return nil }
+        let headline = moment.headline
+        guard moment.display.hasSentence, !moment.hidesWords else {
+            return headline.waitingCalls.isEmpty
+                ? nil : headline.waitingCalls.map { $0 + " waits." }.joined(separator: " ")
+        }
+        return headline.versions.first?.text
+    }
+
+    /// Returns what has happened after a timeline index: the lines of the history, or the events of the details.
+    package func spokenNews(after index: Int) -> [(text: String, index: Int)] {
+        guard !moment.display.showsDetails else { return spokenEvents(after: index).map { ($0.text, $0.index) } }
+        let history = moment.history
+        let hasGoneBack = moment.isPast && history.lines.allSatisfy { $0.index < index }
+        let lines = hasGoneBack ? Array(history.lines.suffix(1)) : history.lines.filter { $0.index > index }
+        return lines.map { (history.text(of: $0), $0.index) }
+    }
+
     /// Returns the events on the screen after a timeline index. If the screen has gone back in time, returns the event
     /// at which it is.
-    package func spokenEvents(after index: Int) -> ArraySlice<EventLog.Line> {
+    func spokenEvents(after index: Int) -> ArraySlice<EventLog.Line> {
         let lines = moment.run.shownLines
         guard let last = lines.last, last.index >= index else { return !moment.isPast ? [] : lines.suffix(1) }
         return lines.suffix(lines.reversed().prefix { $0.index > index }.count)

@@ -2,10 +2,12 @@ import Canvas
 import Moment
 import Views
 
-/// The last lines of the screen: the timeline bar, the prompt or the notice, and the keys or the prompt's hints.
+/// The last lines of the screen: the timeline and the history, the prompt or the notice, and the keys or the prompt's hints.
 struct Footer: View {
     let moment: Moment
     let overlay: (any Overlay)?
+    /// True while a page or a list covers the picture.
+    let isCovered: Bool
 
     private var size: Size { moment.size }
     private var notice: Notice { moment.run.notice }
@@ -17,17 +19,19 @@ struct Footer: View {
 
     private var isNoticeRaised: Bool { overlay == nil && moment.hasNoticeAboveKeys }
 
-    /// The row of the timeline bar; `nil` while the prompt, a notice or keys have that row.
-    var timelineRow: Int? {
-        if moment.lens?.hidesCluster == true { return nil }
-        if moment.hasTimelineBar { return isNoticeRaised ? nil : size.rows - 3 }
+    var history: HistoryView { HistoryView(moment, rows: freeRows(beside: keyBar), isCovered: isCovered) }
+
+    /// Returns the rows above the key bar that the prompt, a notice and further keys leave free.
+    private func freeRows(beside keyBar: KeyBar) -> Range<Int> {
+        guard moment.consoleRows == 0 else { return 0..<0 }
         // With buttons, a short notice has the last line.
         let hasNotice = Glyph.width(of: notice.text) > (moment.display.hasButtons ? size.columns : 0)
-        return isAsking || hasNotice || overlay == nil && !keyBar.upper.isEmpty ? nil : size.rows - 2
+        let isTaken = isAsking || hasNotice || !keyBar.upper.isEmpty
+        let first = size.rows - (moment.hasTimelineBar ? 3 : 2)
+        return first..<max(first, size.rows - (isNoticeRaised ? 3 : isTaken ? 2 : 1))
     }
 
     func draw(on canvas: inout Canvas) {
-        if let timelineRow { TimelineBar(moment).draw(row: timelineRow, on: &canvas) }
         guard !moment.display.hasButtons else { return drawNoticeAboveButtons(on: &canvas) }
         func write(_ text: String, row: Int, _ style: Style, limit: Int? = nil) {
             canvas.write(

@@ -1,5 +1,6 @@
 import Canvas
 import Moment
+import Painter
 import Script
 import Views
 
@@ -32,9 +33,7 @@ struct KeyBar {
         if moment.run.showsNodeActions, moment.pastRefusal == nil, !moment.activity.isTrace, !moment.activity.isTask {
             let heading = Button("", name: "\(moment.selected):")
             upper = KeyBar.place([heading] + buttons(on: .nodeBar), from: 0, to: columns).placed
-        } else if moment.hasTimelineBar && !moment.activity.isScript || moment.lens == .futures
-            || moment.activity.isTask
-        {
+        } else if moment.lens == .futures || moment.activity.isTask || moment.hasSpareRow {
             upper = KeyBar.place(buttons(on: .upperBar) + rest, from: 0, to: columns).placed
         }
     }
@@ -71,4 +70,11 @@ struct KeyBar {
 
 extension Button {
     fileprivate var width: Int { Glyph.width(of: name) + (effect.isEmpty ? 0 : 1 + Glyph.width(of: effect)) }
+}
+
+extension Moment {
+    /// True if the row above the keys isn't needed by a lesson, or for the history's second line.
+    fileprivate var hasSpareRow: Bool {
+        hasTimelineBar && !activity.isScript && !(showsPicture && BodyView(self).picture.layout.historyRows == 1)
+    }
 }

@@ -8,7 +8,7 @@ package struct Screen: View {
     package let moment: Moment
     let overlays: OverlayStack
 
-    var footer: Footer { Footer(moment: moment, overlay: overlays.top) }
+    var footer: Footer { Footer(moment: moment, overlay: overlays.top, isCovered: overlays.visible != nil) }
 
     package func draw() -> Canvas {
         let (size, least) = (moment.size, Moment.leastSize)
@@ -21,6 +21,7 @@ package struct Screen: View {
         let showsCluster = overlays.visible?.traits.covers != .body
         StatusLine(moment).draw(on: &canvas)
         if showsCluster { BodyView(moment).draw(on: &canvas) }
+        footer.history.draw(on: &canvas)
         overlays.visible?.draw(moment, on: &canvas)
         if moment.hasConsole { overlays.top?.draw(moment, on: &canvas) }
         footer.draw(on: &canvas)
@@ -58,12 +59,10 @@ package struct Screen: View {
     /// Returns the item at a cell; `nil` if it has none, or a button.
     func target(row: Int, column: Int, isTap: Bool = false) -> MouseTarget? {
         guard contains(row: row, column: column) else { return nil }
-        if row == footer.timelineRow {
-            return TimelineBar(moment).index(atColumn: column, of: moment.size.columns).map { .moment($0) }
-        }
         if moment.consoleRows > 0, let line = overlays.top?.line(row: row, column: column, at: moment) {
             return .line(line)
         }
+        if let target = footer.history.target(row: row, column: column) { return target }
         guard let top = overlays.top, top.traits.covers != .nothing else {
             return BodyView(moment).target(row: row, column: column, isTap: isTap)
         }

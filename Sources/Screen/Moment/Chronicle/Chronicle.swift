@@ -18,7 +18,8 @@ package struct Chronicle: Sendable {
     private(set) var calls = CallHistory()
     /// What the picture needs to know of the past.
     package private(set) var recent: RecentEvents = RecentEvents()
-    private(set) var news = NewsLog()
+    private(set) var narrator = Narrator()
+    private(set) var stops = Stops()
     /// The last use of each protocol rule.
     package private(set) var rulesAtWork: RulesAtWork = RulesAtWork()
     package var bar: TimelineMarks = TimelineMarks()
@@ -26,8 +27,8 @@ package struct Chronicle: Sendable {
     package var transcript: Transcript = Transcript()
     package private(set) var statistics: Statistics = Statistics()
     /// The parts of the time diagram, and the nodes' decisions; `nil` while no view needs them.
-    private(set) var history: History?
-    /// The number of findings that ``history`` has.
+    private(set) var diagramLog: DiagramLog?
+    /// The number of findings that ``diagramLog`` has.
     private var markedFindings = 0
 
     /// The timeline index at which the script that has set up a typed board had ended; otherwise 0.
@@ -43,10 +44,10 @@ package struct Chronicle: Sendable {
         prologueEnd = timeline.endIndex
         log = EventLog()
         log.add("the nodes have the typed logs", at: auditedState.clusterState.now, weight: .normal, index: firstIndex)
-        news.clear()
+        stops = Stops()
         bar.restart(at: auditedState.clusterState.now)
         calls = CallHistory()
-        history = nil
+        diagramLog = nil
     }
 
     /// An empty chronicle with the same audited state, for a replay that returns to the start of its trace.
@@ -56,31 +57,33 @@ package struct Chronicle: Sendable {
         return chronicle
     }
 
-    /// Brings ``history`` up to date.
-    mutating func updateHistory() {
+    /// Brings ``diagramLog`` up to date.
+    mutating func updateDiagramLog() {
         guard !timeline.isEmpty else { return }
         let findings = auditedState.audit.findings
         // A finding may be about an earlier event.
-        if history.map({ $0.endIndex < timeline.startIndex }) ?? true || findings.count != markedFindings {
-            history = History(after: firstIndex, timeline.moment(after: firstIndex).clusterState)
+        if diagramLog.map({ $0.endIndex < timeline.startIndex }) ?? true || findings.count != markedFindings {
+            diagramLog = DiagramLog(after: firstIndex, timeline.moment(after: firstIndex).clusterState)
         }
         markedFindings = findings.count
-        history?.catchUp(with: timeline.window, findings: findings)
+        diagramLog?.catchUp(with: timeline.window, findings: findings)
     }
 
-    mutating func discardHistory() { history = nil }
+    mutating func discardDiagramLog() { diagramLog = nil }
 
-    /// Records and returns the news in the event that is added next.
-    @discardableResult
-    mutating func findNews(in event: Event) -> [News] {
-        news.apply(event, index: timeline.endIndex, before: auditedState.clusterState, recent)
-    }
-
-    /// Adds an event. Events about the clock aren't logged in a lesson, because it freezes the clock at every step.
-    mutating func fold(_ event: Event, isInLesson: Bool) {
+    /// Adds the event that is folded next to the history. Returns its lines.
+    mutating func narrate(_ event: Event) -> [History.Line] {
         // Store no copy of the cluster's state in a variable here. With a copy, each event would copy the whole state
         // before it changes it.
-        if timeline.beginsChapter { timeline.beginChapter(with: auditedState.clusterState, calls, recent) }
+        if timeline.beginsChapter { timeline.beginChapter(with: auditedState.clusterState, calls, recent, narrator) }
+        let lines = narrator.apply(event, index: timeline.endIndex, before: auditedState.clusterState, recent)
+        stops.add(lines, before: auditedState.clusterState)
+        return lines
+    }
+
+    /// Adds an event after ``narrate(_:)``. Events about the clock aren't logged in a lesson, because it freezes the
+    /// clock at every step.
+    mutating func fold(_ event: Event, isInLesson: Bool) {
         let index = timeline.append(event)
         calls.noteRemovals(by: event, given: auditedState.clusterState)
         recent.apply(event, index: index, before: auditedState.clusterState)

@@ -11,6 +11,7 @@ package struct Timeline: RandomAccessCollection, Sendable {
         let before: ClusterState
         let calls: CallHistory
         let recent: RecentEvents
+        let narrator: Narrator
         var events: [Event]
     }
 
@@ -28,17 +29,18 @@ package struct Timeline: RandomAccessCollection, Sendable {
         return startIndex + (chapters.count - 1) * Timeline.chapterLength + last.events.count
     }
 
-    /// Whether the next event needs a new chapter: call ``beginChapter(with:_:_:)`` first.
+    /// Whether the next event needs a new chapter: call ``beginChapter(with:_:_:_:)`` first.
     var beginsChapter: Bool { chapters.last.map { $0.events.count == Timeline.chapterLength } ?? true }
 
     /// Begins a chapter with the state before its first event. Drops the oldest chapter if there are too many.
     mutating func beginChapter(
-        with clusterState: ClusterState, _ calls: CallHistory = CallHistory(), _ recent: RecentEvents = RecentEvents()
+        with clusterState: ClusterState, _ calls: CallHistory = CallHistory(), _ recent: RecentEvents = RecentEvents(),
+        _ narrator: Narrator = Narrator()
     ) {
         var events: [Event] = []
         // A growing array can need twice its final memory, and the old buffer while it copies.
         events.reserveCapacity(Timeline.chapterLength)
-        chapters.append(Chapter(before: clusterState, calls: calls, recent: recent, events: events))
+        chapters.append(Chapter(before: clusterState, calls: calls, recent: recent, narrator: narrator, events: events))
         guard chapters.count > Timeline.chaptersMax else { return }
         chapters.removeFirst()
         startIndex += Timeline.chapterLength
@@ -67,13 +69,17 @@ package struct Timeline: RandomAccessCollection, Sendable {
         var clusterState = chapters[number].before
         var calls = chapters[number].calls
         var recent = chapters[number].recent
+        var narrator = chapters[number].narrator
         for (offset, event) in chapters[number].events[...rest].enumerated() {
+            narrator.apply(event, index: first + offset, before: clusterState, recent)
             calls.noteRemovals(by: event, given: clusterState)
             recent.apply(event, index: first + offset, before: clusterState)
             clusterState.apply(event)
             calls.apply(event, index: first + offset, given: clusterState)
         }
-        return Past(index: index, now: clusterState.now, clusterState: clusterState, calls: calls, recent: recent)
+        return Past(
+            index: index, now: clusterState.now, clusterState: clusterState, calls: calls, recent: recent,
+            narrator: narrator)
     }
 }
 
@@ -86,6 +92,7 @@ package struct Past: Sendable {
     package var clusterState: ClusterState
     var calls: CallHistory
     var recent: RecentEvents
-    /// True if the user has come here by single events, and not by sentences or steps of a lesson.
+    var narrator: Narrator
+    /// True if the user has come here by single events, and not by the steps of the history or of a lesson.
     var isAtEvent = false
 }

@@ -37,11 +37,11 @@ extension Run {
         past = nil
         pace = Pace()
         for event in events {
-            let news = chronicle.findNews(in: event)
-            if !news.isEmpty { pace.follow(news, at: event.at) }
+            pace.follow(chronicle.narrate(event))
             chronicle.fold(event, isInLesson: activity.isScript)
             if chronicle.timeline.endIndex == prologueEnd { chronicle.endPrologue() }
         }
+        pace.begin(with: chronicle.narrator.history)
         chronicle.transcript.origin = origin
         presentNow = moment.now
         staleReads = staleReads.filter { $0.sequence <= present.sequence }

@@ -16,13 +16,13 @@ extension Run {
     /// Opens a view, or closes it if it is open.
     package mutating func toggle(_ lens: Lens) { show(viewport.lens?.isOfSameKind(as: lens) == true ? nil : lens) }
 
-    /// Opens the view of a lesson's step, and keeps the history only while a view needs it. Call this after each update.
+    /// Opens the view of a lesson's step, and keeps the diagram's log only while a view needs it. Call this after each update.
     package mutating func updateLens() {
         viewport.follow(presentation?.lens, at: presentation?.step)
         if past == nil { viewport.chosenDecision = nil }
         switch viewport.lens {
-        case .time, .checks: chronicle.updateHistory()
-        case .view, .futures, nil: chronicle.discardHistory()
+        case .time, .checks: chronicle.updateDiagramLog()
+        case .view, .futures, nil: chronicle.discardDiagramLog()
         }
     }
 
@@ -69,18 +69,18 @@ extension Run {
 
     package mutating func goToLaterDecision() {
         let index = shownIndex
-        guard let later = firstChecks(among: chronicle.history?.decisions.drop { $0.index <= index } ?? []) else {
+        guard let later = firstChecks(among: chronicle.diagramLog?.decisions.drop { $0.index <= index } ?? []) else {
             return returnToPresent()
         }
         showMoment(after: later.indices.upperBound - 1)
     }
 
     private func latestChecks(before end: Int) -> Checks? {
-        firstChecks(among: (chronicle.history?.decisions ?? []).reversed().drop { $0.index >= end })
+        firstChecks(among: (chronicle.diagramLog?.decisions ?? []).reversed().drop { $0.index >= end })
     }
 
     /// Returns the first checks that the view has, which may keep to one node.
-    private func firstChecks(among decisions: some Sequence<History.Decision>) -> Checks? {
+    private func firstChecks(among decisions: some Sequence<DiagramLog.Decision>) -> Checks? {
         var tries = 0
         for decision in decisions where tries < Self.searchMax {
             if case .checks(let only?) = viewport.lens, only != decision.node { continue }

@@ -61,23 +61,30 @@ extension Run {
         past?.isAtEvent = true
     }
 
-    /// Goes back to the moment of the previous sentence. Returns false if there is none.
-    package mutating func goToEarlierSentence() -> Bool {
-        let stop = chronicle.news.stop(before: past?.index ?? .max, in: chronicle.timeline.window)
+    /// Goes back to the moment of the history's previous step. Returns false if there is none.
+    package mutating func goToEarlierStep() -> Bool {
+        let stop = chronicle.stops.stop(before: past?.index ?? .max, in: chronicle.timeline.window)
         if let stop { show(stop) }
         return stop != nil
     }
 
-    /// Goes to the moment of the next sentence, or else to the present.
-    package mutating func goToLaterSentence() {
+    /// Goes to the moment of its next step, or else to the present.
+    package mutating func goToLaterStep() {
         guard let past else { return }
-        guard let stop = chronicle.news.stop(after: past.index, in: chronicle.timeline.window) else {
+        guard let stop = chronicle.stops.stop(after: past.index, in: chronicle.timeline.window) else {
             return returnToPresent()
         }
         show(stop)
     }
 
-    private mutating func show(_ stop: NewsLog.Stop) {
+    /// Shows the moment of the history's line whose event has this index. Returns false if that event is gone.
+    package mutating func showLine(at index: Int) -> Bool {
+        let stop = chronicle.stops.stop(ofLineAt: index, in: chronicle.timeline.window)
+        if let stop { show(stop) }
+        return stop != nil
+    }
+
+    private mutating func show(_ stop: Stops.Stop) {
         showMoment(after: stop.index)
         let time = max(now, stop.at)
         past?.now = time

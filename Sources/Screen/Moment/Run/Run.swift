@@ -118,8 +118,8 @@ package struct Run: Sendable {
 
     /// Adds an event to everything that is derived from events.
     package mutating func fold(_ event: Event) {
-        let news = chronicle.findNews(in: event)
-        pace.apply(event, with: news, before: present, chronicle.recent, boardStart: boardStart)
+        let lines = chronicle.narrate(event)
+        pace.apply(event, with: lines, before: present, chronicle.recent, boardStart: boardStart)
         chronicle.fold(event, isInLesson: activity.isScript)
         if case .began = event.kind, !activity.isTask { console.endCalls() }
         if case .returned(let answer) = event.kind, event.answeredCall != nil {
@@ -130,6 +130,10 @@ package struct Run: Sendable {
         activity = .freeUse
         presentation.promises?.apply(event, index: chronicle.timeline.endIndex - 1, given: present)
         activity = .script(presentation)
+    }
+
+    package mutating func advancePace(to time: Instant, _ circumstances: Pace.Circumstances) {
+        pace.advance(to: time, present, chronicle.recent, chronicle.narrator.history, now: presentNow, circumstances)
     }
 
     package mutating func noteStaleReads(among events: [Event]) {

@@ -12,7 +12,7 @@ package struct DisplaySettings: Hashable, Sendable {
 
     /// True if the panes are shown instead of the picture.
     package var showsDetails: Bool = false
-    /// False if the user has hidden the picture's sentence.
+    /// False if the user has hidden the headline and the history.
     package var hasSentence: Bool = true
 
     /// Why only ASCII is drawn; `nil` if the user wants it so, or all characters are drawn.

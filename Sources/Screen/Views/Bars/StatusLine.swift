@@ -218,8 +218,8 @@ package struct StatusLine: View {
         }
     }
 
-    /// Whether the last read returned an old value. Always false while the screen shows an earlier moment.
-    private var isStale: Bool { !moment.isPast && audit.clients.isLastReadStale }
+    /// Whether the picture still shows the client of a read that has returned an old value.
+    private var isStale: Bool { wasStale && moment.showsStaleRead }
 
     /// Whether any read had returned an old value by the moment on the screen.
     private var wasStale: Bool { moment.run.staleReads.first.map { $0.sequence <= clusterState.sequence } ?? false }

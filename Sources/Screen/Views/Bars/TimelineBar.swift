@@ -31,10 +31,10 @@ package struct TimelineBar: View {
         return low
     }
 
-    /// Draws the bar for all events that are kept, and marks the moment on the screen.
+    /// Draws the bar across the whole canvas, and marks the moment on the screen.
     package func draw(row: Int, on canvas: inout Canvas) {
-        guard let first = timeline.first?.at, let axis = timelineAxis(columns: moment.size.columns) else { return }
-        canvas.fill(symbols.barLine, row: row, columns: 0..<moment.size.columns, style: Style(.shade))
+        guard let first = timeline.first?.at, let axis = timelineAxis(columns: canvas.size.columns) else { return }
+        canvas.fill(symbols.barLine, row: row, columns: 0..<canvas.size.columns, style: Style(.shade))
         drawBands(axis, row: row, on: &canvas)
         drawMarks(moment.run.chronicle.bar.marks.filter { $0.at >= first }, axis, row: row, on: &canvas)
         guard let past = moment.run.past else { return }
@@ -48,7 +48,7 @@ package struct TimelineBar: View {
             let start = axis.column(of: band.at)
             let end =
                 index + 1 < moment.run.chronicle.bar.bands.count
-                ? axis.column(of: moment.run.chronicle.bar.bands[index + 1].at) : moment.size.columns
+                ? axis.column(of: moment.run.chronicle.bar.bands[index + 1].at) : canvas.size.columns
             canvas.fill(
                 symbols.barLine, row: row, columns: min(start, end)..<end, style: Style(Ink(band.term)))
         }
@@ -68,10 +68,10 @@ package struct TimelineBar: View {
         // Under load, the writes before an election would fill its columns, so draw them last. Sorting all marks by
         // importance would draw leaders before their elections.
         let write = TimelineMarks.Kind.write.rawValue
-        var free = Array(repeating: true, count: moment.size.columns)
+        var free = Array(repeating: true, count: canvas.size.columns)
         if let start = moment.run.whatIfStart {
             // The fault that has begun it needs a column, too.
-            let column = max(0, min(axis.column(of: start.now), moment.size.columns - 2))
+            let column = max(0, min(axis.column(of: start.now), canvas.size.columns - 2))
             canvas.write(symbols.whatIf, row: row, column: column, style: .plain.bold)
             free[column] = false
         }
@@ -82,7 +82,7 @@ package struct TimelineBar: View {
             let width = item.text.count
             let isTerm = item.rank == .max
             let column = (start..<start + 4).first { column in
-                column + width <= moment.size.columns && free[column..<column + width].allSatisfy { $0.self }
+                column + width <= canvas.size.columns && free[column..<column + width].allSatisfy { $0.self }
                     && (!isTerm || column > lastTermEnd)
             }
             guard let column else {

@@ -12,6 +12,8 @@ package enum Page: Hashable, Sendable {
     case message(UInt64, sentAt: Int?)
     /// The entries of all logs, and the nodes that have them.
     case entries
+    /// The whole history and the whole headline.
+    case history
     /// The clients' calls and their answers.
     case operations
     /// The keys of the store that a client listed last.
@@ -68,6 +70,8 @@ package enum Page: Hashable, Sendable {
         case showChecks(Int)
         /// Show the moment after the event at this timeline index.
         case showMoment(Int)
+        /// Show the moment of the history's line whose event has this index.
+        case showLine(Int)
         case perform(Command)
         /// Open the prompt with this unfinished line.
         case type(String)
@@ -82,6 +86,7 @@ package enum Page: Hashable, Sendable {
         case .message(let number, let index):
             MessagePages(moment: moment).lines(of: number, sentAt: index, columns: columns)
         case .entries: EntriesPage(moment: moment).lines
+        case .history: HistoryPage(moment: moment).lines(columns: columns)
         case .operations: ClientsPage(moment: moment).lines(columns: columns)
         case .keys: ClientsPage(moment: moment).keysLines
         case .options:
@@ -103,6 +108,7 @@ package enum Page: Hashable, Sendable {
         case .messages: "Messages in flight"
         case .message(let number, _): "Message #\(number)"
         case .entries: "Entries"
+        case .history: "History"
         case .operations: "Clients"
         case .keys: "Keys"
         case .options: "Options"
@@ -122,7 +128,7 @@ package enum Page: Hashable, Sendable {
         case .keys: "read its value"
         case .options: "change"
         case .rules: "last use"
-        case .why: "go to that moment"
+        case .why, .history: "go to that moment"
         case .summary: "do it"
         case .entries, .audience: nil
         }

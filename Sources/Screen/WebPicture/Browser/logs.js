@@ -119,22 +119,20 @@ function logRemark({ remark, isDown, next }, letters, isPointed) {
     remark && htmlOf('b', '', wordsWithin([...remark, next ? `${isPointed ? '' : '↑'}${next}` : ''], letters)))
 }
 
-/** Returns the latest call, those that wait, and as many other late ones as there is room for. */
-function callList({ calls, note, isAlarming }, count) {
-  const rank = index => index === calls.length - 1 ? 2 : calls[index].look === 'waiting' ? 1 : 0
-  const shown = calls.map((_, index) => index).sort((one, other) => rank(other) - rank(one) || other - one)
-    .slice(0, note ? Math.max(1, count - 1) : count).sort((one, other) => one - other).map(index => calls[index])
+/** Returns the rate of a load or the count of promises, and the calls that wait. */
+function callList({ waiting, note, isAlarming }) {
+  const others = waiting.length > 1 ? ` and ${waiting.length - 1} more` : ''
   return [
     note && htmlOf('p', isAlarming ? 'note fault' : 'note', note),
-    ...shown.map(({ request, look, answer }) =>
-      htmlOf('p', look, htmlOf('small', '', 'client '), htmlOf('span', '', request), ' ', htmlOf('b', '', answer))),
+    waiting.length > 0 && htmlOf('p', 'waiting', htmlOf('span', '', waiting[0] + others), ' ', htmlOf('b', '', others ? 'wait' : 'waits')),
   ].filter(Boolean)
 }
 
-/** Returns the turning points, the latest first. A click on one goes back to its moment. */
-function storyList(lines, actions) {
-  return [...lines].reverse().map(({ text, ink, index }) => {
-    const line = htmlOf('li', ink, text)
+/** Returns the lines of the history, the oldest first. A click on one goes to its moment. */
+function historyList({ lines, later }, actions) {
+  return [...lines, ...later].map(({ time, text, ink, index }, number) => {
+    const look = classesOf(ink, { newest: number === lines.length - 1, later: number >= lines.length })
+    const line = htmlOf('li', look, htmlOf('small', '', time), ' ', htmlOf('span', '', text))
     if (actions) line.onclick = () => actions.event(index)
     return line
   })

@@ -16,12 +16,12 @@ class SceneView {
   #lens = htmlOf('div', 'lens')
   #logs = htmlOf('div')
   #calls = htmlOf('div', 'calls')
-  #story = htmlOf('ol', 'story')
+  #history = htmlOf('ol', 'history')
   #legend = htmlOf('p', 'legend', ...[
     ['beat', 'heartbeat'], ['beat answer', 'answer'], ['other', 'other message'], ['clock', 'election timer'], ['stopped', 'timer held'],
     ['entry committed', 'known to be committed'], ['entry', 'not known yet'], ['noop', 'no-op: a new leader\'s empty entry'],
   ].map(([sign, words]) => htmlOf('span', `for-${sign.split(' ')[0]}`, htmlOf('i', sign), words)))
-  #records = htmlOf('div', 'records', this.#logs, this.#calls, this.#story)
+  #records = htmlOf('div', 'records', this.#logs, htmlOf('div', 'news', this.#history, this.#calls))
   #network
   #diagram = new DiagramView()
   #viewpoint
@@ -38,7 +38,7 @@ class SceneView {
     this.#network = new NetworkView(actions)
     this.#viewpoint = new ViewpointView(actions)
     this.#futures = new FuturesView(actions)
-    this.#story.setAttribute('aria-label', 'What happened, the latest first')
+    this.#history.setAttribute('aria-label', 'History')
     this.#legend.setAttribute('aria-hidden', true)
     root.classList.add('scene')
     root.classList.toggle('usable', !!actions)
@@ -50,7 +50,7 @@ class SceneView {
 
   /** Shows the parts that have changed. */
   show(changes) {
-    const wasPicture = !!this.parts.network, { step, headline, lens, network, motion, logs, calls, story } = Object.assign(this.parts, changes)
+    const wasPicture = !!this.parts.network, { step, headline, lens, network, motion, logs, calls, history } = Object.assign(this.parts, changes)
     if ('step' in changes) this.#showStep(step)
     if ('headline' in changes) this.#showHeadline(headline)
     if ('lens' in changes) this.#showLens(lens)
@@ -70,8 +70,17 @@ class SceneView {
       this.#shownLogs = logs
       this.#logs.replaceChildren(logTable(logs, this.#heldLogs, !step?.count && !logs.isBoard, this.#recordsWidth / this.#em, this.#root.matches('.low, .crowded')))
     }
-    if ('calls' in changes) this.#calls.replaceChildren(...calls ? callList(calls, this.#root.matches('.wide:not(.low)') ? 3 : 2) : [])
-    if ('story' in changes) this.#story.replaceChildren(...storyList(story ?? [], this.#actions))
+    if ('calls' in changes) this.#calls.replaceChildren(...calls ? callList(calls) : [])
+    if ('history' in changes) this.#history.replaceChildren(...history ? historyList(history, this.#actions) : [])
+    if ('history' in changes || 'calls' in changes) this.#scrollHistory()
+  }
+
+  /** Brings the newest line into sight. Lines of a later moment get a third of a high list. */
+  #scrollHistory() {
+    const list = this.#history, newest = list.querySelector('.newest')
+    if (!newest) return
+    const below = newest.nextSibling && list.clientHeight > 8 * this.#em ? list.clientHeight / 3 : 0
+    list.scrollTop = Math.min(newest.offsetTop, newest.offsetTop + newest.offsetHeight + below - list.clientHeight)
   }
 
   #fit() {
@@ -111,17 +120,20 @@ class SceneView {
     if (hadFocus) this.#actions?.lostFocus()
   }
 
-  #showHeadline({ claims, isAlarming, alarms, notes }) {
+  #showHeadline({ versions, isAlarming, alarms, notes }) {
     const sentence = htmlOf('p', isAlarming ? 'fault' : '')
     this.#headline.replaceChildren(sentence, ...alarms.map(text => htmlOf('b', '', text)), ...notes.map(text => htmlOf('b', 'note', text)))
     this.#headline.classList.toggle('alarming', isAlarming || alarms.join('').length > 14)
-    this.#headline.hidden = !!this.parts.lens && !claims.length && !alarms.length
-    // Each claim has a long and a short wording. The first claim is always shown.
-    const short = claims.map(words => words[words.length - 1])
-    for (const parts of [claims.map(words => words[0]), ...short.map((_, dropped) => short.slice(0, short.length - dropped))]) {
-      sentence.textContent = parts.join(' ')
+    this.#headline.hidden = !!this.parts.lens && !versions.length && !alarms.length
+    // Each version is shorter than the one before.
+    let shown
+    for (shown of versions) {
+      sentence.replaceChildren(shown.text, ...shown.remark ? [' ', htmlOf('small', '', shown.remark)] : [])
       if (sentence.offsetHeight <= this.#headline.clientHeight) break
     }
+    if (shown?.remark) sentence.title = versions[0].text
+    // A lesson has no room for the headline.
+    this.#root.classList.toggle('namesCalls', !!shown?.hasCalls && sentence.offsetHeight > 0)
   }
 
   #showLens(lens) {

@@ -41,17 +41,17 @@ extension FactChecker {
         }
     }
 
-    /// Call this a moment after a move. If nodes or links have changed, or a step was made, the sentence must tell that.
+    /// Call this a moment after a move. If nodes or links have changed, or a step was made, the history on the screen must tell that.
     func checkSentence(_ question: Question, in session: SimulatedSession) {
         let moment = session.model.moment
         guard question.witness != nil, question.clusterNumber == moment.classroom.clusterNumber,
-            let claim = moment.picture.claims.first, !claim.isAlarming
+            !moment.isPast, !moment.hidesWords, moment.display.hasSentence
         else { return }
         let kinds = moment.run.chronicle.timeline[question.index...].map(\.kind)
         guard kinds.contains(where: { if case .command = $0 { true } else { false } }),
             !kinds.contains(where: { if case .began = $0 { true } else { false } })
         else { return }
-        let news = if case .news = claim { claim.text } else { "" }
+        let news = moment.history.lines.filter { $0.index >= question.index }.map(\.news.text).joined(separator: " ")
         let changed = question.state.nodes.filter { before in
             session.present[before.id].map {
                 $0.failure == nil && ($0.isRunning != before.isRunning || $0.isPaused != before.isPaused)
@@ -66,36 +66,5 @@ extension FactChecker {
         }
         let steps = kinds.compactMap { if case .stepped(let step) = $0 { step.to ?? step.from } else { nil } }
         if steps.count == 1, news.isEmpty { report(["a step has no sentence"], in: session) }
-    }
-
-    /// Returns the standstills that the sentences since the last command haven't explained.
-    ///
-    /// - Parameter events: The events since that command.
-    static func silences(in events: ArraySlice<Event>, _ state: ClusterState, sentences: String) -> [String] {
-        var refusedPreVotes: [NodeID] = []
-        var candidates: [NodeID] = []
-        for case .node(let node, _, .raft(let observation)) in events.map(\.kind) {
-            if case .voteCast(let cast) = observation, cast.reason == .leaderAlive { refusedPreVotes.append(node) }
-            if case .roleChanged(let change) = observation, change.role == .candidate { candidates.append(node) }
-        }
-        func repeated(_ nodes: [NodeID]) -> [NodeID] { nodes.filter { node in nodes.count { $0 == node } > 2 } }
-        let isolated = state.groups.filter { $0.count == 1 }.flatMap { $0 }
-        let standstills: [(name: String, exists: Bool, words: String)] = [
-            ("a refused pre-vote", !repeated(refusedPreVotes).isEmpty, "still"),
-            ("a climbing term", repeated(candidates).contains(where: isolated.contains), "raises"),
-            (
-                "a removed candidate", candidates.count { !state.members.contains($0) && !isolated.contains($0) } > 1,
-                "removed"
-            ),
-        ]
-        // Worse trouble has the sentence for itself.
-        guard state.hasMajority, state.openCalls.isEmpty, state.leaders.count < 2,
-            !sentences.contains(/Broken|Stale|lost|longer than|stalled|are held/)
-        else {
-            return []
-        }
-        return standstills.filter { $0.exists && !sentences.contains($0.words) }.map {
-            "no sentence explains \($0.name)"
-        }
     }
 }

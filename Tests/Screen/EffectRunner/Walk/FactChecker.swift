@@ -1,15 +1,18 @@
 import Canvas
-import Dashboard
 import EffectRunner
 import Homework
 import Lessons
-import Moment
-import Picture
+import Painter
 import RaftAudit
 import RaftCore
 import RaftEvents
 import RaftSimulator
 import ScreenSupport
+import Views
+
+@testable import Dashboard
+@testable import Moment
+@testable import Picture
 
 /// Watches a session, and collects every statement that the nodes contradict, at once or by what they do next.
 final class FactChecker {
@@ -22,26 +25,32 @@ final class FactChecker {
     private var clusterNumber: Int?
     private var eventWitness = EventWitness()
     private var newsWitness = NewsWitness()
-    private var sentence: Picture.Claim?
-    /// The sentences since the last command.
-    private var sentences = ""
+    private var claims: [Claim] = []
+    private var newestLine: History.Line?
+    /// True if events have come since the headline was last compared.
+    private var hasNews = false
+    /// The timeline index of the latest line of the history that was checked.
+    private var checkedIndex = -1
     private var announced: Set<LogPosition> = []
     private var reportedFindings = 0
     /// The nodes that were said to have no majority since the last command, and the first time of that.
     private var denied: [NodeID: Instant] = [:]
+    /// The leaders that were said to commit nothing since the last command.
+    private var barred: [NodeID: Term] = [:]
     /// The real time of the next look at the whole picture, in nanoseconds.
     private var nextFrame: Int64 = 0
     /// The name and the script of each dead end that the screen has announced.
     private var deadEnds: Set<String> = []
     private var settledAt: Int64 = 0
 
-    /// Checks the new events, each new sentence, and one picture a second.
+    /// Checks the new events, each new headline and line of the history, and one picture a second.
     func look(at session: SimulatedSession) {
         guard let cluster = session.cluster else { return }
         let run = session.model.run
         if clusterNumber != session.model.classroom.clusterNumber {
             clusterNumber = session.model.classroom.clusterNumber
             nextIndex = 0
+            checkedIndex = -1
         }
         var new = Array(run.chronicle.timeline[nextIndex...])
         nextIndex += new.count
@@ -56,22 +65,34 @@ final class FactChecker {
             if run.activity.isScript, run.presentation?.ending == nil { skipTurns() }
             report(eventWitness.falsehoods(among: new, in: cluster).map { "event \($0)" }, in: session)
             report(new.compactMap { brokenPromise(in: $0, run.present) } + falseFindings(of: run), in: session)
+            checkNewLines(in: session)
+            hasNews = true
         }
-        // The sentence waits for the effects of a command, for less than two frames.
-        if new.contains(where: { $0.command != nil }) {
-            settledAt = session.time + 100_000_000
-            sentences = ""
-        }
-        // In slow motion, a node starts some frames after its command.
+        // A command's parts take less than two frames. In slow motion, a node starts some frames after its command.
+        if new.contains(where: { $0.command != nil }) { settledAt = session.time + 100_000_000 }
         for case .node(_, _, .started) in new.map(\.kind) { settledAt = session.time + 100_000_000 }
-        guard cluster.isSettled, session.time >= settledAt, session.time >= nextFrame || run.pace.subtitle != sentence
-        else { return }
+        guard cluster.isSettled, session.time >= settledAt else { return }
+        let moment = session.model.moment
+        let isNew = moment.history.lines.last != newestLine || hasNews && moment.headline.claims != claims
+        hasNews = false
+        guard isNew || session.time >= nextFrame else { return }
         nextFrame = session.time + 1_000_000_000
         check(session, against: cluster)
-        guard let claim = run.pace.subtitle, claim != sentence else { return sentence = run.pace.subtitle }
-        sentence = claim
-        if case .news(let news) = claim { report(falsehoods(in: news, claim.text), in: session) }
+        guard isNew else { return }
+        newestLine = moment.history.lines.last
+        claims = moment.headline.claims
         read(session)
+    }
+
+    /// Checks the lines that the latest events have added to the history.
+    private func checkNewLines(in session: SimulatedSession) {
+        let chronicle = session.model.run.chronicle
+        // The lines from before a branch were checked on other nodes.
+        let first = checkedIndex < 0 ? chronicle.timeline.endIndex : checkedIndex + 1
+        checkedIndex = chronicle.timeline.endIndex - 1
+        for line in chronicle.narrator.history.lines.suffix(8) where line.index >= first {
+            report(falsehoods(in: line.news), in: session)
+        }
     }
 
     /// Checks the whole screen after a move.
@@ -80,10 +101,7 @@ final class FactChecker {
         guard let cluster = session.cluster, cluster.isSettled, session.time >= settledAt else { return }
         check(session, against: cluster)
         read(session)
-        guard session.model.moment.paceControl == .waits, session.model.moment.plannedSide == nil,
-            let last = events.lastIndex(where: { $0.command != nil })
-        else { return }
-        report(FactChecker.silences(in: events[last...], session.present, sentences: sentences), in: session)
+        report(HistoryWitness.omissions(in: session.model.run.chronicle.narrator.history, of: events), in: session)
     }
 
     /// Compares a task's screen with its whole script, played from the start, and with `grade`.
@@ -101,6 +119,7 @@ final class FactChecker {
         }
         check(session, against: whole.cluster)
         read(session)
+        report(HistoryWitness.omissions(in: session.model.run.chronicle.narrator.history, of: events), in: session)
         guard task.showing == nil else { return }
         if task.isDeadEnd { deadEnds.insert(task.name + task.script) }
         if whole.isPassed, deadEnds.contains(where: (task.name + task.script).hasPrefix) {
@@ -120,6 +139,7 @@ final class FactChecker {
         eventWitness = EventWitness()
         announced = []
         denied = [:]
+        barred = [:]
         reportedFindings = 0
     }
 
@@ -132,7 +152,6 @@ final class FactChecker {
 
     /// Compares the picture's data with the nodes' memory, which has only the present.
     private func check(_ session: SimulatedSession, against cluster: SimulatedCluster) {
-        sentences += session.model.run.pace.subtitle?.text ?? ""
         guard !session.model.moment.isPast else { return }
         let picture = session.model.moment.picture
         for node in picture.sides.filter({ $0.hasMajority == false }).flatMap(\.nodes) where !picture.isPreview {
@@ -140,7 +159,37 @@ final class FactChecker {
         }
         let run = session.model.run
         let start = run.prologueEnd > 0 ? run.chronicle.firstMoment : nil
-        report(Truth(cluster, events: events, start: start, at: run.now).falsehoods(in: picture), in: session)
+        let truth = Truth(cluster, events: events, start: start, at: run.now)
+        report(truth.falsehoods(in: picture) + unnamed(truth.absentVoters, in: session), in: session)
+        for claim in picture.headline.claims { noteDenial(in: claim, run.present) }
+    }
+
+    /// The headline must name each voter that can't take part, or the screen must say that there is more.
+    private func unnamed(_ voters: NodeSet, in session: SimulatedSession) -> [String] {
+        let moment = session.model.moment
+        guard !voters.isEmpty, moment.plannedSide == nil, !moment.hidesWords else { return [] }
+        var named = NodeSet()
+        for case .absent(let absences, _) in moment.headline.claims { named = NodeSet(absences.flatMap(\.nodes)) }
+        guard voters.subtracting(named).isEmpty else { return ["the headline lacks a voter (\(voters))"] }
+        guard moment.showsPicture, session.model.overlays.visible == nil, moment.isLargeEnough else { return [] }
+        let picture = BodyView(moment).picture
+        let rows = picture.layout.headline.rows.map { session.model.view().row($0 + picture.area.row) }
+        let line = rows.map { $0.map(\.text).joined() }.joined()
+        let isWhole = voters.allSatisfy { line.contains(moment.run.spokenNames.put(into: "\($0)")) }
+        let saysMore = line.contains(/\+\d+\s+more|…/)
+        return rows.isEmpty || isWhole || saysMore ? [] : ["the second line hides a voter (\(voters))"]
+    }
+
+    private func noteDenial(in claim: Claim, _ state: ClusterState) {
+        switch claim {
+        case .absent(_, .cannotCommit(.all)):
+            for leader in state.leaders { barred[leader.id] = leader.term }
+        case .leaders(let leaders):
+            for leader in leaders where [.cannotCommit(.all), .outdated(.all)].contains(leader.ability) {
+                barred[leader.node] = leader.term
+            }
+        default: break
+        }
     }
 
     /// Reads the screen's words, if it shows the picture at a usual size.
@@ -148,7 +197,8 @@ final class FactChecker {
         let moment = session.model.moment
         let screen = session.screen
         let state = moment.clusterState
-        guard moment.lens == nil, !moment.needsCells, moment.size.columns >= 80, moment.size.rows >= 24,
+        guard moment.showsPicture, session.model.overlays.visible == nil, moment.size.columns >= 80,
+            moment.size.rows >= 24,
             let first = events.first, state.sequence > first.sequence
         else { return }
         let events = moment.isPast ? events.filter { $0.sequence <= state.sequence } : events
@@ -160,29 +210,39 @@ final class FactChecker {
                 "cut \(moment.hasCutLink)", "past \(moment.isPast)", "frozen \(moment.isFrozen)",
                 "calls \(state.openCalls.count)", "task \(moment.activity.isTask)",
             ]
-        for claim in moment.picture.claims {
-            let texts = moment.run.spokenNames.texts(of: claim)
-            guard let text = [texts.long, texts.short].first(where: { screen.contains($0.prefix(60)) }) else {
-                continue
-            }
-            let words = text.split { !$0.isLetter }.map(String.init)
-            sightings.add(
-                .init(sentence: text, screen: screen, commands: commands, traits: Set(traits + words)), of: claim)
+        func sight(_ value: Any, as forms: [String]) {
+            let words = screen.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+            guard let text = forms.first(where: { words.contains($0.prefix(22)) }) else { return }
+            let traits = Set(traits + text.split { !$0.isLetter }.map(String.init))
+            sightings.add(.init(sentence: text, screen: screen, commands: commands, traits: traits), of: value)
         }
+        for claim in moment.headline.claims {
+            sight(claim, as: claim.forms.map { moment.run.spokenNames.put(into: $0) })
+        }
+        for line in moment.history.lines.suffix(2) { sight(line.news, as: [moment.history.text(of: line)]) }
     }
 
-    private func falsehoods(in news: News, _ text: String) -> [String] {
+    private func falsehoods(in news: News) -> [String] {
         switch news {
         case .committed(_, let entry, _, _, _), .committedOlder(_, let entry, _):
             if !announced.insert(entry).inserted { return ["an entry is announced as committed twice"] }
         default: break
         }
-        return newsWitness.hasSeen(news) ? [] : [text]
+        return newsWitness.hasSeen(news) ? [] : [news.text]
     }
 
-    /// Without a command, a side that has no majority can't elect a leader. Votes that were on their way still count.
+    /// Without a command, a leader that "can't commit" commits nothing, and a side that has no majority elects no leader.
+    /// Votes that were on their way still count.
     private func brokenPromise(in event: Event, _ state: ClusterState) -> String? {
-        if case .command = event.kind { denied = [:] }
+        if case .command = event.kind {
+            denied = [:]
+            barred = [:]
+        }
+        if case .node(let node, let term, .raft(.committed(let commit))) = event.kind, commit.stored != nil,
+            barred[node] == term
+        {
+            return "\(node) was said to commit nothing, and then committed"
+        }
         guard case .node(let node, _, .raft(.roleChanged(let change))) = event.kind, change.role == .leader,
             let since = denied[node], event.at - since > .milliseconds(60), state.settings?.rulesOff.isEmpty == true
         else { return nil }

@@ -5,6 +5,7 @@ import Moment
 import Picture
 import RaftCore
 import RaftEvents
+import ScreenSupport
 import Views
 
 /// Reads the characters on the screen, and compares their English with the events up to the moment that they show.
@@ -23,7 +24,7 @@ struct Proofreader {
     }
 
     private var state: ClusterState { moment.clusterState }
-    private var sentence: String { picture.claims.map(\.text).joined(separator: " ") }
+    private var sentence: String { picture.headline.claims.map(\.text).joined(separator: " ") }
 
     var flaws: [String] {
         [firstLine, numbers, words, board].flatMap { checks in checks.filter { $0.value }.map { $0.key } }
@@ -78,21 +79,21 @@ struct Proofreader {
             + (moment.hasConsole && !moment.isPast
                 ? moment.run.consoleEntries.map(\.detail).joined(separator: ".") : "")
         let unreaching = text.firstMatch(of: /n(\d) [^.]*?(?:reaches no|can't reach a) majority/).flatMap { node($0.1) }
-        let oldTerm = sentence.firstMatch(of: /n(\d) stepped down: it heard of term (\d+)/)
-        let isNews = if case .news? = picture.claims.first { true } else { false }
         return [
-            "'healed' stands above a cut link": sentence.contains("network was healed") && moment.hasCutLink,
+            "the newest line of the history is out of sight": hidesNewestLine,
             "a node is said to reach no majority, but its messages do": unreaching.map(reachesMajority) ?? false,
-            "a read is maybe done": picture.calls.contains {
-                $0.request.hasPrefix("get ") && "\($0.outcome)".contains("maybe done")
-            },
-            "a step down returns in a later term": !isNews
-                && oldTerm.map { "\(node($0.1)?.term ?? .zero)" != $0.2 } == true,
             "a node that refused nothing is given as a reason": blamesBystander,
-            "the past shows a later answer": moment.isPast
-                && rows.suffix(2).contains { $0.contains("→ ok") && !$0.contains("present") }
-                && picture.calls.last?.outcome == .waiting,
+            "the past shows a later line as its own": moment.history.lines.contains {
+                $0.index > moment.run.shownIndex
+            },
         ]
+    }
+
+    private var hidesNewestLine: Bool {
+        guard let line = moment.history.lines.last, BodyView(moment).picture.hasHistory else { return false }
+        let start = "\(line.time) \(moment.history.text(of: line).prefix { $0 != " " })"
+        // A long answer in the console covers it.
+        return !rows.contains { $0.contains(start) } && !moment.hasConsole
     }
 
     private func reachesMajority(_ sender: NodeState) -> Bool {
@@ -101,7 +102,7 @@ struct Proofreader {
     }
 
     private var blamesBystander: Bool {
-        guard case .waitsForUser(let defeat?, _)? = picture.claims.first else { return false }
+        guard case .waitsForUser(let defeat?, _)? = picture.headline.claims.first else { return false }
         let refusers: [NodeID] = observed { voter, _, observation in
             guard case .voteCast(let cast) = observation, !cast.isGranted else { return nil }
             return cast.candidate == defeat.candidate && cast.forTerm == defeat.term ? voter : nil
@@ -118,7 +119,7 @@ struct Proofreader {
             if case .entry(let entry) = $0 { entry.term <= last && entry.words == "no-op" } else { false }
         }
         let spoken =
-            rows.prefix(2)
+            (rows.prefix(2) + moment.historyLines.suffix(1)).filter { !$0.contains(/[gs]et\s/) }
             + (moment.run.notice.isTrouble || moment.run.notice.text.hasPrefix("set ") ? [] : [moment.run.notice.text])
         return [
             "a typed entry is called no-op": isNoop,

@@ -25,8 +25,8 @@ struct Sightings {
 
     /// The enums of sentences, with their files.
     private static let files = [
-        "Claim": "Claim", "News": "Pace/News", "RepairStep": "Pace/RepairStep", "FaultNews": "Pace/FaultNews",
-        "StepNews": "Pace/StepNews",
+        "Claim": "Headline/Claim", "News": "History/News", "RepairStep": "History/RepairStep",
+        "FaultNews": "History/FaultNews", "StepNews": "History/StepNews",
     ]
 
     /// Reads the names of all cases from the source, because enums with values can't list theirs.
@@ -44,7 +44,7 @@ struct Sightings {
         return kinds
     }
 
-    mutating func add(_ sighting: Sighting, of claim: Picture.Claim) {
+    mutating func add(_ sighting: Sighting, of claim: Any) {
         for kind in Sightings.kinds(of: claim) { byKind[kind, default: []].append(sighting) }
     }
 

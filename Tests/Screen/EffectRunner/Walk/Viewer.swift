@@ -17,7 +17,7 @@ final class Viewer {
     /// The first screen with each flaw.
     private(set) var flaws: [String: String] = [:]
     private(set) var sentenceCount: Int = 0
-    private var sentence: Picture.Claim?
+    private var sentence: String?
     /// The real time of the next frame, in nanoseconds.
     private var nextFrame: Int64 = 0
     /// The row of the log's indices when the present write or election was first told, with the log's length.
@@ -26,6 +26,7 @@ final class Viewer {
     private var lastLength: UInt64 = 0
     private var lastWrite: UInt64 = 0
     private var lastRepairs = 0
+    private var lastHold: UInt64?
     private let commitLabel: Regex<(Substring, Substring?)> = /committed( up to \d+|: \d+)?/
 
     func look(at session: SimulatedSession) {
@@ -36,15 +37,15 @@ final class Viewer {
         nextFrame = session.time + 50_000_000
         let moment = session.model.moment
         let view = BodyView(moment).picture
-        let painter = view.painter(size: view.area.size)
+        let painter = view.painter
         let picture = painter.picture
-        var found = (NetworkFrame(painter)?.flaws ?? []) + flaws(inMessagesOf: picture)
+        var found = (NetworkFrame(painter)?.flaws ?? []) + flaws(inMessagesOf: picture, at: moment)
         if haveColumnsJumped(in: painter, length: moment.run.longestLog) { found.append("the log's columns jump") }
         if hidesRepair(painter) { found.append("a column of a repair is hidden") }
         if picture.clients.count(where: { $0.outcome == .waiting }) > moment.clusterState.openCalls.count {
             found.append("a client is in two places")
         }
-        if let claim = picture.claims.first, claim != sentence {
+        if let claim = moment.subtitle, claim != sentence {
             sentence = claim
             sentenceCount += 1
         }
@@ -52,10 +53,10 @@ final class Viewer {
     }
 
     /// Messages with words must all be about votes, or none of them, and have one node in common.
-    private func flaws(inMessagesOf picture: Picture) -> [String] {
+    private func flaws(inMessagesOf picture: Picture, at moment: Moment) -> [String] {
         let worded = picture.messages.filter { if case .words = $0.content { true } else { false } }
         if worded.contains(where: { $0.content == .words(["pre-vote?"]) }) { return ["a pre-vote has words"] }
-        let text = picture.claims.first?.text ?? ""
+        let text = moment.historyLines.suffix(3).joined() + moment.headlineText
         let hasHub = picture.cards.contains { card in worded.allSatisfy { $0.from == card.id || $0.to == card.id } }
         let isAboutVotes = ["vote", "won", "refused", "take over", "election"].contains { text.contains($0) }
         let isAstray = !hasHub || !isAboutVotes && worded.contains { $0.content == .words(["vote?"]) }
@@ -94,7 +95,9 @@ final class Viewer {
         let repairs = painter.picture.logs.rows.count { $0.repair != nil }
         if repairs != lastRepairs { heading = nil }
         lastRepairs = repairs
-        guard case .news? = painter.picture.claims.first else {
+        defer { lastHold = painter.picture.heldLogs?.since }
+        if painter.picture.heldLogs?.since != lastHold { heading = nil }
+        guard painter.picture.heldLogs != nil else {
             heading = nil
             return false
         }

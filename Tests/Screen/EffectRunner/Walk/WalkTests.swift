@@ -45,10 +45,11 @@ struct WalkTests {
         for seed in seeds where environment["WALK"] == nil { judge(Walker(seed: seed, length: 16), shrinks: true) }
         if let folder = environment["WALK_SCREENS"] { try sightings.write(to: folder) }
         guard environment["WALK"] == nil else { return }
-        // Only nodes in other processes can hide their state, or have halted unseen. Any other halt is a violation.
+        // Only nodes in other processes can hide their state, go out of sight, end by themselves, or have unseen clients.
         let unseen = try Sightings.allKinds().subtracting(sightings.byKind.keys).sorted()
         #expect(
-            unseen == ["Claim.halted", "Claim.leaderUnknown"], "add a walk to walks.txt for each other kind of sentence"
+            unseen == ["Claim.leaderUnknown", "FaultNews.left", "FaultNews.sight", "News.commits"],
+            "add a walk to walks.txt for each other kind of sentence"
         )
     }
 

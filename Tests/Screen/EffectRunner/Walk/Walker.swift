@@ -3,6 +3,7 @@ import ClusterControl
 import EffectRunner
 import Lessons
 import Moment
+import Picture
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -66,8 +67,8 @@ final class Walker {
         case .see(let text):
             guard checker.falsehoods.isEmpty else { break }
             let end = session.time + 60_000_000_000
-            while !session.screen.contains(text), session.time < end { session.wait(0.5) }
-            if !session.screen.contains(text) { report("the screen never says '\(text)'") }
+            while !shows(text), session.time < end { session.wait(0.5) }
+            if !shows(text) { report("the screen never says '\(text)'") }
         case .leave: leave()
         }
         if isHome { own = nil } else if let left, let state { own = (left, state) }
@@ -78,6 +79,11 @@ final class Walker {
             report("no way leads back to the user's cluster")
         }
         checker.lookClosely(at: session)
+    }
+
+    /// A column of the history breaks its lines.
+    private func shows(_ text: String) -> Bool {
+        session.screen.contains(text) || model.setup.size.columns > 111 && model.moment.subtitle?.contains(text) == true
     }
 
     private func report(_ flaw: String) { checker.report([flaw], in: session) }
@@ -154,6 +160,7 @@ final class Walker {
         let before = model.withoutPrompt.view()
         let earlier = [refusal, model.run.console.entries.last?.result]
         let requests = session.requestCount
+        let lines = model.moment.history.lines
         let witness = checker.expectAnswer(in: session)
         session.update(.key(key))
         let refusal = earlier.contains(refusal) ? nil : refusal
@@ -163,7 +170,8 @@ final class Walker {
         guard own != nil || model.run.activity.isFreeUse || !witness.wasFreeUse else { return refusal }
         session.wait(atMost: 10) { !self.model.moment.isFrozen || self.session.cluster?.isSettled != false }
         session.wait(0.2)
-        isAnswered = isAnswered || !model.run.notice.text.isEmpty || model.isAtPrompt
+        let hasNewLine = model.showsHistory && model.moment.history.lines != lines
+        isAnswered = isAnswered || hasNewLine || !model.run.notice.text.isEmpty || model.isAtPrompt
         if let move, model.moment.isLargeEnough, !isAnswered, !model.moment.isFrozen || model.view() == before {
             report("\(move) has no visible effect")
         }

@@ -5,20 +5,19 @@ import RaftEvents
 
 extension Reporter {
     mutating func electionNews(
-        in event: NodeEvent, of node: NodeState, term: Term, _ state: ClusterState, _ recent: RecentEvents
+        in event: NodeEvent, of node: NodeState, term: Term, _ state: ClusterState
     ) -> [News] {
         switch event {
-        case .raft(.roleChanged(let change)) where change.role == .candidate && state.canDisturb(node, recent):
-            voters[node.id] = nil
-            return isNew(.disturbance, in: state) ? [.disturbed(node.id)] : []
         case .raft(.roleChanged(let change)): return news(in: change, of: node, term: term, state)
         case .raft(.voteCounted(let vote)) where vote.isGranted && !vote.isPreVote && vote.voter != node.id:
             voters[node.id, default: NodeSet()].insert(vote.voter)
             return []
         case .raft(.voteCounted(let vote)) where !vote.isGranted && !vote.isPreVote && term == election:
-            return state.isSplit(term) && isNew(.splitVote(term), in: state) ? [.splitVote(term)] : []
-        case .raft(.voteCast(let cast)) where cast.reason == .newerLog:
-            return isNew(.refusal, in: state) ? [.refusedOlderLog(node.id, candidate: cast.candidate)] : []
+            guard state.isSplit(term), isNew(.splitVote(term), in: state) else { return [] }
+            return campaigns.end(before: term, isDecided: true) + [.splitVote(term)]
+        case .raft(.voteCast(let cast)) where cast.reason == .newerLog && state.members.contains(node.id):
+            let refusal = News.refusedOlderLog(node.id, candidate: cast.candidate, cast.isPreVote ? nil : cast.forTerm)
+            return isNew(.refusal, in: state) ? [refusal] : []
         case .raft(.transfer(let step)) where step.stage == .timeoutNowSent:
             return isNew(.transfer, in: state) ? [.handedOver(node.id, to: step.target)] : []
         case .raft(.transfer(let step)) where step.stage == .cancelled:
@@ -34,28 +33,24 @@ extension Reporter {
             guard !node.isOutside || step != nil else { return [] }
             // After many failed elections, their pre-votes are no news either.
             guard step != nil || election.map({ $0 >= term }) ?? true else { return [] }
-            let topic: Topic = state.hasMajority(around: node.id) ? .preVote(term) : .hopelessElection
+            let topic: Topic = state.hasMajority(around: node.id) ? .preVote(term) : .hopelessPreVote
             return change.reason == .electionTimeout && isNew(topic, in: state) ? [.askedForPreVotes(node.id)] : []
         case .candidate:
             voters[node.id] = nil
-            guard isNew(candidate: node.id, in: term, state) else { return [] }
-            return [.askedForVotes(node.id, term, hasTimedOut: change.reason == .electionTimeout)]
+            let failure = campaigns.add(node.id, in: term)
+            guard isNew(candidate: node.id, in: term, state) else { return failure }
+            if node.disk == .stall { return failure + [.stalledAsCandidate(node.id, term)] }
+            return failure + [.askedForVotes(node.id, term, hasTimedOut: change.reason == .electionTimeout)]
         case .leader:
             election = nil
             winner = (term, node.log)
             // The repairs of the leader before it will never end.
             refusals = [:]
-            waitingOutcomes = []
-            let voters = voters.removeValue(forKey: node.id) ?? NodeSet()
-            if let vote = droppedVote, vote.to == node.id, vote.term == term, !voters.contains(vote.from) {
-                return [.wonAnyway(node.id, term, voters: voters, without: vote.from)]
-            }
-            return isNew(.victory, in: state) ? [.won(node.id, term, voters: voters)] : []
+            let victory = News.won(node.id, term, voters: voters.removeValue(forKey: node.id) ?? NodeSet())
+            return campaigns.end(before: term, isDecided: true) + [victory]
         case .follower:
-            guard node.role == .leader, let reason = Picture.StepDownReason(change.reason, term: term) else {
-                return []
-            }
-            return isNew(.stepDown, in: state) ? [.steppedDown(node.id, reason)] : []
+            guard node.role == .leader else { return [] }
+            return campaigns.end(before: term, isDecided: false) + [.steppedDown(node.id, change.reason, term)]
         }
     }
 
@@ -66,6 +61,30 @@ extension Reporter {
         guard isNew(.election, in: state) else { return false }
         election = term
         return true
+    }
+}
+
+/// The latest term in which each node was a candidate, until the history has said what became of it.
+struct Campaigns: Sendable {
+    private var terms: [NodeID: Term] = [:]
+    /// The latest term whose election the history has told.
+    private var decided = Term.zero
+
+    /// Returns the news of the node's previous campaign.
+    mutating func add(_ node: NodeID, in term: Term) -> [News] {
+        guard term > decided, let previous = terms.updateValue(term, forKey: node) else { return [] }
+        return [.campaignedInVain([node], previous...previous)]
+    }
+
+    /// Returns the news of the campaigns before a term, and forgets them.
+    ///
+    /// - Parameter isDecided: True to forget the campaigns of that term, too.
+    mutating func end(before term: Term, isDecided: Bool) -> [News] {
+        let failed = terms.filter { $0.value < term }
+        if isDecided { decided = max(decided, term) }
+        terms = terms.filter { $0.value >= term && $0.value > decided }
+        guard let first = failed.values.min(), let last = failed.values.max() else { return [] }
+        return [.campaignedInVain(NodeSet(failed.keys), first...last)]
     }
 }
 

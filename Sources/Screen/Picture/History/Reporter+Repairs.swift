@@ -2,9 +2,8 @@ import KeyValue
 import RaftCore
 import RaftEvents
 
-// The news of repairs (paper §5.3). A leader repairs all followers at once, but the steps of only one are reported. The
-// results of the others wait until that one is done.
-
+// The news of repairs (paper §5.3). A leader repairs all followers at once. Each gets its outcome reported, but only one
+// its steps.
 extension Reporter {
     /// The repair whose steps are being reported.
     struct Repair: Sendable {
@@ -15,26 +14,6 @@ extension Reporter {
         var steps = 0
         var isRefusalReported = false
         var isMatchReported = false
-    }
-
-    /// The end of a follower's repair.
-    enum Outcome: Sendable {
-        case caughtUp(NodeID)
-        case removed(NodeID, Removal)
-
-        var node: NodeID {
-            switch self {
-            case .caughtUp(let node), .removed(let node, _): node
-            }
-        }
-    }
-
-    /// Entries that a follower has removed.
-    struct Removal: Sendable {
-        let entries: Range<LogIndex>
-        /// The entry that stands for them, and its command.
-        let position: LogPosition
-        let name: String?
     }
 
     /// The number of refusals that get time to be read.
@@ -48,12 +27,13 @@ extension Reporter {
             return news(in: rejected, of: node, state)
         case .raft(.progressed(let progress)): return news(in: progress, of: node, state)
         case .raft(.truncated(let truncated)) where truncated.wanted ?? truncated.had != truncated.had:
-            return finish(with: .removed(node.id, Removal(truncated, in: node.log)), state, calls)
+            return removalNews(truncated, on: node, calls)
         case .raft(.appended(let appended)) where refusals[node.id] != nil || node.id == repair?.follower:
             let end = appended.first.advanced(by: appended.entries.count)
             guard let leader = state.leader, node.leader == leader.id, leader.id != node.id, end > leader.log.last
             else { return [] }
-            return finish(with: .caughtUp(node.id), state, calls)
+            endRepair(of: node.id)
+            return [.caughtUp([node.id])]
         default: return []
         }
     }
@@ -130,78 +110,23 @@ extension Reporter {
         return leader.term == repair.term && state.isRepairing(node, leader) ? repair : nil
     }
 
-    /// Returns the news of an outcome and of those that have waited for it; nothing if it must wait itself.
-    mutating func finish(with outcome: Outcome, _ state: ClusterState, _ calls: RecentCalls) -> [News] {
-        refusals[outcome.node] = nil
-        if let repair = currentRepair(in: state), repair.follower != outcome.node {
-            if waitingOutcomes.count < state.nodes.count { waitingOutcomes.append(outcome) }
-            return []
-        }
-        let isFollowed = repair?.follower == outcome.node || step != nil
-        let waiting = waitingOutcomes
-        repair = nil
-        waitingOutcomes = []
-        var (results, fates): ([News], [News]) = ([], [])
-        var others: [Outcome] = []
-        for (place, each) in ([outcome] + waiting).enumerated() {
-            let isFirst = place == 0
-            switch each {
-            case .caughtUp(let node):
-                if isFirst, isFollowed {
-                    results.append(.caughtUp(node))
-                } else if !isFirst || isNew(.catchingUp(node), in: state) {
-                    others.append(each)
-                }
-            case .removed(let node, let removal):
-                let isOfClient = calls.record(of: removal.position) != nil
-                guard isFirst || isOfClient, isNew(.overwriting(removal.position), in: state) else {
-                    if !isFirst { others.append(each) }
-                    continue
-                }
-                // The leader's log may have the same write, from the client's next attempt.
-                let isResent = calls.record(of: removal.position).map { $0.entry != removal.position } ?? false
-                let name = removal.name.map { isResent ? "a first try of \($0)" : $0 }
-                results.append(.overwritten(removal.entries, name, on: node))
-                if let fate = fate(of: removal, on: node, state, calls) { fates.append(fate) }
-            }
-        }
-        return results + Reporter.summary(of: others) + fates
+    mutating func endRepair(of node: NodeID) {
+        refusals[node] = nil
+        if repair?.follower == node { repair = nil }
     }
 
-    private static func summary(of outcomes: [Outcome]) -> [News] {
-        guard let first = outcomes.first else { return [] }
-        guard outcomes.count == 1, case .removed(let node, let removal) = first else {
-            let areOnlyGaps = outcomes.allSatisfy { if case .caughtUp = $0 { true } else { false } }
-            return [.alsoRepaired(NodeSet(outcomes.map { $0.node }), areOnlyGaps: areOnlyGaps)]
+    /// - Parameter node: The node with the entries still in its log.
+    mutating func removalNews(_ truncated: Truncated, on node: NodeState, _ calls: RecentCalls) -> [News] {
+        endRepair(of: node.id)
+        let last = truncated.mostTelling(in: node.log)
+        func name(at index: LogIndex) -> String? {
+            node.log.entry(at: index).flatMap { $0.isCommand ? $0.words.brief : nil }
         }
-        return [.alsoRemoved(node, removal.entries)]
-    }
-
-    /// Returns the news for the client of a removed entry; `nil` if it has none.
-    private mutating func fate(of removal: Removal, on node: NodeID, _ state: ClusterState, _ calls: RecentCalls)
-        -> News?
-    {
-        guard let record = calls.record(of: removal.position) else { return nil }
-        // The client's result may be on its way, and needs no second subtitle.
-        _ = isNew(.result(call: record.call.call), in: state)
-        // With all rules, a node acknowledges no write whose entry it has removed.
-        let isHopeless = record.call.via == node && !state.isForeign && state.settings?.rulesOff.isEmpty == true
-        let fate: News.Fate =
-            switch record.result {
-            case let result? where result.isAnswer: record.entries.count > 1 ? .answeredAfterRetry : .answered
-            case .some: .neverAnswered
-            case nil: isHopeless ? .neverAnswered : record.entries.count > 1 ? .retrying : .stillWaiting
-            }
-        return .clientOfOverwritten(removal.name ?? "entry \(removal.position.index)", fate)
-    }
-}
-
-extension Reporter.Removal {
-    /// - Parameter log: The log that still has the entries.
-    init(_ truncated: Truncated, in log: LogState) {
-        entries = truncated.range
-        position = truncated.mostTelling(in: log)
-        name = log.entry(at: position.index).flatMap { $0.isCommand ? $0.words.brief : nil }
+        // The leader's log may have the same write, from the client's next attempt.
+        let isResent = calls.record(of: last).map { $0.entry != last } ?? false
+        let latest = name(at: last.index).map { isResent ? "a first try of \($0)" : $0 }
+        let names = [truncated.first < last.index ? name(at: truncated.first) : nil, latest].compactMap { $0 }
+        return [.overwritten(truncated.range, names.isEmpty ? nil : names.joined(separator: " and "), on: node.id)]
     }
 }
 

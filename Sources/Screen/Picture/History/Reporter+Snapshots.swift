@@ -9,13 +9,16 @@ extension Reporter {
     {
         switch event {
         case .snapshot(let step) where step.stage == .taken:
-            return isNew(.snapshot, in: state) ? [.tookSnapshot(node.id, step.last.index)] : []
+            guard effects.command == .snapshot, !effects.snapshots.contains(node.id) else {
+                return state.load == nil && isNew(.snapshot, in: state)
+                    ? [.tookSnapshot([node.id], step.last.index, isAsked: false)] : []
+            }
+            effects.snapshots.insert(node.id)
+            return [.tookSnapshot(effects.snapshots, step.last.index, isAsked: true)]
         case .raft(.snapshotInstalled(let installed)):
-            let installing: [News] = isNew(.snapshotInstalled, in: state) ? [.installedSnapshot(node.id)] : []
-            refusals[node.id] = nil
-            if repair?.follower == node.id { repair = nil }
-            guard let tail = lostTail(of: node.log, to: installed) else { return installing }
-            return installing + finish(with: .removed(node.id, Removal(tail, in: node.log)), state, calls)
+            endRepair(of: node.id)
+            let removal = lostTail(of: node.log, to: installed).map { removalNews($0, on: node, calls) }
+            return [.installedSnapshot(node.id)] + (removal ?? [])
         default: return []
         }
     }

@@ -36,24 +36,13 @@ package enum RepairStep: Hashable, Sendable {
         }
     }
 
-    func isTrue(of follower: NodeState, _ leader: NodeState) -> Bool {
-        switch self {
-        case .refused(let position, let own): follower.log.term(at: position.index) == own
-        case .wentBack: true
-        case .refusedAgain(let index, _, _): leader.peers[follower.id]?.next == index
-        case .sendsMissing(let entries): follower.log.last < entries.lowerBound && leader.role == .leader
-        case .findsConflict(let entries, _):
-            follower.log.term(at: entries.lowerBound).map { $0 != leader.log.term(at: entries.lowerBound) } ?? false
-        }
-    }
-
     func text(of node: NodeID, by leader: NodeID) -> String {
         switch self {
         case .refused(let position, nil):
-            return "\(node) said no: it has no entry \(position.index) to compare with \(leader)'s."
+            return "\(node) said no: it had no entry \(position.index) to compare with \(leader)'s."
         case .refused(let position, let own?):
             return
-                "\(node) said no: its entry \(position.index) is of term \(own), but \(leader)'s is of term \(position.term)."
+                "\(node) said no: its entry \(position.index) was of term \(own), but \(leader)'s of term \(position.term)."
         case .wentBack(let next, .one):
             let purpose = next > LogIndex(1) ? ", to compare entry \(next.previous)" : ""
             return "\(leader) moved nextIndex (↑) for \(node) back to \(next)\(purpose)."
@@ -63,19 +52,17 @@ package enum RepairStep: Hashable, Sendable {
             return
                 "\(leader) jumped back to \(next): \(node)'s hint was more than \(Options.singleStepsMax) entries back."
         case .wentBack(let next, .compacted):
-            return "\(leader) jumped back to \(next): it has compacted the entries that \(node) needs."
+            return "\(leader) jumped back to \(next): it had compacted the entries that \(node) needed."
         case .refusedAgain(let index, let isMissing, _):
-            let reason = isMissing ? "it lacks entry \(index)" : "its entry \(index) differs"
-            let step = index > LogIndex(1) ? "checks entry \(index.previous)" : "sends its whole log"
+            let reason = isMissing ? "it lacked entry \(index)" : "its entry \(index) differed"
+            let step = index > LogIndex(1) ? "tried entry \(index.previous) next" : "went back to the start"
             return "\(node) said no again: \(reason). \(leader) \(step)."
         case .sendsMissing(let entries):
-            let match = entries.lowerBound > LogIndex(1) ? " Entry \(entries.lowerBound.previous) matches." : ""
-            return "\(leader) sends \(entries.inWords), which \(node) lacks.\(match)"
+            let match = entries.lowerBound > LogIndex(1) ? " Entry \(entries.lowerBound.previous) matched." : ""
+            return "\(leader) sent \(entries.inWords), which \(node) lacked.\(match)"
         case .findsConflict(let entries, let previous):
-            let match = previous > .zero ? "Entry \(previous) matches, but " : ""
-            let conflict = "\(match)\(node)'s entry \(entries.lowerBound) conflicts"
-            return entries.upperBound == entries.lowerBound.next
-                ? "\(conflict) with \(leader)'s, and must go." : "\(conflict): \(entries.inWords) must go."
+            let match = previous > .zero ? "Entry \(previous) matched, but " : ""
+            return "\(match)\(node)'s entry \(entries.lowerBound) conflicted with \(leader)'s."
         }
     }
 }

@@ -2,7 +2,7 @@ import KeyValue
 import RaftCore
 import RaftEvents
 
-// The news of writes, reads and changes of members. Of several calls at once, the latest is reported.
+// The news of writes, reads and changes of members. Of several calls at once, the latest gets its steps reported.
 
 extension Reporter {
     /// The number of newly committed entries among which one is looked for that is worth naming.
@@ -13,14 +13,14 @@ extension Reporter {
     {
         guard node.role == .leader, case .raft(let observation) = event else { return [] }
         switch observation {
-        case .appended(let appended): return news(in: appended, of: node, state, recent.calls)
+        case .appended(let appended): return news(in: appended, of: node, state, recent)
         case .committed(let committed): return news(in: committed, of: node, state, recent)
         case .readRound(let step) where step.voters > 1 && step.reads > 0:
             // A follower repeats its request until it has the answer, so one read may cause several rounds.
             guard step.isConfirmed || step.peer == nil, let read = state.openCalls.last(where: { $0.request.isRead }),
                 isNew(.readRound(call: read.call, isConfirmed: step.isConfirmed), in: state)
             else { return [] }
-            guard step.isConfirmed else { return [.checkedLeadership(node.id)] }
+            guard step.isConfirmed else { return [.checkedLeadership(node.id, read.request.brief)] }
             return [.confirmedLeader(node.id, by: step.confirmedBy.count, of: step.voters)]
         default: return []
         }
@@ -29,7 +29,7 @@ extension Reporter {
     mutating func callNews(in message: RecordedMessage, _ state: ClusterState) -> [News] {
         if message.kind == .readIndexRequest, let read = state.openCalls.last(where: { $0.request.isRead }) {
             return isNew(.forwarding(call: read.call), in: state)
-                ? [.forwardedRead(message.from, leader: message.to)] : []
+                ? [.forwardedRead(read.request.brief, message.from, leader: message.to)] : []
         }
         guard let (position, name) = unconfirmed, message.kind == .appendResponse, message.term == position.term,
             message.match ?? .zero >= position.index
@@ -38,23 +38,40 @@ extension Reporter {
         return [.stored(message.from, name, leader: message.to)]
     }
 
-    mutating func news(in answer: ClientReturn, _ state: ClusterState, _ calls: RecentCalls) -> [News] {
-        guard let record = calls[answer.call], record.call.client == answer.client, !calls.isOvertaken(record),
-            answer.result != .unknown || isNew(.result(call: answer.call), in: state)
-        else { return [] }
-        let write = record.call.request.isRead && record.overlapped?.isRead == false ? record.overlapped : nil
-        return [.answered(answer.node, record.call.request, answer.result, during: write)]
+    /// Returns the news that a leader has committed the last entry of a change of members.
+    func changeOfVoters(in event: NodeEvent, of node: NodeState, _ state: ClusterState, _ recent: RecentEvents) -> News?
+    {
+        guard case .raft(.committed(let commit)) = event, node.role == .leader, node.membersIndex <= commit.to,
+            node.membersIndex > node.commit, node.membersIndex > recent.committed(in: state),
+            let members = node.members, members.isSettled
+        else { return nil }
+        return .changedVoters(node.id, members.voters)
     }
 
-    private mutating func news(in appended: Appended, of leader: NodeState, _ state: ClusterState, _ calls: RecentCalls)
-        -> [News]
-    {
+    func news(in answer: ClientReturn, _ state: ClusterState, _ calls: RecentCalls) -> [News] {
+        guard Load.number(of: answer.client) == nil,
+            let call = state.openCalls.first(where: { $0.call == answer.call && $0.client == answer.client })
+        else { return [] }
+        let record = calls[answer.call]
+        // A client that gets no answer may have tried several nodes.
+        let node = answer.result == .unknown ? call.via : answer.node ?? record?.node
+        let write = record?.overlapped.flatMap { call.request.isRead && !$0.isRead ? $0.abridged : nil }
+        let news = News.Answer(
+            call: call.call, request: call.request.abridged, result: answer.result.abridged, node: node,
+            overlapped: write, isRetry: call.isRetry)
+        return [.answered(news)]
+    }
+
+    private mutating func news(
+        in appended: Appended, of leader: NodeState, _ state: ClusterState, _ recent: RecentEvents
+    ) -> [News] {
+        let calls = recent.calls
         guard let entry = appended.entries.last, !entry.isInternal(state, calls) else { return [] }
         let position = LogPosition(term: entry.term, index: appended.first.advanced(by: appended.entries.count - 1))
         let isAlone = (leader.members ?? state.members).members.count == 1
-        let sending: [News] = isAlone ? [] : [.sends(leader.id, position, entry.subject)]
+        let sending: [News] = isAlone ? [] : [.sent(leader.id, position, entry.subject)]
         if entry.isNoop, state.name(of: entry) == nil {
-            return isAlone ? [] : [.sends(leader.id, position, "entry \(position.index)")]
+            return isAlone ? [] : [.sent(leader.id, position, "entry \(position.index)")]
         }
         if entry.isNoop { return isNew(.noop, in: state) ? sending : [] }
         guard entry.isCommand else { return sending }
@@ -65,9 +82,10 @@ extension Reporter {
         if Retries.isSkipped(entry, after: leader.log, in: state) { return [.retried(leader.id, entry.subject)] }
         unconfirmed = (position, entry.subject)
         if record?.entries.isEmpty == false { return [.askedAgain(leader.id, entry.subject)] + sending }
-        return
-            (record.map { [.askedToWrite(leader.id, redirectedBy: $0.node == leader.id ? $0.redirectedBy : nil)] } ?? [])
-            + sending
+        guard let record else { return sending }
+        var arrival: News.Arrival = recent.isReplaced(leader, in: state) ? .atReplacedLeader : .direct
+        if record.node == leader.id, let origin = record.redirectedBy { arrival = .redirected(by: origin) }
+        return [.reached(record.call.request.brief, leader: leader.id, arrival, call: record.call.call)] + sending
     }
 
     private func news(in committed: Committed, of leader: NodeState, _ state: ClusterState, _ recent: RecentEvents)
@@ -93,8 +111,11 @@ extension Reporter {
                 if entry.term < leader.term, leader.log.term(at: committed.to) == leader.term {
                     return [.committedOlder(leader.id, position, entry.subject)]
                 }
-                let stored = isCounted ? committed.stored : nil
-                return [.committed(leader.id, position, entry.subject, stored: stored, voters: committed.voters)]
+                let copies = committed.stored.flatMap {
+                    isCounted ? News.Copies(count: $0, voters: committed.voters) : nil
+                }
+                let isStep = !entry.isCommand || state.openCalls.contains { !$0.request.isRead }
+                return [.committed(leader.id, position, entry.subject, copies, isStep: isStep)]
             }
             index = index.previous
         }
@@ -125,7 +146,7 @@ extension ObservedEntry {
         case .payload(.noop): "an empty entry: no-op"
         case .payload(.configuration(let members)) where members.isJoint: "the joint list of old and new voters"
         case .payload(.configuration(let members)) where !members.learners.isEmpty:
-            "\"learner \(members.learners)\""
+            "the list with the learner \(members.learners)"
         case .payload(.configuration(let members)): "the list of \(members.voters.count.of("voter", "voters"))"
         case .payload(.command), .text: words.brief
         }

@@ -5,7 +5,7 @@ import RaftEvents
 
 /// The parts of the time diagram and the nodes' decisions, for all events that are kept. It exists only while a view
 /// needs it.
-package struct History: Sendable {
+package struct DiagramLog: Sendable {
     /// A step in which a node has decided something that isn't routine.
     package struct Decision: Hashable, Sendable {
         package let index: Int
@@ -82,7 +82,7 @@ package struct History: Sendable {
             let short = command.text.count > 20 ? String(command.text.prefix { $0 != " " }) : command.text
             mark([command.text, short], isFault: command.isFault || command.name == .rule, at: moment)
         case .printed(let printed) where printed.reportsFailure: mark(["the test fails"], isFault: true, at: moment)
-        case .dropped where marks.last?.words != History.gap: mark(History.gap, isFault: false, at: moment)
+        case .dropped where marks.last?.words != DiagramLog.gap: mark(DiagramLog.gap, isFault: false, at: moment)
         case .called(let call) where Load.number(of: call.client) == nil:
             calls.append(
                 TimeDiagram.Call(
@@ -179,19 +179,19 @@ package struct History: Sendable {
 
     /// Returns the diagram that ends after the event at `index`. `state` is the cluster's state then.
     package func diagram(upTo index: Int, _ state: ClusterState, now: Instant, staleReads: [UInt64]) -> TimeDiagram {
-        let shown = arrows.latest(History.partsMax, upTo: index)
-        let marks = Array(marks.prefix { $0.moment.index <= index }.suffix(History.partsMax))
+        let shown = arrows.latest(DiagramLog.partsMax, upTo: index)
+        let marks = Array(marks.prefix { $0.moment.index <= index }.suffix(DiagramLog.partsMax))
         let beginning = beginnings.last { $0 <= index } ?? 0
         let start = max(
-            beginning, shown.count < History.partsMax ? 0 : shown[0].start.index,
-            marks.count < History.partsMax ? 0 : marks[0].moment.index)
+            beginning, shown.count < DiagramLog.partsMax ? 0 : shown[0].start.index,
+            marks.count < DiagramLog.partsMax ? 0 : marks[0].moment.index)
         let lanes = state.nodes.map { node in
             let past = (phases[node.id] ?? []).filter { $0.start.index >= beginning && $0.start.index <= index }
             let first = past.lastIndex { $0.start.index <= start } ?? 0
-            return TimeDiagram.Lane(node: node.id, phases: Array(past[first...].suffix(History.partsMax)))
+            return TimeDiagram.Lane(node: node.id, phases: Array(past[first...].suffix(DiagramLog.partsMax)))
         }
         let calls = calls.filter { $0.start.index >= beginning && $0.start.index <= index }
-            .filter { $0.end?.index ?? .max >= start }.suffix(History.partsMax)
+            .filter { $0.end?.index ?? .max >= start }.suffix(DiagramLog.partsMax)
         let heartbeat = state.settings?.heartbeat ?? .milliseconds(50)
         return TimeDiagram(
             lanes: lanes,

@@ -7,23 +7,21 @@ import RaftEvents
 struct Reporter: Sendable {
     /// Something that may repeat.
     enum Topic: Hashable, Sendable {
-        case hopelessElection, transfer, refusal, victory, stepDown, noop
+        case hopelessElection, hopelessPreVote, transfer, refusal, noop
         /// The beginning of an election, and the parts of the election of one term.
         case election, preVote(Term), firstCandidate(Term), rival(Term), splitVote(Term)
-        case loss(String), disturbance
-        case snapshot, snapshotSent, snapshotInstalled
-        /// The steps of a repair by the leader of a term, and the end of a repair whose steps weren't reported.
-        case repair(Term), catchingUp(NodeID)
-        case overwriting(LogPosition)
+        case loss(String)
+        case snapshot, snapshotSent
+        /// The steps of a repair by the leader of a term.
+        case repair(Term)
         case forwarding(call: UInt64)
         case readRound(call: UInt64, isConfirmed: Bool)
-        case result(call: UInt64)
 
         /// How often in a row it is news.
         fileprivate var limit: Int {
             switch self {
             case .election: 4
-            case .victory, .stepDown, .noop: 2
+            case .noop: 2
             default: 1
             }
         }
@@ -36,15 +34,17 @@ struct Reporter: Sendable {
     private var isLoaded = false
     /// The nodes whose votes each candidate has counted.
     var voters: [NodeID: NodeSet] = [:]
-    /// The last vote that the user has dropped.
-    var droppedVote: (from: NodeID, to: NodeID, term: Term)?
+    var campaigns = Campaigns()
     /// The term of the election that is being reported.
     var election: Term?
     /// The term of the latest leader, and its log when it won.
     var winner: (term: Term, log: LogState)?
     /// The latest write that a leader has sent, until the first follower confirms it.
     var unconfirmed: (position: LogPosition, name: String)?
+    /// The number of commands, steps and unprompted faults so far.
+    var cause = 0
     var effects: Effects = Effects()
+    private var fates = WriteFates()
     /// The messages that were on their way at the latest fault.
     private(set) var messagesAtFault: Set<UInt64> = []
     /// `nil` unless the user's last command was a step.
@@ -52,8 +52,6 @@ struct Reporter: Sendable {
     var repair: Repair?
     /// The latest refusal of each follower whose log isn't repaired yet.
     var refusals: [NodeID: AppendRejected] = [:]
-    /// The results of the followers that were repaired during ``repair``.
-    var waitingOutcomes: [Outcome] = []
     /// The last entry on any disk before the first election.
     private(set) var inherited = LogIndex.zero
 
@@ -63,10 +61,13 @@ struct Reporter: Sendable {
     /// Returns the news in an event that `state` and `recent` don't include yet.
     mutating func news(in event: Event, before state: ClusterState, _ recent: RecentEvents) -> [News] {
         noteUser(in: event, state)
-        var fates = recent.fates
+        if case .command(let command) = event.kind, let news = News(command, in: state) {
+            _ = fates.apply(event, before: state, recent)
+            return [news]
+        }
         let news =
             faultNews(in: event, state) + raftNews(in: event, before: state, recent)
-            + fates.apply(event, before: state, recent.calls).map { .fate($0) }
+            + fates.apply(event, before: state, recent).map { .fate($0) }
         guard step?.isTold == false, !state.isForeign else { return news }
         step?.isTold = !news.isEmpty
         return news.isEmpty ? stepNews(in: event, state).map { [.step($0)] } ?? [] : news
@@ -77,22 +78,37 @@ struct Reporter: Sendable {
         switch event.kind {
         case .command(let command):
             step = command.name == .deliver && state.rate == 0 ? Step() : nil
-            if !command.has(.changesClock) { effects = Effects(of: command.name, at: event.at) }
+            // A switch of the mode is several commands, which share a line.
+            let continuesOptions =
+                command.name == .option && effects.command == .option && event.at - effects.at < Effects.gapMax
+            if !command.has(.changesClock), !continuesOptions {
+                effects = Effects(of: command.name, at: event.at)
+                cause += 1
+            }
             if command.isFault { messagesAtFault = Set(state.inFlight.all.map { $0.sent.number }) }
             guard command.changesCluster || step != nil else { return }
-        case .stepped(let stepped): step = Step(message: stepped.message)
+        case .stepped(let stepped):
+            step = Step(message: stepped.message)
+            cause += 1
         default: return
         }
-        repeats = [:]
+        // A further fault changes nothing for a node that can't win.
+        let isAskedFor = step != nil || effects.command == .timeout
+        repeats = repeats.filter { $0.key == .hopelessPreVote && !isAskedFor }
         repair = nil
-        waitingOutcomes = []
     }
 
     private mutating func raftNews(in event: Event, before state: ClusterState, _ recent: RecentEvents) -> [News] {
         let calls = recent.calls
         isLoaded = state.load != nil || isLoaded && state.openCalls.contains { Load.number(of: $0.client) != nil }
         switch event.kind {
-        case .lost(let lost) where !isLoaded: return news(in: lost, at: event.at, state)
+        case .load(let load): return load == state.load ? [] : [.load(load?.rate)]
+        case .sent(let sent) where sent.copyOf != nil:
+            let message = sent.message
+            return [.duplicated(MessageWording(message, in: state).noun, from: message.from, to: message.to)]
+        case .node(let id, _, .raft(.skipped(let skipped))):
+            return recent.rules.firstSkips[skipped.rule] == nil ? [.skipped(id, rule: skipped.rule)] : []
+        case .lost(let lost) where !isLoaded || lost.reason == .dropped: return news(in: lost, at: event.at, state)
         case .returned(let answer): return news(in: answer, state, calls)
         case .sent(let sent) where !isLoaded:
             let message = sent.message
@@ -100,8 +116,9 @@ struct Reporter: Sendable {
         case .node(let id, let term, let event):
             guard let node = state[id] else { break }
             if winner == nil, state.began?.running == nil { inherited = max(inherited, node.log.last) }
-            let news = electionNews(in: event, of: node, term: term, state, recent)
-            guard !isLoaded else { return news }
+            let news = electionNews(in: event, of: node, term: term, state)
+            if let change = changeOfVoters(in: event, of: node, state, recent) { return [change] }
+            guard !isLoaded else { return news + snapshotNews(in: event, of: node, state, calls) }
             return news + callNews(in: event, of: node, state, recent) + repairNews(in: event, of: node, state, calls)
                 + snapshotNews(in: event, of: node, state, calls)
         default: break
@@ -126,5 +143,22 @@ extension CommandDone {
     /// False for the commands of clients and of the clock.
     var changesCluster: Bool {
         name == .snapshot || name?.traits.subtracting([.changesClock]).isEmpty == false
+    }
+}
+
+extension News {
+    /// Returns `nil` for the commands of clients and of the clock, and for those of a script before the nodes start.
+    fileprivate init?(_ command: CommandDone, in state: ClusterState) {
+        guard state.nodes.contains(where: { !$0.isStarting }) else { return nil }
+        switch command.name {
+        case .set, .get, .del, .incr, .cas, .keys, .load, .freeze, .thaw, .step, .speed: return nil
+        case .timeout, .transfer, .add, .remove, .snapshot, .noop, .align, .timer:
+            let words = command.text.split(separator: " ").map { word in
+                if word == "leader", let leader = state.leader { return "\(leader.id)" }
+                return UInt8(word) == nil ? String(word) : "n\(word)"
+            }
+            self = .command(command.name, words.joined(separator: " "))
+        default: self = .command(command.name, command.text)
+        }
     }
 }

@@ -1,7 +1,7 @@
 import RaftCore
 import RaftEvents
 
-// The sentence of a cluster that needs a leader, while no timer can start an election.
+// The advice for a cluster that needs a leader, while no timer can start an election.
 
 extension Picture {
     /// The way in which the user starts an election.
@@ -69,9 +69,9 @@ extension Picture.ElectionInput {
 
 extension ClusterView {
     /// The claim that the cluster waits for the user; `nil` if it has a leader, or if an election is possible without them.
-    var heldTimers: Picture.Claim? {
+    var heldTimers: Claim? {
         guard let input = context.electionInput, state.nodes.contains(where: { $0.isTimerHeld }), state.hasMajority,
-            !state.leaders.contains(where: { $0.isAwake && state.canReachMajority($0) }),
+            state.ableLeader == nil,
             state.nodes.allSatisfy({ node in
                 node.isTimerHeld || !node.isAwake || node.role == .leader || node.isOutside
                     || !state.hasMajority(around: node.id)

@@ -19,22 +19,22 @@ package enum StepNews: Hashable, Sendable {
 
     var text: String {
         switch self {
-        case .nothingDue: "There is no next step: no message travels, and no timer runs."
+        case .nothingDue: "There was no next step: no message travelled, and no timer ran."
         case .woke(let node): "\(node) checked its timers, and had nothing to do."
         case .sentHeartbeats(let node): "\(node)'s heartbeat was due, so it sent AppendEntries."
         case .got(let node, let noun, let sender): "\(node) got \(sender)'s \(noun)."
         case .unread(let node, let noun, let sender):
-            "\(sender)'s \(noun) reached \(node), which is paused or has halted."
+            "\(sender)'s \(noun) reached \(node), which was paused or had halted."
         case .voted(let node, let candidate, isPreVote: true): "\(node) told \(candidate) that it would vote for it."
         case .voted(let node, let candidate, isPreVote: false): "\(node) voted for \(candidate)."
-        case .refused(let node, let sender, let reason): "\(node) said no to \(sender): \(reason)."
+        case .refused(let node, let sender, let reason): "\(node) said no to \(sender): \"\(reason)\"."
         case .stored(let node, let entries): "\(node) appended \(entries.inWords)."
         case .learnedMatch(let node, let follower, let index):
-            "\(node) learned that \(follower)'s log matches its own up to entry \(index)."
+            "\(node) learned that \(follower)'s log matched its own up to entry \(index)."
         case .committed(let node, let index, let stored?, let voters):
-            "\(node) learned that \(stored) of \(voters) \(stored == 1 ? "has" : "have") entry \(index): committed up to there."
+            "\(node) learned that \(stored) of \(voters) had entry \(index): committed up to there."
         case .committed(let node, let index, nil, _):
-            "\(node) learned from its leader that entry \(index) is committed."
+            "\(node) learned from its leader that entry \(index) was committed."
         case .ignoredRefusal(let node, let follower):
             "\(node) ignored \(follower)'s no, which was a reply to an older request."
         }

@@ -3,7 +3,7 @@ import KeyValue
 import RaftCore
 import RaftEvents
 
-/// The end of a write that a fault has overtaken, as a later leader has decided it.
+/// The end of a write that a fault has interrupted, as a later leader has decided it.
 package struct WriteFate: Hashable, Sendable {
     package enum Outcome: Hashable, Sendable {
         /// The entry was committed under its own leader, so each later leader has it (paper §5.4.1).
@@ -22,7 +22,6 @@ package struct WriteFate: Hashable, Sendable {
         case committed(LogIndex)
     }
 
-    let call: UInt64
     /// The write's first entry, and its words.
     package let entry: LogPosition
     let name: String
@@ -33,19 +32,14 @@ package struct WriteFate: Hashable, Sendable {
 
     var hasSurvived: Bool { outcome == .kept || outcome == .committed }
 
-    /// False once a client that was said to retry has its result.
-    func isTrue(in state: ClusterState) -> Bool { retry != .open || state.openCalls.contains { $0.call == call } }
-
     var text: String {
+        let write = retry == nil ? name : "The first \(name)"
         switch (outcome, retry) {
-        case (.kept, _): "\(name) survived: it was committed, so the new leader \(leader) has it."
-        case (.committed, _): "\(name) survived: the next leader, \(leader), has committed it."
-        case (.lost, nil): "\(name) is lost: \(leader) has committed another entry at its index \(entry.index)."
-        case (.doomed, nil): "\(name) can't commit any more: \(leader) has committed a later term before it."
-        case (.lost, .open?): "The first \(name) is lost, but its client retries."
-        case (.doomed, .open?): "The first \(name) can't commit any more, but its client retries."
-        case (.lost, .committed(let index)?), (.doomed, .committed(let index)?):
-            "The first \(name) didn't survive. The client's retry is committed as entry \(index)."
+        case (.kept, _): return "\(name) survived: it was committed, so the new leader \(leader) had it."
+        case (.committed, _): return "\(name) survived: the next leader, \(leader), committed it."
+        case (_, .committed(let index)?): return "\(write) didn't survive. Its retry was committed as entry \(index)."
+        case (.lost, _): return "\(write) was lost: \(leader) committed another entry at its index \(entry.index)."
+        case (.doomed, _): return "\(write) could no longer commit: \(leader) committed a later term before it."
         }
     }
 }
@@ -64,15 +58,9 @@ struct WriteFates: Sendable {
     /// The number of heartbeats for which an answered write counts as overtaken. The picture shows its client as long.
     private static let heartbeatsAfterAnswer: Int64 = 10
 
-    /// The fate that matters most: that of the first write that didn't survive, or else of the last one.
-    var foremost: WriteFate? {
-        let fates = watches.compactMap { $0.fate }
-        return fates.first { $0.outcome == .lost } ?? fates.first { !$0.hasSurvived } ?? fates.last
-    }
-
-    /// Applies an event that `state` and `calls` don't include yet. Returns the fates that it decides.
-    @discardableResult
-    mutating func apply(_ event: Event, before state: ClusterState, _ calls: RecentCalls) -> [WriteFate] {
+    /// Applies an event that `state` and `recent` don't include yet. Returns the fates that it decides.
+    mutating func apply(_ event: Event, before state: ClusterState, _ recent: RecentEvents) -> [WriteFate] {
+        let calls = recent.calls
         switch event.kind {
         case .command(let command) where command.changesCluster || command.name == .drop:
             watches.removeAll { $0.fate != nil || $0.wasCommitted && state.leader != nil || calls[$0.call] == nil }
@@ -84,8 +72,11 @@ struct WriteFates: Sendable {
             guard let leader = state[id], leader.role == .leader, state.settings?.rulesOff.isEmpty == true else {
                 break
             }
+            let known = recent.committed(in: state)
             return watches.indices.compactMap { index in
-                calls[watches[index].call].flatMap { decide(index, $0, by: leader, committing: committed.to) }
+                calls[watches[index].call].flatMap {
+                    decide(index, $0, by: leader, committing: committed.to, after: known)
+                }
             }
         default: break
         }
@@ -107,9 +98,12 @@ struct WriteFates: Sendable {
         }
     }
 
-    /// Updates one watch for a leader's new commit index. Returns its fate if that has changed.
+    /// Updates one watch for a leader's new commit index. Returns its fate if this commit has changed it.
+    ///
+    /// - Parameter known: The last entry that was committed before.
     private mutating func decide(
-        _ index: Int, _ record: RecentCalls.Record, by leader: NodeState, committing commit: LogIndex
+        _ index: Int, _ record: RecentCalls.Record, by leader: NodeState, committing commit: LogIndex,
+        after known: LogIndex
     ) -> WriteFate? {
         guard let entry = record.entries.first, case .write(let operation) = record.call.request.abridged else {
             return nil
@@ -131,15 +125,22 @@ struct WriteFates: Sendable {
         } else {
             return nil
         }
-        var fate = WriteFate(
-            call: record.call.call, entry: entry, name: operation.shorthand.brief, outcome: outcome, leader: leader.id)
+        var fate = WriteFate(entry: entry, name: operation.shorthand.brief, outcome: outcome, leader: leader.id)
         if !fate.hasSurvived, let retry = record.entries.first(where: isCommitted) {
             fate.retry = .committed(retry.index)
         } else if !fate.hasSurvived, record.result == nil && record.call.via == nil || record.entries.count > 1 {
             fate.retry = .open
         }
-        if let known = watches[index].fate, known.outcome == fate.outcome, known.retry == fate.retry { return nil }
+        if let told = watches[index].fate, told.outcome == fate.outcome, told.retry == fate.retry { return nil }
         watches[index].fate = fate
-        return fate
+        // A write to a replaced leader can be lost before it is made. A later commit has no part in that.
+        let isDecidedNow =
+            switch (outcome, fate.retry) {
+            case (.kept, _): true
+            case (_, .committed(let retry)?): retry > known
+            case (.doomed, _): leader.log.term(at: known) ?? .zero <= entry.term
+            case (.committed, _), (.lost, _): entry.index > known
+            }
+        return isDecidedNow ? fate : nil
     }
 }

@@ -16,6 +16,8 @@ extension Reporter {
         fileprivate var loss: (news: News, at: Instant)?
         /// The nodes that have stopped with messages on their links.
         fileprivate var stoppedSenders = NodeSet()
+        /// The nodes that have taken a snapshot since the command.
+        var snapshots = NodeSet()
 
         /// Faults that are further apart have different causes.
         static let gapMax: Interval = .milliseconds(100)
@@ -27,10 +29,12 @@ extension Reporter {
     }
 
     mutating func faultNews(in event: Event, _ state: ClusterState) -> [News] {
-        var next = event.at - effects.at > Effects.gapMax ? Effects() : effects
+        let isUnprompted = event.at - effects.at > Effects.gapMax
+        var next = isUnprompted ? Effects() : effects
         let news: FaultNews?
         switch event.kind {
-        case .node(let id, _, let change): news = state[id].flatMap { FaultNews(change, of: $0, after: next.news) }
+        case .node(let id, _, let change):
+            news = state[id].flatMap { FaultNews(change, of: $0, in: state, after: next.news) }
         case .link(let link):
             next.links.insert(ClusterState.LinkID(from: link.from, to: link.to))
             var after = state
@@ -38,7 +42,8 @@ extension Reporter {
             news = FaultNews(state.link(from: link.from, to: link.to), becoming: link, next, after)
         case .settings(let settings):
             let changed = Set(settings.rulesOff).symmetricDifference(state.settings?.rulesOff ?? []).min()
-            news = changed.map { .rule($0, isOn: !settings.rulesOff.contains($0)) }
+            let ruleNews = changed.map { FaultNews.rule($0, isOn: !settings.rulesOff.contains($0)) }
+            news = ruleNews ?? FaultNews(state.settings?.options ?? [], becoming: settings.options, after: next.news)
         default: return []
         }
         // The reporter skips commands that a script gives before the nodes start.
@@ -46,6 +51,7 @@ extension Reporter {
         next.news = news
         next.at = event.at
         effects = next
+        if isUnprompted { cause += 1 }
         return [.fault(news)]
     }
 
@@ -54,12 +60,10 @@ extension Reporter {
         guard let flight = state.inFlight[lost.number] else { return [] }
         let wording = MessageWording(flight.sent.message, in: state)
         let noun = wording.noun
-        if lost.reason == .dropped, flight.sent.message.isGranted == true, flight.sent.message.isPreVote != true {
-            droppedVote = (lost.from, lost.to, flight.sent.message.term)
-        }
         if lost.reason != .dropped, lost.number != step?.message {
             guard wording.content.hasWords, !state.isRepeat(flight.sent.message), flight.sent.message.isPreVote != true,
-                lost.reason == .chance ? isNew(.loss(noun), in: state) : messagesAtFault.contains(lost.number)
+                lost.reason == .chance
+                    ? state[lost.to]?.isRunning == true && isNew(.loss(noun), in: state) : isDueToFault(lost)
             else { return [] }
         }
         guard lost.reason != .senderStopped else {
@@ -68,17 +72,24 @@ extension Reporter {
         }
         // That sentence covers the messages of this fault, and must not be replaced.
         guard effects.stoppedSenders.isEmpty || lost.reason != .unreachable else { return [] }
-        var news = News.lost(noun, from: lost.from, to: [lost.to], others: 0)
+        let isChosen = lost.reason == .dropped
+        var news = News.lost(noun, from: lost.from, to: [lost.to], others: 0, isChosen: isChosen)
         if let earlier = effects.loss, time - earlier.at < state.roundTrip,
-            case .lost(let first, let sender, let receivers, let others) = earlier.news
+            case .lost(let first, let sender, let receivers, let others, isChosen) = earlier.news
         {
             let isCopy = first == noun && sender == lost.from && !receivers.contains(lost.to)
             news = .lost(
-                first, from: sender, to: isCopy ? receivers.with(lost.to) : receivers, others: others + (isCopy ? 0 : 1)
-            )
+                first, from: sender, to: isCopy ? receivers.with(lost.to) : receivers,
+                others: others + (isCopy ? 0 : 1), isChosen: isChosen)
         }
         effects.loss = (news, time)
         return [news]
+    }
+
+    /// Whether the latest fault, and not an earlier one, has ended a message that was on its way.
+    private func isDueToFault(_ lost: MessageLost) -> Bool {
+        let cause: CommandName.Trait = lost.reason == .cut ? .cutsLinks : .stopsNodes
+        return messagesAtFault.contains(lost.number) && effects.command?.traits.contains(cause) == true
     }
 }
 
@@ -91,16 +102,18 @@ extension ClusterState {
 }
 
 extension FaultNews {
-    fileprivate init?(_ event: NodeEvent, of node: NodeState, after earlier: FaultNews?) {
+    fileprivate init?(_ event: NodeEvent, of node: NodeState, in state: ClusterState, after earlier: FaultNews?) {
         let id = node.id
         switch (event, earlier) {
-        case (.stopped(let stop), _) where stop.unreachable != nil || stop.hasLeft == true: return nil
+        case (.stopped(let stop), _) where stop.hasLeft == true: self = .left(id)
+        case (.stopped(let stop), _) where stop.unreachable != nil: self = .sight(id, isSeen: false)
         case (.stopped(let stop), .stopped(let others, let how, _)?) where how == stop.how:
             self = .stopped(others.with(id), how, wasLeader: false)
-        case (.stopped(let stop), _): self = .stopped([id], stop.how, wasLeader: node.role == .leader)
+        case (.stopped(let stop), _): self = .stopped([id], stop.how, wasLeader: state.leader?.id == id)
         case (.raft(.halted), _): self = .halted(id)
         case (.failed, _): self = .failed(id)
-        case (.started(let start), _) where node.isStarting || start.isSeenAgain == true: return nil
+        case (.started, _) where node.isStarting: return nil
+        case (.started(let start), _) where start.isSeenAgain == true: self = .sight(id, isSeen: true)
         case (.salvaged, _), (.started, .salvaged(id)?): self = .salvaged(id)
         case (.started, .started(let others, let empty)?):
             self = .started(others.with(id), empty: node.isWiped ? empty.with(id) : empty)
@@ -118,6 +131,19 @@ extension FaultNews {
         case (.timerFreed, .timers(let others, false)?): self = .timers(others.with(id), areHeld: false)
         case (.timerFreed, _): self = .timers([id], areHeld: false)
         default: return nil
+        }
+    }
+
+    fileprivate init?(_ old: [String], becoming new: [String], after earlier: FaultNews?) {
+        let on = new.filter { !old.contains($0) }
+        let off = old.filter { !new.contains($0) }
+        if on.isEmpty, off.isEmpty { return nil }
+        if case .options(let earlierOn, let earlierOff)? = earlier,
+            !(on + off).contains(where: (earlierOn + earlierOff).contains)
+        {
+            self = .options(on: earlierOn + on, off: earlierOff + off)
+        } else {
+            self = .options(on: on, off: off)
         }
     }
 

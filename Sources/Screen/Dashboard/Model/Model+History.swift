@@ -1,0 +1,34 @@
+import Moment
+import Picture
+import Views
+
+// The history as the way into the past.
+extension Model {
+    /// True if the screen shows the history's newest line, so that a notice needn't repeat it.
+    var showsHistory: Bool {
+        let moment = moment
+        guard moment.showsPicture, overlays.visible == nil, !moment.hidesWords, !moment.isPast else { return false }
+        return setup.display.hasButtons ? setup.display.hasSentence : BodyView(moment).picture.hasHistory
+    }
+
+    /// Opens the whole history, with the cursor on the line of the moment on the screen.
+    mutating func openHistory() {
+        let shown = moment.wholeHistory.lines.last.map { Page.Link.showLine($0.index) }
+        let lines = PageOverlay(.history).layout(at: moment).lines
+        overlays.show(PageOverlay(.history, chosen: lines.firstIndex { shown != nil && $0.link == shown } ?? 0))
+    }
+
+    mutating func showLine(at index: Int) {
+        if !run.showLine(at: index) { reject("that moment is no longer kept: Home goes to the first one that is") }
+    }
+
+    mutating func goToEarlierStep() {
+        let before = run.now
+        let hasMoved = run.goToEarlierStep()
+        guard !moment.hasConsole else { return }
+        guard hasMoved else { return say("there is no earlier step") }
+        say("")
+        // The other views have no history.
+        if moment.lens != nil { nameEvent(ifAt: before) }
+    }
+}

@@ -1,0 +1,38 @@
+import Picture
+import RaftCore
+
+// The history at the moment on the screen.
+extension Moment {
+    /// True while the headline and the history would give away the answer to a question, or a typed board's setup.
+    package var hidesWords: Bool { keepsSecrets || presentation?.isBeforeQuestion == true }
+
+    /// The lines that the screen shows beside the picture. The automatic pace may still hold back the newest ones.
+    package var history: ShownHistory { shown(display.hasSentence ? pacedHistory : History()) }
+
+    /// All lines, also those that the pace or the user has hidden.
+    package var wholeHistory: ShownHistory { shown(run.past?.narrator.history ?? run.chronicle.narrator.history) }
+
+    /// The last answer that a client has got, in a lesson whose newest line is another. Its steps often speak of it.
+    package var answerOfLesson: String? {
+        guard isStaged, presentation?.promises == nil else { return nil }
+        if case .answered? = history.lines.last?.news { return nil }
+        return headline.latestAnswer
+    }
+
+    var pacedHistory: History { run.past?.narrator.history ?? run.pace.heldHistory ?? run.chronicle.narrator.history }
+
+    private func shown(_ history: History) -> ShownHistory {
+        let lines = hidesWords ? [] : visible(history.lines)
+        // A lesson's later lines would answer its questions.
+        let showsLater = isPast && !isStaged && !lines.isEmpty
+        let later = showsLater ? visible(run.chronicle.narrator.history.lines).filter { $0.index > run.shownIndex } : []
+        return ShownHistory(lines, later: later, names: run.spokenNames, staleReads: run.staleReads.map { $0.call })
+    }
+
+    /// Leaves out what has set up a typed board. A lesson may ask for a write's fate, and tells it in its own words.
+    private func visible(_ lines: [History.Line]) -> [History.Line] {
+        let (first, isStaged) = (run.prologueEnd, isStaged)
+        guard first > 0 || isStaged else { return lines }
+        return lines.filter { $0.index >= first && !(isStaged && $0.news.isFate) }
+    }
+}

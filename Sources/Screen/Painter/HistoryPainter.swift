@@ -1,0 +1,113 @@
+import Canvas
+import Picture
+
+/// Draws the latest lines of the history, each after its time. The newest one is bold.
+///
+/// The newest lines get a third of a column. The other rows go to faults and elections first, so that these stay in sight
+/// longest, and then to the rest. The two lines of a low window are simply the newest, unless one is a run of calls.
+package struct HistoryPainter {
+    private let history: ShownHistory
+    private let area: Rect
+    /// True while an earlier moment is shown. A mark then points at its line.
+    private let isPast: Bool
+
+    /// A line, or a part of a long one.
+    private struct Row {
+        let line: History.Line
+        /// Empty after the line's first row.
+        let time: String
+        let text: String
+        let style: Style
+    }
+
+    /// The height of a column. It also has the lines after an earlier moment, so that the user can go forward again.
+    private static let columnRowsMin = 6
+
+    package init(_ history: ShownHistory, in area: Rect, isPast: Bool) {
+        self.history = history
+        self.area = area
+        self.isPast = isPast
+    }
+
+    private var timeWidth: Int { (history.laterLines.last ?? history.lines.last)?.time.count ?? 0 }
+
+    /// Returns the rows of a line, at most `limit`. The last one is cut if it must be.
+    private func rows(of line: History.Line, limit: Int, timeWidth: Int, style: Style) -> [Row] {
+        let width = area.size.columns - timeWidth - 3
+        var text = history.text(of: line)
+        if text.width > width, limit == 1 || !style.isBold { text = history.briefText(of: line) }
+        var parts = text.width <= width ? [text] : Glyph.wrapped(text, columns: width)
+        if parts.count > limit {
+            parts = parts.prefix(limit - 1) + [parts.dropFirst(limit - 1).joined(separator: " ").cut(to: width)]
+        }
+        let time = line.time
+        let padded = String(repeating: " ", count: max(0, timeWidth - time.count)) + time
+        let blank = String(repeating: " ", count: padded.count)
+        return parts.enumerated().map { Row(line: line, time: $0 == 0 ? padded : blank, text: $1, style: style) }
+    }
+
+    /// The rows from the top, and the number of lines between them that have no room.
+    private var content: (rows: [Row], skipped: Int) {
+        let (height, timeWidth) = (area.size.rows, timeWidth)
+        let isColumn = height >= HistoryPainter.columnRowsMin
+        var later: [Row] = []
+        for line in history.laterLines where isColumn && later.count < height {
+            later += rows(of: line, limit: height, timeWidth: timeWidth, style: Style(.shade))
+        }
+        let lines = history.lines
+        var room = height - min(later.count, height / 3)
+        var chosen: [Int: [Row]] = [:]
+        func choose(among indices: some Sequence<Int>, leaving spare: Int = 0) {
+            for index in indices where chosen[index] == nil {
+                guard room > spare else { return }
+                let style = HistoryPainter.style(of: history.tone(of: lines[index]), isNewest: chosen.isEmpty)
+                let rows = rows(of: lines[index], limit: room, timeWidth: timeWidth, style: style)
+                chosen[index] = rows
+                room -= rows.count
+            }
+        }
+        let isAfterRun = if case .calls? = lines.last?.news { true } else { false }
+        choose(among: lines.indices.reversed(), leaving: isColumn ? room * 2 / 3 : isAfterRun ? max(0, room - 1) : 0)
+        choose(among: lines.indices.reversed().lazy.filter { lines[$0].news.isTurningPoint })
+        choose(among: lines.indices.reversed())
+        let order = chosen.keys.sorted()
+        let earlier = order.flatMap { chosen[$0] ?? [] }
+        return (earlier + later.prefix(height - earlier.count), lines.count - (order.first ?? 0) - order.count)
+    }
+
+    package static func style(of tone: ShownHistory.Tone, isNewest: Bool) -> Style {
+        switch tone {
+        case .plain: Style(.plain, isBold: isNewest)
+        case .step: isNewest ? .plain.bold : .faint
+        case .term(let term): Style(Ink(term), isBold: isNewest)
+        case .fault: Style(.red, isBold: isNewest)
+        }
+    }
+
+    /// Returns the number of lines that it has skipped.
+    package func draw(on canvas: inout Canvas) -> Int {
+        let (rows, skipped) = content
+        for (row, item) in zip(area.rows, rows) {
+            let end = canvas.write(item.time, row: row, column: area.column + 1, style: .faint)
+            canvas.write(item.text, row: row, column: end + 1, style: item.style)
+        }
+        if isPast, let shown = rows.firstIndex(where: { $0.line == history.lines.last }) {
+            canvas.write("›", row: area.row + shown, column: area.column, style: .plain.bold)
+        }
+        return skipped
+    }
+
+    /// Returns the line at a cell; `nil` if it has none.
+    package func line(row: Int, column: Int) -> History.Line? {
+        area.contains(row: row, column: column) ? content.rows.dropFirst(row - area.row).first?.line : nil
+    }
+}
+
+extension News {
+    fileprivate var isTurningPoint: Bool {
+        switch self {
+        case .fault, .won, .elections, .campaignedInVain, .splitVote, .steppedDown, .changedVoters, .skipped: true
+        default: false
+        }
+    }
+}

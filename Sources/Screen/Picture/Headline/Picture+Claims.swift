@@ -1,0 +1,193 @@
+import RaftAudit
+import RaftCore
+import RaftEvents
+
+// The claims on alarms, leaders, elections and faults.
+extension ClusterView {
+    var claims: [Claim] {
+        guard state.nodes.contains(where: { !$0.isStarting }) else { return [] }
+        let hasMajority = state.hasMajority
+        let needsWrite = waitForWrite
+        let advice = heldTimers ?? needsWrite
+        let work = unfinishedWork(hasAdvice: advice != nil)
+        let holdsBack = work.contains { if case .holdsBack = $0 { true } else { false } }
+        var leadership = leaders(saysAbility: hasMajority && needsWrite == nil && !holdsBack)
+        // The advice says how the last election has ended.
+        if advice == nil { leadership += elections }
+        if leadership.isEmpty, advice == nil {
+            leadership = [state.nodes.contains { $0.isUnseen } ? .leaderUnknown : .noLeader]
+        }
+        let absences = state.absences
+        let links = faultyLinks(besides: absences)
+        let faults = absent(absences, hasMajority: hasMajority, areLinksFaulty: !links.isEmpty) + links
+        let rest = [slowness].compactMap { $0 } + waits + work
+        return alarms + [advice].compactMap { $0 } + leadership + faults + rest
+    }
+
+    /// True if the nodes are known to commit only with a majority.
+    var isBinding: Bool { !state.isDerived && state.settings?.rulesOff.isEmpty != false }
+
+    private var alarms: [Claim] {
+        if let finding = context.findings.min(by: { $0.sequence < $1.sequence }) {
+            return [.violation(finding.sentence, brief: finding.brief)]
+        }
+        return recent.peaks.lostCommit(in: state).map { [.lostCommit($0)] } ?? []
+    }
+
+    // MARK: - Leaders
+
+    private func leaders(saysAbility: Bool) -> [Claim] {
+        let leaders = state.leaders.map { leader in
+            let isReplaced = recent.isReplaced(leader, in: state)
+            return Claim.Leader(
+                node: leader.id, term: leader.term, isReplaced: isReplaced,
+                ability: saysAbility ? ability(of: leader, isReplaced: isReplaced) : nil)
+        }
+        return leaders.isEmpty ? [] : [.leaders(leaders)]
+    }
+
+    private func ability(of leader: NodeState, isReplaced: Bool) -> Claim.Ability? {
+        // The viewer of watched nodes can't see their network, but a leader of a past term is beyond help.
+        if state.isWatched, !isReplaced { return nil }
+        if leader.isAwake, state.canReachMajority(leader) {
+            // A leader can commit without a stalled disk, but a write that fails stops it.
+            let survivesWrite = leader.disk == .ok || leader.disk == .stall
+            let isCertain = survivesWrite && !state.isDerived && slowness == nil && state.hasFreeWayToMajority(leader)
+            return isCertain ? .canCommit : nil
+        }
+        guard isBinding else { return .lacksMajority }
+        let isOutdated = !isReplaced && leader.isAwake && state.hasMajority(around: leader.id)
+        return isOutdated ? .outdated(scope(of: leader)) : .cannotCommit(scope(of: leader))
+    }
+
+    /// Copies count that were made before a fault, and their acknowledgements may still be on their way.
+    func scope(of leader: NodeState) -> Claim.Scope {
+        let next = leader.commit.next
+        guard leader.isAwake, let term = leader.log.term(at: next) else { return .all }
+        let possible = state.nodes.filter { node in
+            let isCounted = leader.peers[node.id]?.match ?? .zero >= next
+            let mayAnswer = node.isRunning && !state.link(from: node.id, to: leader.id).isCut
+            let isStored = node.log.term(at: next) == term && (node.disk == .ok || node.durable >= next)
+            let isOnItsWay = mayAnswer && isStored
+            return isCounted || isOnItsWay || state.reaches(node, from: leader) && node.disk == .ok
+        }
+        return members(accordingTo: leader).isMajority(NodeSet(possible.map { $0.id })) ? .new : .all
+    }
+
+    // MARK: - Elections
+
+    /// The candidates that can win. Without any, the others that no claim names as cut off.
+    private var candidates: [NodeState] {
+        // A candidate sends its requests once its own vote is on disk.
+        let all = state.nodes.filter {
+            $0.isAwake && $0.role == .candidate && ($0.disk == .ok || $0.votes?.votes ?? 0 > 0)
+        }
+        let hopeful = all.filter { state.hasMajority(around: $0.id) }
+        guard hopeful.isEmpty, !all.isEmpty else { return hopeful }
+        let cutOff = state.hasMajority ? state.absences.first { $0.isCutOff }?.nodes ?? [] : []
+        return all.filter { !cutOff.contains($0.id) }
+    }
+
+    private var elections: [Claim] {
+        let all = candidates
+        guard let first = all.max(by: { $0.term < $1.term }) else {
+            let asking = state.nodes.filter {
+                $0.isAwake && $0.role == .precandidate && state.hasMajority(around: $0.id)
+            }
+            return asking.isEmpty || state.ableLeader != nil ? [] : [.askForPreVotes(NodeSet(asking.map { $0.id }))]
+        }
+        // The election is decided, although the other candidates don't know it yet.
+        guard !state.leaders.contains(where: { $0.term >= first.term }), !state.isOnlyAsked else { return [] }
+        let rivals = all.filter { $0.term == first.term }
+        guard rivals.count == 1 else {
+            let isSplit = isBinding && !rivals.contains(where: canWin)
+            return [.compete(NodeSet(rivals.map { $0.id }), first.term, isSplit: isSplit)]
+        }
+        let needed = members(accordingTo: first).majority
+        let isRemoved = !state.members.contains(first.id) && !recent.hasSalvage
+        return [
+            .asksForVotes(first.id, first.term, votes: first.votes?.votes ?? 0, needed: needed, isRemoved: isRemoved)
+        ]
+    }
+
+    /// Whether the nodes that have voted for a candidate, and the working ones that haven't voted, are a majority.
+    private func canWin(_ candidate: NodeState) -> Bool {
+        let working = state.workingNodes
+        let voters = state.nodes.filter { node in
+            // A node in a later term may have voted before.
+            guard node.term <= candidate.term else { return true }
+            if node.term == candidate.term, let vote = node.vote { return vote == candidate.id }
+            return working.contains(node.id) || node.isWiped
+        }
+        return members(accordingTo: candidate).isMajority(NodeSet(voters.map { $0.id }))
+    }
+
+    // MARK: - Faults
+
+    private func absent(_ absences: [Absence], hasMajority: Bool, areLinksFaulty: Bool) -> [Claim] {
+        guard hasMajority else {
+            if state.isWatched { return [.absent(absences, .noMajoritySeen)] }
+            let isAnyOpen = state.leaders.contains { scope(of: $0) == .new }
+            // A change of members that is on its way may give a node its majority.
+            let isFinal = isBinding && state.members.isSettled
+            return [.absent(absences, isFinal ? .cannotCommit(isAnyOpen ? .new : .all) : .noMajority)]
+        }
+        guard !absences.isEmpty else { return [] }
+        let members = state.members
+        let rest = absences.reduce(members.electorate) { $0.subtracting($1.nodes) }
+        // With faulty links, the others may be a majority only in number.
+        let isUsable = !areLinksFaulty || state.ableLeader.map(state.hasFreeWayToMajority) == true
+        let isSeen = rest.allSatisfy { state[$0]?.isUnseen == false }
+        let isCounted = isUsable && isSeen && !members.isJoint && members.isMajority(rest)
+        return [.absent(absences, isCounted ? .majority(rest.count, of: members.electorate.count) : .uncounted)]
+    }
+
+    /// Returns the claims on links, except for the cuts that the absences describe fully.
+    private func faultyLinks(besides absences: [Absence]) -> [Claim] {
+        guard state.links.values.contains(where: { $0.isCut || $0.isHeld || $0.loss > 0 }) else { return [] }
+        // The links of a node that has left for good no longer matter.
+        let members = state.members
+        let gone = NodeSet(state.nodes.filter { !$0.isRunning && !members.contains($0.id) }.map { $0.id })
+        func claim(_ fault: Claim.LinkFault, areFurther: Bool = false, _ isFaulty: (LinkState) -> Bool) -> Claim? {
+            let links = state.links.filter {
+                isFaulty($0.value) && !gone.contains($0.key.from) && !gone.contains($0.key.to)
+            }
+            return links.isEmpty ? nil : .links(LinkWords(Set(links.keys), in: state, areFurther: areFurther), fault)
+        }
+        let groups = state.groups
+        let cutOff = absences.filter { $0.isCutOff }
+        func isDescribed(_ link: LinkState) -> Bool {
+            guard let first = cutOff.first else { return false }
+            if !groups.contains(where: { $0.contains(link.from) && $0.contains(link.to) }) { return true }
+            guard case .cutOff(from: .leader) = first.reason else { return false }
+            let isOfAbsent = first.nodes.contains(link.from) || first.nodes.contains(link.to)
+            return isOfAbsent && state.link(from: link.to, to: link.from).isCut
+        }
+        let losesAll = state.links.values.allSatisfy { $0.loss == 0 || $0.loss >= 1 }
+        let isAnyDescribed = state.links.values.contains { $0.isCut && isDescribed($0) }
+        return [
+            claim(.cut, areFurther: isAnyDescribed) { $0.isCut && !isDescribed($0) }, claim(.held) { $0.isHeld },
+            claim(losesAll ? .losesAll : .lossy) { $0.loss > 0 },
+        ].compactMap { $0 }
+    }
+
+    var slowness: Claim? {
+        guard !state.isForeign, state.nodes.count > 1, let timeout = state.settings?.electionTimeout.first else {
+            return nil
+        }
+        if heartbeat > timeout { return .tooSlow(isHeartbeat: true) }
+        let slow = state.links.values.count { $0.latencyMin + $0.latencyMax > timeout }
+        return slow * 2 > state.nodes.count * (state.nodes.count - 1) ? .tooSlow(isHeartbeat: false) : nil
+    }
+}
+
+extension Finding {
+    /// The sentence in fewer words, for those that are too long for 80 columns.
+    fileprivate var brief: String? {
+        switch property {
+        case .leaderCompleteness: entry.map { "a leader lacks the committed entry \($0)" }
+        case .linearizability: "a client got an answer that no order of the calls allows"
+        default: nil
+        }
+    }
+}

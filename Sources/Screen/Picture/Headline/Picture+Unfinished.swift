@@ -1,0 +1,129 @@
+import KeyValue
+import RaftCore
+import RaftEvents
+
+// The claims on what is unfinished: calls, changes of members, transfers and repairs.
+extension ClusterView {
+    /// The calls that wait long enough to be read about. In real time, most are over within a frame.
+    var openCalls: [RecentCalls.Record] {
+        let isSlow = context.isStill || state.rate < 1
+        return recent.calls.records.filter { $0.result == nil && (isSlow || context.now - $0.at > state.roundTrip) }
+    }
+
+    /// The oldest open call with a known reason, and the others.
+    var waits: [Claim] {
+        let open = openCalls
+        guard !open.isEmpty else { return [] }
+        let reasons = open.map(wait)
+        let first = reasons.firstIndex { $0 != nil } ?? 0
+        let claim = reasons[first] ?? .waits(open[0].words, .unknown)
+        guard let latest = open.indices.last(where: { $0 != first }) else { return [claim] }
+        let count = state.openCalls.count { Load.number(of: $0.client) == nil }
+        return [claim, .othersWait(max(count, open.count) - 1, latest: open[latest].words)]
+    }
+
+    private func wait(of record: RecentCalls.Record) -> Claim? {
+        if let via = record.call.via, state[via]?.isAwake == false { return .waits(record.words, .node(via)) }
+        if let claim = waitForCopies(record) { return claim }
+        let believedLeader = record.node.flatMap { state[$0]?.leader }.flatMap { state[$0] }
+        if record.call.request.isRead, let leader = believedLeader, leader.readRound != nil,
+            !state.canReachMajority(leader)
+        {
+            let isReplaced = recent.isReplaced(leader, in: state)
+            return .waits(record.words, .confirmation(leader: leader.id, isReplaced: isReplaced))
+        }
+        let needsLeader = record.call.request.readMode?.isLinearizable ?? true
+        let lacksLeader = state.leaders.isEmpty && !state.nodes.contains { $0.isUnseen }
+        return needsLeader && lacksLeader ? .waits(record.words, .leader) : nil
+    }
+
+    private func waitForCopies(_ record: RecentCalls.Record) -> Claim? {
+        guard let entry = record.entry, let leader = record.node.flatMap({ state[$0] }), leader.standing == .leader,
+            leader.term == entry.term, leader.commit < entry.index
+        else { return nil }
+        let copies = state.copies(of: entry.index, knownTo: leader)
+        let needed = members(accordingTo: leader).majority
+        // The leader's own copy counts an instant after its box has appeared.
+        guard copies < needed, copies > 0 || leader.disk != .ok else { return nil }
+        let name = leader.log.entry(at: entry.index)?.words.brief ?? record.words
+        // After a retry, or a commit by another leader, the write itself may be done.
+        let isCommitted = state.nodes.contains {
+            $0.commit >= entry.index && $0.log.term(at: entry.index) == entry.term
+        }
+        let part = recent.retries.contains(entry) ? "The retry of " : isCommitted ? "The ok for " : ""
+        let isReplaced = isBinding && recent.isReplaced(leader, in: state) && scope(of: leader) == .all
+        return .waits(
+            part + name,
+            .copies(leader: leader.id, copies: copies, needed: needed, isReplaced: isReplaced))
+    }
+
+    /// Without a no-op, a new leader can commit nothing until a client writes (paper §5.4.2, §8).
+    var waitForWrite: Claim? {
+        guard let input = context.electionInput, let leader = state.ableLeader, isBinding, !state.isForeign,
+            leader.log.end.term < leader.term, repairs(by: leader).isEmpty
+        else { return nil }
+        let isForRead = state.openCalls.contains { $0.request.readMode?.isLinearizable == true }
+        guard isForRead || leader.commit < leader.log.last else { return nil }
+        return .waitsForWrite(leader.id, leader.term, input, isForRead: isForRead)
+    }
+
+    /// - Parameter hasAdvice: True if another claim says why the leader commits nothing.
+    func unfinishedWork(hasAdvice: Bool) -> [Claim] {
+        let change = [changeOfMembers].compactMap { $0 }
+        guard let leader = state.leader, leader.isAwake, !state.isOnlyAsked else { return change }
+        let transfer = leader.transferTarget.map { Claim.handsOver(leader.id, to: $0) }
+        return change + [transfer, hasAdvice ? nil : heldBack(by: leader)].compactMap { $0 } + repairs(by: leader)
+    }
+
+    /// Other programs may keep a learner for good.
+    private var changeOfMembers: Claim? {
+        guard !state.isForeign else { return nil }
+        let members = state.members
+        let learners = state.nodes.filter { members.learners.contains($0.id) }
+        for learner in learners {
+            let missedLeader = state.ableLeader.flatMap { state.isOpen(between: $0.id, and: learner.id) ? nil : $0.id }
+            let reason =
+                state.impediment(of: learner, among: members) ?? missedLeader.map { .cutOff(from: .leader($0)) }
+            if let reason { return .changesMembers(learners: [learner.id], reason) }
+        }
+        let leader = state.ableLeader
+        let behind = learners.filter { learner in leader.map { learner.log.last < $0.commit } ?? false }
+        let isUncommitted = state.leader.map { $0.membersIndex > recent.committed(in: state) } ?? false
+        return members.isSettled && !isUncommitted ? nil : .changesMembers(learners: NodeSet(behind.map { $0.id }), nil)
+    }
+
+    private func repairs(by leader: NodeState) -> [Claim] {
+        let reached = state.nodes.filter { node in
+            let isHeld =
+                state.link(from: leader.id, to: node.id).isHeld || state.link(from: node.id, to: leader.id).isHeld
+            return node.id != leader.id && state.reaches(node, from: leader) && node.disk == .ok && !isHeld
+        }
+        let receivers = NodeSet(reached.filter { leader.peers[$0.id]?.installing != nil }.map { $0.id })
+        let behind = reached.filter { node in
+            guard state.load == nil, let progress = leader.peers[node.id], progress.installing == nil else {
+                return false
+            }
+            // Without the consistency check, a follower acknowledges a conflict, and the leader never repairs it.
+            let isAcknowledged = node.log.firstConflict(with: leader.log).map { $0 <= progress.match } ?? false
+            guard !isAcknowledged, needsRepair(node, by: leader) else { return false }
+            // A leader learns of a lost message only from the next refusal.
+            return progress.isProbing || state.isForeign
+                || state.requests(from: leader, to: node.id).contains(where: node.log.wouldChange)
+        }
+        return (receivers.isEmpty ? [] : [.sendsSnapshot(leader.id, to: receivers)])
+            + (behind.isEmpty ? [] : [.repairs(leader.id, followers: NodeSet(behind.map { $0.id }))])
+    }
+
+    private func heldBack(by leader: NodeState) -> Claim? {
+        let ends = (leader.peers.values.map { $0.match } + [leader.log.last]).filter { $0 > leader.commit }
+        let needed = members(accordingTo: leader).majority
+        guard isBinding, let index = ends.filter({ state.copies(of: $0, knownTo: leader) >= needed }).max(),
+            let term = leader.log.term(at: index), term < leader.term
+        else { return nil }
+        return .holdsBack(leader.id, index, term)
+    }
+}
+
+extension RecentCalls.Record {
+    fileprivate var words: String { call.request.brief }
+}

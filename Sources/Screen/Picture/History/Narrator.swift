@@ -1,0 +1,25 @@
+import RaftCore
+import RaftEvents
+
+/// Turns a cluster's events into its history. The history of an earlier moment is that of a narrator which has seen only
+/// the events up to then.
+package struct Narrator: Sendable {
+    package private(set) var history: History = History()
+    private var reporter = Reporter()
+
+    package init() {}
+
+    /// Applies an event that `state` and `recent` don't include yet. Returns its lines.
+    @discardableResult
+    package mutating func apply(_ event: Event, index: Int, before state: ClusterState, _ recent: RecentEvents)
+        -> [History.Line]
+    {
+        if case .began = event.kind { self = Narrator() }
+        history.age(to: event.at, in: state)
+        let news = reporter.news(in: event, before: state, recent)
+        guard !news.isEmpty else { return [] }
+        let lines = news.map { History.Line(news: $0, at: event.at, index: index, cause: reporter.cause) }
+        for line in lines { history.add(line) }
+        return lines
+    }
+}

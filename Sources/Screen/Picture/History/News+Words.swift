@@ -1,0 +1,138 @@
+import KeyValue
+import RaftCore
+import RaftEvents
+
+extension News {
+    /// The news in the past tense, so that it stays true.
+    package var text: String {
+        switch self {
+        case .command(_, let text): "The command \"\(text)\" was given."
+        case .fault(let fault): fault.text
+        case .lost(let noun, let sender, let receivers, let others, _):
+            "\(sender)'s \(noun) was lost on its way to \(receivers.inWords)"
+                + (others == 0 ? "." : ", as \(others == 1 ? "was 1 other message" : "were \(others) other messages").")
+        case .lostWithSender(let nodes):
+            (nodes.count == 1
+                ? "\(nodes)'s messages died with it." : "The messages of \(nodes.inWords) died with them.")
+                + " On a real network, they might have arrived."
+        case .duplicated(let noun, let sender, let receiver): "\(sender)'s \(noun) to \(receiver) was duplicated."
+        case .skipped(let node, let rule): "\(node) skipped the rule \(rule)."
+        case .load(let rate?): "A load of \(rate.of("write", "writes")) a second began."
+        case .load(nil): "The load ended."
+        case .step(let step): step.text
+        case .reached(let call, let node, .direct, _): "\(call) reached the leader \(node)."
+        case .reached(let call, let node, .atReplacedLeader, _): "\(call) reached the replaced leader \(node)."
+        case .reached(let call, let node, .redirected(let origin), _): "\(origin) redirected \(call) to \(node)."
+        case .sent(let node, _, let entry): "\(node) sent \(entry)."
+        case .stored(let node, let entry, _): "\(node) stored \(entry) in its log."
+        case .askedAgain(let node, let entry): "\(entry) was retried at the leader \(node)."
+        case .retried(let node, let entry): "\(entry) was retried, so \(node) logged it again."
+        case .committed(let node, _, let entry, let copies?, _):
+            "\(node) learned that \(copies.count) of \(copies.voters) had \(entry): committed."
+        case .committed(let node, _, let entry, nil, _): "\(node) committed \(entry)."
+        case .committedOlder(let node, _, let entry):
+            "\(node) committed an entry of its own term, and with it \(entry)."
+        case .fate(let fate): fate.text
+        case .answered(let answer): answer.text
+        case .changedVoters(let node, let voters): "\(node) committed the new list of voters: \(voters)."
+        case .forwardedRead(let call, let node, let leader):
+            "For \(call), \(node) asked \(leader), its last known leader."
+        case .checkedLeadership(let node, let call): "For \(call), \(node) asked: do I still lead?"
+        case .confirmedLeader(let node, let count, let all):
+            "\(count) of \(all), counting \(node), confirmed \(node) as the leader."
+        case .askedForPreVotes(let node): "\(node) timed out, and asked: could I win?"
+        case .askedForVotes(let node, let term, let hasTimedOut):
+            "\(node) \(hasTimedOut ? "timed out, and " : "")asked for votes in term \(term)."
+        case .stalledAsCandidate(let node, let term): "\(node) became a candidate in term \(term), with a stalled disk."
+        case .refusedOlderLog(let node, let candidate, let term?):
+            "\(node) refused its vote in term \(term): \(candidate)'s log was behind."
+        case .refusedOlderLog(let node, let candidate, nil):
+            "\(node) refused a pre-vote: \(candidate)'s log was behind."
+        case .campaignedInVain(let nodes, let terms) where terms.lowerBound == terms.upperBound:
+            "\(nodes.inWords) tried in vain to win term \(terms.lowerBound)."
+        case .campaignedInVain(let nodes, let terms):
+            "\(nodes.inWords) tried in vain to win the terms \(terms.lowerBound) to \(terms.upperBound)."
+        case .splitVote(let term): "Split vote: no one got a majority in term \(term)."
+        case .won(let node, let term, []): "\(node) won term \(term)."
+        case .won(let node, let term, let voters): "\(node) won term \(term) once it got yes from \(voters.inWords)."
+        case .steppedDown(let node, .laterTerm, let term): "The leader \(node) stepped down: it heard of term \(term)."
+        case .steppedDown(let node, .majorityLost, _): "The leader \(node) stepped down: no majority answered it."
+        case .steppedDown(let node, .removed, _): "The leader \(node) stepped down: it was removed."
+        case .steppedDown(let node, _, _): "The leader \(node) stepped down."
+        case .handedOver(let node, let target): "The leader \(node) asked \(target) to take over."
+        case .gaveUpTransfer(let node, let target): "\(node) gave up the transfer to \(target): it took too long."
+        case .repaired(let node, let leader, let step): step.text(of: node, by: leader)
+        case .overwritten(let entries, let name?, let node) where entries.upperBound == entries.lowerBound.next:
+            "\(node) removed its conflicting \(entries.inWords), \(name)."
+        case .overwritten(let entries, let name, let node):
+            "\(node) removed its conflicting \(entries.inWords)\(name.map { ", including \($0)" } ?? "")."
+        case .caughtUp(let nodes): "\(nodes.inWords) caught up."
+        case .tookSnapshot(let nodes, let index, _):
+            nodes.doing("took a snapshot up to entry \(index).", "took snapshots.")
+        case .sentSnapshot(let leader, let node): "\(leader) began to send \(node) a snapshot."
+        case .installedSnapshot(let node): "\(node) installed a snapshot."
+        case .calls(let tally): tally.text
+        case .elections(let count, let node, let term): "\(count) leaders were elected, last \(node) in term \(term)."
+        case .commits(let node, let entries):
+            "\(node) committed the entries \(entries.lowerBound) to \(entries.upperBound)."
+        }
+    }
+
+    /// The parts of the text that come from a user.
+    var quotes: [String] {
+        switch self {
+        case .reached(let words, _, _, _), .sent(_, _, let words), .stored(_, let words, _), .retried(_, let words),
+            .askedAgain(_, let words), .committed(_, _, let words, _, _), .committedOlder(_, _, let words),
+            .overwritten(_, let words?, _), .lost(let words, _, _, _, _), .duplicated(let words, _, _),
+            .forwardedRead(let words, _, _), .checkedLeadership(_, let words), .step(.got(_, let words, _)),
+            .step(.unread(_, let words, _)):
+            [words]
+        case .fate(let fate): [fate.name]
+        case .answered(let answer):
+            [answer.request.brief, answer.overlapped?.brief ?? "", answer.result.isAnswer ? ": " + answer.value : ""]
+        default: []
+        }
+    }
+}
+
+extension News.Answer {
+    fileprivate var value: String { result.words.brief }
+
+    fileprivate var text: String {
+        let call = request.brief + (isRetry ? " (a retry)" : "")
+        guard let node else {
+            if result.isAnswer { return "\(call) was answered: \(value)." }
+            return result == .unknown ? "\(call) got no answer." : "\(call) ended: \(result.words.brief(50))."
+        }
+        switch result {
+        case .notLeader(let leader?): return "\(node) refused \(call), and named \(leader) as the leader."
+        case .notLeader(nil): return "\(node) refused \(call), and named no leader."
+        case .unknown: return "\(call) at \(node) got no answer."
+        case .error, .refused: return "\(call) at \(node) ended: \(result.words.brief(50))."
+        case .ok, .value, .keys, .notFound, .mismatch:
+            let remark = overlapped.map { " The read began while \($0.brief) was open." } ?? ""
+            return "\(node) answered \(call): \(value).\(remark)"
+        }
+    }
+}
+
+extension ClientResult {
+    /// True if a line of the history has the whole result.
+    package var fitsIntoHistory: Bool { words.brief(isAnswer ? String.briefLength : 50) == words }
+}
+
+extension Request {
+    var brief: String { abridged.line.brief }
+}
+
+extension String {
+    fileprivate static let briefLength = 20
+
+    /// A user's text in a length that suits a sentence.
+    var brief: String { brief(String.briefLength) }
+
+    fileprivate func brief(_ length: Int) -> String { count > length ? String(prefix(length - 1)).withEllipsis : self }
+
+    /// The beginning of a longer text, with an ellipsis. The first digits of a number would read as another number.
+    package var withEllipsis: String { dropLast(reversed().prefix { $0.isASCII && $0.isNumber }.count) + "…" }
+}

@@ -1,0 +1,128 @@
+import KeyValue
+import RaftCore
+import RaftEvents
+
+/// Something that has happened, as a line of the history. The `String` of a case names an entry, a call or a message.
+package enum News: Hashable, Sendable {
+    // The user's commands, faults and steps.
+    /// A command and its text, until news of its effect replaces it.
+    case command(CommandName?, String)
+    case fault(FaultNews)
+    /// The copies of one message, and the number of other messages that were lost with them. `isChosen` if the user has
+    /// dropped it.
+    case lost(String, from: NodeID, to: NodeSet, others: Int, isChosen: Bool)
+    /// Messages that still waited for their latency inside a node when it stopped.
+    case lostWithSender(NodeSet)
+    case duplicated(String, from: NodeID, to: NodeID)
+    /// A node has skipped a rule that is off, for the first time.
+    case skipped(NodeID, rule: String)
+    /// The writes per second of a load; `nil` at its end.
+    case load(Int?)
+    case step(StepNews)
+
+    // Writes (paper §5.3).
+    case reached(String, leader: NodeID, Arrival, call: UInt64)
+    case sent(NodeID, LogPosition, String)
+    case stored(NodeID, String, leader: NodeID)
+    /// A client has sent its write again, to a leader that doesn't have the first entry.
+    case askedAgain(NodeID, String)
+    /// A leader has appended a write that its log already had.
+    case retried(NodeID, String)
+    /// `isStep` if an answer or a further entry is still to come.
+    case committed(NodeID, LogPosition, String, Copies?, isStep: Bool)
+    /// An entry of an earlier term was committed with one of the leader's own (paper §5.4.2).
+    case committedOlder(NodeID, LogPosition, String)
+    case fate(WriteFate)
+    case answered(Answer)
+    case changedVoters(NodeID, NodeSet)
+
+    // Reads (thesis §6.4).
+    case forwardedRead(String, NodeID, leader: NodeID)
+    case checkedLeadership(NodeID, String)
+    case confirmedLeader(NodeID, by: Int, of: Int)
+
+    // Elections (paper §5.2).
+    case askedForPreVotes(NodeID)
+    case askedForVotes(NodeID, Term, hasTimedOut: Bool)
+    /// A candidate sends nothing until its disk has stored its own vote.
+    case stalledAsCandidate(NodeID, Term)
+    /// The term is `nil` for a pre-vote.
+    case refusedOlderLog(NodeID, candidate: NodeID, Term?)
+    /// Elections that have come to nothing.
+    case campaignedInVain(NodeSet, ClosedRange<Term>)
+    case splitVote(Term)
+    /// `voters` doesn't include the winner.
+    case won(NodeID, Term, voters: NodeSet)
+    case steppedDown(NodeID, RoleChange.Reason, Term)
+    case handedOver(NodeID, to: NodeID)
+    case gaveUpTransfer(NodeID, to: NodeID)
+
+    // Repairs (paper §5.3, §7).
+    case repaired(NodeID, by: NodeID, RepairStep)
+    /// The text names the first and the last removed command; `nil` if none was removed.
+    case overwritten(Range<LogIndex>, String?, on: NodeID)
+    case caughtUp(NodeSet)
+    /// `isAsked` if a command has caused it.
+    case tookSnapshot(NodeSet, LogIndex, isAsked: Bool)
+    case sentSnapshot(NodeID, to: NodeID)
+    case installedSnapshot(NodeID)
+
+    // Runs of similar lines.
+    case calls(CallTally)
+    case elections(Int, lastWinner: NodeID, Term)
+    case commits(NodeID, ClosedRange<LogIndex>)
+
+    /// The way in which a write has come to a leader.
+    package enum Arrival: Hashable, Sendable {
+        case direct, atReplacedLeader
+        case redirected(by: NodeID)
+    }
+
+    /// The voters that a leader knows to have an entry.
+    package struct Copies: Hashable, Sendable {
+        package let count: Int
+        package let voters: Int
+    }
+
+    /// The end of a call. Long keys and values are cut.
+    package struct Answer: Hashable, Sendable {
+        package let call: UInt64
+        package let request: Request
+        package let result: ClientResult
+        /// The node that was asked; `nil` if that isn't known.
+        package let node: NodeID?
+        /// A write that was still open when this read began.
+        var overlapped: Request?
+        /// True if the user has repeated an earlier write.
+        let isRetry: Bool
+    }
+
+    /// The kinds of messages that the clock slows down for after a piece of news.
+    enum Subject: Hashable, Sendable {
+        case votes, entries, read
+    }
+
+    var subject: Subject? {
+        switch self {
+        case .repaired(_, _, .refusedAgain): nil
+        case .sent, .retried, .repaired, .overwritten, .sentSnapshot, .installedSnapshot: .entries
+        case .forwardedRead, .checkedLeadership, .confirmedLeader: .read
+        case .askedForPreVotes, .askedForVotes, .handedOver: .votes
+        default: nil
+        }
+    }
+
+    var repairStep: RepairStep? { if case .repaired(_, _, let step) = self { step } else { nil } }
+    package var isFate: Bool { if case .fate = self { true } else { false } }
+    var isCommand: Bool { if case .command = self { true } else { false } }
+    var isCampaign: Bool { if case .campaignedInVain = self { true } else { false } }
+    var isFault: Bool { if case .fault = self { true } else { false } }
+    var isStep: Bool { if case .step = self { true } else { false } }
+
+    var isLoss: Bool {
+        switch self {
+        case .lost, .lostWithSender: true
+        default: false
+        }
+    }
+}

@@ -1,0 +1,76 @@
+import RaftCore
+import RaftEvents
+
+/// The history in the words and colours of the screen.
+package struct ShownHistory: Sendable {
+    /// The lines up to the moment on the screen, the oldest first.
+    package let lines: [History.Line]
+    /// The lines after that moment.
+    package let laterLines: [History.Line]
+    private let names: NodeNames
+    private let staleReads: [UInt64]
+
+    package enum Tone: Hashable, Sendable {
+        case plain
+        /// A step towards an outcome.
+        case step
+        case term(Term)
+        case fault
+    }
+
+    package init(_ lines: [History.Line], later: [History.Line], names: NodeNames, staleReads: [UInt64]) {
+        self.lines = lines
+        laterLines = later
+        self.names = names
+        self.staleReads = staleReads
+    }
+
+    package func text(of line: History.Line) -> String {
+        var news = line.news
+        let count = staleCount(in: news)
+        // The open write isn't the one that makes the read stale.
+        if count > 0, case .answered(var answer) = news {
+            answer.overlapped = nil
+            news = .answered(answer)
+        }
+        let text = names.put(into: news.text, keeping: names.isEmpty ? [] : news.quotes)
+        guard count > 0 else { return text }
+        guard case .calls = news else { return text + " Stale read: it missed a finished write." }
+        return text.dropLast() + (count == 1 ? ", with a stale read." : ", with stale reads.")
+    }
+
+    /// Returns the text without details that matter only at first.
+    package func briefText(of line: History.Line) -> String {
+        guard case .won(let node, let term, _) = line.news else { return text(of: line) }
+        return names.put(into: News.won(node, term, voters: []).text)
+    }
+
+    package func tone(of line: History.Line) -> Tone {
+        switch line.news {
+        case .fault(let fault): fault.isRepair ? .plain : .fault
+        case .skipped: .fault
+        case .won(_, let term, _), .elections(_, _, let term): .term(term)
+        case let news where staleCount(in: news) > 0: .fault
+        case let news: news.topicOfStep == nil ? .plain : .step
+        }
+    }
+
+    /// The audit finds a stale read after its answer, so the line itself doesn't know.
+    private func staleCount(in news: News) -> Int {
+        switch news {
+        case .answered(let answer): staleReads.count { $0 == answer.call }
+        case .calls(let tally): staleReads.count(where: tally.numbers.contains)
+        default: 0
+        }
+    }
+}
+
+extension History.Line {
+    /// The cluster's time: `9.41`, and from a minute on `1:09.41`.
+    package var time: String {
+        func twoDigits(_ number: Int64) -> String { number < 10 ? "0\(number)" : "\(number)" }
+        let hundredths = max(0, at.nanoseconds) / 10_000_000
+        let (minutes, seconds) = (hundredths / 100).quotientAndRemainder(dividingBy: 60)
+        return (minutes == 0 ? "\(seconds)" : "\(minutes):\(twoDigits(seconds))") + "." + twoDigits(hundredths % 100)
+    }
+}

@@ -1,0 +1,124 @@
+import RaftCore
+import RaftEvents
+import ScreenSupport
+import TestSupport
+import Testing
+
+@testable import Picture
+
+/// The lines of the history, and how they fold.
+struct HistoryTests {
+    /// Returns the lines that some commands leave, once they are no longer fresh.
+    private func lines(after commands: [String]) throws -> [String] {
+        var session = try Session.led()
+        for command in commands { try session.run(command) }
+        session.pass(.milliseconds(500))
+        return Array(session.history.drop { !$0.contains("set x 1") }.dropFirst())
+    }
+
+    @Test("the steps of a write stay beside its answer while that is fresh, and then fold into it")
+    func steps() throws {
+        var session = try Session.led()
+        try session.perform("set y 7 via 1")
+        session.pass(.milliseconds(70))
+        let fresh = session.history.suffix(5)
+        #expect(fresh.first == "set y 7 reached the leader n1." && fresh.last == "n1 answered set y 7: ok.")
+        session.pass(.milliseconds(300))
+        #expect(session.history.suffix(2) == ["n1 answered set x 1: ok.", "n1 answered set y 7: ok."])
+    }
+
+    @Test("a write that waits keeps its first step while other writes end")
+    func waitingWrite() throws {
+        var session = try Session.led()
+        try session.run("isolate 1", "timeout 2", "set y 1 via 1 as c2 &", "set z 1 via 2", "kill 5")
+        #expect(session.history.filter { $0.contains("reached") } == ["set y 1 reached the replaced leader n1."])
+    }
+
+    @Test("the last fault and election are in sight after fifty writes")
+    func run() throws {
+        let lines = try lines(after: ["kill 1", "timeout 2"] + (1...50).map { "set y \($0) via 2" })
+        #expect(lines.first == "The leader n1 was killed." && lines.count < 6, "\(lines)")
+        #expect(lines.contains { $0.hasPrefix("n2 won term 2") })
+        #expect(lines.last == "50 writes: ok.")
+    }
+
+    @Test("a run counts each kind of result, and leaves the newest value in sight")
+    func tally() throws {
+        var session = try Session.led()
+        for _ in 1...2 { try session.run("set y 1 via 2", "get x via 1", "set y 2 via 1", "get y via 1") }
+        session.pass(.milliseconds(500))
+        #expect(session.history.last == "n1 answered get y: 2.")
+        try session.run("kill 5")
+        #expect(session.history.suffix(2) == ["5 writes and 4 reads: 7 answered, 2 refused.", "n5 was killed."])
+    }
+
+    @Test(
+        "a command has one line, which names its nodes",
+        arguments: [
+            ("kill 2 3", "n2 and n3 were killed."),
+            ("partition 1,2,3 | 4,5", "The network was split: n1,n2,n3 | n4,n5."),
+            ("isolate 4", "n4 was cut off from all other nodes."), ("disk 2 stall", "n2's disk stalled."),
+            ("noop leader", "The command \"noop n1\" was given."),
+            ("snapshot leader", "n1 took a snapshot up to entry 2."),
+        ])
+    func commands(command: String, line: String) throws {
+        #expect(try lines(after: [command]) == [line])
+    }
+
+    @Test("a duplicated message gets its line")
+    func duplicate() throws {
+        let lines = try lines(after: ["hold 1>2", "set y 1 via 1", "duplicate 1>2"])
+        #expect(lines.last?.contains(/^n1's .* to n2 was duplicated\.$/) == true, "\(lines)")
+    }
+
+    @Test("a load has two lines, and hides no fault")
+    func load() throws {
+        let lines = try lines(after: ["load 200/s", "kill 3", "remove 3", "load off"])
+        #expect(lines.prefix(2) == ["A load of 200 writes a second began.", "n3 was killed."])
+        #expect(
+            lines.suffix(2) == ["n1 committed the new list of voters: n1,n2,n4,n5.", "The load ended."]
+                && lines.count == 5)
+    }
+
+    @Test("an election without a winner stays in the history after the next one is won")
+    func failedElection() throws {
+        let lines = try lines(after: ["isolate 5", "timeout 5", "heal", "timeout 5"])
+        #expect(lines.suffix(3).contains("n5 tried in vain to win term 2."), "\(lines)")
+    }
+
+    @Test("elections that keep failing are counted while they go on")
+    func hopelessElections() throws {
+        var session = Session()
+        session.pass(.seconds(1))
+        let leader = try #require(session.state.leader?.id.rawValue)
+        try session.run("option prevote off", "kill \(leader) \(leader % 5 + 1) \((leader + 1) % 5 + 1)")
+        session.pass(.seconds(4))
+        let line = try #require(
+            session.history.joined().firstMatch(of: /tried in vain to win the terms \d to (\d+)/), "\(session.history)")
+        #expect(session.recent.peaks.term.rawValue - (UInt64(line.1) ?? 0) <= 2)
+    }
+
+    @Test("a write that was lost from the start isn't blamed on a later commit")
+    func lateFate() throws {
+        let commands = ["isolate 1", "timeout 2", "set y 1 via 1 as c2 &", "kill 5", "set z 1 via 2"]
+        #expect(try !lines(after: commands).contains { $0.contains("was lost") })
+    }
+
+    @Test("leaders that come and go share a line")
+    func churn() throws {
+        var session = Session()
+        try session.run("loss 50%")
+        session.pass(.seconds(40))
+        #expect(session.history.count < 20, "\(session.history)")
+        #expect(session.history.contains { $0.contains(/^\d\d+ leaders were elected/) }, "\(session.history)")
+    }
+
+    @Test("under random faults, each fault, election and answer is in the history")
+    func completeness() {
+        for seed in Effort.rounds(20, thorough: 200) {
+            var session = Session(nodes: seed.isMultiple(of: 2) ? 3 : 5, seed: seed)
+            for _ in 1...300 { session.wander() }
+            #expect(HistoryWitness.omissions(in: session.narrator.history, of: session.events) == [], "seed \(seed)")
+        }
+    }
+}
