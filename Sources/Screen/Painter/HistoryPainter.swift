@@ -46,7 +46,7 @@ package struct HistoryPainter {
         return parts.enumerated().map { Row(line: line, time: $0 == 0 ? padded : blank, text: $1, style: style) }
     }
 
-    /// The rows from the top, and the number of lines between them that have no room.
+    /// The rows from the top, and the number of lines that have no room.
     private var content: (rows: [Row], skipped: Int) {
         let (height, timeWidth) = (area.size.rows, timeWidth)
         let isColumn = height >= HistoryPainter.columnRowsMin
@@ -61,18 +61,22 @@ package struct HistoryPainter {
             for index in indices where chosen[index] == nil {
                 guard room > spare else { return }
                 let style = HistoryPainter.style(of: history.tone(of: lines[index]), isNewest: chosen.isEmpty)
-                let rows = rows(of: lines[index], limit: room, timeWidth: timeWidth, style: style)
+                // In a column, an older line is shown whole or not at all.
+                let limit = isColumn && !chosen.isEmpty ? height : room
+                let rows = rows(of: lines[index], limit: limit, timeWidth: timeWidth, style: style)
+                guard rows.count <= room else { return }
                 chosen[index] = rows
                 room -= rows.count
             }
         }
-        let isAfterRun = if case .calls? = lines.last?.news { true } else { false }
-        choose(among: lines.indices.reversed(), leaving: isColumn ? room * 2 / 3 : isAfterRun ? max(0, room - 1) : 0)
+        let isAfterRun = lines.last?.news.isManyCalls ?? false
+        let spareBelowLogs = isAfterRun ? max(0, room - 1) : 0
+        choose(among: lines.indices.reversed(), leaving: isColumn ? room * 2 / 3 : spareBelowLogs)
         choose(among: lines.indices.reversed().lazy.filter { lines[$0].news.isTurningPoint })
         choose(among: lines.indices.reversed())
         let order = chosen.keys.sorted()
         let earlier = order.flatMap { chosen[$0] ?? [] }
-        return (earlier + later.prefix(height - earlier.count), lines.count - (order.first ?? 0) - order.count)
+        return (earlier + later.prefix(height - earlier.count), lines.count - order.count)
     }
 
     package static func style(of tone: ShownHistory.Tone, isNewest: Bool) -> Style {
@@ -104,6 +108,13 @@ package struct HistoryPainter {
 }
 
 extension News {
+    fileprivate var isManyCalls: Bool {
+        switch self {
+        case .calls, .load(_?): true
+        default: false
+        }
+    }
+
     fileprivate var isTurningPoint: Bool {
         switch self {
         case .fault, .won, .elections, .campaignedInVain, .splitVote, .steppedDown, .changedVoters, .skipped: true

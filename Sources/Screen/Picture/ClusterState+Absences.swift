@@ -16,6 +16,10 @@ package struct Absence: Hashable, Sendable {
         /// The node has forgotten its votes with its disk (thesis §4.1).
         case lostDisk
         case cutOff(from: Counterpart)
+        /// Some messages pass between the node and a majority, but too few links work in both directions.
+        case partlyCutOff
+        /// Messages pass only from the leader to the node, or only the other way.
+        case oneWay(leader: NodeID, hearsLeader: Bool)
     }
 
     /// The nodes with which cut-off voters can't exchange messages.
@@ -39,7 +43,9 @@ extension ClusterState {
         if !node.isRunning { return isWatched ? .unreachable : .down }
         if node.isPaused { return .paused }
         if node.halted != nil { return .halted }
-        if members.incarnation(of: node.id) != node.incarnation, remembersDisks { return .lostDisk }
+        // A learner's disk is recorded only when it becomes a voter.
+        let hasOtherDisk = members.incarnation(of: node.id) != node.incarnation && !members.learners.contains(node.id)
+        if hasOtherDisk, remembersDisks { return .lostDisk }
         return node.disk == .ok ? nil : .disk(node.disk)
     }
 
@@ -49,17 +55,31 @@ extension ClusterState {
     /// The voters that can't take part, grouped by their reasons.
     package var absences: [Absence] {
         let members = members
+        let absences = absences(among: members.electorate) { impediment(of: $0, among: members) }
+        guard links.values.contains(where: { $0.isBroken }) else { return absences }
+        return absences + cutOff(among: workingNodes.intersection(members.electorate))
+    }
+
+    private func absences(among voters: NodeSet, reason: (NodeState) -> Absence.Reason?) -> [Absence] {
         var absences: [Absence] = []
-        for node in nodes where members.electorate.contains(node.id) {
-            guard let reason = impediment(of: node, among: members) else { continue }
+        for node in nodes where voters.contains(node.id) {
+            guard let reason = reason(node) else { continue }
             if let index = absences.firstIndex(where: { $0.reason == reason }) {
                 absences[index].nodes.insert(node.id)
             } else {
                 absences.append(Absence(nodes: [node.id], reason: reason))
             }
         }
-        guard links.values.contains(where: { $0.isCut }) else { return absences }
-        return absences + cutOff(among: workingNodes.intersection(members.electorate))
+        return absences
+    }
+
+    /// Returns why a node can't exchange messages with a leader; `nil` if it can.
+    func separation(of node: NodeID, from leader: NodeID) -> Absence.Reason? {
+        switch (link(from: leader, to: node).isBroken, link(from: node, to: leader).isBroken) {
+        case (false, false): nil
+        case (true, true): .cutOff(from: .leader(leader))
+        case (let isDeaf, _): .oneWay(leader: leader, hearsLeader: !isDeaf)
+        }
     }
 
     /// Returns the voters without two-way links to the leader that can commit. Without such a leader, they lack links to
@@ -74,11 +94,16 @@ extension ClusterState {
             let reached = circle(of: leader.id)
             let side = groups.first { $0.contains(leader.id) } ?? []
             let isWalled = voters.intersection(side) == reached
-            return absence(outside: reached, from: isWalled ? .majority : .leader(leader.id))
+            if isWalled { return absence(outside: reached, from: .majority) }
+            return absences(among: voters) { separation(of: $0.id, from: leader.id) }
         }
         let hubs = nodes.filter { canLead($0) && hasMajority(around: $0.id) }
         guard hubs.isEmpty else {
-            return absence(outside: hubs.reduce(NodeSet()) { $0.union(circle(of: $1.id)) }, from: .majority)
+            let majority = hubs.reduce(NodeSet()) { $0.union(circle(of: $1.id)) }
+            return absences(among: voters.subtracting(majority)) { node in
+                let ways = majority.flatMap { [link(from: node.id, to: $0), link(from: $0, to: node.id)] }
+                return ways.allSatisfy { $0.isBroken } ? .cutOff(from: .majority) : .partlyCutOff
+            }
         }
         // Absent voters count here, so that a further fault doesn't swap the sides. Of equal sides, the leader's stays.
         let (sides, all, leader) = (groups, members.electorate, leaders.first?.id)

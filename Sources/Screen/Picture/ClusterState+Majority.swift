@@ -64,7 +64,7 @@ extension ClusterState {
     }
 
     func isOpen(between one: NodeID, and other: NodeID) -> Bool {
-        !link(from: one, to: other).isCut && !link(from: other, to: one).isCut
+        !link(from: one, to: other).isBroken && !link(from: other, to: one).isBroken
     }
 
     /// The groups of nodes between which all links are cut in both directions, ordered by their first node.
@@ -108,14 +108,13 @@ extension ClusterState {
         return members.isMajority(NodeSet(reached.map { $0.id }))
     }
 
-    /// Whether a leader reaches a majority over links that neither hold messages nor lose all of them.
+    /// Whether a leader reaches a majority over links that hold no messages.
     func hasFreeWayToMajority(_ leader: NodeState) -> Bool {
-        func isFree(_ link: LinkState) -> Bool { !link.isHeld && link.loss < 1 }
         let members = leader.members ?? members
         let working = workingNodes(among: members)
         let reached = nodes.filter { node in
             let ways = [link(from: leader.id, to: node.id), link(from: node.id, to: leader.id)]
-            return working.contains(node.id) && isConnected(node, to: leader) && ways.allSatisfy(isFree)
+            return working.contains(node.id) && isConnected(node, to: leader) && ways.allSatisfy { !$0.isHeld }
         }
         return members.isMajority(NodeSet(reached.map { $0.id }))
     }
@@ -123,7 +122,8 @@ extension ClusterState {
     /// Whether a node's messages arrive at a majority, whatever becomes of the answers.
     func isHeardByMajority(_ node: NodeState) -> Bool {
         let members = node.members ?? members
-        return members.isMajority(NodeSet(workingNodes(among: members).filter { !link(from: node.id, to: $0).isCut }))
+        let hearers = workingNodes(among: members).filter { !link(from: node.id, to: $0).isBroken }
+        return members.isMajority(NodeSet(hearers))
     }
 
     /// Whether a node can receive a leader's entries, accept them and answer.
@@ -139,6 +139,11 @@ extension ClusterState {
         let own = isForeign || leader.durable >= index ? [leader.id] : []
         return NodeSet(followers + own).intersection((leader.members ?? members).electorate).count
     }
+}
+
+extension LinkState {
+    /// True if no new message can cross the link.
+    var isBroken: Bool { isCut || loss >= 1 }
 }
 
 extension NodeState {

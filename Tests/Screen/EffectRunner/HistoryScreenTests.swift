@@ -45,6 +45,8 @@ struct HistoryScreenTests {
         low.type(String(repeating: "=", count: 50), every: 0.5)
         low.wait(10)
         #expect(low.screen.contains("won term 2") && low.screen.contains("50 writes: ok."), "\(low.screen)")
+        low.command("load 100/s")
+        #expect(low.screen.contains("won term 2") && low.screen.contains("A load of"), "\(low.screen)")
         let wide = demo(rows: 40, columns: 120)
         for _ in 1...5 {
             wide.type("1x", every: 2)
@@ -115,6 +117,18 @@ struct HistoryScreenTests {
         #expect(session.screen.contains("n1 won term 1") && session.screen.contains("still a majority."))
         for key in [.up, .enter] as [Key] { session.press(key) }
         #expect(session.model.moment.isPast && session.model.moment.subtitle == "The leader n1 was killed.")
+    }
+
+    @Test("when the chosen step folds, the cursor of L moves to its outcome")
+    func foldingUnderCursor() {
+        let session = session()
+        session.type("=", every: 0.1)
+        session.wait { session.screen.contains("answered set x 1") }
+        session.type("L", every: 0.1)
+        session.press(.up)
+        session.wait(20)
+        session.press(.enter)
+        #expect(session.model.moment.isPast && session.model.moment.subtitle == "n1 answered set x 1: ok.")
     }
 
     @Test("( and ) go through the steps that have folded, as Shift-Left and Shift-Right do")

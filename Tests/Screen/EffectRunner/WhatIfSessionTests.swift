@@ -42,7 +42,7 @@ struct WhatIfSessionTests {
     @Test(
         "one write has three endings, and the last sentence stays with its fate",
         arguments: [
-            (3, "x←1 was lost: "), (2, "x←1 survived: the next leader"), (1, "x←1 survived: it was committed"),
+            (3, "x←1 was lost: "), (2, "x←1 survived: the new leader"), (1, "x←1 survived: it was committed"),
         ],
         [true, false])
     func endings(ending: (presses: Int, fate: String), isReal: Bool) throws {

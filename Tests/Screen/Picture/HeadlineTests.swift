@@ -32,8 +32,17 @@ struct HeadlineTests {
             ),
             (
                 ["cut 1>2"],
-                "n1 leads term 1, and can commit. n2 is cut off from the leader n1, but 4 of 5 are still a majority. "
-                    + "The link from n1 to n2 is cut."
+                "n1 leads term 1, and can commit. n2 can't hear the leader n1, but 4 of 5 are still a majority."
+            ),
+            (
+                ["cut 2>1", "loss 1-3 100%"],
+                "n1 leads term 1, and can commit. n2 can't answer the leader n1, and n3 is cut off from the leader n1, "
+                    + "but 3 of 5 are still a majority. All messages get lost on the link between n1 and n3."
+            ),
+            (
+                ["kill 2 3", "wipe 4", "revive 4", "set y 1 via 1 &"],
+                "n1 leads term 1. Nothing can commit: n2 and n3 are down, and n4 can't vote since it lost its disk. "
+                    + "y←1 waits: n1 knows of 2 copies, and needs 3."
             ),
             (
                 ["cut 2>1 3>1 4>1"],
@@ -54,6 +63,16 @@ struct HeadlineTests {
             (
                 ["partition 1,2 | 3,4 | 5"],
                 "n1 leads term 1. Nothing can commit: n3 and n4 are cut off from the others, and n5 is cut off from the others."
+            ),
+            (
+                ["kill 1", "cut 2>5 3>5 4>5"],
+                "There is no leader. n1 is down, and n5 lacks two-way links to a majority. "
+                    + "The links from n2, n3 and n4 to n5 are cut."
+            ),
+            (
+                ["kill 4 5", "cut 1>2 2>3"],
+                "n1 leads term 1. Nothing can commit: no node reaches enough voters. n4 and n5 are down. "
+                    + "The links n1→n2 and n2→n3 are cut."
             ),
             (["disk 1 fail"], "n1 leads term 1. n1's disk is failing, but 4 of 5 are still a majority."),
             (["hold 1>2 1>3 1>4"], "n1 leads term 1. Messages are held on the links from n1 to n2, n3 and n4."),
@@ -80,6 +99,26 @@ struct HeadlineTests {
         #expect(adding.sentence.hasSuffix("The change of members waits for the learner n4: n4 is down."))
     }
 
+    @Test("a healthy learner isn't blamed for a change of members that lacks a majority")
+    func healthyLearner() throws {
+        let sentence = try session(after: ["kill 2 3", "disk 4 stall", "add 6"]).sentence
+        #expect(sentence.hasSuffix("A change of members is unfinished.") && !sentence.contains("n6"), "\(sentence)")
+    }
+
+    @Test("no wording takes a replaced leader for the leader")
+    func replacedLeader() throws {
+        let versions = try session(after: ["pause 1", "timeout 2", "kill 2 3"]).picture.headline.versions
+        #expect(versions.filter { $0.omitted == 0 }.allSatisfy { $0.text.contains("replaced") }, "\(versions)")
+    }
+
+    @Test("rivals without enough voters are no split vote")
+    func hopelessRivals() throws {
+        var session = try session(after: ["kill 1 2 3"])
+        try session.perform("timeout 4")
+        try session.run("timeout 5")
+        #expect(session.sentence.hasPrefix("n4 and n5 ask for votes in term 2. Nothing can commit"))
+    }
+
     @Test("where room is short, claims get shorter, and then whole ones go, the faults last")
     func versions() throws {
         let versions = try session(after: ["kill 2 3", "disk 4 stall", "set y 1 via 1 &"]).picture.headline.versions
@@ -103,6 +142,7 @@ struct HeadlineTests {
                 let faults = [
                     ["kill \(node)"], ["pause \(node)"], ["disk \(node) stall"], ["disk \(node) fail"],
                     ["isolate \(node)"], ["cut \(node)>\(other)"], ["wipe \(node)", "revive \(node)"],
+                    ["loss \(node)>\(other) 100%"],
                 ]
                 // The cluster refuses some of them, such as killing a node twice.
                 for line in faults[Int(random.below(UInt64(faults.count)))] { try? session.run(line) }

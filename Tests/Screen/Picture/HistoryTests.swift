@@ -65,6 +65,55 @@ struct HistoryTests {
         #expect(try lines(after: [command]) == [line])
     }
 
+    @Test("faults get one line each, although the nodes report them after the next command")
+    func lateReports() throws {
+        var session = try Session.led()
+        var (narrator, state) = (session.narrator, session.state)
+        let first = session.events.count
+        for line in ["isolate 5", "kill 2", "pause 3"] { try session.perform(line) }
+        session.pass(.milliseconds(1))
+        func isCommand(_ event: Event) -> Bool { if case .command = event.kind { true } else { false } }
+        let events = session.events[first...]
+        for (index, event) in zip(first..., events.filter(isCommand) + events.filter { !isCommand($0) }) {
+            narrator.apply(event, index: index, before: state, session.recent)
+            state.apply(event)
+        }
+        let lines = narrator.history.lines.filter { $0.index >= first }.map(\.news.text)
+        #expect(lines == ["n5 was cut off from all other nodes.", "n2 was killed.", "n3 was paused."])
+    }
+
+    @Test("a network that still loses messages isn't called healed")
+    func partlyHealed() throws {
+        #expect(
+            try lines(after: ["loss 2-3 100%", "cut 4>5", "heal"]).last == "The link from n4 to n5 was reconnected.")
+    }
+
+    @Test("each write that is committed after its client has given up gets a line")
+    func lateCommits() throws {
+        var session = try Session.led(nodes: 3)
+        try session.run("kill 2 3", "set c 1 via 1 as p &", "set d 1 via 1 as q &")
+        session.pass(.seconds(10))
+        try session.run("revive 2")
+        session.pass(.seconds(1))
+        #expect(session.history.filter { $0.contains("committed") } == ["n1 committed c←1.", "n1 committed d←1."])
+    }
+
+    @Test("a pre-vote that has led to nothing goes once its node has a leader again")
+    func idlePreVote() throws {
+        let commands = ["option prevote on", "isolate 5", "free-timer 5", "kill 4"]
+        #expect(try lines(after: commands).contains { $0.contains("could I win") })
+        #expect(try !lines(after: commands + ["heal"]).contains { $0.contains("could I win") })
+    }
+
+    @Test("the steps of a read name the call that waits at their node")
+    func twoReads() throws {
+        var session = try Session.led()
+        try session.run("partition 1,2 | 3,4,5", "get x via 2 as p &", "get y via 3 as q &")
+        session.pass(.seconds(1))
+        let steps = session.news.map(\.news.text).filter { $0.hasPrefix("For get y") }
+        #expect(Set(steps) == ["For get y, n3 asked n1, its last known leader."])
+    }
+
     @Test("a duplicated message gets its line")
     func duplicate() throws {
         let lines = try lines(after: ["hold 1>2", "set y 1 via 1", "duplicate 1>2"])
@@ -83,7 +132,7 @@ struct HistoryTests {
     @Test("an election without a winner stays in the history after the next one is won")
     func failedElection() throws {
         let lines = try lines(after: ["isolate 5", "timeout 5", "heal", "timeout 5"])
-        #expect(lines.suffix(3).contains("n5 tried in vain to win term 2."), "\(lines)")
+        #expect(lines.suffix(3).contains("n5 had campaigned in vain in term 2."), "\(lines)")
     }
 
     @Test("elections that keep failing are counted while they go on")
@@ -94,8 +143,12 @@ struct HistoryTests {
         try session.run("option prevote off", "kill \(leader) \(leader % 5 + 1) \((leader + 1) % 5 + 1)")
         session.pass(.seconds(4))
         let line = try #require(
-            session.history.joined().firstMatch(of: /tried in vain to win the terms \d to (\d+)/), "\(session.history)")
-        #expect(session.recent.peaks.term.rawValue - (UInt64(line.1) ?? 0) <= 2)
+            session.history.joined().firstMatch(of: /went on to campaign in vain (\d+) times/), "\(session.history)")
+        let campaigns = session.events.count { event in
+            guard case .node(_, let term, .raft(.roleChanged(let change))) = event.kind else { return false }
+            return change.role == .candidate && term > session.recent.lastLeader?.term ?? .zero
+        }
+        #expect(Int(line.1) == campaigns - 2, "the last campaign of each node is still open")
     }
 
     @Test("a write that was lost from the start isn't blamed on a later commit")

@@ -25,7 +25,7 @@ package enum HistoryWitness {
             switch event.kind {
             case .returned(let answer) where Load.number(of: answer.client) == nil: answers += 1
             case .node(_, _, .raft(.roleChanged(let change))) where change.role == .leader: elections += 1
-            case .node(let node, _, .stopped): expect(event, "\(node)", "killed|power|stopped")
+            case .node(let node, _, .stopped): expect(event, "\(node)", "killed|power|wiped|stopped")
             case .node(let node, _, .paused): expect(event, "\(node)", "paused")
             case .node(let node, _, .resumed): expect(event, "\(node)", "resumed")
             case .node(let node, _, .failed): expect(event, "\(node)", "failed")
@@ -58,12 +58,12 @@ package enum HistoryWitness {
     private static func falseReports(in history: History, of events: [Event]) -> [String] {
         history.lines.filter { line in
             switch line.news {
-            case .campaignedInVain(let nodes, let terms):
+            case .campaignedInVain(let nodes, _, let lost) where nodes.count == 1:
                 return events.contains { event in
                     guard case .node(let node, let term, .raft(.roleChanged(let change))) = event.kind else {
                         return false
                     }
-                    return change.role == .leader && nodes.contains(node) && terms.contains(term) && event.at < line.at
+                    return change.role == .leader && nodes.contains(node) && term == lost
                 }
             case .fate(let fate) where fate.outcome == .lost && fate.retry == nil:
                 return events.contains { event in

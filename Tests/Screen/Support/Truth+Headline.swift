@@ -26,8 +26,10 @@ extension Truth {
         return NodeSet(absent)
     }
 
-    private func areLinked(_ one: NodeID, _ other: NodeID) -> Bool {
-        one == other || !isCut(one, other) && !isCut(other, one)
+    func areLinked(_ one: NodeID, _ other: NodeID) -> Bool { one == other || passes(one, other) && passes(other, one) }
+
+    private func passes(_ from: NodeID, _ to: NodeID) -> Bool {
+        !isCut(from, to) && replicas[from]?.links[to].loss != 1
     }
 
     private var isAnyCommitPossible: Bool { leaders.contains { isAwake($0.id) && reachesMajority($0.id) } }
@@ -116,10 +118,16 @@ extension Truth {
         case .halted: raft(node)?.violation != nil
         case .unreachable: false
         case .disk(let condition): replicas[node]?.disk == condition
-        case .lostDisk: configurations.contains { $0.incarnation(of: node) != raft(node)?.incarnation }
-        case .cutOff(from: .leader(let leader)): leadership(of: leader) != nil && !areLinked(node, leader)
+        case .lostDisk:
+            configurations.contains {
+                $0.electorate.contains(node) && $0.incarnation(of: node) != raft(node)?.incarnation
+            }
+        case .cutOff(from: .leader(let leader)):
+            leadership(of: leader) != nil && !passes(node, leader) && !passes(leader, node)
+        case .oneWay(let leader, let hears):
+            leadership(of: leader) != nil && passes(leader, node) == hears && passes(node, leader) != hears
         case .cutOff(from: .others): replicas.keys.contains { isCut(node, $0) && isCut($0, node) }
-        case .cutOff(from: .majority):
+        case .cutOff(from: .majority), .partlyCutOff:
             configurations.contains { !$0.isMajority(NodeSet(working($0).filter { areLinked(node, $0) })) }
         }
     }

@@ -85,8 +85,7 @@ package struct Truth {
     func reachesMajority(_ node: NodeID) -> Bool {
         guard let leader = raft(node) else { return false }
         let reached = working(leader.configuration).filter { other in
-            other == node
-                || !isCut(node, other) && !isCut(other, node) && replicas[other]?.term ?? .zero <= leader.currentTerm
+            areLinked(node, other) && replicas[other]?.term ?? .zero <= leader.currentTerm
         }
         return leader.configuration.isMajority(NodeSet(reached))
     }
@@ -168,12 +167,15 @@ package struct Truth {
             guard !recent.contains(where: { $0.kind == .node(raft.id, raft.currentTerm, .resumed) }) else {
                 return true
             }
+            // Once a node has answered with a new disk, its earlier answers no longer count.
+            var wiped = NodeSet()
             // A message of an earlier term says nothing about this leader's contact with its sender.
             let senders = recent.compactMap { event -> NodeID? in
                 guard case .delivered(let delivered) = event.kind, delivered.to == raft.id,
                     let message = message(numbered: delivered.number)
                 else { return nil }
-                let isCounted = raft.isCounted(message.from, message.incarnation)
+                if !raft.isCounted(message.from, message.incarnation) { wiped.insert(message.from) }
+                let isCounted = !wiped.contains(message.from)
                 return message.term >= raft.currentTerm && message.isPreVote != true && isCounted ? delivered.from : nil
             }
             return count == NodeSet(senders).with(raft.id).intersection(voters).count && all == voters.count

@@ -13,9 +13,7 @@ extension Model {
 
     /// Opens the whole history, with the cursor on the line of the moment on the screen.
     mutating func openHistory() {
-        let shown = moment.wholeHistory.lines.last.map { Page.Link.showLine($0.index) }
-        let lines = PageOverlay(.history).layout(at: moment).lines
-        overlays.show(PageOverlay(.history, chosen: lines.firstIndex { shown != nil && $0.link == shown } ?? 0))
+        overlays.show(PageOverlay(.history, anchor: moment.wholeHistory.lines.last?.index))
     }
 
     mutating func showLine(at index: Int) {

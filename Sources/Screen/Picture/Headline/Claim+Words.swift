@@ -33,6 +33,8 @@ extension Claim {
             ]
         case .compete(let nodes, let term, isSplit: false):
             return ["\(nodes.inWords) ask for votes in term \(term).", "\(nodes.inWords) ask for votes."]
+        case .compete(let nodes, let term, isSplit: true) where nodes.count == 1:
+            return ["The candidate \(nodes) can't get a majority in term \(term).", "\(nodes) can't win term \(term)."]
         case .compete(let nodes, let term, isSplit: true):
             return [
                 "Split vote: \(nodes.inWords) ask in term \(term), and none can get a majority.",
@@ -45,7 +47,10 @@ extension Claim {
         case .links(let links, .losesAll): return [links, links.brief].map { "All messages get lost on \($0)." }
         case .tooSlow(let isHeartbeat):
             let subject = isHeartbeat ? "The heartbeat's interval" : "A round trip"
-            return ["\(subject) is longer than the shortest election timeout (§5.6).", "\(subject) is too long."]
+            return [
+                "\(subject) is longer than the shortest election timeout (§5.6).",
+                "\(subject) is too long for the timeout.",
+            ]
         case .waits(let call, let reason): return reason.forms.map { "\(call) waits\($0)." } + ["\(call) waits."]
         case .othersWait(1, let call): return ["\(call) waits, too."]
         case .othersWait(let count, _): return ["\(count) more calls wait."]
@@ -73,7 +78,7 @@ extension Claim {
         var forms = (0..<3).map { length in leaders.map { $0.forms[length] }.joined(separator: " ") }
         if leaders.map({ $0.ability }) == [.canCommit, .cannotCommit(.all)] {
             forms[1] = forms[1].dropLast(" commit.".count) + "."
-        } else if leaders.allSatisfy({ $0.ability == nil }) {
+        } else if leaders.allSatisfy({ $0.ability == nil && !$0.isReplaced }) {
             forms[2] = NodeSet(leaders.map { $0.node }).doing("leads.", "lead.")
         }
         return forms
@@ -94,7 +99,7 @@ extension Claim.Leader {
         let title = isReplaced ? "The replaced leader \(node)" : "The leader \(node)"
         let leads = isReplaced ? "\(title) still leads term \(term)" : "\(node) leads term \(term)"
         switch ability {
-        case nil: return ["\(leads).", "\(leads).", "\(node) leads."]
+        case nil: return ["\(leads).", "\(leads).", isReplaced ? "\(node) was replaced." : "\(node) leads."]
         case .canCommit: return ["\(leads), and can commit.", "\(title) can commit.", "\(node) can commit."]
         case .lacksMajority: return ["\(leads), but", title, "\(node)"].map { "\($0) has no majority." }
         case .cannotCommit(let scope): return ["\(leads), but", title, "\(node)"].map { "\($0) \(scope.denial)." }
@@ -119,7 +124,7 @@ extension Claim.Remainder {
         let all = absences.reduce(NodeSet()) { $0.union($1.nodes) }
         let bare = "\(all) can't take part."
         func forms(after verdict: String) -> [String] {
-            guard !absences.isEmpty else { return ["\(verdict): no node reaches enough voters."] }
+            guard !absences.isEmpty else { return ["\(verdict): no node reaches enough voters.", "\(verdict)."] }
             return lists.map { "\(verdict): \($0)." } + ["\(verdict): \(all) out."]
         }
         let namesMajority = absences.contains { $0.reason == .cutOff(from: .majority) }
@@ -151,9 +156,19 @@ extension Absence.Reason {
         case .lostDisk:
             let clause = "\(nodes.inWords) can't vote"
             let cause = nodes.count == 1 ? "it lost its disk" : "they lost their disks"
-            return ["\(clause) since \(cause)", clause, "\(nodes) can't vote"]
+            return ["\(clause) since \(cause)", "\(clause) (disk lost)", "\(nodes) disk lost"]
         case .cutOff(from: .leader(let leader)):
-            return ["\(are) cut off from the leader \(leader)", "\(are) cut off from \(leader)", "\(nodes) cut off"]
+            return [
+                "\(are) cut off from the leader \(leader)", "\(are) cut off from \(leader)",
+                "\(nodes) cut off from \(leader)",
+            ]
+        case .partlyCutOff:
+            let clause = nodes.doing("lacks", "lack") + " two-way links to a majority"
+            return [clause, "\(are) partly cut off", "\(nodes) partly cut off"]
+        case .oneWay(let leader, let hearsLeader):
+            let lack = hearsLeader ? "can't answer" : "can't hear"
+            let clause = "\(nodes.inWords) \(lack)"
+            return ["\(clause) the leader \(leader)", "\(clause) \(leader)", "\(nodes) \(lack) \(leader)"]
         case .cutOff(let counterpart):
             let rest = counterpart == .majority ? "the majority" : "the others"
             return ["\(are) cut off from \(rest)", "\(are) cut off", "\(nodes) cut off"]

@@ -28,7 +28,8 @@ package enum Claim: Hashable, Sendable {
     case asksForVotes(NodeID, Term, votes: Int, needed: Int, isRemoved: Bool)
     /// Nodes ask whether they could win (thesis §9.6).
     case askForPreVotes(NodeSet)
-    /// Several nodes ask for votes in the same term. `isSplit` if none of them can get a majority any more.
+    /// Several nodes ask for votes in the same term. `isSplit` if none of them can get a majority any more,
+    /// also when only one of them is left.
     case compete(NodeSet, Term, isSplit: Bool)
 
     // Faults.

@@ -65,11 +65,14 @@ extension ClusterView {
         let next = leader.commit.next
         guard leader.isAwake, let term = leader.log.term(at: next) else { return .all }
         let possible = state.nodes.filter { node in
-            let isCounted = leader.peers[node.id]?.match ?? .zero >= next
+            if let peer = leader.peers[node.id], peer.isCounted, peer.match >= next { return true }
+            if state.impediment(of: node, among: members(accordingTo: leader)) == .lostDisk { return false }
             let mayAnswer = node.isRunning && !state.link(from: node.id, to: leader.id).isCut
             let isStored = node.log.term(at: next) == term && (node.disk == .ok || node.durable >= next)
-            let isOnItsWay = mayAnswer && isStored
-            return isCounted || isOnItsWay || state.reaches(node, from: leader) && node.disk == .ok
+            // Random loss spares the requests that were sent before it began.
+            let way = state.link(from: leader.id, to: node.id)
+            let isSpared = way.loss >= 1 && !state.requests(from: leader, to: node.id).isEmpty
+            return mayAnswer && (isStored || isSpared) || state.reaches(node, from: leader) && node.disk == .ok
         }
         return members(accordingTo: leader).isMajority(NodeSet(possible.map { $0.id })) ? .new : .all
     }
@@ -99,8 +102,9 @@ extension ClusterView {
         // The election is decided, although the other candidates don't know it yet.
         guard !state.leaders.contains(where: { $0.term >= first.term }), !state.isOnlyAsked else { return [] }
         let rivals = all.filter { $0.term == first.term }
-        guard rivals.count == 1 else {
-            let isSplit = isBinding && !rivals.contains(where: canWin)
+        // Where too few voters can take part, no split is to blame.
+        let isSplit = isBinding && state.hasMajority(around: first.id) && !rivals.contains(where: canWin)
+        if rivals.count > 1 || isSplit {
             return [.compete(NodeSet(rivals.map { $0.id }), first.term, isSplit: isSplit)]
         }
         let needed = members(accordingTo: first).majority
@@ -125,16 +129,20 @@ extension ClusterView {
     // MARK: - Faults
 
     private func absent(_ absences: [Absence], hasMajority: Bool, areLinksFaulty: Bool) -> [Claim] {
+        let members = state.members
+        let rest = absences.reduce(members.electorate) { $0.subtracting($1.nodes) }
         guard hasMajority else {
             if state.isWatched { return [.absent(absences, .noMajoritySeen)] }
             let isAnyOpen = state.leaders.contains { scope(of: $0) == .new }
             // A change of members that is on its way may give a node its majority.
-            let isFinal = isBinding && state.members.isSettled
-            return [.absent(absences, isFinal ? .cannotCommit(isAnyOpen ? .new : .all) : .noMajority)]
+            let isFinal = isBinding && members.isSettled
+            let entries: Claim.Scope = isAnyOpen ? .new : .all
+            let verdict: Claim.Remainder = isFinal ? .cannotCommit(entries) : .noMajority
+            // The absent voters are given as the reason only if they are the whole reason.
+            if absences.isEmpty || !members.isMajority(rest) { return [.absent(absences, verdict)] }
+            return [.absent([], verdict), .absent(absences, .uncounted)]
         }
         guard !absences.isEmpty else { return [] }
-        let members = state.members
-        let rest = absences.reduce(members.electorate) { $0.subtracting($1.nodes) }
         // With faulty links, the others may be a majority only in number.
         let isUsable = !areLinksFaulty || state.ableLeader.map(state.hasFreeWayToMajority) == true
         let isSeen = rest.allSatisfy { state[$0]?.isUnseen == false }
@@ -157,6 +165,7 @@ extension ClusterView {
         let groups = state.groups
         let cutOff = absences.filter { $0.isCutOff }
         func isDescribed(_ link: LinkState) -> Bool {
+            if absences.contains(where: { $0.isDue(toOneWayCut: link) }) { return true }
             guard let first = cutOff.first else { return false }
             if !groups.contains(where: { $0.contains(link.from) && $0.contains(link.to) }) { return true }
             guard case .cutOff(from: .leader) = first.reason else { return false }
@@ -178,6 +187,13 @@ extension ClusterView {
         if heartbeat > timeout { return .tooSlow(isHeartbeat: true) }
         let slow = state.links.values.count { $0.latencyMin + $0.latencyMax > timeout }
         return slow * 2 > state.nodes.count * (state.nodes.count - 1) ? .tooSlow(isHeartbeat: false) : nil
+    }
+}
+
+extension Absence {
+    fileprivate func isDue(toOneWayCut link: LinkState) -> Bool {
+        guard case .oneWay(let leader, _) = reason else { return false }
+        return link.from == leader && nodes.contains(link.to) || link.to == leader && nodes.contains(link.from)
     }
 }
 

@@ -81,9 +81,8 @@ extension ClusterView {
         let members = state.members
         let learners = state.nodes.filter { members.learners.contains($0.id) }
         for learner in learners {
-            let missedLeader = state.ableLeader.flatMap { state.isOpen(between: $0.id, and: learner.id) ? nil : $0.id }
-            let reason =
-                state.impediment(of: learner, among: members) ?? missedLeader.map { .cutOff(from: .leader($0)) }
+            let separation = state.ableLeader.flatMap { state.separation(of: learner.id, from: $0.id) }
+            let reason = state.impediment(of: learner, among: members) ?? separation
             if let reason { return .changesMembers(learners: [learner.id], reason) }
         }
         let leader = state.ableLeader
@@ -98,7 +97,8 @@ extension ClusterView {
                 state.link(from: leader.id, to: node.id).isHeld || state.link(from: node.id, to: leader.id).isHeld
             return node.id != leader.id && state.reaches(node, from: leader) && node.disk == .ok && !isHeld
         }
-        let receivers = NodeSet(reached.filter { leader.peers[$0.id]?.installing != nil }.map { $0.id })
+        let lackingSnapshot = reached.filter { $0.log.base.index < leader.log.base.index }
+        let receivers = NodeSet(lackingSnapshot.filter { leader.peers[$0.id]?.installing != nil }.map { $0.id })
         let behind = reached.filter { node in
             guard state.load == nil, let progress = leader.peers[node.id], progress.installing == nil else {
                 return false

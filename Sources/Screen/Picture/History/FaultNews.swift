@@ -25,8 +25,8 @@ package enum FaultNews: Hashable, Sendable {
     case isolated(NodeID)
     case cut(LinkWords, isOneWay: Bool)
     case healed
-    /// `rest` names the links that are still cut.
-    case healedSome(LinkWords, rest: LinkWords)
+    /// `rest` names the links that are still cut; `nil` if the others only lose or hold messages.
+    case healedSome(LinkWords, rest: LinkWords?)
     case held(LinkWords)
     case released(LinkWords)
     case loss(LinkWords, share: Double)
@@ -36,8 +36,7 @@ package enum FaultNews: Hashable, Sendable {
     var isRepair: Bool {
         switch self {
         case .started, .gotDiskBack, .resumed, .disk(_, .ok), .timers, .rule(_, isOn: true), .options, .healed,
-            .healedSome, .released,
-            .loss(_, share: 0), .latency, .sight(_, isSeen: true), .left:
+            .healedSome, .released, .loss(_, share: 0), .latency, .sight(_, isSeen: true), .left:
             true
         default: false
         }
@@ -71,7 +70,7 @@ package enum FaultNews: Hashable, Sendable {
                 switch how {
                 case .kill: nodes.doing("was killed", "were killed")
                 case .power: "\(nodes.inWords) lost power"
-                case .wipe: nodes.doing("was killed, and its disk was wiped", "were killed, and their disks were wiped")
+                case .wipe: nodes.doing("was wiped, and lost its disk", "were wiped, and lost their disks")
                 }
             return (wasLeader ? "The leader " : "") + deed + "."
         case .failed(let node): return "\(node) failed, and stopped."
@@ -101,7 +100,8 @@ package enum FaultNews: Hashable, Sendable {
         case .isolated(let node): return "\(node) was cut off from all other nodes."
         case .cut(let links, let isOneWay): return "\(links.were) cut\(isOneWay ? ", but not the way back" : "")."
         case .healed: return "The network was healed."
-        case .healedSome(let links, let rest): return "\(links.were) healed, but \(rest) stayed cut."
+        case .healedSome(let links, nil): return "\(links.were) reconnected."
+        case .healedSome(let links, let rest?): return "\(links.were) healed, but \(rest) stayed cut."
         case .held(let links): return "\(links.were) put on hold."
         case .released(let links): return "\(links.were) released."
         case .loss(let links, 0): return "Random loss was switched off on \(links)."

@@ -67,7 +67,7 @@ package struct History: Sendable {
     /// Puts a line in the place of its command, and of the earlier parts that it includes. So a fault precedes its
     /// effects, although a node reports it after them. Returns false if there is no such line.
     private mutating func replaceParts(by line: Line) -> Bool {
-        let related = lines.indices.reversed().prefix(History.stepsMax).prefix { lines[$0].cause == line.cause }
+        let related = lines.indices.reversed().prefix(History.stepsMax).filter { lines[$0].cause == line.cause }
         let command = related.first { lines[$0].news.isCommand }.flatMap {
             line.news.describes(lines[$0].news) ? $0 : nil
         }
@@ -81,13 +81,14 @@ package struct History: Sendable {
     /// Adds a failed election to the line of those just before it. That line keeps its place, because a node that is cut
     /// off fails again and again. Returns false if there is no such line.
     private mutating func extendCampaign(by line: Line) -> Bool {
-        guard case .campaignedInVain(let nodes, let terms) = line.news else { return false }
+        guard case .campaignedInVain(let nodes, let count, let term) = line.news else { return false }
         let latest = lines.indices.last { !lines[$0].awaitsOutcome && lines[$0].news.series != .calls }
-        guard let latest, case .campaignedInVain(let others, let earlier) = lines[latest].news else { return false }
-        let all = min(earlier.lowerBound, terms.lowerBound)...max(earlier.upperBound, terms.upperBound)
+        guard let latest, case .campaignedInVain(let others, let earlier, let highest) = lines[latest].news else {
+            return false
+        }
+        let sum = News.campaignedInVain(nodes.union(others), count: earlier + count, upTo: max(highest, term))
         let old = lines[latest]
-        lines[latest] = Line(
-            news: .campaignedInVain(nodes.union(others), all), at: old.at, index: old.index, cause: old.cause)
+        lines[latest] = Line(news: sum, at: old.at, index: old.index, cause: old.cause)
         return true
     }
 
@@ -100,7 +101,10 @@ package struct History: Sendable {
         freshSince = nil
         fold(hidingNewest: lines.last?.news.isFullyToldByRun ?? true)
         let isAnyCallOpen = state.openCalls.contains { Load.number(of: $0.client) == nil }
-        lines.removeAll { $0.news.topicOfStep == .passing || $0.news.topicOfStep == .call && !isAnyCallOpen }
+        lines.removeAll { line in
+            if case .askedForPreVotes(let node) = line.news { return state[node]?.leader != nil }
+            return line.news.topicOfStep == .passing || line.news.topicOfStep == .call && !isAnyCallOpen
+        }
     }
 
     /// - Parameter hidingNewest: False to keep the newest line out of a run.

@@ -18,7 +18,10 @@ package struct Narrator: Sendable {
         history.age(to: event.at, in: state)
         let news = reporter.news(in: event, before: state, recent)
         guard !news.isEmpty else { return [] }
-        let lines = news.map { History.Line(news: $0, at: event.at, index: index, cause: reporter.cause) }
+        let lines = news.map { news in
+            let cause = news.isFault ? reporter.causeOfFault : reporter.cause
+            return History.Line(news: news, at: event.at, index: index, cause: cause)
+        }
         for line in lines { history.add(line) }
         return lines
     }

@@ -29,6 +29,7 @@ extension News {
         case (.lost(let noun, let sender, let all, let others, _), .lost(let first, let origin, let some, let count, _)):
             noun == first && sender == origin && all.count + others > some.count + count
         case (.lostWithSender, .lostWithSender), (.tookSnapshot(_, _, isAsked: true), .tookSnapshot): true
+        case (.duplicated, _): self == earlier
         default: false
         }
     }

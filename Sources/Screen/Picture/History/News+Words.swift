@@ -48,10 +48,12 @@ extension News {
             "\(node) refused its vote in term \(term): \(candidate)'s log was behind."
         case .refusedOlderLog(let node, let candidate, nil):
             "\(node) refused a pre-vote: \(candidate)'s log was behind."
-        case .campaignedInVain(let nodes, let terms) where terms.lowerBound == terms.upperBound:
-            "\(nodes.inWords) tried in vain to win term \(terms.lowerBound)."
-        case .campaignedInVain(let nodes, let terms):
-            "\(nodes.inWords) tried in vain to win the terms \(terms.lowerBound) to \(terms.upperBound)."
+        case .campaignedInVain(let nodes, count: 1, let term): "\(nodes) had campaigned in vain in term \(term)."
+        case .campaignedInVain(let nodes, let count, _) where count == nodes.count:
+            "\(nodes.inWords) had campaigned in vain."
+        case .campaignedInVain(let nodes, let count, let term):
+            // Of several nodes, one may still win a term that another has lost.
+            "\(nodes.inWords) went on to campaign in vain \(count) times\(nodes.count == 1 ? ", up to term \(term)" : "")."
         case .splitVote(let term): "Split vote: no one got a majority in term \(term)."
         case .won(let node, let term, []): "\(node) won term \(term)."
         case .won(let node, let term, let voters): "\(node) won term \(term) once it got yes from \(voters.inWords)."
@@ -89,17 +91,19 @@ extension News {
             [words]
         case .fate(let fate): [fate.name]
         case .answered(let answer):
-            [answer.request.brief, answer.overlapped?.brief ?? "", answer.result.isAnswer ? ": " + answer.value : ""]
+            [answer.line, answer.overlapped?.brief ?? "", answer.result.isAnswer ? ": " + answer.value : ""]
         default: []
         }
     }
 }
 
 extension News.Answer {
+    /// The request. Its line stays in the history, and so gets more of it than a step does.
+    fileprivate var line: String { request.line.brief(36) }
     fileprivate var value: String { result.words.brief }
 
     fileprivate var text: String {
-        let call = request.brief + (isRetry ? " (a retry)" : "")
+        let call = line + (isRetry ? " (a retry)" : "")
         guard let node else {
             if result.isAnswer { return "\(call) was answered: \(value)." }
             return result == .unknown ? "\(call) got no answer." : "\(call) ended: \(result.words.brief(50))."

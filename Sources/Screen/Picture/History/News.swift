@@ -48,8 +48,8 @@ package enum News: Hashable, Sendable {
     case stalledAsCandidate(NodeID, Term)
     /// The term is `nil` for a pre-vote.
     case refusedOlderLog(NodeID, candidate: NodeID, Term?)
-    /// Elections that have come to nothing.
-    case campaignedInVain(NodeSet, ClosedRange<Term>)
+    /// Campaigns that have come to nothing, and the highest of their terms.
+    case campaignedInVain(NodeSet, count: Int, upTo: Term)
     case splitVote(Term)
     /// `voters` doesn't include the winner.
     case won(NodeID, Term, voters: NodeSet)

@@ -17,7 +17,11 @@ extension Reporter {
         case .committed(let committed): return news(in: committed, of: node, state, recent)
         case .readRound(let step) where step.voters > 1 && step.reads > 0:
             // A follower repeats its request until it has the answer, so one read may cause several rounds.
-            guard step.isConfirmed || step.peer == nil, let read = state.openCalls.last(where: { $0.request.isRead }),
+            let followers = state.nodes.filter {
+                $0.leader == node.id && !state.link(from: $0.id, to: node.id).isBroken
+            }
+            let askers = NodeSet(followers.map { $0.id }).with(node.id)
+            guard step.isConfirmed || step.peer == nil, let read = recent.calls.openRead(at: askers, in: state),
                 isNew(.readRound(call: read.call, isConfirmed: step.isConfirmed), in: state)
             else { return [] }
             guard step.isConfirmed else { return [.checkedLeadership(node.id, read.request.brief)] }
@@ -26,9 +30,9 @@ extension Reporter {
         }
     }
 
-    mutating func callNews(in message: RecordedMessage, _ state: ClusterState) -> [News] {
-        if message.kind == .readIndexRequest, let read = state.openCalls.last(where: { $0.request.isRead }) {
-            return isNew(.forwarding(call: read.call), in: state)
+    mutating func callNews(in message: RecordedMessage, _ state: ClusterState, _ calls: RecentCalls) -> [News] {
+        if message.kind == .readIndexRequest, let read = calls.openRead(at: [message.from], in: state) {
+            return isNew(.forwarding(call: read.call, leader: message.to), in: state)
                 ? [.forwardedRead(read.request.brief, message.from, leader: message.to)] : []
         }
         guard let (position, name) = unconfirmed, message.kind == .appendResponse, message.term == position.term,
@@ -46,6 +50,17 @@ extension Reporter {
             let members = node.members, members.isSettled
         else { return nil }
         return .changedVoters(node.id, members.voters)
+    }
+
+    /// Returns the news that a leader has committed writes of its term whose clients have given up.
+    func lateCommits(in event: NodeEvent, of node: NodeState, _ recent: RecentEvents) -> [News] {
+        guard case .raft(.committed(let commit)) = event, node.role == .leader else { return [] }
+        return recent.unanswered(in: node.term).compactMap { position in
+            guard commit.from < position.index, position.index <= commit.to,
+                let entry = node.log.entry(at: position.index)
+            else { return nil }
+            return .committed(node.id, position, entry.subject, nil, isStep: false)
+        }
     }
 
     func news(in answer: ClientReturn, _ state: ClusterState, _ calls: RecentCalls) -> [News] {
@@ -94,6 +109,8 @@ extension Reporter {
         func isRetry(_ index: LogIndex) -> Bool {
             leader.log.term(at: index).map { recent.retries.contains(LogPosition(term: $0, index: index)) } ?? false
         }
+        // Messages reveal a commit only with the next heartbeat, when its call may have been answered.
+        if state.isDerived, recent.calls.records.last?.result?.isAnswer == true { return [] }
         let next = committed.to.next
         guard leader.log.entry(at: next)?.isCommand != true || isRetry(next) else { return [] }
         // A later leader learns again what is committed. Without an earlier run's word, that may be all it has inherited.
@@ -106,8 +123,9 @@ extension Reporter {
             {
                 guard index > known || entry.term == latestTerm else { return [] }
                 // An entry of an earlier term is committed with a later one, and not by its copies (paper §5.4.2).
-                let isCounted = entry.term == leader.term && leader.members?.isJoint != true
+                let isCounted = entry.term == leader.term && leader.members?.isJoint != true && !state.isDerived
                 let position = LogPosition(term: entry.term, index: index)
+                if recent.unanswered(in: leader.term).contains(position) { return [] }
                 if entry.term < leader.term, leader.log.term(at: committed.to) == leader.term {
                     return [.committedOlder(leader.id, position, entry.subject)]
                 }
@@ -123,7 +141,22 @@ extension Reporter {
     }
 }
 
+extension RecentEvents {
+    /// Returns the entries of a term whose calls have ended without an answer.
+    fileprivate func unanswered(in term: Term) -> [LogPosition] {
+        calls.records.compactMap { $0.result == .unknown ? $0.entry : nil }
+            .filter { $0.term == term && !retries.contains($0) }
+    }
+}
+
 extension RecentCalls {
+    /// Returns the latest read that waits at one of some nodes. A node keeps working on a read after its client has
+    /// moved on. The clients of other programs don't always reveal their node.
+    fileprivate func openRead(at nodes: NodeSet, in state: ClusterState) -> ClientCall? {
+        let reads = records.filter { $0.result == nil && $0.call.request.isRead }
+        return reads.last { $0.node.map(nodes.contains) ?? (state.isForeign || state.isWatched) }?.call
+    }
+
     /// Whether a later call of the same kind is open.
     fileprivate func isOvertaken(_ record: Record) -> Bool {
         records.contains {

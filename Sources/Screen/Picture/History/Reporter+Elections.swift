@@ -73,7 +73,7 @@ struct Campaigns: Sendable {
     /// Returns the news of the node's previous campaign.
     mutating func add(_ node: NodeID, in term: Term) -> [News] {
         guard term > decided, let previous = terms.updateValue(term, forKey: node) else { return [] }
-        return [.campaignedInVain([node], previous...previous)]
+        return [.campaignedInVain([node], count: 1, upTo: previous)]
     }
 
     /// Returns the news of the campaigns before a term, and forgets them.
@@ -83,8 +83,8 @@ struct Campaigns: Sendable {
         let failed = terms.filter { $0.value < term }
         if isDecided { decided = max(decided, term) }
         terms = terms.filter { $0.value >= term && $0.value > decided }
-        guard let first = failed.values.min(), let last = failed.values.max() else { return [] }
-        return [.campaignedInVain(NodeSet(failed.keys), first...last)]
+        guard let last = failed.values.max() else { return [] }
+        return [.campaignedInVain(NodeSet(failed.keys), count: failed.count, upTo: last)]
     }
 }
 

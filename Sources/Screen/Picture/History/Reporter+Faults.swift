@@ -3,7 +3,8 @@ import RaftCore
 import RaftEvents
 
 // The news of faults and repairs, and of the messages that they lose. Each node reports its own part of a command. The
-// news of each part describes all parts so far, and replaces the news before it.
+// news of each part describes all parts so far, and replaces the news before it. If commands follow each other at once,
+// as after `--resume`, a part may arrive after the next command.
 
 extension Reporter {
     /// The effects of the latest command so far.
@@ -11,6 +12,8 @@ extension Reporter {
         var command: CommandName?
         /// The time of the command, or of its latest effect.
         var at: Instant = .zero
+        /// The number that the lines of these effects have as their cause.
+        var cause = 0
         fileprivate var news: FaultNews?
         fileprivate var links: Set<ClusterState.LinkID> = []
         fileprivate var loss: (news: News, at: Instant)?
@@ -28,9 +31,34 @@ extension Reporter {
         }
     }
 
+    /// Starts to collect the effects of a command. Those of the command before may still be on their way.
+    mutating func beginEffects(of command: CommandName?, at time: Instant) {
+        effects.cause = cause
+        if effects.news == nil || !effects.links.isEmpty { earlierEffects = earlierEffects.suffix(7) + [effects] }
+        effects = Effects(of: command, at: time)
+        cause += 1
+    }
+
+    /// Returns the index of the earlier effects to which an event belongs; `nil` if it belongs to the latest command.
+    private func indexOfEarlierEffects(with event: Event, _ state: ClusterState) -> Int? {
+        let commands: [CommandName?]
+        switch event.kind {
+        case .node(_, _, .stopped): commands = [.kill, .power, .wipe]
+        case .node(_, _, .paused): commands = [.pause]
+        case .node(_, _, .disk): commands = [.disk]
+        case .link(let link) where link.isCut && !state.link(from: link.from, to: link.to).isCut:
+            commands = [.cut, .partition, .isolate]
+        default: return nil
+        }
+        guard !(commands + [.undo, .salvage]).contains(effects.command) else { return nil }
+        return earlierEffects.lastIndex { commands.contains($0.command) && event.at - $0.at <= Effects.gapMax }
+    }
+
     mutating func faultNews(in event: Event, _ state: ClusterState) -> [News] {
-        let isUnprompted = event.at - effects.at > Effects.gapMax
-        var next = isUnprompted ? Effects() : effects
+        let earlier = indexOfEarlierEffects(with: event, state)
+        var next = earlier.map { earlierEffects[$0] } ?? effects
+        let isUnprompted = event.at - next.at > Effects.gapMax
+        if isUnprompted { next = Effects() }
         let news: FaultNews?
         switch event.kind {
         case .node(let id, _, let change):
@@ -50,8 +78,9 @@ extension Reporter {
         guard let news, state.nodes.contains(where: { !$0.isStarting }) else { return [] }
         next.news = news
         next.at = event.at
-        effects = next
         if isUnprompted { cause += 1 }
+        if let earlier { earlierEffects[earlier] = next } else { effects = next }
+        causeOfFault = earlier == nil ? cause : next.cause
         return [.fault(news)]
     }
 
@@ -176,7 +205,8 @@ extension FaultNews {
             changed.allSatisfy { $0.from == node || $0.to == node }
         }
         if all.isEmpty {
-            self = .healed
+            let isSound = state.links.values.allSatisfy { $0.loss == 0 && !$0.isHeld }
+            self = isSound ? .healed : .healedSome(LinkWords(changed, in: state), rest: nil)
         } else if isPartition, groups.count > 1 {
             self = .split(groups)
         } else if cut.isEmpty {

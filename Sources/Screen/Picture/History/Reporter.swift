@@ -14,7 +14,7 @@ struct Reporter: Sendable {
         case snapshot, snapshotSent
         /// The steps of a repair by the leader of a term.
         case repair(Term)
-        case forwarding(call: UInt64)
+        case forwarding(call: UInt64, leader: NodeID)
         case readRound(call: UInt64, isConfirmed: Bool)
 
         /// How often in a row it is news.
@@ -43,7 +43,10 @@ struct Reporter: Sendable {
     var unconfirmed: (position: LogPosition, name: String)?
     /// The number of commands, steps and unprompted faults so far.
     var cause = 0
+    /// The number of the cause of the latest fault.
+    var causeOfFault = 0
     var effects: Effects = Effects()
+    var earlierEffects: [Effects] = []
     private var fates = WriteFates()
     /// The messages that were on their way at the latest fault.
     private(set) var messagesAtFault: Set<UInt64> = []
@@ -81,10 +84,7 @@ struct Reporter: Sendable {
             // A switch of the mode is several commands, which share a line.
             let continuesOptions =
                 command.name == .option && effects.command == .option && event.at - effects.at < Effects.gapMax
-            if !command.has(.changesClock), !continuesOptions {
-                effects = Effects(of: command.name, at: event.at)
-                cause += 1
-            }
+            if !command.has(.changesClock), !continuesOptions { beginEffects(of: command.name, at: event.at) }
             if command.isFault { messagesAtFault = Set(state.inFlight.all.map { $0.sent.number }) }
             guard command.changesCluster || step != nil else { return }
         case .stepped(let stepped):
@@ -112,12 +112,16 @@ struct Reporter: Sendable {
         case .returned(let answer): return news(in: answer, state, calls)
         case .sent(let sent) where !isLoaded:
             let message = sent.message
-            return callNews(in: message, state) + repairNews(in: message, state) + snapshotNews(in: message, state)
+            return callNews(in: message, state, calls) + repairNews(in: message, state)
+                + snapshotNews(in: message, state)
         case .node(let id, let term, let event):
             guard let node = state[id] else { break }
             if winner == nil, state.began?.running == nil { inherited = max(inherited, node.log.last) }
-            let news = electionNews(in: event, of: node, term: term, state)
-            if let change = changeOfVoters(in: event, of: node, state, recent) { return [change] }
+            let late = lateCommits(in: event, of: node, recent)
+            let news = late + electionNews(in: event, of: node, term: term, state)
+            if let change = changeOfVoters(in: event, of: node, state, recent) {
+                return late + [change]
+            }
             guard !isLoaded else { return news + snapshotNews(in: event, of: node, state, calls) }
             return news + callNews(in: event, of: node, state, recent) + repairNews(in: event, of: node, state, calls)
                 + snapshotNews(in: event, of: node, state, calls)

@@ -25,7 +25,7 @@ struct HistoryPage: View {
         guard let text = headline.versions.first?.text else { return lines }
         let label = Page.padded(moment.isPast ? "then" : "now", to: timeWidth + 1)
         lines += wrapped(text, after: label, columns: columns, headline.isAlarming ? .fault : .plain.bold).map {
-            Page.Line($0)
+            Page.Line($0, link: .close)
         }
         return lines
     }

@@ -51,6 +51,9 @@ package enum Page: Hashable, Sendable {
             return text
         }
 
+        /// The timeline index of a line of the history; `nil` for any other line.
+        package var historyIndex: Int? { if case .showLine(let index)? = link { index } else { nil } }
+
         static func heading(_ text: String) -> Line { Line(text, Style(.sky, isBold: true)) }
 
         /// Returns a line with a name and its value.
@@ -72,6 +75,7 @@ package enum Page: Hashable, Sendable {
         case showMoment(Int)
         /// Show the moment of the history's line whose event has this index.
         case showLine(Int)
+        case close
         case perform(Command)
         /// Open the prompt with this unfinished line.
         case type(String)

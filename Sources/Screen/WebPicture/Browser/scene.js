@@ -125,11 +125,15 @@ class SceneView {
     this.#headline.replaceChildren(sentence, ...alarms.map(text => htmlOf('b', '', text)), ...notes.map(text => htmlOf('b', 'note', text)))
     this.#headline.classList.toggle('alarming', isAlarming || alarms.join('').length > 14)
     this.#headline.hidden = !!this.parts.lens && !versions.length && !alarms.length
-    // Each version is shorter than the one before.
-    let shown
-    for (shown of versions) {
-      sentence.replaceChildren(shown.text, ...shown.remark ? [' ', htmlOf('small', '', shown.remark)] : [])
-      if (sentence.offsetHeight <= this.#headline.clientHeight) break
+    // Each version is shorter than the one before. The letters get smaller before a claim is left out.
+    const fit = () => versions.find(({ text, remark }) => {
+      sentence.replaceChildren(text, ...remark ? [' ', htmlOf('small', '', remark)] : [])
+      return sentence.offsetHeight <= this.#headline.clientHeight
+    }) ?? versions.at(-1)
+    let shown = fit()
+    if (shown?.remark) {
+      sentence.classList.add('dense')
+      shown = fit()
     }
     if (shown?.remark) sentence.title = versions[0].text
     // A lesson has no room for the headline.
