@@ -19,7 +19,11 @@ struct Footer: View {
 
     private var isNoticeRaised: Bool { overlay == nil && moment.hasNoticeAboveKeys }
 
-    var history: HistoryView { HistoryView(moment, rows: freeRows(beside: keyBar), isCovered: isCovered) }
+    var history: HistoryView { history(above: keyBar) }
+
+    func history(above keyBar: KeyBar) -> HistoryView {
+        HistoryView(moment, rows: freeRows(beside: keyBar), isCovered: isCovered)
+    }
 
     /// Returns the rows above the key bar that the prompt, a notice and further keys leave free.
     private func freeRows(beside keyBar: KeyBar) -> Range<Int> {
@@ -31,13 +35,12 @@ struct Footer: View {
         return first..<max(first, size.rows - (isNoticeRaised ? 3 : isTaken ? 2 : 1))
     }
 
-    func draw(on canvas: inout Canvas) {
+    func draw(with keyBar: KeyBar, on canvas: inout Canvas) {
         guard !moment.display.hasButtons else { return drawNoticeAboveButtons(on: &canvas) }
         func write(_ text: String, row: Int, _ style: Style, limit: Int? = nil) {
             canvas.write(
                 text, row: row, column: 0, style: style, limit: limit ?? size.columns, cutMark: symbols.ellipsis)
         }
-        let keyBar = keyBar
         keyBar.draw(on: &canvas)
         if let field = overlay?.traits.field {
             drawLine(field.line, after: field.sign, row: size.rows - (moment.hasHintRow ? 2 : 1), on: &canvas)

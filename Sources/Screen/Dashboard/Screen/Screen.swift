@@ -21,10 +21,11 @@ package struct Screen: View {
         let showsCluster = overlays.visible?.traits.covers != .body
         StatusLine(moment).draw(on: &canvas)
         if showsCluster { BodyView(moment).draw(on: &canvas) }
-        footer.history.draw(on: &canvas)
+        let keyBar = footer.keyBar
+        footer.history(above: keyBar).draw(on: &canvas)
         overlays.visible?.draw(moment, on: &canvas)
         if moment.hasConsole { overlays.top?.draw(moment, on: &canvas) }
-        footer.draw(on: &canvas)
+        footer.draw(with: keyBar, on: &canvas)
         if showsCluster { LessonText(moment).drawVoteCount(on: &canvas) }
         return moment.setup.isASCII ? canvas.inASCII() : canvas
     }
