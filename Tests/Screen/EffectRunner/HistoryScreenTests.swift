@@ -131,6 +131,21 @@ struct HistoryScreenTests {
         #expect(session.model.moment.isPast && session.model.moment.subtitle == "n1 answered set x 1: ok.")
     }
 
+    @Test("no earlier moment shows a leader in a term that it has only heard of")
+    func betweenTermAndRole() {
+        let session = session()
+        session.command("pause 1")
+        session.wait { session.present.leaders.count == 2 }
+        let first = session.model.run.chronicle.timeline.endIndex
+        session.command("resume 1")
+        session.wait { session.present.leaders.count == 1 }
+        var run = session.model.run
+        for index in first..<run.chronicle.timeline.endIndex {
+            run.showMoment(after: index)
+            #expect(run.clusterState.leaders.allSatisfy { $0.id != NodeID(1) || $0.term == Term(1) }, "event \(index)")
+        }
+    }
+
     @Test("( and ) go through the steps that have folded, as Shift-Left and Shift-Right do")
     func steps() throws {
         let session = session()

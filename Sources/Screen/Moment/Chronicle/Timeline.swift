@@ -77,9 +77,21 @@ package struct Timeline: RandomAccessCollection, Sendable {
             clusterState.apply(event)
             calls.apply(event, index: first + offset, given: clusterState)
         }
+        if let change = roleChange(dueAfter: index, in: clusterState) { clusterState.apply(change) }
         return Past(
             index: index, now: clusterState.now, clusterState: clusterState, calls: calls, recent: recent,
             narrator: narrator)
+    }
+
+    /// A node that hears of a later term becomes a follower at once (paper §5.1), but reports the term first. Returns the
+    /// report of the role for a moment between the two, which would otherwise show a leader of a term that it never won.
+    private func roleChange(dueAfter index: Int, in state: ClusterState) -> Event? {
+        let last = self[index]
+        let change = self[(index + 1)...].prefix { $0.at == last.at }.first { event in
+            guard case .node(let id, let term, .raft(.roleChanged(let change))) = event.kind else { return false }
+            return change.reason == .laterTerm && state[id]?.term == term
+        }
+        return change.map { Event(at: last.at, sequence: last.sequence, kind: $0.kind) }
     }
 }
 
