@@ -111,6 +111,12 @@ struct HeadlineTests {
         #expect(versions.filter { $0.omitted == 0 }.allSatisfy { $0.text.contains("replaced") }, "\(versions)")
     }
 
+    @Test("a change of members stays unfinished when its leader is gone")
+    func orphanedChange() throws {
+        let sentence = try session(after: ["hold 2>1 3>1 4>1 5>1", "remove 5", "kill 1"]).sentence
+        #expect(sentence.hasSuffix("A change of members is unfinished."), "\(sentence)")
+    }
+
     @Test("rivals without enough voters are no split vote")
     func hopelessRivals() throws {
         var session = try session(after: ["kill 1 2 3"])

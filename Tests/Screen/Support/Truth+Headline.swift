@@ -71,7 +71,7 @@ extension Truth {
             return leader.log.term(at: index) == term && copies(of: index, leader) >= leader.configuration.majority
         case .changesMembers([], _):
             return configurations.contains { !$0.isSettled }
-                || leaders.contains { $0.configurations.latestIndex > $0.commitIndex }
+                || replicas.keys.compactMap(raft).contains { $0.configurations.latestIndex > $0.commitIndex }
         case .changesMembers(let learners, let reason):
             return configurations.contains { learners.subtracting($0.learners).isEmpty }
                 && learners.allSatisfy { node in reason.map { holds($0, of: node) } ?? isAwake(node) }

@@ -87,7 +87,10 @@ extension ClusterView {
         }
         let leader = state.ableLeader
         let behind = learners.filter { learner in leader.map { learner.log.last < $0.commit } ?? false }
-        let isUncommitted = state.leader.map { $0.membersIndex > recent.committed(in: state) } ?? false
+        // Before the first election of a run, the commit index may be unknown.
+        let holder =
+            state.leader ?? state.nodes.first { $0.isRunning && $0.members == members && recent.lastLeader != nil }
+        let isUncommitted = holder.map { $0.membersIndex > recent.committed(in: state) } ?? false
         return members.isSettled && !isUncommitted ? nil : .changesMembers(learners: NodeSet(behind.map { $0.id }), nil)
     }
 
