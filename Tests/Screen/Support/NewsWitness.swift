@@ -32,6 +32,10 @@ package struct NewsWitness {
         case .sent(let node, let entry, _): return log(node)?.term(at: entry.index) == after[node]?.currentTerm
         case .stored(let node, let name, _): return names(in: after[node]).contains(name)
         case .committed(let node, let entry, _, let copies, _):
+            // A script can kill a leader in the turn of its commit. Only the copies are then left as evidence.
+            if let leader = before[node], after[node] == nil {
+                return leader.configuration.isMajority(NodeSet(before.filter { $1.log.contains(entry) }.keys))
+            }
             let isMajority = copies.map { $0.count * 2 > $0.voters } ?? true
             return before[node]?.commitIndex ?? .zero < entry.index && entry.index <= after[node]?.commitIndex ?? .zero
                 && (isMajority || after[node]?.settings.rules[.majorityCommits] == false)

@@ -24,9 +24,9 @@ package struct StatusLine: View {
 
     /// Draws the first line: the leader, the highest term and commit index, the audit's verdict, and the clock's rate.
     package func draw(on canvas: inout Canvas) {
-        let clock = clockStatus
+        var clock = clockStatus
         // The automatic rate changes its width, which must not rearrange the line.
-        let room = moment.size.columns - max(Glyph.width(of: clock.text), moment.paceControl == .none ? 0 : 12)
+        var room = moment.size.columns - max(Glyph.width(of: clock.text), moment.paceControl == .none ? 0 : 12)
         var items = statusItems
         func text(isTight: Bool) -> StyledText {
             items.enumerated().flatMap { place, item -> StyledText in
@@ -51,6 +51,11 @@ package struct StatusLine: View {
             } else {
                 items.remove(at: last)
             }
+        }
+        // An alarm matters more than the time of an earlier moment.
+        if moment.isPast, !fits(isTight: true) {
+            clock.text = " PAST "
+            room = moment.size.columns - clock.text.count
         }
         canvas.write(text(isTight: !fits(isTight: false)), row: 0, column: 0, limit: room - 1, cutMark: "…")
         canvas.writeRight(clock.text, row: 0, before: moment.size.columns, style: clock.style)
