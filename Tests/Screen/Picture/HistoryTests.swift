@@ -135,6 +135,43 @@ struct HistoryTests {
         #expect(lines.suffix(3).contains("n5 had campaigned in vain in term 2."), "\(lines)")
     }
 
+    @Test("a campaign gets its line when a later term ends it, although no one wins that term")
+    func overtakenCampaign() throws {
+        let lines = try lines(after: ["kill 1 2 3", "timeout 4", "timeout 5"])
+        #expect(lines.contains("n4 had campaigned in vain in term 2."), "\(lines)")
+    }
+
+    @Test("a candidate that can't store its vote hasn't asked for votes", arguments: ["stall", "full", "fail"])
+    func candidateWithoutDisk(condition: String) throws {
+        let text = try lines(after: ["disk 2 \(condition)", "timeout 2"]).joined()
+        #expect(text.contains("n2 became a candidate in term 2") && !text.contains("asked for votes"), "\(text)")
+    }
+
+    @Test("a new leader has sent a write only when a message carries it")
+    func sentWrite() throws {
+        var session = try Session.led(nodes: 3)
+        try session.perform("timeout 2")
+        for _ in 0..<200 where session.state.leader?.id != NodeID(2) { session.pass(.milliseconds(1)) }
+        try session.run("set y 7 via 2")
+        let report = try #require(session.news.first { $0.news.text == "n2 sent y←7." })
+        let sending = session.events.first { event in
+            guard case .sent(let sent) = event.kind else { return false }
+            return sent.message.entries?.contains { $0.words == "y←7" } == true
+        }
+        #expect(session.events[report.index].at == sending?.at)
+    }
+
+    @Test("a further fault doesn't change why a write has survived")
+    func fateAfterSecondFault() throws {
+        var session = try Session.led(nodes: 3)
+        try session.run("cut 2>1 3>1", "set y 7 via 1")
+        try session.run("timeout 2")
+        try session.perform("set z 1 via 2 as other")
+        try session.run("isolate 1")
+        let fates = session.news.map(\.news.text).filter { $0.contains("y←7 survived") }
+        #expect(fates == ["y←7 survived: the new leader n2 committed it."])
+    }
+
     @Test("elections that keep failing are counted while they go on")
     func hopelessElections() throws {
         var session = Session()
@@ -143,7 +180,7 @@ struct HistoryTests {
         try session.run("option prevote off", "kill \(leader) \(leader % 5 + 1) \((leader + 1) % 5 + 1)")
         session.pass(.seconds(4))
         let line = try #require(
-            session.history.joined().firstMatch(of: /went on to campaign in vain (\d+) times/), "\(session.history)")
+            session.history.joined().firstMatch(of: /campaigned in vain (\d+) times/), "\(session.history)")
         let campaigns = session.events.count { event in
             guard case .node(_, let term, .raft(.roleChanged(let change))) = event.kind else { return false }
             return change.role == .candidate && term > session.recent.lastLeader?.term ?? .zero

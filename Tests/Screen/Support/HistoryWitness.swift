@@ -54,22 +54,29 @@ package enum HistoryWitness {
         return missing
     }
 
-    /// Returns the lines that deny a victory, or credit a commit to a leader that has only repeated it.
+    /// Returns the lines that deny a victory, or credit a commit to the wrong leader.
     private static func falseReports(in history: History, of events: [Event]) -> [String] {
         history.lines.filter { line in
             switch line.news {
-            case .campaignedInVain(let nodes, _, let lost) where nodes.count == 1:
+            case .campaignedInVain(let nodes, _, let lost) where nodes.count == 1 || lost.lowerBound == lost.upperBound:
                 return events.contains { event in
                     guard case .node(let node, let term, .raft(.roleChanged(let change))) = event.kind else {
                         return false
                     }
-                    return change.role == .leader && nodes.contains(node) && term == lost
+                    return change.role == .leader && nodes.contains(node) && term == lost.upperBound
                 }
             case .fate(let fate) where fate.outcome == .lost && fate.retry == nil:
                 return events.contains { event in
                     guard case .node(_, _, .raft(.committed(let commit))) = event.kind else { return false }
                     return commit.to >= fate.entry.index && event.at < line.at
                 }
+            case .fate(let fate) where fate.outcome == .kept:
+                let commits = events.compactMap { event -> (node: NodeID, term: Term)? in
+                    guard case .node(let node, let term, .raft(.committed(let commit))) = event.kind else { return nil }
+                    return commit.to >= fate.entry.index && event.at <= line.at ? (node, term) : nil
+                }
+                let term = commits.last { $0.node == fate.leader }?.term ?? .zero
+                return !commits.contains { $0.term < term }
             default: return false
             }
         }.map(\.news.text)

@@ -64,7 +64,9 @@ package struct NewsWitness {
             }
                 && hasRemoved(entries, before: before[node], after: after[node])
         case .askedForPreVotes(let node): return after[node]?.role.name != .follower
-        case .askedForVotes(let node, let term, _), .stalledAsCandidate(let node, let term):
+        case .askedForVotes(let node, let term, _):
+            return after[node]?.currentTerm == term && after[node]?.votedFor == node
+        case .stalledAsCandidate(let node, let term, _):
             // A node whose disk fails at this vote is gone within its turn.
             return after[node].map { $0.currentTerm == term && $0.votedFor == node }
                 ?? (before[node]?.currentTerm.next == term)

@@ -185,7 +185,8 @@ extension Claim.Wait {
             let whole = isReplaced ? "the replaced leader \(knowledge), and can't get" : "\(knowledge), and needs"
             return [": \(whole) \(needed)", ": \(knowledge)"]
         case .confirmation(let leader, let isReplaced):
-            return [": no majority confirms the \(isReplaced ? "replaced " : "")leader \(leader)", " at \(leader)"]
+            let lack = isReplaced ? "confirms the replaced leader \(leader)" : "has confirmed the leader \(leader) yet"
+            return [": no majority \(lack)", " at \(leader)"]
         case .node(let node): return [": \(node) doesn't answer", " at \(node)"]
         case .leader: return [" for a leader", " for a leader"]
         case .unknown: return []

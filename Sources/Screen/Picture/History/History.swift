@@ -81,12 +81,13 @@ package struct History: Sendable {
     /// Adds a failed election to the line of those just before it. That line keeps its place, because a node that is cut
     /// off fails again and again. Returns false if there is no such line.
     private mutating func extendCampaign(by line: Line) -> Bool {
-        guard case .campaignedInVain(let nodes, let count, let term) = line.news else { return false }
+        guard case .campaignedInVain(let nodes, let count, let terms) = line.news else { return false }
         let latest = lines.indices.last { !lines[$0].awaitsOutcome && lines[$0].news.series != .calls }
-        guard let latest, case .campaignedInVain(let others, let earlier, let highest) = lines[latest].news else {
+        guard let latest, case .campaignedInVain(let others, let earlier, let known) = lines[latest].news else {
             return false
         }
-        let sum = News.campaignedInVain(nodes.union(others), count: earlier + count, upTo: max(highest, term))
+        let range = min(known.lowerBound, terms.lowerBound)...max(known.upperBound, terms.upperBound)
+        let sum = News.campaignedInVain(nodes.union(others), count: earlier + count, range)
         let old = lines[latest]
         lines[latest] = Line(news: sum, at: old.at, index: old.index, cause: old.cause)
         return true

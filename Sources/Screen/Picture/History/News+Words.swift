@@ -43,17 +43,17 @@ extension News {
         case .askedForPreVotes(let node): "\(node) timed out, and asked: could I win?"
         case .askedForVotes(let node, let term, let hasTimedOut):
             "\(node) \(hasTimedOut ? "timed out, and " : "")asked for votes in term \(term)."
-        case .stalledAsCandidate(let node, let term): "\(node) became a candidate in term \(term), with a stalled disk."
+        case .stalledAsCandidate(let node, let term, let disk):
+            "\(node) became a candidate in term \(term), with a \(disk == .stall ? "stalled" : "faulty") disk."
         case .refusedOlderLog(let node, let candidate, let term?):
             "\(node) refused its vote in term \(term): \(candidate)'s log was behind."
         case .refusedOlderLog(let node, let candidate, nil):
             "\(node) refused a pre-vote: \(candidate)'s log was behind."
-        case .campaignedInVain(let nodes, count: 1, let term): "\(nodes) had campaigned in vain in term \(term)."
-        case .campaignedInVain(let nodes, let count, _) where count == nodes.count:
-            "\(nodes.inWords) had campaigned in vain."
-        case .campaignedInVain(let nodes, let count, let term):
-            // Of several nodes, one may still win a term that another has lost.
-            "\(nodes.inWords) went on to campaign in vain \(count) times\(nodes.count == 1 ? ", up to term \(term)" : "")."
+        case .campaignedInVain(let nodes, _, let terms) where terms.lowerBound == terms.upperBound:
+            "\(nodes.inWords) had campaigned in vain in term \(terms.lowerBound)."
+        case .campaignedInVain(let nodes, let count, let terms):
+            // The last term is left out, because one of the nodes may still win a term that another has lost.
+            "\(nodes.inWords) campaigned in vain \(count) times, from term \(terms.lowerBound) on."
         case .splitVote(let term): "Split vote: no one got a majority in term \(term)."
         case .won(let node, let term, []): "\(node) won term \(term)."
         case .won(let node, let term, let voters): "\(node) won term \(term) once it got yes from \(voters.inWords)."

@@ -45,11 +45,11 @@ package enum News: Hashable, Sendable {
     case askedForPreVotes(NodeID)
     case askedForVotes(NodeID, Term, hasTimedOut: Bool)
     /// A candidate sends nothing until its disk has stored its own vote.
-    case stalledAsCandidate(NodeID, Term)
+    case stalledAsCandidate(NodeID, Term, DiskCondition)
     /// The term is `nil` for a pre-vote.
     case refusedOlderLog(NodeID, candidate: NodeID, Term?)
-    /// Campaigns that have come to nothing, and the highest of their terms.
-    case campaignedInVain(NodeSet, count: Int, upTo: Term)
+    /// Campaigns that have come to nothing, and the range of their terms.
+    case campaignedInVain(NodeSet, count: Int, ClosedRange<Term>)
     case splitVote(Term)
     /// `voters` doesn't include the winner.
     case won(NodeID, Term, voters: NodeSet)

@@ -35,6 +35,12 @@ extension Reporter {
             return isNew(.forwarding(call: read.call, leader: message.to), in: state)
                 ? [.forwardedRead(read.request.brief, message.from, leader: message.to)] : []
         }
+        if let (position, name) = unsent, message.term == position.term, let previous = message.previous?.index,
+            previous < position.index, position.index <= previous.advanced(by: message.entries?.count ?? 0)
+        {
+            unsent = nil
+            return [.sent(message.from, position, name)]
+        }
         guard let (position, name) = unconfirmed, message.kind == .appendResponse, message.term == position.term,
             message.match ?? .zero >= position.index
         else { return [] }
@@ -84,23 +90,24 @@ extension Reporter {
         guard let entry = appended.entries.last, !entry.isInternal(state, calls) else { return [] }
         let position = LogPosition(term: entry.term, index: appended.first.advanced(by: appended.entries.count - 1))
         let isAlone = (leader.members ?? state.members).members.count == 1
-        let sending: [News] = isAlone ? [] : [.sent(leader.id, position, entry.subject)]
-        if entry.isNoop, state.name(of: entry) == nil {
-            return isAlone ? [] : [.sent(leader.id, position, "entry \(position.index)")]
+        let isNameless = entry.isNoop && state.name(of: entry) == nil
+        let sending = isAlone ? nil : (position, isNameless ? "entry \(position.index)" : entry.subject)
+        guard entry.isCommand else {
+            if isNameless || !entry.isNoop || isNew(.noop, in: state) { unsent = sending }
+            return []
         }
-        if entry.isNoop { return isNew(.noop, in: state) ? sending : [] }
-        guard entry.isCommand else { return sending }
         let record = calls.records.last { $0.result == nil && entry.contains($0.call.request) }
         // A client that waits sends its write again and again, and a leader that was paused reads an old attempt.
         guard record?.entries.contains(where: { $0.term >= entry.term }) != true else { return [] }
         if let record, calls.isOvertaken(record) { return [] }
         if Retries.isSkipped(entry, after: leader.log, in: state) { return [.retried(leader.id, entry.subject)] }
+        unsent = sending
         unconfirmed = (position, entry.subject)
-        if record?.entries.isEmpty == false { return [.askedAgain(leader.id, entry.subject)] + sending }
-        guard let record else { return sending }
+        if record?.entries.isEmpty == false { return [.askedAgain(leader.id, entry.subject)] }
+        guard let record else { return [] }
         var arrival: News.Arrival = recent.isReplaced(leader, in: state) ? .atReplacedLeader : .direct
         if record.node == leader.id, let origin = record.redirectedBy { arrival = .redirected(by: origin) }
-        return [.reached(record.call.request.brief, leader: leader.id, arrival, call: record.call.call)] + sending
+        return [.reached(record.call.request.brief, leader: leader.id, arrival, call: record.call.call)]
     }
 
     private func news(in committed: Committed, of leader: NodeState, _ state: ClusterState, _ recent: RecentEvents)

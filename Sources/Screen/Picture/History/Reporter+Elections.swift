@@ -39,7 +39,7 @@ extension Reporter {
             voters[node.id] = nil
             let failure = campaigns.add(node.id, in: term)
             guard isNew(candidate: node.id, in: term, state) else { return failure }
-            if node.disk == .stall { return failure + [.stalledAsCandidate(node.id, term)] }
+            if node.disk != .ok { return failure + [.stalledAsCandidate(node.id, term, node.disk)] }
             return failure + [.askedForVotes(node.id, term, hasTimedOut: change.reason == .electionTimeout)]
         case .leader:
             election = nil
@@ -49,7 +49,7 @@ extension Reporter {
             let victory = News.won(node.id, term, voters: voters.removeValue(forKey: node.id) ?? NodeSet())
             return campaigns.end(before: term, isDecided: true) + [victory]
         case .follower:
-            guard node.role == .leader else { return [] }
+            guard node.role == .leader else { return campaigns.end(of: node.id, before: term) }
             return campaigns.end(before: term, isDecided: false) + [.steppedDown(node.id, change.reason, term)]
         }
     }
@@ -72,8 +72,16 @@ struct Campaigns: Sendable {
 
     /// Returns the news of the node's previous campaign.
     mutating func add(_ node: NodeID, in term: Term) -> [News] {
-        guard term > decided, let previous = terms.updateValue(term, forKey: node) else { return [] }
-        return [.campaignedInVain([node], count: 1, upTo: previous)]
+        guard term > decided else { return [] }
+        defer { terms[node] = term }
+        return end(of: node, before: term)
+    }
+
+    /// Returns the news of a node's campaign before a term, and forgets it.
+    mutating func end(of node: NodeID, before term: Term) -> [News] {
+        guard let lost = terms[node], lost < term else { return [] }
+        terms[node] = nil
+        return [.campaignedInVain([node], count: 1, lost...lost)]
     }
 
     /// Returns the news of the campaigns before a term, and forgets them.
@@ -83,8 +91,8 @@ struct Campaigns: Sendable {
         let failed = terms.filter { $0.value < term }
         if isDecided { decided = max(decided, term) }
         terms = terms.filter { $0.value >= term && $0.value > decided }
-        guard let last = failed.values.max() else { return [] }
-        return [.campaignedInVain(NodeSet(failed.keys), count: failed.count, upTo: last)]
+        guard let first = failed.values.min(), let last = failed.values.max() else { return [] }
+        return [.campaignedInVain(NodeSet(failed.keys), count: failed.count, first...last)]
     }
 }
 

@@ -39,6 +39,8 @@ struct Reporter: Sendable {
     var election: Term?
     /// The term of the latest leader, and its log when it won.
     var winner: (term: Term, log: LogState)?
+    /// The latest entry that a leader has appended, until a message carries it.
+    var unsent: (position: LogPosition, name: String)?
     /// The latest write that a leader has sent, until the first follower confirms it.
     var unconfirmed: (position: LogPosition, name: String)?
     /// The number of commands, steps and unprompted faults so far.

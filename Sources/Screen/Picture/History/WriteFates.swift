@@ -6,7 +6,7 @@ import RaftEvents
 /// The end of a write that a fault has interrupted, as a later leader has decided it.
 package struct WriteFate: Hashable, Sendable {
     package enum Outcome: Hashable, Sendable {
-        /// The entry was committed under its own leader, so each later leader has it (paper §5.4.1).
+        /// The entry was committed in an earlier term, so this leader has it (paper §5.4.1).
         case kept
         /// The later leader has committed the entry with one of its own (paper §5.4.2).
         case committed
@@ -48,8 +48,11 @@ package struct WriteFate: Hashable, Sendable {
 struct WriteFates: Sendable {
     private struct Watch: Sendable {
         let call: UInt64
-        var wasCommitted: Bool
+        /// A term by which the entry was committed. Only the leaders of later terms owe it to that commit.
+        var committedBy: Term?
         var fate: WriteFate?
+
+        var wasCommitted: Bool { committedBy != nil }
     }
 
     /// The oldest first.
@@ -65,7 +68,7 @@ struct WriteFates: Sendable {
         case .command(let command) where command.changesCluster || command.name == .drop:
             watches.removeAll { $0.fate != nil || $0.wasCommitted && state.leader != nil || calls[$0.call] == nil }
             let isThreat = command.isFault || command.has(.decidesLeader) || command.name == .drop
-            if isThreat, !state.isForeign, state.load == nil { watch(calls, at: event.at, state) }
+            if isThreat, !state.isForeign, state.load == nil { watch(recent, at: event.at, state) }
         case .called: watches.removeAll { $0.fate != nil || $0.wasCommitted }
         case .node(let id, _, .raft(.committed(let committed))) where !watches.isEmpty:
             // Without a rule, a commit proves nothing.
@@ -83,9 +86,9 @@ struct WriteFates: Sendable {
         return []
     }
 
-    private mutating func watch(_ calls: RecentCalls, at time: Instant, _ state: ClusterState) {
+    private mutating func watch(_ recent: RecentEvents, at time: Instant, _ state: ClusterState) {
         let memory = (state.settings?.heartbeat ?? .zero) * WriteFates.heartbeatsAfterAnswer
-        for record in calls.records where !record.call.request.isRead {
+        for record in recent.calls.records where !record.call.request.isRead {
             let isJustAnswered =
                 record.result?.isAnswer == true && !record.isOutdated && time - record.at < memory
                 && record.entries.count == 1
@@ -94,7 +97,8 @@ struct WriteFates: Sendable {
             let wasCommitted = record.entries.first.map { entry in
                 state.nodes.contains { $0.commit >= entry.index && $0.log.term(at: entry.index) == entry.term }
             }
-            watches.append(Watch(call: record.call.call, wasCommitted: isJustAnswered || wasCommitted == true))
+            let term = isJustAnswered || wasCommitted == true ? recent.lastLeader?.term : nil
+            watches.append(Watch(call: record.call.call, committedBy: term))
         }
     }
 
@@ -112,12 +116,12 @@ struct WriteFates: Sendable {
             entry.index <= commit && leader.log.term(at: entry.index) == entry.term
         }
         guard leader.term > entry.term else {
-            if isCommitted(entry) { watches[index].wasCommitted = true }
+            if isCommitted(entry) { watches[index].committedBy = leader.term }
             return nil
         }
         let outcome: WriteFate.Outcome
         if isCommitted(entry) {
-            outcome = watches[index].wasCommitted ? .kept : .committed
+            outcome = watches[index].committedBy.map { $0 < leader.term } == true ? .kept : .committed
         } else if entry.index <= commit, leader.log.term(at: entry.index) != nil {
             outcome = .lost
         } else if entry.index > commit, leader.log.term(at: commit) ?? .zero > entry.term {
