@@ -88,7 +88,8 @@ package struct CallReport: Hashable, Sendable {
             return "\(leader.id) "
                 + (isConfirmedRead && leader.readRound != nil ? "checks that it still leads" : "has the request")
         }
-        let needed = (leader.members ?? state.members).majority
+        let members = leader.members ?? state.members
+        let needed = members.isJoint ? "two majorities" : "\(members.majority)"
         let count = state.copies(of: entry.index, knownTo: leader)
         guard count > 0 || leader.disk != .ok else { return "\(leader.id) writes entry \(entry.index) to its disk" }
         let copies = count.of("copy", "copies") + (recent.retries.contains(entry) ? " of the retry" : "")

@@ -131,6 +131,17 @@ struct HistoryScreenTests {
         #expect(session.model.moment.isPast && session.model.moment.subtitle == "n1 answered set x 1: ok.")
     }
 
+    @Test("a leader's failure appears after the write that has caused it")
+    func failureAfterItsCause() {
+        let session = session()
+        session.command("disk 1 full")
+        session.wait(3)
+        session.command("set x 1")
+        session.wait { session.model.moment.historyLines.contains("n1 failed, and stopped.") }
+        let earlier = session.model.moment.historyLines.prefix { $0 != "n1 failed, and stopped." }
+        #expect(earlier.contains("set x 1 reached the leader n1."))
+    }
+
     @Test("no earlier moment shows a leader in a term that it has only heard of")
     func betweenTermAndRole() {
         let session = session()

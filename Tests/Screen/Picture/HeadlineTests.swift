@@ -13,6 +13,21 @@ struct HeadlineTests {
         return session
     }
 
+    @Test("a candidate isn't called removed before its removal is committed")
+    func uncommittedRemoval() throws {
+        let session = try session(after: ["kill 3 4 5", "remove 2", "timeout 2"])
+        #expect(session.sentence.hasPrefix("n2 asks for votes in term 2"))
+    }
+
+    @Test("during joint consensus, the headline gives no single number of votes or copies")
+    func jointConsensus() throws {
+        var session = try session(after: ["kill 4 5", "remove 2 3", "set y 1 via 1"])
+        #expect(session.sentence.contains("set y 1 waits."))
+        #expect(session.sentence.contains("The old or the new voters lack a majority"))
+        try session.run("timeout 2")
+        #expect(session.sentence.contains("in term 2: it needs a majority of the old voters, and one of the new."))
+    }
+
     @Test(
         "the headline names each voter that can't take part, with its reason",
         arguments: [

@@ -172,6 +172,12 @@ struct HistoryTests {
         #expect(fates == ["y←7 survived: the new leader n2 committed it."])
     }
 
+    @Test("a compare-and-set has survived only if it has changed the value", arguments: [1, 7])
+    func fateOfMismatch(expected: Int) throws {
+        let text = try lines(after: ["cas x \(expected) 8 via 1", "kill 1", "timeout 2"]).joined()
+        #expect(text.contains("→8 survived") == (expected == 1), "\(text)")
+    }
+
     @Test("elections that keep failing are counted while they go on")
     func hopelessElections() throws {
         var session = Session()

@@ -54,7 +54,8 @@ extension Truth {
         case .noLeader: return leaders.isEmpty
         case .asksForVotes(let node, let term, let votes, let needed, let isRemoved):
             return raft(node)?.role.name == .candidate && raft(node)?.currentTerm == term
-                && ballot(of: node)?.granted.count == votes && raft(node)?.configuration.majority == needed
+                && ballot(of: node)?.granted.count == votes
+                && raft(node).flatMap { $0.configuration.isJoint ? nil : $0.configuration.majority } == needed
                 && (votes > 0 || replicas[node]?.disk == .ok)
                 && (!isRemoved || configurations.contains { !$0.contains(node) })
         case .askForPreVotes(let nodes): return nodes.allSatisfy { raft($0)?.role.name == .precandidate }
@@ -141,7 +142,7 @@ extension Truth {
                     && (count, all) == (rest.count, members.electorate.count)
             }
         case .uncounted: true
-        case .cannotCommit, .noMajority: !isAnyCommitPossible
+        case .cannotCommit, .noMajority, .noJointMajority: !isAnyCommitPossible
         case .noMajoritySeen: false
         }
     }
@@ -166,7 +167,7 @@ extension Truth {
         switch reason {
         case .copies(let node, let count, let needed, let isReplaced):
             guard !isReplaced || latestLedTerm > replicas[node]?.term ?? .zero, let leader = raft(node), count < needed,
-                needed == leader.configuration.majority
+                needed == leader.configuration.majority, !leader.configuration.isJoint
             else { return false }
             let name = call.trimmingPrefix(/The \w+ \w+\s/).prefix { $0 != "…" }
             return leader.log.entries(from: leader.commitIndex.next).enumerated().contains { offset, entry in

@@ -23,7 +23,9 @@ extension Claim {
         case .asksForVotes(let node, let term, let votes, let needed, let isRemoved):
             let request = "\(isRemoved ? "The removed " : "")\(node) asks for votes"
             // A candidate's own vote counts once it is on disk.
-            let count = votes == 0 ? "" : ": it has \(votes), and needs \(needed)"
+            let count =
+                needed.map { votes == 0 ? "" : ": it has \(votes), and needs \($0)" }
+                ?? ": it needs a majority of the old voters, and one of the new"
             return ["\(request) in term \(term)\(count).", "\(request) in term \(term).", "\(request)."]
         case .askForPreVotes(let nodes):
             let question = nodes.doing("asks whether it", "ask whether they")
@@ -134,6 +136,9 @@ extension Claim.Remainder {
         case .majority, .uncounted: lists.map { "\($0)." } + [bare]
         case .cannotCommit(let scope): forms(after: scope == .all ? "Nothing can commit" : "Nothing new can commit")
         case .noMajority: forms(after: "There is no majority")
+        case .noJointMajority:
+            [forms(after: "The old or the new voters lack a majority")[0]]
+                + forms(after: "No joint majority").dropFirst()
         case .noMajoritySeen: forms(after: "No majority is in sight")
         }
     }

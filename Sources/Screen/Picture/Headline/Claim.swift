@@ -25,7 +25,8 @@ package enum Claim: Hashable, Sendable {
     case noLeader
     /// Some nodes don't reveal their state, and no other leads.
     case leaderUnknown
-    case asksForVotes(NodeID, Term, votes: Int, needed: Int, isRemoved: Bool)
+    /// `needed` is `nil` during joint consensus, where no single number decides (paper §6).
+    case asksForVotes(NodeID, Term, votes: Int, needed: Int?, isRemoved: Bool)
     /// Nodes ask whether they could win (thesis §9.6).
     case askForPreVotes(NodeSet)
     /// Several nodes ask for votes in the same term. `isSplit` if none of them can get a majority any more,
@@ -83,6 +84,8 @@ package enum Claim: Hashable, Sendable {
         case cannotCommit(Scope)
         /// They may commit regardless, because a rule is off or they run a user's program.
         case noMajority
+        /// Joint consensus needs a majority of the old voters and one of the new (paper §6).
+        case noJointMajority
         /// The nodes that don't answer the viewer may still answer each other.
         case noMajoritySeen
     }

@@ -16,7 +16,7 @@ package struct Headline: Sendable {
     /// A wording of the whole line.
     package struct Version: Hashable, Sendable {
         package let text: String
-        /// The number of claims that it leaves out.
+        /// The number of claims that it leaves out. Each waiting call counts as one.
         package let omitted: Int
         /// True if it names a call that waits.
         package let hasCalls: Bool
@@ -54,10 +54,11 @@ package struct Headline: Sendable {
         var versions: [Version] = []
         while !kept.isEmpty {
             var lengths = claims.map { _ in 0 }
+            let omitted = claims.indices.reduce(0) { $0 + (kept.contains($1) ? 0 : claims[$1].subjectCount) }
             func add() {
                 let text = kept.sorted().map { forms[$0][lengths[$0]] }.joined(separator: " ")
                 let hasCalls = kept.contains { if case .waits = claims[$0] { true } else { false } }
-                let version = Version(text: text, omitted: claims.count - kept.count, hasCalls: hasCalls)
+                let version = Version(text: text, omitted: omitted, hasCalls: hasCalls)
                 if version.whole.count < versions.last?.whole.count ?? .max { versions.append(version) }
             }
             add()
@@ -102,6 +103,8 @@ extension Claim {
         if kept >= 0 { forms.insert(contentsOf: Array(repeating: forms[kept], count: extraRounds), at: kept) }
         return forms
     }
+
+    fileprivate var subjectCount: Int { if case .othersWait(let count, _) = self { count } else { 1 } }
 
     fileprivate var isOfPlainPartition: Bool {
         switch self {

@@ -27,6 +27,12 @@ extension ClusterView {
     /// True if the nodes are known to commit only with a majority.
     var isBinding: Bool { !state.isDerived && state.settings?.rulesOff.isEmpty != false }
 
+    /// The number of votes or copies that a node needs; `nil` during joint consensus.
+    func majority(for node: NodeState) -> Int? {
+        let members = members(accordingTo: node)
+        return members.isJoint ? nil : members.majority
+    }
+
     private var alarms: [Claim] {
         if let finding = context.findings.min(by: { $0.sequence < $1.sequence }) {
             return [.violation(finding.sentence, brief: finding.brief)]
@@ -107,8 +113,8 @@ extension ClusterView {
         if rivals.count > 1 || isSplit {
             return [.compete(NodeSet(rivals.map { $0.id }), first.term, isSplit: isSplit)]
         }
-        let needed = members(accordingTo: first).majority
-        let isRemoved = !state.members.contains(first.id) && !recent.hasSalvage
+        let needed = majority(for: first)
+        let isRemoved = !state.members.contains(first.id) && !recent.hasSalvage && changeOfMembers == nil
         return [
             .asksForVotes(first.id, first.term, votes: first.votes?.votes ?? 0, needed: needed, isRemoved: isRemoved)
         ]
@@ -137,7 +143,8 @@ extension ClusterView {
             // A change of members that is on its way may give a node its majority.
             let isFinal = isBinding && members.isSettled
             let entries: Claim.Scope = isAnyOpen ? .new : .all
-            let verdict: Claim.Remainder = isFinal ? .cannotCommit(entries) : .noMajority
+            let lack: Claim.Remainder = members.isJoint ? .noJointMajority : .noMajority
+            let verdict: Claim.Remainder = isFinal ? .cannotCommit(entries) : lack
             // The absent voters are given as the reason only if they are the whole reason.
             if absences.isEmpty || !members.isMajority(rest) { return [.absent(absences, verdict)] }
             return [.absent([], verdict), .absent(absences, .uncounted)]

@@ -32,7 +32,8 @@ extension ClusterView {
             let isReplaced = recent.isReplaced(leader, in: state)
             return .waits(record.words, .confirmation(leader: leader.id, isReplaced: isReplaced))
         }
-        let needsLeader = record.call.request.readMode?.isLinearizable ?? true
+        // A client that asks only one node doesn't look for another leader.
+        let needsLeader = record.call.via == nil && record.call.request.readMode?.isLinearizable != false
         let lacksLeader = state.leaders.isEmpty && !state.nodes.contains { $0.isUnseen }
         return needsLeader && lacksLeader ? .waits(record.words, .leader) : nil
     }
@@ -42,7 +43,7 @@ extension ClusterView {
             leader.term == entry.term, leader.commit < entry.index
         else { return nil }
         let copies = state.copies(of: entry.index, knownTo: leader)
-        let needed = members(accordingTo: leader).majority
+        guard let needed = majority(for: leader) else { return nil }
         // The leader's own copy counts an instant after its box has appeared.
         guard copies < needed, copies > 0 || leader.disk != .ok else { return nil }
         let name = leader.log.entry(at: entry.index)?.words.brief ?? record.words
@@ -76,7 +77,7 @@ extension ClusterView {
     }
 
     /// Other programs may keep a learner for good.
-    private var changeOfMembers: Claim? {
+    var changeOfMembers: Claim? {
         guard !state.isForeign else { return nil }
         let members = state.members
         let learners = state.nodes.filter { members.learners.contains($0.id) }
@@ -119,7 +120,7 @@ extension ClusterView {
 
     private func heldBack(by leader: NodeState) -> Claim? {
         let ends = (leader.peers.values.map { $0.match } + [leader.log.last]).filter { $0 > leader.commit }
-        let needed = members(accordingTo: leader).majority
+        guard let needed = majority(for: leader) else { return nil }
         guard isBinding, let index = ends.filter({ state.copies(of: $0, knownTo: leader) >= needed }).max(),
             let term = leader.log.term(at: index), term < leader.term
         else { return nil }

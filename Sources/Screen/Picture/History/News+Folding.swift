@@ -10,9 +10,7 @@ extension News {
     func describes(_ command: News) -> Bool {
         guard case .command(let name, _) = command else { return false }
         return switch self {
-        // A node may fail or halt right after any command.
-        case .fault(.failed), .fault(.halted): false
-        case .fault: name != .add && name != .remove
+        case .fault: !isBreakdown && name != .add && name != .remove
         case .lost(_, _, _, _, let isChosen): isChosen
         case .handedOver: name == .transfer
         case .duplicated: name == .duplicate

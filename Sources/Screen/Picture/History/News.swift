@@ -119,6 +119,14 @@ package enum News: Hashable, Sendable {
     var isFault: Bool { if case .fault = self { true } else { false } }
     var isStep: Bool { if case .step = self { true } else { false } }
 
+    /// True if a node has stopped by itself. That may happen right after any command.
+    var isBreakdown: Bool {
+        switch self {
+        case .fault(.failed), .fault(.halted): true
+        default: false
+        }
+    }
+
     var isLoss: Bool {
         switch self {
         case .lost, .lostWithSender: true

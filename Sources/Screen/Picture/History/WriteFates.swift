@@ -112,6 +112,8 @@ struct WriteFates: Sendable {
         guard let entry = record.entries.first, case .write(let operation) = record.call.request.abridged else {
             return nil
         }
+        // The survival of a write that has changed nothing would read as its success.
+        if case .mismatch? = record.result { return nil }
         func isCommitted(_ entry: LogPosition) -> Bool {
             entry.index <= commit && leader.log.term(at: entry.index) == entry.term
         }

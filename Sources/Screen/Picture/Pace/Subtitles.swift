@@ -56,8 +56,9 @@ struct Subtitles: Sendable {
     /// - Parameter isAnswer: True if the line tells the effect of the user's input. It doesn't wait for earlier lines.
     mutating func add(_ line: History.Line, isAnswer: Bool, at time: Instant) {
         guard isAnswer else { return addInTurn(line) }
-        // The effects of a fault get their turns after it.
-        let effects = queue.dropFirst(answer?.count ?? 0).reversed().prefix { $0.cause == line.cause }.count
+        // The effects of a fault get their turns after it. The lines before a breakdown are its causes.
+        let related = queue.dropFirst(answer?.count ?? 0).reversed().prefix { $0.cause == line.cause }
+        let effects = line.news.isBreakdown ? 0 : related.count
         queue.insert(line, at: queue.count - effects)
         answer = (queue.count - effects, answer?.dueAt ?? time + Subtitles.settling)
     }

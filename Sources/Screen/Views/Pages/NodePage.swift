@@ -68,10 +68,14 @@ struct NodePage: View {
 
     private func volatileLines(_ node: NodeState) -> [Page.Line] {
         guard node.isRunning else { return [.heading("Volatile state: lost, the node is down")] }
+        let votes = node.votes.map { count -> [Page.Line] in
+            let needed = node.members?.isJoint == true ? "two majorities" : "\(count.needed)"
+            return [.fact(count.isPreVote ? "pre-votes" : "votes", "\(count.votes), needs \(needed)")]
+        }
         return [
             .heading("Volatile state, in memory"), .fact("commitIndex", "\(node.commit)"),
             .fact("lastApplied", clusterState.isDerived ? "can't be seen" : "\(node.applied)"),
-        ] + (node.votes.map { [.fact($0.isPreVote ? "pre-votes" : "votes", "\($0.votes), needs \($0.needed)")] } ?? [])
+        ] + (votes ?? [])
     }
 
     private func leaderLines(_ node: NodeState) -> [Page.Line] {
