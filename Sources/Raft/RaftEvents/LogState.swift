@@ -67,6 +67,17 @@ package struct LogState: Hashable, Sendable {
         return known[firstKnown.distance(to: index)]
     }
 
+    /// Like ``entry(at:)``, but also finds the content of an entry that is long past.
+    package func recalledEntry(at index: LogIndex) -> ObservedEntry? {
+        guard index < firstKnown else { return entry(at: index) }
+        for batch in archive.reversed() where (batch.first..<batch.end).contains(index) {
+            if let entry = batch.entries[batch.first.distance(to: index)], entry.term == term(at: index) {
+                return entry
+            }
+        }
+        return nil
+    }
+
     /// Whether the log has such an entry; `nil` if only one with unknown content could be it.
     package func contains(where matches: (ObservedEntry) -> Bool) -> Bool? {
         var seen: Set<LogIndex> = []

@@ -19,6 +19,17 @@ extension Moment {
         return headline.latestAnswer
     }
 
+    /// The position of the chosen line among the history's lines and later lines; `nil` unless they have the focus.
+    package var chosenLine: Int? {
+        guard run.viewport.focus == .history, !showsEvents else { return nil }
+        let history = history
+        guard !history.lines.isEmpty else { return nil }
+        return min(
+            run.viewport.chosenLine ?? history.lines.count - 1, history.lines.count + history.laterLines.count - 1)
+    }
+
+    package var chosenHistoryLine: History.Line? { chosenLine.map { (history.lines + history.laterLines)[$0] } }
+
     var pacedHistory: History { run.past?.narrator.history ?? run.pace.heldHistory ?? run.chronicle.narrator.history }
 
     private func shown(_ history: History) -> ShownHistory {

@@ -66,7 +66,7 @@ extension Moment {
 
     /// The lesson and the step that Page Down starts after a lesson has ended: the next lesson, or the same step again.
     package var continuation: (place: Bookmark, title: String)? {
-        run.viewport.eventsBack == 0 && run.past == nil ? wayBack : nil
+        !run.viewport.canScrollOn && run.past == nil ? wayBack : nil
     }
 
     /// The same, also while Page Down has another meaning.

@@ -16,13 +16,13 @@ package final class Moment: Sendable {
     package let classroom: Classroom
     package let run: Run
     package let clusterState: ClusterState
-    /// The view in the picture's place; `nil` for the picture or the panes.
+    /// The view in the panes' place.
     package let lens: Lens?
     /// The nodes that a previewed partition cuts off; `nil` without a preview.
     package let plannedSide: NodeSet?
     /// The number of the message that the user points at.
     package let chosenMessage: UInt64?
-    /// True while the screen shows something that only the terminal's cells can draw, such as the panes or a page.
+    /// True while the screen shows something that only the terminal's cells can draw, such as the details or a page.
     package let needsCells: Bool
     /// True while the console is open.
     package let hasConsole: Bool
@@ -78,14 +78,21 @@ package final class Moment: Sendable {
 
     // MARK: - The picture and the lenses
 
-    /// True if the picture is below the overlays, and not a lens or the details.
-    package var showsPicture: Bool { lens == nil && !display.showsDetails }
+    /// True if the pane History lists events instead of the history's lines.
+    package var showsEvents: Bool { display.showsDetails || !run.viewport.filter.isEmpty }
+
+    /// True if the panes are below the overlays, with the history's lines.
+    package var showsPicture: Bool { lens == nil && !showsEvents }
 
     /// True while the audience is asked. The way to a typed board is no part of the lecture either.
     var keepsSecrets: Bool { isAsking || presentation.map { $0.typed != nil && $0.ending == nil } ?? false }
 
     package var picture: Picture { Picture(clusterState, run.shownRecent, context) }
     package var headline: Headline { Headline(clusterState, run.shownRecent, context) }
+
+    package func logs(at indices: Range<UInt64>) -> Picture.Logs {
+        Picture.Logs(indices, clusterState, run.shownRecent, context)
+    }
 
     package var showsStaleRead: Bool { Picture.showsStaleRead(clusterState, run.shownRecent, context) }
 
@@ -94,6 +101,8 @@ package final class Moment: Sendable {
         context.isStill = run.isStill
         context.isPast = isPast
         context.chosenMessage = chosenMessage
+        context.chosenEntry = run.viewport.chosenEntry
+        context.keepsVotes = activity.isScript || activity.isTask
         context.keepsSecrets = keepsSecrets
         context.findings = run.audit.findings.filter(isShown)
         context.staleReads = run.staleReads.map { $0.call }
@@ -105,6 +114,7 @@ package final class Moment: Sendable {
         context.names = run.names
         context.electionInput = isPast ? nil : electionInput
         addFocus(to: &context)
+        if context.chosenEntry != nil { context.heldLogs = nil }
         // While a message is chosen, the picture labels the other messages, too.
         if chosenMessage != nil {
             context.isFocused = false

@@ -47,6 +47,13 @@ struct CardPainter {
 
     private var terms: [String] { card.term.map { ["term \($0)", "t\($0)"] } ?? [] }
 
+    /// The last index and the commit index, in several lengths.
+    private var indices: [String] {
+        guard let last = card.last else { return [] }
+        guard let commit = card.commit else { return ["log \(last)"] }
+        return ["log \(last) commit \(commit)", "log \(last) c \(commit)", "log \(last)"]
+    }
+
     func paint(_ size: Size) -> Canvas {
         var canvas = Canvas(size)
         if isFilled {
@@ -57,8 +64,7 @@ struct CardPainter {
         switch size.rows {
         case 1: drawOneRow(on: &canvas)
         case 2: drawTwoRows(on: &canvas)
-        case 3: drawThreeRows(on: &canvas)
-        default: drawLarge(on: &canvas)
+        default: drawWhole(on: &canvas)
         }
         return canvas
     }
@@ -83,7 +89,7 @@ struct CardPainter {
         drawStatus(row: 1, columns: min(end, inside.upperBound)..<inside.upperBound, on: &canvas)
     }
 
-    private func drawThreeRows(on canvas: inout Canvas) {
+    private func drawWhole(on canvas: inout Canvas) {
         let margin = canvas.size.columns >= 18 ? 2 : 1
         let inside = margin..<canvas.size.columns - margin
         drawTitle(in: 1..<canvas.size.columns - 1, on: &canvas)
@@ -91,30 +97,11 @@ struct CardPainter {
         let term = terms.fitting(inside.count - status - 1) ?? terms.last
         let end = term.map { canvas.write($0, row: 1, column: margin, style: termStyle) + 1 } ?? margin
         drawStatus(row: 1, columns: min(end, inside.upperBound)..<inside.upperBound, on: &canvas)
+        if canvas.size.rows > 3, let text = indices.fitting(inside.count + 1) {
+            canvas.write(text, row: 2, column: margin, style: isFilled ? base : .plain)
+        }
         guard let fact = card.fact, let text = padded(card.factWords, in: canvas.size.columns - 2) else { return }
-        canvas.write(text, row: 2, column: 1, style: style(of: fact))
-    }
-
-    /// Draws the node's name in large letters, and three lines beside it.
-    private func drawLarge(on canvas: inout Canvas) {
-        let size = canvas.size
-        let scale = size.rows >= 7 ? 2 : 1
-        drawTitle(in: 1..<size.columns - 1, on: &canvas)
-        let isLarge = !isASCII && card.id.rawValue < 10
-        let start = isLarge ? 3 + 7 * scale : 2
-        if isLarge {
-            let style = card.role == .down ? Style.faint : Style(ink, isReversed: isFilled)
-            canvas.writeLarge("\(card.id)", row: 1, column: 2, scale: scale, style: style)
-        }
-        let inside = start + scale - 1..<size.columns - 1
-        let top = size.rows / 2 - 1
-        if let term = terms.fitting(inside.count) {
-            canvas.write(term, row: top, column: inside.lowerBound, style: termStyle)
-        }
-        let hasStatus = card.timer != nil || card.condition != nil
-        drawStatus(row: top + 1, columns: inside.dropLast(), on: &canvas)
-        guard let fact = card.fact, let text = card.factWords.fitting(inside.count) else { return }
-        canvas.write(text, row: top + (hasStatus ? 2 : 1), column: inside.lowerBound, style: style(of: fact))
+        canvas.write(text, row: canvas.size.rows - 1, column: 1, style: style(of: fact))
     }
 
     /// Returns the first text that fits, with a space on each side if there is room.
@@ -136,7 +123,7 @@ struct CardPainter {
         canvas.write(title, row: 0, column: columns.lowerBound, style: titleStyle)
         guard isSelected else { return }
         let start = columns.lowerBound + (title.first == " " ? 1 : 0)
-        canvas.restyle(row: 0, columns: start..<start + "\(card.id)".count) { $0.isUnderlined = true }
+        canvas.markSelection(of: card.id, row: 0, column: start)
     }
 
     /// Draws the title, and the term after it if there is room. Returns false if there is none.

@@ -49,7 +49,7 @@ package struct ChecksPainter {
         options.isASCII = isASCII
         options.selected = checks.node
         let area = Rect(row: size.rows - logRows, column: 0, rows: logRows, columns: size.columns)
-        LogTablePainter(picture.logs, picture.cards, rowHeight: 1, options).draw(in: area, on: &canvas)
+        LogTablePainter.draw(picture.logs, picture.cards, in: area, rowHeight: 1, options, on: &canvas)
         return canvas
     }
 

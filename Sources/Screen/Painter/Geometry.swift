@@ -31,6 +31,9 @@ package struct Rect: Hashable, Sendable {
     package var rows: Range<Int> { row..<row + size.rows }
     package var columns: Range<Int> { column..<column + size.columns }
 
+    /// The part inside a frame.
+    var inset: Rect { Rect(row: row + 1, column: column + 1, rows: size.rows - 2, columns: size.columns - 2) }
+
     var centre: Point { Point(x: Double(column) + Double(size.columns) / 2, y: Double(2 * row + size.rows)) }
 
     var corners: [Point] {

@@ -10,6 +10,8 @@ package struct HistoryPainter {
     private let area: Rect
     /// True while an earlier moment is shown. A mark then points at its line.
     private let isPast: Bool
+    /// The position of the line that the user points at. No line before it is skipped then.
+    private let chosen: Int?
 
     /// A line, or a part of a long one.
     private struct Row {
@@ -23,7 +25,8 @@ package struct HistoryPainter {
     /// The height of a column. It also has the lines after an earlier moment, so that the user can go forward again.
     private static let columnRowsMin = 6
 
-    package init(_ history: ShownHistory, in area: Rect, isPast: Bool) {
+    package init(_ history: ShownHistory, in area: Rect, isPast: Bool, chosen: Int? = nil) {
+        self.chosen = chosen
         self.history = history
         self.area = area
         self.isPast = isPast
@@ -48,6 +51,7 @@ package struct HistoryPainter {
 
     /// The rows from the top, and the number of lines that have no room.
     private var content: (rows: [Row], skipped: Int) {
+        if let chosen { return (rows(around: chosen), 0) }
         let (height, timeWidth) = (area.size.rows, timeWidth)
         let isColumn = height >= HistoryPainter.columnRowsMin
         var later: [Row] = []
@@ -77,6 +81,20 @@ package struct HistoryPainter {
         let order = chosen.keys.sorted()
         let earlier = order.flatMap { chosen[$0] ?? [] }
         return (earlier + later.prefix(height - earlier.count), lines.count - order.count)
+    }
+
+    private func rows(around chosen: Int) -> [Row] {
+        let (all, height, timeWidth) = (history.lines + history.laterLines, area.size.rows, timeWidth)
+        func rows(at place: Int) -> [Row] {
+            var style = HistoryPainter.style(of: history.tone(of: all[place]), isNewest: place == chosen)
+            if place >= history.lines.count, place != chosen { style = Style(.shade) }
+            style.isReversed = place == chosen
+            return self.rows(of: all[place], limit: height, timeWidth: timeWidth, style: style)
+        }
+        let later = all.indices.dropFirst(chosen + 1).prefix(height).flatMap(rows)
+        let earlier = all.indices.prefix(chosen + 1).suffix(height).flatMap(rows).suffix(
+            height - min(later.count, height / 3))
+        return Array(earlier + later.prefix(height - earlier.count))
     }
 
     package static func style(of tone: ShownHistory.Tone, isNewest: Bool) -> Style {

@@ -1,21 +1,39 @@
 import Canvas
+import Picture
 
-/// The places of a picture's parts. They depend only on the size and the number of nodes, so nothing jumps while the
-/// cluster runs.
+/// The places of the panes. They depend on the size and the number of nodes, so nothing jumps while the cluster runs.
+///
+/// Cluster is at the top, with Logs and Store side by side below it. History is beside Cluster in a wide window, and
+/// otherwise at the bottom. The panes get frames, and the history more room, only if the cards stay whole.
 package struct Layout {
     let size: Size
     package let headline: Rect
-    let network: Rect
-    /// The cards' places in ``network``; `nil` if there is no room for a ring. Each node then has one row of ``logs``.
-    let ring: Ring?
-    /// The row of indices, and the logs.
-    let logs: Rect
+    package let isFramed: Bool
+    /// The place of each pane that has one, with its frame. A history below the logs may have ``historyRows`` instead.
+    package private(set) var panes: [Pane: Rect] = [:]
+    private(set) var network = Rect(row: 0, column: 0, rows: 0, columns: 0)
+    /// The cards' places in ``network``; `nil` if there is no room for a ring.
+    private(set) var ring: Ring?
+    /// The place of the list that replaces the ring and the logs in a small window.
+    private(set) var list: Rect?
+    /// The place of the table of nodes.
+    package private(set) var table: Rect?
     /// The number of rows of each log.
-    let logHeight: Int
-    /// The history's column beside the network; `nil` if it has none.
-    package let historyColumn: Rect?
-    /// The number of rows that are left for the history below the logs.
-    package let historyRows: Int
+    private(set) var logHeight: Int = 1
+    /// The number of rows that are left for a history without a frame below the logs.
+    package private(set) var historyRows: Int = 0
+    package private(set) var enlarged: Pane?
+
+    package struct Needs {
+        package let nodes: Int
+        package var hasHeadline: Bool = true
+        package var history: HistoryShare = .full
+        package var hasTable: Bool = false
+        /// The width beyond which a store without a frame would take room from the logs in vain.
+        package var storeWidthMax: Int = .max
+
+        package init(nodes: Int) { self.nodes = nodes }
+    }
 
     /// The room that the history asks for.
     package enum HistoryShare: Hashable, Sendable {
@@ -26,60 +44,140 @@ package struct Layout {
         case spare(rowsMin: Int)
     }
 
-    /// The width from which the history has a column beside the network.
-    private static let columnsForHistory = 112
-    /// The height from which it asks for three rows.
-    private static let rowsForHistory = 24
+    private static let framedSizeMin = Size(rows: 25, columns: 80)
+    /// The width from which the history has a column beside the cluster.
+    private static let columnsForHistory = 108
+    /// The width of the table of nodes with its main columns, and with all.
+    private static let tableWidths = (least: 45, whole: 80)
+    /// The height of the ring from which the table is shown without being asked for.
+    private static let ampleRingRows = 22
 
-    package init(_ size: Size, nodes: Int, hasHeadline: Bool, history: HistoryShare) {
-        func layout(rows: Int = 0, columns: Int = 0) -> Layout {
-            Layout(size, nodes: nodes, hasHeadline: hasHeadline, historyRows: rows, historyColumns: columns)
-        }
-        var rowsMin = history == .full ? 1 : 0
-        if case .spare(let rows) = history { rowsMin = rows }
-        guard history != .none else {
-            self = layout()
-            return
-        }
-        let beside = size.columns >= Layout.columnsForHistory ? layout(columns: min(56, size.columns * 31 / 100)) : nil
-        if let beside, beside.ring != nil, history == .full {
-            self = beside
-            return
-        }
-        let least = layout(rows: rowsMin)
-        let rowsMax = size.rows >= Layout.rowsForHistory ? 3 : size.columns < 70 ? 2 : 1
-        let below = (rowsMin..<rowsMax).reversed().lazy.map { layout(rows: $0 + 1) }
-        let keepsCards = { (other: Layout) in other.ring != nil && other.cardArea >= least.cardArea }
-        self = beside.flatMap { keepsCards($0) ? $0 : nil } ?? below.first(where: keepsCards) ?? least
+    package init(_ size: Size, _ needs: Needs) {
+        self = Layout.best(for: size, needs)
+        addTable(needs)
     }
 
-    private var cardArea: Int { ring.map { $0.seats[0].size.rows * $0.seats[0].size.columns } ?? 0 }
-
-    private init(_ size: Size, nodes: Int, hasHeadline: Bool, historyRows: Int, historyColumns: Int) {
+    /// A layout with only one pane.
+    package init(_ size: Size, _ needs: Needs, enlarging pane: Pane) {
         self.size = size
         var rest = Rect(row: 0, column: 0, size: size)
-        let isRoomy = size.rows >= 26 + nodes / 2
-        let needsTwoRows = size.columns < 70 && size.rows >= nodes + 7
-        headline = rest.takeTop(!hasHeadline ? 0 : isRoomy || needsTwoRows ? 2 : 1)
-        let gap = isRoomy ? 1 : 0
-        let room = rest.size.rows - historyRows - gap - 1
-        // Higher logs must leave the network enough rows for its next larger cards.
-        let wishes = nodes <= 3 ? [(3, 16), (2, 11)] : [(3, 23), (2, 16)]
-        logHeight = size.columns < 70 ? 1 : wishes.first { room - $0.0 * nodes >= $0.1 }?.0 ?? 1
-        let networkRows = room - logHeight * nodes
-        // A network that is higher than this looks stretched. The history gets the other rows.
-        let highest = size.columns * 2 / 5
-        let isStretched = networkRows >= highest + 4 && historyColumns == 0
-        let ringSize = Size(rows: isStretched ? highest : networkRows, columns: size.columns - historyColumns)
-        ring = Ring(seats: nodes, in: ringSize)
-
-        var top = rest.takeTop(ring == nil ? 0 : ringSize.rows)
-        network = top.takeLeft(ringSize.columns)
-        historyColumn = historyColumns > 0 ? top : nil
-        _ = rest.takeTop(ring == nil ? 0 : gap)
-        // A list has a row for each node, and needs some for walls.
-        let listRows = min(rest.size.rows - historyRows, nodes + 3)
-        logs = rest.takeTop(ring == nil ? listRows : 1 + logHeight * nodes)
-        self.historyRows = rest.size.rows
+        let hasRoom = pane != .logs || size.rows >= Layout.framedSizeMin.rows
+        headline = rest.takeTop(hasRoom ? Layout.headlineRows(in: size, needs) : 0)
+        isFramed = true
+        enlarged = pane
+        panes[pane] = rest
+        guard pane == .cluster else { return }
+        network = rest.inset
+        ring = Ring(seats: needs.nodes, in: network.size)
+        addTable(needs)
     }
+
+    private static func best(for size: Size, _ needs: Needs) -> Layout {
+        var rowsMin = needs.history == .full ? 1 : 0
+        if case .spare(let rows) = needs.history { rowsMin = rows }
+        let hasHistory = needs.history != .none
+        let isWide = hasHistory && size.columns >= columnsForHistory
+        let column = isWide ? min(72, size.columns / 3) : 0
+        if size.rows >= framedSizeMin.rows, size.columns >= framedSizeMin.columns {
+            let rows = hasHistory && !isWide ? max(5, size.rows / 6) : 0
+            let framed = Layout(size, needs, isFramed: true, historyRows: rows, historyColumns: column)
+            let hasWholeCards = framed.cardSize.rows >= (needs.nodes > 5 ? 2 : 3)
+            if hasWholeCards, framed.network.size.rows >= 12 { return framed }
+        }
+        let least = Layout(size, needs, historyRows: rowsMin)
+        guard hasHistory else { return least }
+        func keepsCards(_ other: Layout) -> Bool {
+            other.ring != nil && other.cardSize.rows >= least.cardSize.rows
+                && other.cardSize.columns >= least.cardSize.columns
+        }
+        if isWide {
+            let beside = Layout(size, needs, historyColumns: column)
+            if keepsCards(beside) || beside.ring != nil && needs.history == .full { return beside }
+        }
+        let rowsInLowWindow = size.columns < 70 ? 2 : 1
+        let rowsMax = size.rows >= 24 ? 3 : rowsInLowWindow
+        let below = (rowsMin..<rowsMax).reversed().lazy.map { Layout(size, needs, historyRows: $0 + 1) }
+        return below.first(where: keepsCards) ?? least
+    }
+
+    private init(_ size: Size, _ needs: Needs, isFramed: Bool = false, historyRows: Int = 0, historyColumns: Int = 0) {
+        self.size = size
+        self.isFramed = isFramed
+        var rest = Rect(row: 0, column: 0, size: size)
+        headline = rest.takeTop(Layout.headlineRows(in: size, needs))
+        let frame = isFramed ? 2 : 0
+        let room = rest.size.rows - historyRows - 2 * frame - 1
+        let hasSpacedLogs = size.columns >= 70 && room - 2 * needs.nodes >= (needs.nodes <= 3 ? 11 + frame : 17)
+        logHeight = hasSpacedLogs ? 2 : 1
+        var ringSize = Size(rows: room - logHeight * needs.nodes, columns: size.columns - historyColumns - frame)
+        // A ring that is higher than this looks stretched. The history gets the other rows.
+        let highest = size.columns * 2 / 5 + (needs.hasTable ? needs.nodes : 0)
+        if ringSize.rows >= highest + 4, historyColumns == 0 { ringSize.rows = highest }
+        ring = Ring(seats: needs.nodes, in: ringSize)
+        guard ring != nil else {
+            // A list has a row for each node, and needs some for walls.
+            addList(in: rest.takeTop(min(rest.size.rows - historyRows, needs.nodes + (needs.hasTable ? 1 : 3))), needs)
+            self.historyRows = rest.size.rows
+            return
+        }
+        var top = rest.takeTop(ringSize.rows + frame)
+        let cluster = top.takeLeft(ringSize.columns + frame)
+        network = isFramed ? cluster.inset : cluster
+        var records = rest.takeTop(1 + logHeight * needs.nodes + frame)
+        let storeWidth = min(Layout.storeWidth(in: size.columns), isFramed ? .max : needs.storeWidthMax)
+        panes[.cluster] = cluster
+        panes[.logs] = records.takeLeft(size.columns - storeWidth - frame)
+        if storeWidth > 0 { panes[.store] = records }
+        if historyColumns > 0 {
+            panes[.history] = top
+        } else if isFramed, historyRows > 0 {
+            panes[.history] = rest
+        } else {
+            self.historyRows = rest.size.rows
+        }
+    }
+
+    private mutating func addList(in area: Rect, _ needs: Needs) {
+        var rest = area
+        let hasStore = size.columns >= 70 && !needs.hasTable && needs.storeWidthMax > 0
+        network = rest.takeLeft(size.columns - (hasStore ? min(needs.storeWidthMax, size.columns / 7) : 0))
+        panes[.cluster] = network
+        if hasStore { panes[.store] = rest }
+        if !needs.hasTable { list = network }
+    }
+
+    /// Puts the table below the ring or beside it, or else in its place.
+    private mutating func addTable(_ needs: Needs) {
+        let tableRows = needs.nodes + 1
+        let spareRows = network.size.rows - tableRows - 1
+        let isAmple = spareRows >= Layout.ampleRingRows && network.size.columns >= Layout.tableWidths.whole
+        let isEmpty = ring == nil && list == nil
+        guard needs.hasTable || isAmple && needs.history == .full || isEmpty else { return }
+        var rest = network
+        if spareRows >= max(10, needs.nodes + 3) {
+            // Three more rows are for the charts.
+            network = rest.takeTop(spareRows - (spareRows >= 18 ? 3 : 0))
+            _ = rest.takeTop(1)
+        } else {
+            let width = max(Layout.tableWidths.least, min(Layout.tableWidths.whole, rest.size.columns - 64))
+            network = rest.takeLeft(rest.size.columns >= 2 * Layout.tableWidths.least ? rest.size.columns - width : 0)
+        }
+        ring = Ring(seats: needs.nodes, in: network.size)
+        table = ring == nil ? inside(.cluster) : rest
+    }
+
+    /// Returns the place of a pane without its frame.
+    package func inside(_ pane: Pane) -> Rect? { isFramed ? panes[pane]?.inset : panes[pane] }
+
+    /// Returns the width of the store, without a frame, in a window of this width.
+    static func storeWidth(in columns: Int) -> Int { columns < 60 ? 7 : columns / 4 - 2 }
+
+    private static func headlineRows(in size: Size, _ needs: Needs) -> Int {
+        guard needs.hasHeadline else { return 0 }
+        let isRoomy = size.rows >= 26 + needs.nodes / 2 && size.columns < 160
+        let isNarrow = size.columns < 70 && size.rows >= needs.nodes + 7
+        return isRoomy || isNarrow ? 2 : 1
+    }
+
+    private var cardSize: Size { ring?.seats[0].size ?? Size(rows: 0, columns: 0) }
 }

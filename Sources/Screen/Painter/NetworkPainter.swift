@@ -120,6 +120,6 @@ struct NetworkPainter {
                     && !(message.content.isRoutine
                         && picture.cards.contains { $0.id == message.to && $0.role == .down })
             }
-        return link.isInUse || isCrossed ? (.faint, 2) : (Style(.shade), 4)
+        return link.isInUse || isCrossed ? (.faint, 2) : (Style(.shade), 8)
     }
 }

@@ -17,7 +17,8 @@ extension Painter {
 
     /// The rows below the indices. If not all nodes fit, the selected one is among them, and the last row is left free.
     var listRows: [ListRow] {
-        let room = layout.logs.size.rows - 1
+        guard let list = layout.list else { return [] }
+        let room = list.size.rows - 1
         var items = picture.cards.map { ListRow(node: $0.id) }
         if !picture.sides.isEmpty {
             items = picture.sides.flatMap { side in [ListRow(side: side)] + side.nodes.map { ListRow(node: $0) } }
@@ -29,16 +30,24 @@ extension Painter {
             let count = max(0, room - 1)
             items = Array(items.dropFirst(max(0, selected + 1 - count)).prefix(count))
         }
-        return items.enumerated().map { ListRow(row: layout.logs.row + 1 + $0, node: $1.node, side: $1.side) }
+        return items.enumerated().map { ListRow(row: list.row + 1 + $0, node: $1.node, side: $1.side) }
     }
 
-    func drawList(on canvas: inout Canvas) {
-        var area = layout.logs
+    func drawList(in list: Rect, on canvas: inout Canvas) {
+        var area = list
         guard area.size.rows > 1, !picture.cards.isEmpty else { return }
         let cards = area.takeLeft(1 + Painter.cardWidth)
-        let status = area.takeLeft(area.size.columns >= (picture.logs.isBoard ? 90 : 55) ? 14 : 0)
-        let messages = area.takeLeft(area.size.columns >= (picture.logs.isBoard ? 70 : 36) ? 10 : 7)
-        let table = LogPainter(picture.logs, held: picture.heldLogs?.logs, in: area, rowHeight: 1, options)
+        let status = area.takeLeft(area.size.columns >= (picture.logs.isBoard ? 80 : 50) ? 14 : 0)
+        let messages = area.takeLeft(area.size.columns >= (picture.logs.isBoard ? 60 : 36) ? 10 : 7)
+        let columns = LogLayout(picture.logs, held: picture.heldLogs?.logs, in: area.columns, expectsEntries: false)
+        let table = LogPainter(
+            logs: picture.logs, layout: columns, box: BoxPainter(height: 1, isASCII: options.isASCII))
+        let stores = stores
+        if picture.sides.isEmpty {
+            canvas.drawRule(titled: Pane.cluster.title, above: list)
+            canvas.writeRight(" \(Pane.logs.title) ", row: list.row, before: area.column, style: .plain.bold)
+        }
+        stores?.drawHeading(on: &canvas)
         table.drawHeading(row: area.row, on: &canvas)
         let rows = listRows
         let first = picture.sides.first { side in rows.first?.node.map { side.nodes.contains($0) } ?? false }
@@ -53,18 +62,16 @@ extension Painter {
             let card = picture.cards[index]
             let painter = CardPainter(
                 card: card, isSelected: card.id == options.selected, isASCII: options.isASCII, isTimerBeside: true)
-            drawSelection(of: card.id, row: item.row, on: &canvas)
+            if card.id == options.selected { canvas.markSelection(of: card.id, row: item.row, column: 1) }
             canvas.draw(
                 painter.paint(Size(rows: 1, columns: Painter.cardWidth)), row: item.row, column: cards.column + 1)
             drawStatus(of: card, row: item.row, columns: status.columns.dropFirst(), on: &canvas)
             drawArrival(at: card.id, row: item.row, columns: messages.columns.dropFirst(), on: &canvas)
             table.draw(picture.logs.rows[index], at: item.row, on: &canvas)
+            stores?.draw(picture.logs.rows[index], at: item.row, on: &canvas)
         }
         let hidden = NodeSet(picture.cards.map { $0.id }).subtracting(NodeSet(rows.compactMap { $0.node }))
-        guard !hidden.isEmpty else { return }
-        let notes = ["… \(hidden.count) more: \(hidden)", "… \(hidden.count) more"]
-        canvas.write(
-            notes.fitting(layout.size.columns - 1) ?? "", row: area.rows.upperBound - 1, column: 1, style: .faint)
+        canvas.noteHidden(hidden, atEndOf: list)
     }
 
     private func drawLabel(of side: Picture.Side, row: Int, isOnWall: Bool, on canvas: inout Canvas) {

@@ -19,13 +19,8 @@ extension Painter {
     ///
     /// - Parameter messages: The numbers of the messages that can be chosen. The others belong to their links.
     package func target(row: Int, column: Int, messages: [UInt64] = []) -> Target? {
-        guard let ring = layout.ring else {
-            return listRows.first { $0.row == row }.flatMap { $0.node.map { .node($0) } }
-        }
-        if layout.logs.contains(row: row, column: column), row > layout.logs.row {
-            return .node(picture.cards[(row - layout.logs.row - 1) / layout.logHeight].id)
-        }
-        guard layout.network.contains(row: row, column: column) else { return nil }
+        if let node = node(atRow: row) { return .node(node) }
+        guard let ring = layout.ring, layout.network.contains(row: row, column: column) else { return nil }
         let point = Point(row: row - layout.network.row, column: column - layout.network.column)
         var network = NetworkPainter(picture, ring, options)
         if !messages.isEmpty { _ = network.paint() }
@@ -35,6 +30,12 @@ extension Painter {
             .map { (number: $0.number, gap: $0.rect.gap(to: cell)) }.filter { $0.gap.rows < 0 && $0.gap.columns < 1 }
         return near.min { $0.gap.columns < $1.gap.columns }.map { .message($0.number) }
             ?? target(at: point, in: network)
+    }
+
+    /// Returns the node whose log is in a row.
+    package func node(atRow row: Int) -> NodeID? {
+        guard let logs = layout.inside(.logs) else { return listRows.first { $0.row == row }?.node }
+        return NodeRows(picture.cards, selected: options.selected, in: logs, height: layout.logHeight).node(at: row)
     }
 
     private func target(at point: Point, in network: NetworkPainter) -> Target? {

@@ -4,7 +4,7 @@ import RaftCore
 
 /// Turns a picture into cells.
 package struct Painter {
-    let picture: Picture
+    package let picture: Picture
     let options: Options
     let layout: Layout
 
@@ -33,22 +33,28 @@ package struct Painter {
         if let ring = layout.ring {
             var network = NetworkPainter(picture, ring, options)
             canvas.draw(network.paint(), row: layout.network.row, column: layout.network.column)
-            LogTablePainter(
-                picture.logs, picture.cards, rowHeight: layout.logHeight, options, held: picture.heldLogs?.logs
-            )
-            .draw(in: layout.logs, on: &canvas)
-        } else {
-            drawList(on: &canvas)
         }
+        if let list = layout.list { drawList(in: list, on: &canvas) }
+        guard layout.enlarged == nil, let logs = layout.inside(.logs) else { return canvas }
+        if !layout.isFramed { canvas.drawRule(titled: Pane.logs.title, above: logs) }
+        logTable?.draw(on: &canvas)
+        stores?.draw(rowHeight: layout.logHeight, on: &canvas)
         return canvas
+    }
+
+    private var logTable: LogTablePainter? {
+        layout.inside(.logs).map {
+            LogTablePainter(
+                picture.logs, picture.cards, in: $0, rowHeight: layout.logHeight, options, held: picture.heldLogs?.logs)
+        }
+    }
+
+    var stores: StorePainter? {
+        layout.inside(.store).map { StorePainter(picture.logs, in: $0, isFramed: layout.isFramed) }
     }
 
     /// Returns the width that the user's names for the nodes get, with a space; 0 if there are none.
     static func width(ofNames names: some Sequence<String>, in columns: Int) -> Int {
         names.map { min($0.width, columns < 60 ? 2 : columns / 13) + 1 }.max() ?? 0
-    }
-
-    func drawSelection(of node: NodeID, row: Int, on canvas: inout Canvas) {
-        if node == options.selected { canvas.write("›", row: row, column: 0, style: .faint) }
     }
 }

@@ -10,8 +10,8 @@ struct Ring {
     /// The sizes of cards, the largest first, each with the room that it needs between neighbours, and the share of the
     /// network's width that it may take.
     private static let cardSizes: [(card: Size, gap: Size, share: Double)] = [
-        (Size(rows: 7, columns: 36), Size(rows: 4, columns: 14), 0.26),
-        (Size(rows: 5, columns: 23), Size(rows: 2, columns: 6), 0.28),
+        (Size(rows: 4, columns: 26), Size(rows: 3, columns: 14), 0.22),
+        (Size(rows: 4, columns: 20), Size(rows: 2, columns: 6), 0.28),
         (Size(rows: 3, columns: 18), Size(rows: 2, columns: 9), 0.3),
         (Size(rows: 3, columns: 14), Size(rows: 2, columns: 6), 0.4),
         (Size(rows: 2, columns: 19), Size(rows: 1, columns: 6), 0.3),
@@ -36,7 +36,9 @@ struct Ring {
         // In a low one, the cards at the sides have to move up beside the first.
         let upward = directions.map { Point(x: $0.x, y: $0.y - 0.2 * $0.x * $0.x) }
         for (card, gap, share) in Ring.cardSizes {
-            guard card.rows <= size.rows, Double(card.columns) <= share * Double(size.columns) else { continue }
+            // High cards would leave a low network no room for messages.
+            let rowsMin = card.rows > 3 ? 15 : card.rows
+            guard rowsMin <= size.rows, Double(card.columns) <= share * Double(size.columns) else { continue }
             let rings = [directions, upward, outward].map { Ring.seats(of: card, at: $0, in: size) }
             guard let seats = rings.first(where: { Ring.isSpacious($0, gap) }) else { continue }
             self.seats = seats

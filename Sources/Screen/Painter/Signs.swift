@@ -44,14 +44,14 @@ extension Direction {
 
 extension [String] {
     /// Returns the first text that fits into `columns`; `nil` if none does.
-    func fitting(_ columns: Int) -> String? { first { Glyph.width(of: $0) <= columns } }
+    package func fitting(_ columns: Int) -> String? { first { Glyph.width(of: $0) <= columns } }
 }
 
 extension String {
-    var width: Int { Glyph.width(of: self) }
+    package var width: Int { Glyph.width(of: self) }
 
     /// Returns the text in at most `columns`. A text that is cut ends with an ellipsis.
-    func cut(to columns: Int) -> String {
+    package func cut(to columns: Int) -> String {
         guard width > columns else { return self }
         var room = columns - 1
         let kept = Glyph.all(in: self).prefix { glyph in

@@ -27,14 +27,14 @@ package struct ViewpointPainter {
         }
         var options = Painter.Options()
         options.isASCII = isASCII
-        LogTablePainter(view.logs, [view.card], rowHeight: logHeight, options).draw(in: rest, on: &canvas)
+        LogTablePainter.draw(view.logs, [view.card], in: rest, rowHeight: logHeight, options, on: &canvas)
         return canvas
     }
 
     private func drawPeers(in area: Rect, on canvas: inout Canvas) {
         let hasCard = area.size.columns >= 76 && area.size.rows >= 3
         let isLarge = area.size.columns >= 110 && area.size.rows >= 7
-        let cardSize = isLarge ? Size(rows: 5, columns: 30) : Size(rows: 3, columns: 20)
+        let cardSize = isLarge ? Size(rows: 4, columns: 26) : Size(rows: 3, columns: 20)
         let card = Rect(row: area.row + (area.size.rows - cardSize.rows) / 2, column: 1, size: cardSize)
         if hasCard {
             let painter = CardPainter(card: view.card, isSelected: false, isASCII: isASCII)

@@ -22,6 +22,10 @@ extension Picture {
         /// A later term of which a leader hasn't heard. The node doesn't know this, so it belongs outside the card.
         package fileprivate(set) var missedTerm: Term?
         var names: NodeNames = NodeNames()
+        /// The log's last index; `nil` if it is unknown.
+        package var last: LogIndex?
+        /// `nil` if the node doesn't run.
+        package var commit: LogIndex?
 
         /// The words of ``fact``, the longest first.
         package var factWords: [String] { fact?.words.map { names.put(into: $0) } ?? [] }
@@ -77,7 +81,8 @@ extension ClusterView {
             timer: timer(of: node, role),
             timerLength: (role == .leader ? node.lease?.length : node.timer?.timeout) ?? .zero,
             condition: condition(of: node, role), fact: fact(of: node, role),
-            missedTerm: node.standing == .leader && node.term < latest ? latest : nil, names: names)
+            missedTerm: node.standing == .leader && node.term < latest ? latest : nil, names: names,
+            last: hasTerm ? node.log.last : nil, commit: node.isRunning ? node.commit : nil)
     }
 
     /// Returns a card without what only an observer knows.
@@ -160,7 +165,8 @@ extension ClusterView {
         if node.vote == nil, node.leader == nil, let refusal = recent.refusedVotes[node.id], refusal.term == node.term {
             return .refused(refusal.candidate)
         }
-        if let vote = node.vote, vote != node.id || node.leader == nil { return .votedFor(vote) }
+        let keepsVote = context.keepsVotes && node.vote != node.id
+        if let vote = node.vote, keepsVote || node.leader == nil { return .votedFor(vote) }
         return node.leader.flatMap { isInTouch(node, with: $0) ? .follows($0) : nil }
     }
 

@@ -26,12 +26,15 @@ extension Picture {
 
     private func spoken(_ row: Row) -> String {
         let entries = zip(logs.columns, row.cells).compactMap { column, cell -> String? in
-            guard case .entry(let entry) = cell else { return nil }
+            guard let entry = cell.entry, entry.kind != .band else { return nil }
             return "\(column.index): \(entry.words.isEmpty ? "an entry" : entry.words) of term \(entry.term)"
                 + (entry.isCommitted ? ", committed" : "")
         }
         let parts = (row.snapshot.map { ["snapshot up to \($0)"] } ?? []) + entries.suffix(8)
-        let store = row.store?.words.first.map { $0.isEmpty ? "" : ". Store: " + $0 } ?? ""
+        let pairs = zip(logs.keys, row.store?.values ?? []).map {
+            "\($0)=\($1.text)" + ($1.isBehind ? " (behind)" : "")
+        }
+        let store = pairs.isEmpty ? "" : ". Store: " + pairs.joined(separator: " ")
         let repair = row.repair.map { ". The nextIndex of \($0.leader) for it is \($0.next)" } ?? ""
         return "Log of \(row.node): " + (parts.isEmpty ? "empty" : parts.joined(separator: "; ")) + repair + store
     }

@@ -55,6 +55,10 @@ package struct Picture: Sendable {
         package var plannedSide: NodeSet?
         /// The number of the message that the user points at.
         package var chosenMessage: UInt64?
+        /// The entry that the user has scrolled to.
+        package var chosenEntry: LogIndex?
+        /// True if a card names its node's vote even after the node has heard from the term's leader.
+        package var keepsVotes: Bool = true
         /// True if the moment is an earlier one.
         package var isPast: Bool = false
         /// The news that is fresh at this moment, the latest last.

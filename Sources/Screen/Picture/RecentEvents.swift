@@ -30,6 +30,7 @@ package struct RecentEvents: Sendable {
     private(set) var retries = Retries()
 
     package private(set) var peaks: Peaks = Peaks()
+    package private(set) var changedKeys: ChangedKeys = ChangedKeys()
 
     package private(set) var rules = RuleChanges()
     /// The latest removal of each node.
@@ -80,6 +81,7 @@ package struct RecentEvents: Sendable {
         guard case .node(let id, let term, let nodeEvent) = event.kind else { return }
         peaks.apply(nodeEvent, of: id, in: term, before: state)
         switch nodeEvent {
+        case .applied(let applied): if let store = state[id]?.store { changedKeys.apply(applied, to: store) }
         case .salvaged: hasSalvage = true
         case .stopped, .started:
             forgottenCommit = max(forgottenCommit, state[id]?.commit ?? .zero)

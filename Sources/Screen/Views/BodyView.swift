@@ -2,14 +2,15 @@ import Canvas
 import Futures
 import Moment
 import Painter
+import Picture
 import RaftCore
 import RaftEvents
 import Script
 
 /// The item under the mouse pointer.
 package enum MouseTarget: Hashable, Sendable {
-    /// A node, in this pane; `nil` in the picture.
-    case node(NodeID, Pane?)
+    /// A node, in this pane.
+    case node(NodeID, Pane)
     /// A node's row in the view of the futures, or one of its entries.
     case future(NodeID, LogPosition?)
     case link(NodeID, NodeID)
@@ -17,12 +18,15 @@ package enum MouseTarget: Hashable, Sendable {
     case message(UInt64)
     /// The wall of a partition.
     case wall
-    /// A line of the events pane, by the timeline index of its event.
+    /// An event in the pane History, by its timeline index.
     case event(Int)
     /// The same for a line of the history.
     case historyLine(Int)
-    /// The headline, or the history's title.
-    case history
+    case headline
+    /// A key that a pane names.
+    case key(Key)
+    /// The first row of a pane.
+    case title(Pane)
     /// Anything else in a pane.
     case pane(Pane)
     /// A column of the timeline bar, by the timeline index of the last event that had happened by then.
@@ -31,7 +35,7 @@ package enum MouseTarget: Hashable, Sendable {
     case line(Int)
 }
 
-/// The body of the screen without overlays: the lesson's text, and below it the picture, a lens or the details.
+/// The body of the screen without overlays: the lesson's text, and below it the panes or a lens.
 package struct BodyView: View {
     package let moment: Moment
     /// The part of the screen below the lesson's text.
@@ -45,21 +49,18 @@ package struct BodyView: View {
     }
 
     package var picture: PictureView { PictureView(moment: moment, room: area) }
-    package var details: Details { Details(moment: moment, area: area) }
 
     package func draw(on canvas: inout Canvas) {
         canvas.draw(LessonText(moment).draw(Size(rows: area.row - 1, columns: area.size.columns)), row: 1, column: 0)
         GoalsView(moment).draw(on: &canvas)
         if let lens = moment.lens { return draw(lens, on: &canvas) }
-        moment.display.showsDetails ? details.draw(on: &canvas) : picture.draw(on: &canvas)
+        picture.draw(on: &canvas)
     }
 
-    /// Returns the item at a cell of the screen. A tap may miss it by a few cells.
-    package func target(row: Int, column: Int, isTap: Bool) -> MouseTarget? {
+    /// Returns the item at a cell of the screen.
+    package func target(row: Int, column: Int) -> MouseTarget? {
         if moment.lens == .futures { return (try? FuturesView(moment, in: area))?.target(row: row, column: column) }
-        guard moment.lens == nil else { return nil }
-        return moment.display.showsDetails
-            ? details.target(row: row, column: column, isTap: isTap) : picture.target(row: row, column: column)
+        return moment.lens == nil ? picture.target(row: row, column: column) : nil
     }
 
     private func draw(_ lens: Lens, on canvas: inout Canvas) {

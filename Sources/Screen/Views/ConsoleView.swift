@@ -1,6 +1,8 @@
 import Canvas
 import ClusterControl
 import Moment
+import RaftCore
+import RaftEvents
 
 /// The console's commands and answers, between the picture and the prompt.
 package struct ConsoleView: View {
@@ -60,7 +62,14 @@ package struct ConsoleView: View {
         keys.append(moment.isPast ? "Shift-Right: forward" : "Shift-Left: back")
         if upper.count > height { keys.append("Page Up: more") }
         let note = moment.loadNote.isEmpty ? [] : [(moment.loadNote, Style.plain)] as StyledText
-        drawTitle(hint.isEmpty ? note : hint, keys: keys, row: titleRow, on: &canvas)
+        drawTitle(coverNote(from: titleRow) + (hint.isEmpty ? note : hint), keys: keys, row: titleRow, on: &canvas)
+    }
+
+    /// Returns the mark for the nodes' rows that a long answer covers.
+    private func coverNote(from row: Int) -> StyledText {
+        guard row <= moment.body.rows, moment.lens == nil else { return [] }
+        let count = BodyView(moment).picture.nodes(from: row).count
+        return count == 0 ? [] : [("covers " + count.of("more log", "more logs") + " ", .plain)]
     }
 
     /// Draws the title with a note, and as many of the first keys as fit.
@@ -71,7 +80,7 @@ package struct ConsoleView: View {
             [(moment.isPast ? " Console (now) " : " Console ", .plain.bold)]
             + (note.isEmpty ? [] : [(" ", .plain)] + note + [(" ", .plain)])
         canvas.write(title, row: row, column: 1, limit: columns - 1, cutMark: symbols.ellipsis)
-        let room = columns - 3 - title.reduce(0) { $0 + Glyph.width(of: $1.text) }
+        let room = columns - 3 - title.width
         let forms = keys.indices.map { " " + keys[...$0].reversed().joined(separator: "  ") + " " }
         canvas.writeRight(forms.last { $0.count <= room } ?? "", row: row, before: columns - 1, style: .faint)
     }
@@ -92,10 +101,10 @@ package struct ConsoleView: View {
         var rows = entry.line.isEmpty ? [] : wrapped([(entry.line, .plain)], after: "> ")
         if rows.count == 1, answer.count == 1 {
             let room =
-                moment.size.columns - 3 - symbols.arrow.count - answer[0].reduce(0) { $0 + Glyph.width(of: $1.text) }
+                moment.size.columns - 3 - symbols.arrow.count - answer[0].width
             let gap = String(repeating: " ", count: max(1, min(20, room) - Glyph.width(of: entry.line)))
             let joined = rows[0] + [(text: gap + symbols.arrow + " ", style: .faint)] + answer[0]
-            if joined.reduce(0, { $0 + Glyph.width(of: $1.text) }) <= moment.size.columns {
+            if joined.width <= moment.size.columns {
                 (rows, answer) = ([joined], [])
             }
         }

@@ -56,16 +56,13 @@ extension Moment {
     package var hasTimelineBar: Bool {
         guard size.columns >= Moment.fullSize.columns, consoleRows == 0 else { return false }
         let isSpare = size.rows >= Moment.fullSize.rows && clusterState.nodes.count <= 5 && !activity.isScript
-        return size.rows >= 28 || isSpare && !display.showsDetails && !display.hasButtons
+        return size.rows >= 28 || isSpare && !display.hasButtons
     }
 
-    /// Returns an empty pane with its frame.
-    package func framed(_ pane: Pane?, _ size: Size, title: String, note: String = "") -> Canvas {
+    /// Returns an empty page with its frame.
+    package func framed(_ size: Size, title: String, note: String = "") -> Canvas {
         var canvas = Canvas(size)
-        let hasFocus = pane == run.viewport.focus
-        canvas.frame(
-            hasFocus ? symbols.focusFrame : symbols.frame, title: title, note: note, style: hasFocus ? .plain : .faint,
-            titleStyle: hasFocus ? .plain.bold : .plain)
+        canvas.frame(symbols.frame, title: title, note: note, style: .faint, titleStyle: .plain)
         return canvas
     }
 }

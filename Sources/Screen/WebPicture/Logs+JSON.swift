@@ -12,8 +12,8 @@ extension JSON {
     init(_ logs: Picture.Logs, _ cards: [Picture.Card], held: Picture.HeldLogs? = nil) {
         let columns = logs.columns.map { column in
             JSON(fields: [
-                "index": JSON("\(column.index)"), "importance": JSON(column.importance.rawValue),
-                "isInRepair": JSON(ifTrue: column.isInRepair),
+                "index": JSON("\(column.index)"), "last": JSON("\(column.last)"), "narrowsAt": JSON(column.narrowsAt),
+                "joinsAt": JSON(column.joinsAt), "isLandmark": JSON(ifTrue: column.isLandmark),
             ])
         }
         let rows = zip(logs.rows, cards).map { row, card in
@@ -24,14 +24,21 @@ extension JSON {
                 "cells": JSON(list: row.cells.map { JSON($0) }),
                 "marks": JSON(marksOf: row, in: logs), "next": row.repair.map { JSON("\($0.next)") },
                 "remark": row.remark.map { JSON(strings: $0.words) },
-                "store": row.store.map { JSON(strings: $0.words) },
+                "store": row.store.map { JSON($0) } ?? JSON(fields: ["size": JSON(row.missingStoreText)]),
                 "commit": JSON(row.commitText),
             ])
         }
         self.init(fields: [
             "columns": JSON(list: columns), "rows": JSON(list: rows), "isBoard": JSON(ifTrue: logs.isBoard),
-            "hold": held.map { JSON("\($0.since)") },
+            "hold": held.map { JSON("\($0.since)") }, "keys": JSON(strings: logs.keys),
+            "levelMax": JSON(Picture.Folding.never.level - 1),
+            "tolerated": JSON(Picture.Folding.recentEntries.level - 1),
         ])
+    }
+
+    private init(_ store: Picture.Store) {
+        let values = store.values.map { JSON(fields: ["text": JSON($0.text), "isBehind": JSON(ifTrue: $0.isBehind)]) }
+        self.init(fields: ["size": JSON(store.size), "values": JSON(list: values)])
     }
 
     /// The class in `scene.css` of each cell that a repair concerns, by its index; `nil` if there is none.
@@ -49,11 +56,13 @@ extension JSON {
         case .empty: self = .null
         case .compacted: self.init("snapshot")
         case .unknown: self.init("?")
+        case .mixed: self.init("…")
         case .entry(let entry):
             self.init(fields: [
                 "words": JSON(entry.words), "term": JSON("\(entry.term)"), "ink": JSON(inkOf: entry.term),
                 "isCommand": JSON(ifTrue: entry.kind == .command), "isCommitted": JSON(ifTrue: entry.isCommitted),
                 "isAtFault": JSON(ifTrue: entry.isAtFault),
+                "firstTerm": entry.kind == .band ? JSON("\(entry.firstTerm)") : nil,
             ])
         }
     }

@@ -20,20 +20,26 @@ extension Canvas {
     package mutating func frame(_ frame: Border, title: String, note: String = "", style: Style, titleStyle: Style) {
         let (last, edge) = (size.rows - 1, size.columns - 1)
         guard last >= 1, edge >= 3 else { return }
-        let letters = frame.letters
-        fill(letters[4], row: 0, columns: 1..<edge, style: style)
-        fill(letters[4], row: last, columns: 1..<edge, style: style)
-        for row in 1..<last {
-            write(letters[5], row: row, column: 0, style: style)
-            write(letters[5], row: row, column: edge, style: style)
-        }
-        write(letters[0], row: 0, column: 0, style: style)
-        write(letters[1], row: 0, column: edge, style: style)
-        write(letters[2], row: last, column: 0, style: style)
-        write(letters[3], row: last, column: edge, style: style)
+        self.frame(frame, rows: 0..<size.rows, columns: 0..<size.columns, style: style)
         if !title.isEmpty { write(" \(title) ", row: 0, column: 2, style: titleStyle, limit: edge - 3) }
         if !note.isEmpty, Glyph.width(of: note) + 2 < edge {
             writeRight(" \(note) ", row: last, before: edge - 1, style: style)
+        }
+    }
+
+    /// Draws a frame along the edges of a part of the grid.
+    package mutating func frame(_ frame: Border, rows: Range<Int>, columns: Range<Int>, style: Style) {
+        guard let top = rows.first, let bottom = rows.last, let left = columns.first, let right = columns.last else {
+            return
+        }
+        let letters = frame.letters
+        for row in [top, bottom] { fill(letters[4], row: row, columns: columns, style: style) }
+        for row in rows {
+            fill(letters[5], row: row, columns: left..<left + 1, style: style)
+            fill(letters[5], row: row, columns: right..<right + 1, style: style)
+        }
+        for (letter, (row, column)) in zip(letters, [(top, left), (top, right), (bottom, left), (bottom, right)]) {
+            fill(letter, row: row, columns: column..<column + 1, style: style)
         }
     }
 

@@ -64,17 +64,4 @@ struct EventsTests {
         #expect(line.text(columns: columns, ellipsis: "…").count == columns)
         #expect(line.text(columns: 30, ellipsis: "…").contains("…: "), "what follows is cut at the edge")
     }
-
-    @Test("the leader's line counts only the followers that have its last entry and can acknowledge it")
-    func acknowledgements() {
-        var stage = Stage(3, rows: 40, columns: 120)
-        stage.act { $0.elect(NodeID(1)) }
-        #expect(stage.screen.contains("copies 3/3"))
-        stage.emit(.node(NodeID(2), Term(1), .paused))
-        #expect(stage.screen.contains("copies 2/3"))
-        stage.emit(.node(NodeID(2), Term(1), .resumed))
-        stage.emit(.link(3, 1, isCut: true))
-        stage.emit(.node(NodeID(2), Term(1), .stopped(NodeStopped(how: .kill))))
-        #expect(stage.screen.contains("copies 1/3"))
-    }
 }

@@ -26,16 +26,16 @@ struct FaultTests {
         var stage = Stage(3)
         stage.act { $0.elect(NodeID(1)) }
         stage.write(1...3)
-        #expect(isMarked("1", inRowWith: "│n1 ★", stage) == false)
+        #expect(isMarked("1", inRowWith: "n1 ★ ▐", stage) == false)
         stage.emit(.node(NodeID(2), Term(1), .applied(Applied(index: LogIndex(2), key: "z".bytes, value: "9".bytes))))
         #expect(stage.effects == [.perform(.freeze)])
         #expect(stage.screen.contains("NOT SAFE"))
         #expect(stage.screen.contains("state-machine-safety: n2"))
-        #expect(isMarked("1", inRowWith: "│n2 ○", stage) == true)
-        #expect(isMarked("1", inRowWith: "│n1 ★", stage) == false)
+        #expect(isMarked("1", inRowWith: "n2   ▐", stage) == true)
+        #expect(isMarked("1", inRowWith: "n1 ★ ▐", stage) == false)
         stage.type("!")
         stage.press(.escape, .left, .left, .left)
-        #expect(isMarked("1", inRowWith: "│n2 ○", stage) == false, "it was well before")
+        #expect(isMarked("1", inRowWith: "n2   ▐", stage) == false, "it was well before")
         #expect(!stage.screen.contains("NOT SAFE"))
     }
 

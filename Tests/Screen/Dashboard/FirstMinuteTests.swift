@@ -61,7 +61,7 @@ struct FirstMinuteTests {
             stage.emit(.link(1, other, isCut: true))
             stage.emit(.link(other, 1, isCut: true))
         }
-        #expect(stage.screen.contains("M two leaders"))
+        #expect(Surface.bar.buttons(at: stage.model.moment).contains { $0.effect == "two leaders" })
         for _ in 0..<20 where stage.model.present.leader != nil {
             stage.act { $0.passDeadline(of: NodeID(1)) { _ in false } }
         }
@@ -77,7 +77,6 @@ struct FirstMinuteTests {
         var stage = stage()
         #expect(commands(stage.type("==2@")) == ["set x 1 via 3 &", "set x 2 via 3 &", "set x 3 via 2 &"])
         stage.write(1...7)
-        #expect(stage.screen.contains("= write x←8"))
         #expect(commands(stage.type("=")) == ["set x 8 via 3 &"])
     }
 

@@ -1,5 +1,7 @@
 import Canvas
 import Foundation
+import Painter
+import Picture
 import RaftCore
 import RaftEvents
 import Testing
@@ -91,8 +93,9 @@ struct GoldenTests {
     static func checkRows(of model: Model) {
         let canvas = model.view()
         #expect(canvas.size == model.setup.size)
-        let hasPanes = model.moment.isLargeEnough && model.setup.display.showsDetails
-        let framedRows = hasPanes ? 1 + LessonText(model.moment).rows..<1 + model.moment.body.rows : 0..<0
+        let picture = BodyView(model.moment).picture
+        let hasFrames = model.moment.isLargeEnough && model.moment.lens == nil && picture.layout.isFramed
+        let framedRows = hasFrames ? picture.layout.panes.values.flatMap { picture.onScreen($0).rows } : []
         for number in 0..<canvas.size.rows {
             let cells = canvas.row(number).map(\.text)
             let text = cells.joined()
@@ -110,12 +113,12 @@ struct GoldenTests {
     }
 
     /// The characters at the left and right edges of a frame.
-    private static let frame = Set("│┃┌┐└┘┏┓┗┛|+".map(String.init))
+    private static let frame = Set("│┃┌┐└┘┏┓┗┛╭╮╰╯|+#".map(String.init))
 
     /// The first word in each row below the status line.
     private func firstWords(_ stage: Stage) -> [Substring?] {
         stage.screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst().map { row in
-            row.split { !$0.isLetter }.first { $0.count > 2 }
+            row.split { !$0.isLetter }.first { $0.count > 2 && !$0.hasPrefix("xx") }
         }
     }
 
@@ -150,23 +153,10 @@ struct GoldenTests {
         var stage = Stage.scene(rows: 24, columns: 80)
         stage.type("+")
         for _ in Pane.allCases {
-            #expect(BodyView(stage.model.moment).details.panes.map(\.0) == [stage.model.run.viewport.focus])
+            #expect(Array(BodyView(stage.model.moment).picture.layout.panes.keys) == [stage.model.run.viewport.focus])
             GoldenTests.checkRows(of: stage.model)
             stage.press(.tab)
         }
-    }
-
-    @Test("a leader's column shows as much as fits of its read round, its lease and its acknowledgements")
-    func leadership() throws {
-        let model = Stage.reads(rows: 24, columns: 80).model
-        let leader = try #require(model.run.clusterState.leader)
-        func text(_ width: Int) -> String {
-            NodesPane(moment: model.moment).leadership(of: leader, width: width).map(\.text).joined()
-        }
-        #expect(text(5) == "▰▰▰▰▱")
-        #expect(text(11) == "read 2 of 5")
-        #expect(text(25) == "▰▰▰▰▰▰▰▰▱▱ read 2 of 5")
-        #expect(text(55) == "copies 5/5 ▰▰▰▰▰▰▰▰▱▱ read round 2: 2 of 5")
     }
 
     @Test("before the first event there is no leader")

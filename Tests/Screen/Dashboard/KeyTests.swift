@@ -2,6 +2,7 @@ import TestSupport
 import Canvas
 import ClusterControl
 import KeyValue
+import Picture
 import RaftCore
 import RaftEvents
 import Script
@@ -130,7 +131,7 @@ struct KeyTests {
         #expect(stage.screen.contains("'~'"))
         #expect(stage.press(.control("l")) == [.screen(.redraw)])
         stage.press(.tab, .tab, .tab)
-        #expect(stage.model.run.viewport.focus == .events)
+        #expect(stage.model.run.viewport.focus == .history)
         stage.press(.backTab)
         #expect(stage.model.run.viewport.focus == .store)
     }

@@ -7,6 +7,7 @@ import Painter
 import Picture
 import RaftCore
 import RaftEvents
+import ScreenSupport
 import Script
 import TestSupport
 import Testing
@@ -80,7 +81,7 @@ struct LessonScreenTests {
         }
         for (key, value) in zip(words, words.dropFirst()) where slide.text.contains("\(key) = \(value)") {
             guard entries.contains("\(key)←\(value)"), model.setup.size.columns >= 80 else { continue }
-            needed.append(["\(key)←\(value)", "\(key)=\(value)"])
+            if !model.view().storeTable.contains("\(key)=\(value)") { needed.append(["\(key)←\(value)"]) }
         }
         // The last call to begin, and the last one to end.
         let operations = model.run.shownCalls.operations

@@ -106,10 +106,12 @@ struct LookingBackTests {
         var stage = stage()
         stage.press(.left, .left)
         let commit = clusterState(stage.model, of: 1)?.commit
-        let screen = stage.screen.split(separator: "\n").dropLast(3)
+        let screen = stage.screen.split(separator: "\n").filter { !$0.contains(" History ") }
         stage.write(4...4)
         #expect(clusterState(stage.model, of: 1)?.commit == commit)
-        #expect(stage.screen.split(separator: "\n").dropLast(3) == screen, "all but the timeline bar")
+        #expect(
+            stage.screen.split(separator: "\n").filter { !$0.contains(" History ") } == screen,
+            "all but the timeline bar")
         #expect(try #require(stage.model.present[NodeID(1)]).commit > #require(commit))
     }
 
@@ -180,7 +182,7 @@ struct LookingBackTests {
     @Test("the timeline bar shows terms, elections, writes and faults, and the moment that is shown")
     func timelineBar() {
         var stage = Stage.scene(rows: 24, columns: 80)
-        func row() -> String { String(stage.screen.split(separator: "\n", omittingEmptySubsequences: false)[22]) }
+        func row() -> String { String(stage.screen.split(separator: "\n", omittingEmptySubsequences: false)[20]) }
         #expect(row().contains("★"))
         #expect(row().contains("✕"))
         #expect(row().contains("2"))
@@ -188,7 +190,7 @@ struct LookingBackTests {
         stage.press(.left)
         #expect(row() == whole, "only the style of one cell differs")
         let canvas = stage.model.view()
-        #expect(canvas.row(22).count { $0.style.isReversed } == 1)
+        #expect(canvas.row(20).count { $0.style.isReversed } == 1)
     }
 
     @Test("the timeline bar shows an election after many writes")

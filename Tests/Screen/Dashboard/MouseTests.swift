@@ -3,6 +3,7 @@ import ClusterControl
 import Explanations
 import KeyValue
 import Lessons
+import Picture
 import RaftCore
 import RaftEvents
 import Script
@@ -39,18 +40,12 @@ struct MouseTests {
     @Test("a click on a node selects it, and a second one opens its page", arguments: [(24, 80), (40, 120), (60, 200)])
     func nodes(rows: Int, columns: Int) throws {
         var stage = Stage.scene(rows: rows, columns: columns)
-        for (index, sign) in ["○ n2", "★ n3", "✕ n5"].enumerated() {
-            let node = [NodeID(2), NodeID(3), NodeID(5)][index]
-            #expect(try click("[\(sign)]", &stage) == [])
-            #expect(stage.model.run.viewport.selected == node)
-            #expect(stage.model.run.viewport.focus == .cluster)
-            let other = NodeID(4)
-            #expect(try click("\(other) ○ follower".replacing("n4 ", with: "n4 "), &stage) == [])
-            #expect(stage.model.run.viewport.selected == other)
-            #expect(stage.model.run.viewport.focus == .nodes)
+        for (text, node) in [("n2 follower", 2), ("n3 ★ LEADER", 3), ("n5 ✕ down", 5), ("n4 follower", 4)] {
+            #expect(try click(text, &stage) == [])
+            #expect(stage.model.run.viewport.selected == NodeID(node))
         }
         #expect(stage.page == nil)
-        _ = try click("n4 ○ follower", &stage)
+        _ = try click("n4 follower", &stage)
         #expect(stage.page == .node(NodeID(4)))
     }
 
@@ -61,7 +56,7 @@ struct MouseTests {
         let past = try #require(stage.model.run.past)
         #expect(stage.model.run.shownLines.last?.text.contains("n3 gets n2's vote") == true)
         #expect(stage.model.run.clusterState[NodeID(3)]?.role == .candidate)
-        #expect(stage.model.run.viewport.focus == .events)
+        #expect(stage.model.run.viewport.focus == .history)
         let row = try #require(stage.model.screen.footer.history.timelineRow)
         stage.press(.mouse(Mouse(.press, row: row, column: 119)))
         #expect(stage.model.run.past == nil, "the end of the timeline bar is now")
@@ -83,7 +78,8 @@ struct MouseTests {
 
     @Test("in a small terminal the timeline bar shares the prompt's row, and is hidden by messages")
     func smallTerminal() throws {
-        var stage = Stage.scene(rows: 24, columns: 80)
+        var stage = Stage.scene(rows: 24, columns: 70)
+        stage.type("D")
         #expect(stage.model.screen.footer.history.timelineRow == 22)
         stage.press(.mouse(Mouse(.press, row: 22, column: 2)))
         #expect(stage.model.run.past != nil)
@@ -109,7 +105,7 @@ struct MouseTests {
     @Test("a click in a pane gives it the focus, and clicks outside of the panes hit nothing")
     func panes() throws {
         var stage = Stage.scene(rows: 40, columns: 120)
-        for (title, pane) in [("Logs", Pane.logs), ("Store", .store), ("Events", .events), ("Cluster", .cluster)] {
+        for (title, pane) in [("Logs", Pane.logs), ("Store", .store), ("History", .history), ("Cluster", .cluster)] {
             _ = try click(" \(title)", &stage)
             #expect(stage.model.run.viewport.focus == pane)
         }
@@ -150,12 +146,12 @@ struct MouseTests {
     @Test("the wheel scrolls the pane under the pointer")
     func wheel() throws {
         var stage = Stage.scene(rows: 40, columns: 120)
-        try turn(.wheelUp, over: "Events", &stage)
+        try turn(.wheelUp, over: "History", &stage)
         #expect(stage.model.run.viewport.eventsBack == 3)
-        try turn(.wheelDown, over: "Events", &stage)
+        try turn(.wheelDown, over: "History", &stage)
         #expect(stage.model.run.viewport.eventsBack == 0)
         try turn(.wheelUp, over: "Logs", &stage)
-        #expect(stage.model.run.viewport.entriesBack == 3)
+        #expect(stage.model.run.viewport.chosenEntry == LogIndex(7))
         let selected = stage.model.run.viewport.selected
         try turn(.wheelDown, over: "★ LEADER", &stage)
         #expect(stage.model.run.viewport.selected == selected, "a wheel that slips selects nothing")
@@ -182,13 +178,13 @@ struct MouseTests {
     func typing() throws {
         var stage = Stage.scene(rows: 24, columns: 80)
         stage.type(":kill 1")
-        #expect(try click("[✕ n5]", &stage) == [])
+        #expect(try click("n5 ✕ down", &stage) == [])
         #expect(stage.model.run.viewport.selected == NodeID(1))
         #expect(stage.screen.contains(":kill 1"))
         stage.press(.escape)
         stage.type("c")
-        #expect(try click("[○ n4]", &stage).count == 1)
-        #expect(try click("[○ n2]", &stage).count == 2, "n1 can't send to n2 already")
+        #expect(try click("n4 follower", &stage).count == 1)
+        #expect(try click("n2 follower", &stage).count == 2, "n1 can't send to n2 already")
         #expect(stage.model.run.viewport.selected == NodeID(1))
     }
 

@@ -111,11 +111,11 @@ struct PageTests {
         let started = NodeStarted(
             incarnation: Incarnation(2), vote: nil, log: [], members: Configuration(count: 5))
         stage.emit(.node(NodeID(4), .zero, .started(started)))
-        #expect(stage.screen.contains("no vote"))
+        #expect(stage.screen.contains("may not vote"))
         var settings = Settings()
         settings.rules[.rememberIdentity] = false
         stage.emit(.settings(SettingsChanged(settings)))
-        #expect(!stage.screen.contains("no vote"))
+        #expect(!stage.screen.contains("may not vote"))
     }
 
     @Test("a wiped node is shown as wiped until it starts again")

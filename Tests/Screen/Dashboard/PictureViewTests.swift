@@ -28,15 +28,15 @@ struct PictureViewTests {
     }
 
     @Test(
-        "a key that needs a pane opens the details, and b returns to the picture",
+        "after a key of the panes, Esc returns to the usual screen",
         arguments: [Key.tab, .backTab, .character("+"), .character("/"), .pageUp, .character("b")])
     func details(key: Key) {
         var stage = stage
+        let usual = stage.model.view()
         stage.press(key)
-        #expect(stage.screen.contains("Nodes"))
-        if stage.model.screen.typedLine != nil { stage.press(.enter) }
-        stage.type("b")
-        #expect(stage.screen.contains("n3 can commit."))
+        #expect(stage.model.view() != usual)
+        stage.press(.escape)
+        #expect(stage.model.view() == usual)
         stage.press(.left)
         #expect(stage.model.run.past != nil, "no pane has kept the arrow keys")
     }
@@ -77,9 +77,9 @@ struct PictureViewTests {
         var stage = Stage(5, columns: 120)
         stage.act { $0.elect(NodeID(1)) }
         stage.emit(.node(NodeID(2), Term(7), .raft(.roleChanged(RoleChange(role: .candidate, reason: .requested)))))
-        #expect(firstLine(stage).contains("leader n1 t1 │ term 7 │ commit 1 │ t7 has no leader"))
+        #expect(firstLine(stage).contains(/leader n1 t1 │ term 7  │ commit 1  │.* t7 has no leader/))
         stage.emit(.node(NodeID(2), Term(7), .raft(.roleChanged(RoleChange(role: .leader, reason: .electionWon)))))
-        #expect(firstLine(stage).contains(/leader n2  │ term 7 │.*n1 replaced/))
+        #expect(firstLine(stage).contains(/leader n2  │ term 7  │.*n1 replaced/))
     }
 
     @Test("the first line says when no majority runs")
@@ -93,13 +93,16 @@ struct PictureViewTests {
 
     @Test("a pane says when it leaves out nodes, and marks a value that it cuts")
     func cuts() {
-        var stage = Stage(5)
+        var stage = Stage(9, rows: 12, columns: 40)
         stage.act { $0.elect(NodeID(1)) }
         stage.act {
             _ = $0.perform(.set(key: String(repeating: "k", count: 69).bytes, value: "500000".bytes), sequence: 1)
         }
-        stage.press(.tab, .tab)
-        #expect(stage.screen.contains(/Store, \d of 5 nodes/) && stage.screen.contains("k=5…"), "\(stage.screen)")
+        #expect(stage.screen.contains(/… \d more: .*n9/), "\(stage.screen)")
+        stage.press(.tab)
+        #expect(stage.screen.contains(/… \d more: .*n9/), "\(stage.screen)")
+        stage.press(.tab)
+        #expect(stage.screen.contains(/k… +…/) && stage.screen.contains("n9"), "\(stage.screen)")
     }
 
     @Test("a stale read keeps its mark after later reads")

@@ -24,14 +24,14 @@ struct StatisticsTests {
         #expect(!stage.screen.contains("/s done"))
     }
 
-    @Test("long indices are shortened to their last digits, so that the columns stay aligned")
+    @Test("the columns of the table grow with long indices")
     func longIndices() {
-        for (isASCII, cut) in [(false, "…"), (true, "~")] {
+        for isASCII in [false, true] {
             var stage = Stage(3, rows: 40, columns: 120, isASCII: isASCII)
             let log = [TermRun(term: Term(1), count: 12_345_678)]
             let started = NodeStarted(incarnation: .first, vote: nil, log: log)
             stage.emit(.node(NodeID(2), Term(1), .started(started)))
-            #expect(stage.screen.contains("follower    1 \(cut)5678      0       0 \(cut)678     -"))
+            #expect(stage.screen.contains("follower     1 12345678      0       0 12345678"))
         }
     }
 }

@@ -26,11 +26,9 @@ struct ThemeTests {
         }
     }
 
-    /// The symbol and the word for each node's role, in the enlarged table of nodes.
+    /// The symbol and the word for each node's role, in the table of nodes.
     private func roles(_ stage: Stage) -> [[Look]] {
-        var stage = stage
-        stage.type("+")
-        return stage.model.run.clusterState.nodes.indices.map { looks(stage, row: 3 + $0, columns: 5..<17) }
+        stage.model.run.clusterState.nodes.indices.map { looks(stage, row: 3 + $0, columns: 4..<14) }
     }
 
     @Test("without colours every role looks different")
@@ -61,11 +59,8 @@ struct ThemeTests {
         // The leader has written entry 10, which isn't committed; n5 is down.
         let row = lines.firstIndex { $0.contains("n3 ★") && !$0.contains("LEADER") } ?? 0
         let down = lines.firstIndex { $0.contains("n5 ✕") && !$0.contains("down") } ?? 0
-        func cell(_ index: Int, _ row: Int) -> Style? {
-            looks(stage, row: row, columns: 6 + 3 * index..<7 + 3 * index).first?.style
-        }
-        #expect(cell(9, row) != cell(10, row))
-        #expect(cell(1, down) != cell(1, row))
+        #expect(lines[row].contains("▐t1") && lines[down].contains("╎t1"))
+        #expect(lines[row + 1].contains("[t2"))
     }
 
     @Test("a rule that is off, a right answer and the selected line are marked by more than colour")
@@ -81,8 +76,11 @@ struct ThemeTests {
         #expect(stage.screen.contains(off) && !kept.contains(off))
         #expect(stage.screen.contains("WITHOUT \(Rule.voteOncePerTerm.name)"))
         #expect(kept.contains("▌"))
-        stage.press(.escape)
-        let line = stage.screen.split(separator: "\n").firstIndex { $0.contains("n3 becomes leader") } ?? 0
+        stage.press(.escape, .tab, .tab, .tab, .character("+"))
+        let line =
+            stage.screen.split(separator: "\n", omittingEmptySubsequences: false).firstIndex {
+                $0.contains("n3 becomes leader")
+            } ?? 0
         stage.type("3")
         let isSelected = looks(stage, row: line, columns: 1..<8)
         stage.type("4")

@@ -81,7 +81,9 @@ struct TouchTests {
     func speech() {
         let model = Stage.scene(rows: 24, columns: 80).model
         let lines = model.screen.spokenLines(of: model.view())
-        #expect(lines.contains("Nodes") && lines.contains { $0.hasPrefix("n3 ★ LEADER") })
+        #expect(
+            lines.contains("node term last commit applied disk vote next match status")
+                && lines.contains { $0.hasPrefix("n3 ★ LEADER") })
         #expect(!lines.joined().contains("│"))
     }
 

@@ -55,7 +55,7 @@ enum View: String, CaseIterable {
         switch self {
         case .whole: ["leader n3", "commit 9"]
         case .nine: ["n9 "]
-        case .snapshot: ["[snapshot "]
+        case .snapshot: ["snap"]
         case .reads: ["2 of 5"]
         case .prompt: [":kill", "leader"]
         case .help: ["Write the next value", "Esc close"]

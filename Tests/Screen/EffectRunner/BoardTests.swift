@@ -40,7 +40,7 @@ struct BoardTests {
     }
 
     private func heading(of session: SimulatedSession) -> [Int] {
-        let line = session.screen.split(separator: "\n").first { $0.hasPrefix(" log ") } ?? ""
+        let line = session.screen.split(separator: "\n").first { $0.hasPrefix(" Logs ") } ?? ""
         return line.prefix { $0 != "c" }.matches(of: /\d+/).compactMap { Int($0.0) }
     }
 
@@ -68,7 +68,7 @@ struct BoardTests {
     func indices() {
         let session = open(BoardTests.mit)
         #expect(
-            heading(of: session) == [10, 11, 12] && session.screen.contains(/n2 S2 +… ?\[t3\]\[t3\]≠t4≠/),
+            heading(of: session) == [10, 11, 12] && session.screen.contains(/n2 S2 +\[t3\]\[t3\]≠t4≠/),
             "\(session.screen)")
         #expect(session.screen.contains("n3 S3 ★ LEADER"))
         session.type("= ")

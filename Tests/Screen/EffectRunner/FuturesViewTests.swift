@@ -92,7 +92,7 @@ struct FuturesViewTests {
             session.press(.pageDown, andWait: 0.1)
         }
         #expect(titles.count <= 8 && titles.first == "Witho" && titles.last == "With ")
-        #expect(session.failures.isEmpty && session.screen.contains("mine=7"))
+        #expect(session.failures.isEmpty && session.storeTable.contains("mine=7"))
     }
 
     /// Homework 3 of ECE 428 at the University of Illinois, spring 2023, question 1.

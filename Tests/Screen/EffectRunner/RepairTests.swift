@@ -56,7 +56,7 @@ struct RepairTests {
 
     /// Returns a node's row of the logs, with single spaces.
     private func row(_ node: Int, of screen: String) -> String {
-        let rows = screen.split(separator: "\n").drop { !$0.hasPrefix(" log ") }
+        let rows = screen.split(separator: "\n").drop { !$0.hasPrefix(" Logs ") }
         return rows.first { $0.dropFirst().hasPrefix("n\(node) ") }?.split(separator: " ").joined(separator: " ") ?? ""
     }
 

@@ -89,8 +89,8 @@ struct SavedSessionTests {
     @Test("a write that version 0.2.0 has saved after its timeout times out again", arguments: [true, false])
     func timedOutWrite(isRestoring: Bool) throws {
         let text = Script.savedMark + "\ncluster 3\nkill 1 2\nset x 1\nrevive 1 2\nset y 2\nsleep 1s\n"
-        let screen = try open(text, isRestoring: isRestoring).screen
-        #expect(screen.contains("y=2") && !screen.contains("x=1"))
+        let store = try open(text, isRestoring: isRestoring).storeTable
+        #expect(store.contains("y=2") && !store.contains("x=1"))
     }
 
     @Test("a replay that lacks a write says so")

@@ -9,6 +9,7 @@ import RaftAudit
 import RaftCore
 import RaftEvents
 import RaftSimulator
+import ScreenSupport
 import Script
 
 @testable import Dashboard
@@ -75,6 +76,7 @@ final class SimulatedSession: EffectRunner {
 
     /// The nodes on the screen; `nil` in a task.
     var cluster: SimulatedCluster? { (stage.cluster as? SteppedCluster)?.cluster }
+    var storeTable: [String] { model.view().storeTable }
     var screen: String { model.view().text }
     var presentation: Presentation? { model.run.presentation }
     var task: TaskState? { model.run.activity.task }

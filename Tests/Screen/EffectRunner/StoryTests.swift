@@ -45,7 +45,7 @@ struct StoryTests {
         enter("incr bank 10", wait: 30)
         #expect(session.model.moment.clusterState.openCalls.count == 1)
         enter("undo", wait: 15)
-        #expect(session.present.leader?.log.last == LogIndex(2) && session.screen.contains("bank=10"))
+        #expect(session.present.leader?.log.last == LogIndex(2) && session.storeTable.contains("bank=10"))
     }
 
     @Test("the entry of a retry at a new leader says that it is skipped")
@@ -53,7 +53,8 @@ struct StoryTests {
         session.type("M")
         enter("cut 2>1 3>1", "incr bank 10", "kill 1")
         session.wait(30)
-        #expect(session.screen.contains("retry: skipped") && session.screen.contains("bank=10"), "\(session.screen)")
+        #expect(
+            session.screen.contains("retry: skipped") && session.storeTable.contains("bank=10"), "\(session.screen)")
     }
 
     @Test("an answer says if its call overlapped an earlier one")

@@ -14,7 +14,7 @@ struct SuspensionTests {
 
     init() { session.command("set mine 7", "kill 5", "cut 1>2", "option prevote off") }
 
-    private var hasData: Bool { session.screen.contains("mine=7") }
+    private var hasData: Bool { session.storeTable.contains("mine=7") }
 
     @Test(
         "the cluster waits during an answer or a lesson, and returns as it was",

@@ -269,7 +269,7 @@ struct TaskTests {
         play(["t4x"])
         let script = task?.script
         session.type("qq", every: 0.5)
-        #expect(task == nil && session.screen.contains("mine=1"))
+        #expect(task == nil && session.storeTable.contains("mine=1"))
         open("two-down")
         #expect(task?.script == script)
     }

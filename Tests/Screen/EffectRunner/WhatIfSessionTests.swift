@@ -105,7 +105,7 @@ struct WhatIfSessionTests {
         #expect(session.model.run.past?.index == shown && session.present.rate > 0)
         #expect(session.model.run.console.entries.map(\.result) == ["ok", "only tried in a what-if"])
         session.press(.escape)
-        #expect(session.screen.contains("= write x←2") && !session.screen.contains(/WHAT IF|PAST|SIMULATED|»/))
+        #expect(session.model.moment.nextWriteText == "x←2" && !session.screen.contains(/WHAT IF|PAST|SIMULATED|»/))
     }
 
     @Test("a what-if branches in place, and begins again from the real nodes before its own beginning")
@@ -256,7 +256,7 @@ struct WhatIfSessionTests {
         #expect((session.present[message.to]?.log.last == LogIndex(2)) == (key == "d"))
         #expect(session.model.moment.hasCutLink == (key == "c"))
         #expect(session.model.moment.isFrozen && session.model.run.isWhatIf == isPast)
-        #expect(session.screen.contains("* pick a message"))
+        #expect(session.screen.contains(/\* (pick a )?message/))
     }
 
     @Test("a click chooses a message that stands still, and leaves its link alone")

@@ -51,7 +51,7 @@ struct PainterTests {
 
     @Test("no wall runs into a card, however the ring is divided", arguments: 2...7, pictureSizes)
     func wallsAndCards(count: Int, size: Size) {
-        guard let ring = Layout(size, nodes: count, hasHeadline: true, history: .full).ring else { return }
+        guard let ring = Layout(size, Layout.Needs(nodes: count)).ring else { return }
         let nodes = (1...count).map { NodeID($0) }
         // Each bit stands for a wall after one seat.
         for walls in 0..<1 << count where walls.nonzeroBitCount > 1 {
@@ -71,7 +71,7 @@ struct PainterTests {
         }
     }
 
-    @Test("without colours, every role has a card of its own", arguments: [false, true], [1, 2, 3, 5])
+    @Test("without colours, every role has a card of its own", arguments: [false, true], [1, 2, 3, 4])
     func roles(isASCII: Bool, rows: Int) {
         let looks = Picture.Role.allCases.map { role in
             let card = Picture.Card(
@@ -88,8 +88,8 @@ struct PainterTests {
         var session = try Session.led(nodes: 3)
         try session.run("hold 2>1 3>1", "set y 7 via 1", "hold 1>2 1>3", "release 2>1")
         let text = self.text(session.picture, 80, 15)
-        #expect(text.contains(/n1 ★ .*▐ *t1 y←7 *▌ +3 +x=1 y=7/), "\(text)")
-        #expect(text.contains(/n2 .*\[ *t1 y←7 *\] +2 +x=1\n/), "\(text)")
+        #expect(text.contains(/n1 ★ .*▐ *t1 y←7 *▌ +3 │2 keys 7  1/), "\(text)")
+        #expect(text.contains(/n2 .*\[ *t1 y←7 *\] +2 │1 key  ·\* 1\n/), "\(text)")
     }
 
     @Test("in a long log, the newest entry and the beginning of a conflict keep their words")
@@ -159,7 +159,7 @@ struct PainterTests {
 extension Painter {
     /// A painter that leaves room for the history, as in free use.
     fileprivate init(_ picture: Picture, size: Size) {
-        let layout = Layout(size, nodes: picture.cards.count, hasHeadline: true, history: .full)
+        let layout = Layout(size, Layout.Needs(nodes: picture.cards.count))
         self.init(picture, in: layout, options: Options())
     }
 }

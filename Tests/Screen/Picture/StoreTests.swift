@@ -33,7 +33,7 @@ struct StoreTests {
         #expect(try truth(of: "value x = 1 on 2", after: session.events) == true)
         #expect(try truth(of: "value y != 1 on 2", after: session.events) == true)
         #expect(try truth(of: "entry x = 1 on 1 and not entry y = 1 on 1", after: session.events) == true)
-        #expect(session.picture.logs.rows[1].store?.words.suffix(2) == ["k1=v …", "\(keys + 1) keys"])
+        #expect(session.picture.logs.rows[1].store?.size == "\(keys + 1) keys")
     }
 
     @Test("a key that another process hasn't reported is unknown, until it is written or deleted")
@@ -57,14 +57,19 @@ struct StoreTests {
         #expect(try truth(of: "value y = 3", after: events) == true)
     }
 
-    @Test("a short store begins with the keys in which nodes differ")
+    @Test("the most recently changed key is first, and values that are behind are marked")
     func differences() throws {
         var session = try Session.led(nodes: 3)
         try session.run("set alice 100", "set bob 50", "isolate 3", "set eve 5", "set bob 70")
-        let words = session.picture.logs.rows.map { $0.store?.words ?? [] }
-        #expect(words[0].first == "alice=100 bob=70 eve=5 x=1")
-        #expect(words[0].suffix(3) == ["bob=70 eve=5 …", "bob=70 …", "4 keys"])
-        #expect(words[2].suffix(3) == ["bob=50 no eve …", "bob=50 …", "3 keys"])
+        let logs = session.picture.logs
+        let rows = logs.rows.map { $0.store?.values.map { $0.text + ($0.isBehind ? "*" : "") } }
+        #expect(logs.keys == ["bob", "eve", "alice", "x"])
+        #expect(rows[0] == ["70", "5", "100", "1"] && rows[2] == ["50*", "·*", "100", "1"])
+        // A node that applies its log again changes no key in the cluster.
+        try session.run("set x 1", "kill 2", "revive 2", "del alice")
+        #expect(session.picture.logs.keys == ["alice", "bob", "eve", "x"])
+        try session.run("heal", "get x")
+        #expect(session.picture.logs.keys == ["bob", "eve", "x"])
     }
 
     @Test("entries from a disk are known like those from messages")

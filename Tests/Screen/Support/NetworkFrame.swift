@@ -9,6 +9,7 @@ package struct NetworkFrame {
     private let picture: Picture
     private let canvas: Canvas
     private let cards: [NodeID: Rect]
+    private let selected: NodeID?
     private let wall: Wall
 
     /// `nil` if the window has no room for a ring.
@@ -19,6 +20,7 @@ package struct NetworkFrame {
         canvas = network.paint()
         cards = network.cards
         wall = network.wall
+        selected = painter.options.selected
     }
 
     package var flaws: [String] { cardFlaws + labels.compactMap(flaw(of:)) }
@@ -26,7 +28,7 @@ package struct NetworkFrame {
     private var cardFlaws: [String] {
         picture.cards.compactMap { card in
             guard let place = cards[card.id] else { return "a card is missing" }
-            let alone = CardPainter(card: card, isSelected: false, isASCII: false).paint(place.size)
+            let alone = CardPainter(card: card, isSelected: card.id == selected, isASCII: false).paint(place.size)
             for row in place.rows {
                 let columns = place.column - 1...place.columns.upperBound
                 if columns.contains(where: { wall.covers(row: row, column: $0) }) { return "a wall runs into a card" }

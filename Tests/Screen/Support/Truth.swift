@@ -145,6 +145,7 @@ package struct Truth {
         }
         // A node that gets shorter timeouts restarts its timer without an event.
         let isShortened = card.timerLength > raft.settings.timing.electionTimeout.upperBound
+        guard card.last == raft.log.lastIndex, card.commit == raft.commitIndex else { return false }
         return card.role == role && card.term == raft.currentTerm && isMissed != false
             && (card.timer == nil || isShortened || role == .leader && raft.settings.options.lease
                 || card.timer == share.map { min(1, max(0, $0)) })
@@ -212,8 +213,11 @@ package struct Truth {
         let areCellsTrue = zip(logs.columns, row.cells).allSatisfy { column, cell in
             switch cell {
             case .empty: return column.index > raft.log.lastIndex
-            case .compacted: return column.index < raft.log.firstIndex
-            case .unknown: return false
+            case .compacted: return column.last < raft.log.firstIndex
+            case .unknown, .mixed: return false
+            case .entry(let band) where band.kind == .band:
+                return raft.log.term(at: column.index) == band.firstTerm && raft.log.term(at: column.last) == band.term
+                    && (band.isCommitted ? column.last <= raft.commitIndex : column.index > raft.commitIndex)
             case .entry(let shown):
                 guard raft.log.term(at: column.index) == shown.term,
                     let entry = raft.log.entries(from: column.index, maxCount: 1).first
@@ -238,9 +242,11 @@ package struct Truth {
         }
         let store = node.machine.store
         let pairs = (store.keys() ?? []).map { "\(Word.shown($0))=\(Word.shown(store[$0] ?? []))" }
-        return areCellsTrue && row.commit == raft.commitIndex
-            && (row.store?.pairs == pairs
-                || pairs.count > 4 && row.store.map { Set($0.pairs).isSubset(of: pairs) } != false)
+        let areValuesTrue = zip(logs.keys, row.store?.values ?? []).allSatisfy { key, value in
+            value.text == "·" ? !pairs.contains { $0.hasPrefix(key + "=") } : pairs.contains("\(key)=\(value.text)")
+        }
+        let hasAllKeys = row.store?.values.count { $0.text != "·" } == pairs.count || logs.keys.count >= 12
+        return areCellsTrue && row.commit == raft.commitIndex && areValuesTrue && hasAllKeys
             && row.remark.map { holds($0, of: raft) } ?? true && row.repair.map { holds($0, of: raft) } ?? true
     }
 

@@ -170,6 +170,7 @@ const sceneActions = {
     for (const animation of $('scene').getAnimations({ subtree: true })) if (animation.constructor === Animation) animation.pause()
     showActions(message.title, message.buttons, placeOf(event), message.lines)
   },
+  enlarge: pane => state.isOpen || trigger(`enlarge-${pane}`),
   choice: number => engine.send(`choice ${number}`),
   event: index => engine.send(`event ${index}`),
   lostFocus: () => ($('buttons').querySelector('.primary') ?? $('screen')).focus({ preventScroll: true }),

@@ -69,10 +69,7 @@ extension Action {
         ) { PartitionPreview.open(in: &$0) }
         .giving { $0.clusterState.partition(cuttingOff: [$0.selected]) }
         .label(.task, text: "partition")
-        .label(.bar) {
-            let isWanted = $0.clusterState.groups.count < 2 || $0.activity.isTask
-            return $0.isLive && $0.clusterState.nodes.count > 1 && isWanted ? "partition" : nil
-        }
+        .label(.bar) { $0.isLive && $0.clusterState.nodes.count > 1 ? "partition" : nil }
         .label(.help, text: "Partition: cut the leader off from the majority")
         .button(.browser) { Button("partition", isEnabled: $0.clusterState.nodes.count > 1) },
         Action(
@@ -82,6 +79,10 @@ extension Action {
                 Esc ends.
                 """
         ) { if let refusal = $0.moment.pastRefusal { $0.reject(refusal) } else { $0.overlays.show(LinkChoice()) } }
+        .label(.bar) {
+            guard $0.isLive, $0.clusterState.nodes.count > 1 else { return nil }
+            return $0.size.columns < 100 ? "cut" : "cut a link"
+        }
         .giving { _ in .links(.cut, []) }
         .label(.nodeBar, text: "cut a link"),
         Action("isolate", keys: "i", needs: .faults, does: "Isolate the node: cut all its links.") {
@@ -107,7 +108,8 @@ extension Action {
         ) { MessageChoice.open(in: &$0) }
         .label(.bar) {
             let isOffered = $0.isPast ? $0.isOpenPast : $0.isFrozen && !$0.isStaged
-            return isOffered && $0.setup.limits[.messages] == nil ? "pick a message" : nil
+            guard isOffered, $0.setup.limits[.messages] == nil else { return nil }
+            return $0.isLive && $0.size.columns < 100 ? "message" : "pick a message"
         }
         .label(.help) {
             $0.setup.limits[.messages] == nil ? "Pick a message, to drop, deliver or duplicate it" : nil
@@ -120,7 +122,10 @@ extension Action {
         }
         .giving { $0.write(at: nil) }
         .label(.task) { "write \($0.nextWriteText)" }
-        .label(.bar) { $0.isLive ? "write \($0.nextWriteText)" : nil }
+        .label(.bar) {
+            guard $0.isLive else { return nil }
+            return $0.activity.isTask ? "write \($0.nextWriteText)" : "write"
+        }
         .label(.help, text: "Write the next value of x at the leader")
         .button(.browser) { Button("write \($0.nextWriteText)", isPrimary: true) },
         Action("write-here", keys: "@", needs: .calls, does: "Write the next value at the selected node.") {

@@ -31,7 +31,8 @@ extension Action {
                 return moment.continuation.map { "press the same key again for \($0.title), on a fresh cluster" }
             }
         ) {
-            let isAtEndOfReplay = $0.run.activity.isTrace && $0.run.viewport.eventsBack == 0 && !$0.moment.isPast
+            if $0.moment.scrollsByPages, $0.run.viewport.canScrollOn { return $0.scrollPage(by: 1) }
+            let isAtEndOfReplay = $0.run.activity.isTrace && !$0.moment.isPast
             isAtEndOfReplay ? $0.perform(.step(1_000)) : $0.turnForward()
         }
         .button(.task) { Button($0.activity.task?.canHurry == true ? "skip ahead" : "next", isPrimary: true) }
@@ -64,8 +65,11 @@ extension Action {
         .label(.browser) {
             $0.wayBack.map { $0.place.number > 1 ? "back to step \($0.place.number)" : "continue learning" }
         },
-        Action("back", keys: "Page Up", "p", does: "Go back one step, and restore the cluster as it was then.") {
-            !$0.run.activity.isScript && $0.classroom.plan.origin == nil ? $0.scrollEvents(by: 10) : $0.turnBack()
+        Action(
+            "back", keys: "Page Up", "p",
+            does: "Go back one step, and restore the cluster as it was then. Outside a lesson, scroll the pane."
+        ) {
+            $0.moment.scrollsByPages ? $0.scrollPage(by: -1) : $0.turnBack()
         }
         .label(.bar) { !$0.activity.isScript || $0.presentation?.typed != nil ? nil : "back" }
         .label(.help, text: "Go back by a step")

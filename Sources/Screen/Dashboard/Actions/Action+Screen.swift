@@ -1,5 +1,7 @@
 import Canvas
 import Moment
+import Painter
+import Picture
 import RaftEvents
 import Script
 import Views
@@ -8,39 +10,44 @@ import Views
 
 extension Action {
     static let screen: [Action] = [
-        onPanes("next-pane", key: "Tab", does: "Go to the next pane.") { $0.run.viewport.changeFocus(by: 1) },
+        onPanes("next-pane", key: "Tab", does: "Go to the next pane: Cluster, Logs, Store or History.") {
+            $0.run.viewport.changeFocus(by: 1, stopsAtMessages: $0.setup.display.showsDetails)
+        },
         onPanes("previous-pane", key: "Shift-Tab", does: "Go to the previous pane.") {
-            $0.run.viewport.changeFocus(by: -1)
+            $0.run.viewport.changeFocus(by: -1, stopsAtMessages: $0.setup.display.showsDetails)
         },
         onPanes("zoom", key: "+", does: "Give the pane the whole screen, or shrink it again.") {
             $0.run.viewport.isZoomed.toggle()
         },
+        Action("enlarge-logs") { $0.run.viewport.enlarge(.logs) },
+        Action("enlarge-store") { $0.run.viewport.enlarge(.store) },
         arrow("previous-node", key: "Up", by: -1),
         arrow("next-node", key: "Down", by: 1)
             .button(.upperBar) { $0.clusterState.nodes.count > 1 ? Button("select a node", name: $0.digitRange) : nil }
             .button(.help) { Button("Select a node other than \($0.selected)", name: $0.digitRange) },
         onPanes("filter", key: "/", does: "Filter the events. !prints hides what nodes print; Esc shows all again.") {
+            $0.run.viewport.focus = .history
             $0.overlays.show(EventFilter(LineEditor($0.run.viewport.filter)))
         }
         .label(.bar) { $0.isPast ? "filter" : nil },
         Action(
-            "return", keys: "Esc", does: "Return to the present; then to the picture, or to all panes and all events."
+            "return", keys: "Esc", does: "Return to the present; then to the usual screen."
         ) {
             if $0.moment.isPast { return $0.run.returnToPresent() }
             if $0.moment.lens != nil { return $0.run.show(nil) }
+            guard $0.run.viewport.isPlain else { return $0.run.viewport.leavePanes() }
             // The start button of many remotes sends Esc, so Esc doesn't end the lesson.
-            if $0.run.viewport.isPlain, $0.run.isWhatIf {
+            if $0.run.isWhatIf {
                 $0.say("q q leaves the what-if")
-            } else if $0.run.viewport.isPlain, $0.run.activity.isScript {
+            } else if $0.run.activity.isScript {
                 $0.say($0.run.presentation?.typed == nil ? "q q ends the lesson" : "q q leaves these logs")
+            } else {
+                $0.setup.display.showsDetails = false
             }
-            $0.run.viewport.isZoomed = false
-            $0.run.viewport.filter = ""
-            $0.run.viewport.eventsBack = 0
         },
         Action(
             "picture", keys: "b", in: .everywhere,
-            does: "Switch between the picture and the details, which have five panes."
+            does: "Show or hide the details: a table of nodes in Cluster, and every event in History."
         ) {
             $0.setup.display.showsDetails = $0.moment.isPictureChosen
             $0.setup.display.showsDetails ? $0.run.viewport.show(nil) : $0.run.show(nil)
@@ -94,20 +101,23 @@ extension Action {
         },
     ]
 
-    /// Returns an action that opens the details first.
+    /// Returns an action that closes a lens first.
     private static func onPanes(_ id: String, key: String, does sentence: String, body: @escaping Body) -> Action {
         Action(id, keys: key, does: sentence, while: { $0.lens != .futures || key == "/" }) {
-            $0.setup.display.showsDetails = true
             $0.run.viewport.show(nil)
             body(&$0)
         }
     }
 
     private static func arrow(_ id: String, key: String, by step: Int) -> Action {
-        Action(id, keys: key, shownAs: "Up or Down", does: "Choose a node, or an event in Events.") {
-            if $0.run.viewport.focus == .events { return $0.scrollEvents(by: -step) }
+        Action(
+            id, keys: key, shownAs: "Up or Down",
+            does: "Choose a node, or a line in History. Scroll the enlarged Store."
+        ) {
+            let hasLines = $0.run.viewport.focus == .history || BodyView($0.moment).picture.layout.enlarged == .store
+            if hasLines, $0.moment.lens == nil { return $0.scroll($0.run.viewport.focus, by: step) }
             $0.run.viewport.selectNext(step, among: $0.run.clusterState.nodes)
-            $0.run.showsNodeActions = $0.moment.lens != .futures
+            $0.run.showsNodeActions = $0.moment.lens != .futures && $0.run.viewport.focus == .cluster
         }
     }
 
@@ -119,5 +129,8 @@ extension Moment {
     /// The keys that select a node: `1-5`.
     var digitRange: String { "1-\(min(9, clusterState.highestNodeNumber))" }
 
-    fileprivate var isPictureChosen: Bool { run.viewport.lens == nil && !display.showsDetails }
+    fileprivate var isPictureChosen: Bool {
+        let isInPane = display.hasButtons && !run.viewport.isPlain
+        return run.viewport.lens == nil && !showsEvents && !isInPane
+    }
 }

@@ -1,5 +1,6 @@
 import ClusterControl
 import Moment
+import Picture
 import Script
 
 // The actions on the clock, and the way through the past.
@@ -28,10 +29,12 @@ extension Action {
             .label(.help, text: "Slow the clock down; ] speeds it up"),
         speed("faster", key: "]", does: "Speed the clock up.", .faster),
         Action(
-            "earlier", keys: "Left", does: "Go back in time by one event. A fault or a write there starts a what-if."
+            "earlier", keys: "Left",
+            does:
+                "Go back in time by one event. A fault or a write there starts a what-if. In Logs, Left, Right, Home and End scroll."
         ) {
             if $0.moment.lens?.isChecks == true { return $0.run.goToEarlierDecision() }
-            $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: 1) : $0.goBack(by: 1)
+            $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: -1) : $0.goBack(by: 1)
         }
         .label(.bar) { $0.isPast || $0.lens != nil ? "back" : !$0.activity.isScript ? "back in time" : nil }
         .label(.help) {
@@ -43,7 +46,7 @@ extension Action {
             "later", keys: "Right",
             does: "Go forward by one event. In the present, with the clock frozen: run the next step."
         ) {
-            if $0.run.viewport.focus == .logs { return $0.run.scrollLogs(by: -1) }
+            if $0.run.viewport.focus == .logs { return $0.run.scrollLogs(by: 1) }
             if !$0.moment.isPast, $0.moment.isFrozen { return $0.perform(.step(1)) }
             guard $0.moment.isPast else {
                 let canStep = $0.setup.limits[.steps] == nil && !$0.run.activity.isTask
@@ -75,16 +78,17 @@ extension Action {
         .label(.help, text: "List the history, and go to one of its moments"),
         Action("first", keys: "Home", does: "Go to the first event that is kept.") {
             if $0.run.past?.index == $0.run.chronicle.firstIndex { $0.say("this is the first event") }
-            $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: Int($0.run.longestLog)) : $0.run.showMoment(after: 0)
+            $0.run.viewport.focus == .logs
+                ? $0.run.scrollLogs(by: -Int(clamping: $0.run.longestLog)) : $0.run.showMoment(after: 0)
         }
         .label(.bar) { $0.isPast ? "first" : nil }
         .label(.help, text: "Go to the first event"),
         Action("now", keys: "End", does: "Return to the present. In a replay, go to its end.") {
             if $0.run.activity.isTrace, !$0.moment.isPast { return $0.perform(.step(.max)) }
-            if !$0.moment.isPast, $0.run.viewport.entriesBack + $0.run.viewport.eventsBack == 0 {
+            if !$0.moment.isPast, !$0.run.viewport.isScrolled {
                 $0.say(Run.presentNotice)
             }
-            $0.run.viewport.entriesBack = 0
+            $0.run.viewport.chosenEntry = nil
             $0.run.returnToPresent()
         }
         .button(.bar) { $0.isPast ? Button("now", name: "Esc") : $0.activity.isTrace ? Button("to the end") : nil }

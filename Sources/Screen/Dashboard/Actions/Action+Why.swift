@@ -43,17 +43,10 @@ extension Action {
         Action(
             "inspect", keys: "Enter",
             does: """
-                Open what the pane shows: the node, messages in Cluster, entries in Logs, the causes of an event in \
-                Events.
+                Open what the pane shows: the node, the entries in Logs, a line's moment in History. In the details, \
+                also the messages in Cluster, and the causes of an event.
                 """, while: { $0.lens != .futures }
-        ) {
-            switch $0.run.viewport.focus {
-            case .nodes, .store: $0.overlays.open(.node($0.run.viewport.selected))
-            case .cluster: $0.overlays.open(.messages)
-            case .logs: $0.overlays.open(.entries)
-            case .events: $0.explain()
-            }
-        }
+        ) { $0.inspect() }
         .label(.nodeBar, .nodeMenu, text: "details"),
         opening(
             "clients", key: "a", does: "Show the clients' calls and answers, and how long the cluster was unavailable."

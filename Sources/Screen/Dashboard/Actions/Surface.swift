@@ -59,14 +59,11 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         }
     }
 
+    /// The keys from "console" to "cut" are always there in free use, so that they keep their places.
     private static let usualBar = [
-        "answer", "next", "back", "futures", "console", "message", "write", "kill", "heal", "partition", "mode",
-        "resize",
-        "lessons",
-        "freeze",
-        "earlier", "later", "first", "now", "earlier-sentence", "picture", "diagram", "slower", "faster", "reset",
-        "filter", "undo",
-        "node-view", "checks", "command",
+        "answer", "next", "back", "futures", "console", "write", "kill", "partition", "cut", "heal", "message", "mode",
+        "lessons", "resize", "freeze", "earlier", "later", "first", "now", "earlier-sentence", "picture", "diagram",
+        "slower", "faster", "reset", "filter", "undo", "node-view", "checks", "command",
     ]
 
     private static let pastBar = ["kill-leader", "kill", "message", "earlier", "later", "earlier-sentence"]

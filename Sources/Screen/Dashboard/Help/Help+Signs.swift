@@ -2,15 +2,17 @@ import Script
 import Views
 
 extension Help {
-    /// Returns the signs of the picture and of the panes, with their meanings.
+    /// Returns the signs of the panes, with their meanings.
     static func signs(_ symbols: Symbols) -> [HelpGroup] {
         func sign(_ letters: String, _ ascii: String, _ sentence: String) -> HelpEntry {
             HelpEntry(symbols.isASCII ? ascii : letters, does: sentence)
         }
         return [
             HelpGroup(
-                "Picture",
+                "Signs",
                 sign("★ LEADER", "* LEADER", "A filled card is a leader. Every colour but red stands for a term."),
+                sign("›n2", ">n2", "The selected node."),
+                HelpEntry("log 9 commit 8", does: "This node's last index and its commit index."),
                 HelpEntry("heard 3 of 5", does: "The voters that this leader has just heard from, with itself."),
                 sign("▰▰▰▱▱", "###..", "The time until this node starts an election."),
                 sign("►", ">", "A heartbeat, and its direction."),
@@ -24,6 +26,12 @@ extension Help {
                 sign("[t2 x←1]", "[t2 x=1]", "An entry of term 2 that this node doesn't know to be committed."),
                 sign("▐t2 x←1▌", "#t2 x=1#", "A filled box: this node knows that the entry is committed."),
                 sign("╎t2 x←1╎", ":t2 x=1:", "An entry on the disk of a node that is down."),
+                sign("▐t2 …▌", "#t2 ~#", "A band: several entries of term 2. Their indices are above it."),
+                sign("▐t2–5▌", "#t2-5#", "A band of the terms 2 to 5, which have no room for a band each."),
+                sign(
+                    "…", "~",
+                    "A band in which this log, its snapshot or its committed part ends. Enlarge Logs to see it."),
+                HelpEntry("snap", does: "The entries that a snapshot has replaced."),
                 HelpEntry("retry: skipped", does: "An entry with a write that the log already has. It isn't applied."),
                 sign("━━┫", "==|", "The entries up to here are committed in the cluster."),
                 HelpEntry("knows of 2/5", does: "The voters that the leader knows to have its last entry."),
@@ -33,41 +41,11 @@ extension Help {
                 sign("=t3=", "=t3=", "The follower has the same entry, so it accepts the request."),
                 sign("≠t2≠", "#t2#", "The follower's entry is of another term, so it refuses the request."),
                 HelpEntry("none", does: "The follower has no entry there, so it refuses the request."),
-                sign("t2✕", "t2x", "An entry that the request on its way will remove.")),
-            HelpGroup(
-                "Pane Nodes",
-                sign("★", "*", "Leader."),
-                sign("○", "o", "Follower."),
-                sign("◐", "%", "Candidate: it asks for votes."),
-                sign("◔", "?", "Pre-candidate: it asks whether it could win (PreVote)."),
-                sign("◌", ",", "Learner: it gets the log and doesn't vote yet."),
-                sign("‖", "=", "Paused."),
-                sign("✕", "x", "Down."),
-                HelpEntry("!", does: "Halted, because it found a broken invariant.")),
-            HelpGroup(
-                "Messages in the pane Cluster",
-                sign("●", "@", "Entries for a follower (AppendEntries)."),
-                sign("◦", ".", "Heartbeat: AppendEntries without entries."),
-                sign("◂", "+", "Acknowledgement."),
-                sign("◃", "!", "Rejection: the logs don't match, or the leader's term is old."),
-                HelpEntry("?", does: "Request for a vote."),
-                sign("✓", "y", "Vote."),
-                sign("✗", "n", "Refused vote."),
-                sign("▣", "#", "Part of a snapshot."),
-                sign("◁", "-", "How much of a snapshot has arrived."),
-                sign("◇", "r", "A follower asks up to which index it must have applied the log to answer a read."),
-                sign("◆", "R", "The leader's answer to that."),
-                sign("»", ">", "The leader asks another node to take over.")),
-            HelpGroup(
-                "Links in the pane Cluster",
-                HelpEntry(symbols.cut, does: "Cut link."),
-                HelpEntry("\(symbols.cut)1>2", does: "Link that is cut from n1 to n2 only."),
-                HelpEntry("\(symbols.held)1>2", does: "Link on which messages from n1 to n2 are held.")),
-            HelpGroup(
-                "Pane Logs",
-                HelpEntry("1", does: "Entry of term 1. Its cell is filled if this node knows that it is committed."),
-                HelpEntry(symbols.nextMark, does: "The next entry that the leader will send (nextIndex)."),
-                HelpEntry(symbols.matchMark, does: "The last entry that the leader knows to match (matchIndex).")),
+                sign("t2✕", "t2x", "An entry that the request on its way will remove."),
+                HelpEntry("5*", does: "In Store: a value that is behind the node that has applied most."),
+                sign("·", ".", "In Store: this node lacks the key."),
+                sign("–", "-", "The node is down. It keeps its commit index and its store only in memory."),
+                HelpEntry("?", does: "The dashboard can't see this, such as the store of your own Raft."))
         ]
     }
 }

@@ -2,6 +2,7 @@ import Canvas
 import ClusterControl
 import Futures
 import Moment
+import Picture
 import RaftCore
 import RaftEvents
 import Script
@@ -17,7 +18,7 @@ extension Mouse {
 
 extension Model {
     mutating func handle(_ mouse: Mouse) {
-        let target = screen.target(row: mouse.row, column: mouse.column, isTap: mouse.action == .tap)
+        let target = screen.target(row: mouse.row, column: mouse.column)
         guard mouse.action == .press || mouse.action == .tap else {
             return turnWheel(by: mouse.action == .wheelUp ? -1 : 1, over: target)
         }
@@ -42,7 +43,7 @@ extension Model {
             if moment.lens == .futures { return run.viewport.select(node) }
             guard run.clusterState[node] != nil else { return }
             // While a partition or a link is chosen, the node belongs to that choice.
-            overlays.top != nil ? click(.node(node, nil)) : select(node)
+            overlays.top != nil ? click(.node(node, .cluster)) : select(node)
         case .entry(let node, let offset):
             let row = (try? FuturesPicture(moment))?.rows.first { $0.node == node }
             run.viewport.entry = row?.boxes.dropFirst(offset).first?.entry
@@ -71,21 +72,22 @@ extension Model {
         say("")
         keyboard.unconfirmed = nil
         switch target {
-        case .node(let node, let pane):
-            if let pane { run.viewport.focus = pane }
+        case .node(let node, _):
             let opens = run.showsNodeActions || setup.display.showsDetails || setup.display.hasButtons
             if node == run.viewport.selected, opens { overlays.open(.node(node)) } else { select(node) }
         case .event(let index):
-            if setup.display.showsDetails { run.viewport.focus = .events }
+            run.viewport.focus = .history
             run.showMoment(after: index)
         case .historyLine(let index): showLine(at: index)
-        case .history: openHistory()
+        case .headline: openHistory()
+        case .key(let key): if overlays.top == nil { press(key) }
+        case .title(run.viewport.focus): run.viewport.isZoomed.toggle()
         case .moment(run.chronicle.timeline.endIndex - 1): run.returnToPresent()
         case .moment(let index): run.showMoment(after: index)
         case .future(let node, let entry):
             select(node)
             run.viewport.entry = entry
-        case .pane(let pane): run.viewport.focus = pane
+        case .pane(let pane), .title(let pane): run.viewport.focus = pane
         case .link(let one, let other):
             order(.links(moment.isCut(one, other) ? .heal : .cut, [LinkReference(from: .node(one), to: .node(other))]))
         case .wall: order(.links(.heal, []))
@@ -101,18 +103,13 @@ extension Model {
 
     private mutating func turnWheel(by step: Int, over target: MouseTarget?) {
         switch target {
-        case .event, .pane(.events): if setup.display.showsDetails { scrollEvents(by: -step * Mouse.wheelLines) }
-        case .pane(.logs): run.scrollLogs(by: -step * Mouse.wheelLines)
+        case .event, .historyLine, .pane(.history), .title(.history): scroll(.history, by: step * Mouse.wheelLines)
+        case .pane(.logs), .title(.logs), .node(_, .logs): scroll(.logs, by: step * Mouse.wheelLines)
+        case .pane(.store): scroll(.store, by: step * Mouse.wheelLines)
         case .moment: step < 0 ? goBack(by: 1) : run.goForward(by: 1)
-        case .historyLine: step < 0 ? goToEarlierStep() : run.goToLaterStep()
         case .line: overlays.top?.scroll(by: step, in: &self)
-        case .node, .future, .pane, .link, .message, .wall, .history, nil: break
+        case .node, .future, .pane, .link, .message, .wall, .headline, .key, .title, nil: break
         }
-    }
-
-    mutating func scrollEvents(by step: Int) {
-        run.viewport.scrollEvents(by: step, count: run.shownLines.count)
-        if run.viewport.eventsBack > 0 { setup.display.showsDetails = true }
     }
 
     /// Selects a node, if the cluster has it.
@@ -125,6 +122,14 @@ extension Model {
             return
         }
         run.viewport.select(node)
-        run.showsNodeActions = !moment.isAsking && moment.lens == nil
+        if !run.viewport.isZoomed { run.viewport.focus = .cluster }
+        run.showsNodeActions = !moment.isAsking && moment.lens == nil && run.viewport.focus == .cluster
+    }
+}
+
+extension Moment {
+    /// Returns whether a link is cut in either direction.
+    fileprivate func isCut(_ one: NodeID, _ other: NodeID) -> Bool {
+        clusterState.link(from: one, to: other).isCut || clusterState.link(from: other, to: one).isCut
     }
 }

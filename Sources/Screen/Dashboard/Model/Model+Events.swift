@@ -51,11 +51,7 @@ extension Model {
         if let first = run.audit.findings[run.reportedFindings...].min(by: { $0.sequence < $1.sequence }) {
             // In a task, the headline is enough, and the keys must stay in sight.
             if !run.activity.isTask { reject("\(first)") }
-            if let entry = first.entry, setup.display.showsDetails,
-                let back = BodyView(moment).details.entriesBack(toShow: entry)
-            {
-                run.viewport.entriesBack = back
-            }
+            if first.entry != nil { run.viewport.chosenEntry = nil }
         }
         run.reportedFindings = run.audit.findings.count
         // A cluster that is only watched can't be frozen, and a lesson or a task stops by itself.

@@ -214,15 +214,12 @@ extension Model {
         effects.append(.start(Start(presentation.subject, step: max(presentation.step, leastStep))))
     }
 
-    /// Leads on from the lesson that ended last, if there is one. Otherwise scrolls the events.
+    /// Leads on from the lesson that ended last, if there is one.
     private mutating func resumeLecture() {
         guard let continuation = moment.continuation else {
-            if run.viewport.eventsBack == 0, !run.activity.isTrace {
-                say(
-                    setup.display.showsDetails
-                        ? "these are the latest events; s lists the course" : "s lists the course")
+            if !run.activity.isTrace {
+                say(run.viewport.focus == .cluster ? "s lists the course" : "there is nothing newer")
             }
-            scrollEvents(by: -10)
             return
         }
         effects.append(.lesson(continuation.place))

@@ -34,7 +34,10 @@ package struct Model: Sendable {
     package var moment: Moment {
         let traits = overlays.top?.traits
         let lens = traits?.choosesNodes == true ? nil : run.viewport.lens
-        let needsCells = overlays.needsCells ?? (setup.display.showsDetails && lens == nil)
+        // A browser's own picture has no focus, and no enlarged pane.
+        let isInPane = setup.display.hasButtons && !run.viewport.isPlain
+        let hasDetails = setup.display.showsDetails || !run.viewport.filter.isEmpty
+        let needsCells = overlays.needsCells ?? ((hasDetails || isInPane) && lens == nil)
         return Moment(
             setup, classroom, run, lens: lens, plannedSide: traits?.plannedSide,
             chosenMessage: run.isStill ? traits?.pick?.resolved(in: run) : nil, needsCells: needsCells,
@@ -126,7 +129,7 @@ package struct Model: Sendable {
         nameEvent(ifAt: before)
     }
 
-    /// Events of the same instant may have the same picture. The details have their own pane for events.
+    /// Events of the same instant may have the same picture. The details list the events anyway.
     mutating func nameEvent(ifAt time: Instant) {
         guard moment.isPast, time.clockText == run.now.clockText, !moment.needsCells else { return }
         guard moment.lens?.hidesCluster != true else { return say("another event at the same time") }

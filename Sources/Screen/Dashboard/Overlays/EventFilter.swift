@@ -1,5 +1,6 @@
 import Canvas
 import Moment
+import Picture
 
 /// The line in which the events' filter is typed.
 final class EventFilter: Overlay {
@@ -13,6 +14,7 @@ final class EventFilter: Overlay {
         [
             Action("close", keys: "Esc") {
                 $0.run.viewport.filter = ""
+                if !$0.run.viewport.isZoomed { $0.run.viewport.focus = .cluster }
                 $0.overlays.pop()
             }
             .label(.barEnd, text: "show all events").label(.browser, text: "show all"),

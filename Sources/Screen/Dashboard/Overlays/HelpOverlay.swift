@@ -72,7 +72,7 @@ final class HelpOverlay: Overlay {
         let visible = rows.dropFirst(firstRow(of: rows, at: moment).index).prefix(moment.body.rows - 2)
         let part = visible.count < rows.count ? "\(visible.startIndex + 1) to \(visible.endIndex) of \(rows.count)" : ""
         let title = filter.text.isEmpty ? "Help" : "Help on '\(filter.line)'"
-        canvas.draw(moment.framed(nil, moment.body, title: title, note: part), row: 1, column: 0)
+        canvas.draw(moment.framed(moment.body, title: title, note: part), row: 1, column: 0)
         for (offset, row) in visible.enumerated() {
             draw(row, at: 2 + offset, cutMark: moment.symbols.ellipsis, on: &canvas)
         }

@@ -47,7 +47,7 @@ struct ListBox: View {
     func item(row: Int) -> Int? { row < 2 ? nil : visible.dropFirst((row - 2) / itemRows).first }
 
     func draw(title: String, note: String = "", on canvas: inout Canvas, isTicked: (Int) -> Bool = { _ in false }) {
-        canvas.draw(moment.framed(nil, moment.body, title: title, note: note), row: 1, column: 0)
+        canvas.draw(moment.framed(moment.body, title: title, note: note), row: 1, column: 0)
         let room = moment.size.columns - columns.text - margin
         for (place, index) in visible.enumerated() {
             let rows = 2 + place * itemRows..<2 + (place + 1) * itemRows

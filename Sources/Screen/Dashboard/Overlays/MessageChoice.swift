@@ -33,7 +33,6 @@ final class MessageChoice: Overlay {
             if let refusal = model.setup.limits[.clock] { return model.reject(refusal) }
             model.perform(.freeze)
         }
-        model.setup.display.showsDetails = false
         model.run.show(nil)
         model.overlays.show(MessageChoice())
     }

@@ -32,12 +32,10 @@ final class PageOverlay: Overlay {
         var visible: Range<Int> { cursor.visible(in: area.size.rows - 2) }
     }
 
-    /// Returns the page's place and its lines. It covers as much of the panes as it needs. Of wide panes it covers only
-    /// those on the right, and on a narrow screen it covers everything.
+    /// Returns the page's place and its lines. It covers as much of the panes as it needs.
+    /// On a narrow screen it covers everything.
     func layout(at moment: Moment) -> Layout {
-        let below = BodyView(moment)
-        var area = below.area
-        if area.size.columns >= 150, moment.display.showsDetails { _ = area.takeLeft(below.details.leftColumns) }
+        var area = BodyView(moment).area
         let lines = page.lines(at: moment, columns: area.size.columns - 4)
         if moment.isNarrow {
             let isCut = lines.contains { Glyph.width(of: $0.text) > area.size.columns - 4 }
@@ -79,7 +77,7 @@ final class PageOverlay: Overlay {
 
     private func box(for text: String, at moment: Moment) -> Canvas {
         let size = Size(rows: PageOverlay.wholeLineRows, columns: moment.size.columns)
-        var canvas = moment.framed(nil, size, title: "The chosen line")
+        var canvas = moment.framed(size, title: "The chosen line")
         for (row, line) in zip(1...canvas.inside.rows, Glyph.wrapped(text, columns: size.columns - 4)) {
             canvas.write(line, row: row, column: 2)
         }

@@ -54,7 +54,7 @@ final class TaskSheet: Overlay {
 
     func draw(_ moment: Moment, on canvas: inout Canvas) {
         let title = moment.activity.task?.heading ?? ""
-        canvas.draw(moment.framed(nil, moment.body, title: title, note: ""), row: 1, column: 0)
+        canvas.draw(moment.framed(moment.body, title: title, note: ""), row: 1, column: 0)
         for (offset, line) in lines(at: moment).dropFirst(firstLine(at: moment)).prefix(moment.body.rows - 2)
             .enumerated()
         {

@@ -17,15 +17,19 @@ extension Screen {
             }.filter { !$0.isEmpty }
         }
         let isCovered = overlays.visible != nil || moment.lens != nil || !moment.isLargeEnough
-        if !isCovered, !moment.display.showsDetails {
-            let area = BodyView(moment).picture.area
+        let picture = BodyView(moment).picture
+        if !isCovered, !moment.showsEvents, picture.layout.enlarged == nil {
+            let area = picture.area
             let history = moment.history
             return lines(0..<area.row, 0..<moment.size.columns) + [spokenHeadline].compactMap { $0 }
                 + moment.picture.spokenLines + history.lines.suffix(3).map(history.text)
                 + lines(area.rows.upperBound..<moment.size.rows, 0..<moment.size.columns)
         }
-        let areas = isCovered ? [] : BodyView(moment).details.panes.map { $0.1 }
-        let top = areas.map { $0.row }.min() ?? 0
+        var places = Pane.allCases.compactMap { picture.layout.panes[$0] }
+        // The table says all that the ring does.
+        if let table = picture.layout.table { places[0] = table }
+        let areas = isCovered ? [] : places.map(picture.onScreen)
+        let top = isCovered ? 0 : picture.onScreen(picture.layout.headline).rows.upperBound
         let bottom = min(moment.size.rows, areas.map { $0.rows.upperBound }.max() ?? 0)
         let middle = areas.flatMap { lines($0.rows, $0.columns) }
         return lines(0..<top, 0..<moment.size.columns) + middle
@@ -35,7 +39,7 @@ extension Screen {
     /// True for lines, blocks, bars and Braille dots.
     private static func isDrawing(_ cell: String) -> Bool {
         switch cell.unicodeScalars.first?.value ?? 0 {
-        case 0x2500...0x254b, 0x2580...0x259f, 0x25b0...0x25b1, 0x2800...0x28ff: true
+        case 0x2500...0x254b, 0x256d...0x2570, 0x2580...0x259f, 0x25b0...0x25b1, 0x2800...0x28ff: true
         default: false
         }
     }
@@ -60,7 +64,7 @@ extension Screen {
 
     /// Returns what has happened after a timeline index: the lines of the history, or the events of the details.
     package func spokenNews(after index: Int) -> [(text: String, index: Int)] {
-        guard !moment.display.showsDetails else { return spokenEvents(after: index).map { ($0.text, $0.index) } }
+        guard !moment.showsEvents else { return spokenEvents(after: index).map { ($0.text, $0.index) } }
         let history = moment.history
         let hasGoneBack = moment.isPast && history.lines.allSatisfy { $0.index < index }
         let lines = hasGoneBack ? Array(history.lines.suffix(1)) : history.lines.filter { $0.index > index }

@@ -49,7 +49,7 @@ struct KeyBar {
                 continue
             }
             placed.append((button: button, columns: columns))
-            start = columns.upperBound + 2
+            start = columns.upperBound + 2 + button.spareWidth
         }
         return (placed, rest)
     }
@@ -69,12 +69,15 @@ struct KeyBar {
 }
 
 extension Button {
+    /// "revive" is longer than "kill", and must not shift the keys after it.
+    fileprivate var spareWidth: Int { action == "kill" && effect.hasPrefix("kill ") ? 2 : 0 }
+
     fileprivate var width: Int { Glyph.width(of: name) + (effect.isEmpty ? 0 : 1 + Glyph.width(of: effect)) }
 }
 
 extension Moment {
     /// True if the row above the keys isn't needed by a lesson, or for the history's second line.
     fileprivate var hasSpareRow: Bool {
-        hasTimelineBar && !activity.isScript && !(showsPicture && BodyView(self).picture.layout.historyRows == 1)
+        hasTimelineBar && !activity.isScript && !(lens == nil && BodyView(self).picture.layout.historyRows == 1)
     }
 }

@@ -1,6 +1,7 @@
 import Canvas
 import Moment
 import Painter
+import Picture
 import Views
 
 /// The whole screen: the views of a moment, with the overlays over them.
@@ -46,8 +47,10 @@ package struct Screen: View {
         name.hasSuffix(".svg") ? screenshot.svg(moment.display.theme) : screenshot.text
     }
 
-    /// The selected line of the top overlay; `nil` if it has none.
-    package var chosenLine: String? { overlays.top?.chosenLine(at: moment) }
+    /// The selected line of the top overlay or of the history; `nil` if there is none.
+    package var chosenLine: String? {
+        overlays.top?.chosenLine(at: moment) ?? moment.chosenHistoryLine.map(moment.history.text)
+    }
 
     /// Returns the button at a cell.
     func button(row: Int, column: Int) -> Button? {
@@ -58,14 +61,15 @@ package struct Screen: View {
     }
 
     /// Returns the item at a cell; `nil` if it has none, or a button.
-    func target(row: Int, column: Int, isTap: Bool = false) -> MouseTarget? {
+    func target(row: Int, column: Int) -> MouseTarget? {
         guard contains(row: row, column: column) else { return nil }
         if moment.consoleRows > 0, let line = overlays.top?.line(row: row, column: column, at: moment) {
             return .line(line)
         }
-        if let target = footer.history.target(row: row, column: column) { return target }
+        let isCovered = overlays.visible != nil && row <= moment.body.rows
+        if !isCovered, let target = footer.history.target(row: row, column: column) { return target }
         guard let top = overlays.top, top.traits.covers != .nothing else {
-            return BodyView(moment).target(row: row, column: column, isTap: isTap)
+            return BodyView(moment).target(row: row, column: column)
         }
         return top.line(row: row, column: column, at: moment).map { .line($0) }
     }

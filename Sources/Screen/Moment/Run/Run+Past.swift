@@ -1,6 +1,7 @@
 import ClusterControl
 import Picture
 import RaftAudit
+import RaftCore
 import RaftEvents
 import ScriptPlayer
 
@@ -12,7 +13,7 @@ extension Run {
     /// The notice for a key that would go forward from the present.
     package static let presentNotice: String = "this is the present already"
 
-    /// The lines of the events pane: up to the moment on the screen, and matching the filter. While a lesson's question
+    /// The events as lines: up to the moment on the screen, and matching the filter. While a lesson's question
     /// is open, events since the previous step are hidden, because they would reveal the answer.
     package var shownLines: ArraySlice<EventLog.Line> {
         chronicle.log.lines(matching: viewport.filter, upTo: past?.index ?? presentation?.indexBeforeQuestion ?? .max)
@@ -31,7 +32,7 @@ extension Run {
             .reduce(into: []) { stops, line in if stops.last ?? -1 < line.index { stops.append(line.index) } }
     }
 
-    /// Goes back by `count` lines of the events pane. From the present, the first stop is the last event that matches
+    /// Goes back by `count` events. From the present, the first stop is the last event that matches
     /// the filter. Without a filter it is the event before the last, because the present already shows the state after
     /// the last event.
     ///
@@ -48,7 +49,7 @@ extension Run {
         return nil
     }
 
-    /// Goes forward by `count` lines of the events pane, at most to the present.
+    /// Goes forward by `count` events, at most to the present.
     package mutating func goForward(by count: Int) {
         guard let past else { return }
         let later = stops.drop { $0 <= past.index }
@@ -97,16 +98,21 @@ extension Run {
         // The last answer belongs to the present.
         if past == nil { notice = Notice("") }
         past = chronicle.timeline.moment(after: index)
-        viewport.eventsBack = 0
+        viewport.followHistory()
         viewport.selectExisting(among: clusterState.nodes)
     }
 
     package mutating func returnToPresent() {
         past = nil
-        viewport.eventsBack = 0
+        viewport.followHistory()
         presentation?.turnToLatest()
         viewport.selectExisting(among: clusterState.nodes)
     }
 
-    package mutating func scrollLogs(by step: Int) { viewport.scrollLogs(by: step, length: Int(longestLog)) }
+    /// Chooses a later or an earlier entry. At the newest one, the logs follow new entries again.
+    package mutating func scrollLogs(by step: Int) {
+        let present = Int64(clamping: min(viewport.chosenEntry?.rawValue ?? .max, longestLog))
+        let index = max(firstEntry, UInt64(clamping: present + Int64(step)))
+        viewport.chosenEntry = index < longestLog ? LogIndex(index) : nil
+    }
 }

@@ -101,6 +101,11 @@ package struct Run: Sendable {
     /// The index of the last entry in any log.
     package var longestLog: UInt64 { clusterState.nodes.map { $0.log.last.rawValue }.max() ?? 0 }
 
+    /// The first index to which the logs can be scrolled. If all have snapshots, it is the last one that these cover.
+    package var firstEntry: UInt64 {
+        max(boardStart?.rawValue ?? 1, clusterState.nodes.map { $0.log.base.index.rawValue }.min() ?? 0)
+    }
+
     /// Returns the script that repeats this run.
     package func savedScript(for path: String = "Your cluster", savedAt time: String) -> String {
         chronicle.transcript.text(for: path, savedAt: time, endingIn: chronicle.auditedState)
@@ -110,7 +115,9 @@ package struct Run: Sendable {
     package mutating func restart(as activity: Activity) {
         if let task = activity.task { console.follow(script: task.script) } else { console.leaveTask() }
         self.activity = activity
-        (chronicle, past, openCall, reportedFindings, viewport.eventsBack) = (Chronicle(), nil, nil, 0, 0)
+        (chronicle, past, openCall, reportedFindings) = (Chronicle(), nil, nil, 0)
+        viewport.followHistory()
+        viewport.chosenEntry = nil
     }
 
     /// The first index of a typed board; `nil` for any other cluster.

@@ -1,3 +1,4 @@
+import Picture
 import RaftCore
 import RaftEvents
 import Script
@@ -9,14 +10,21 @@ package struct Viewport: Sendable {
     /// The chosen entry in the view of the futures; `nil` while a node is chosen.
     package var entry: LogPosition?
     /// The pane that has the focus. Keys such as Enter act on it.
-    package var focus: Pane = .nodes
+    package var focus: Pane = .cluster { didSet { isOnMessages = false } }
+    /// True if the focus is on the ring's messages. In the details, Tab stops there before it returns to the table.
+    package private(set) var isOnMessages: Bool = false
     /// Whether the focused pane takes the space of all panes.
     package var isZoomed: Bool = false
     /// The text that an event must contain to be shown; empty for all events.
     package var filter: String = ""
-    /// How far the events pane (in lines) and the logs pane (in entries) are scrolled back.
+    /// The number of lines by which the events are scrolled back.
     package var eventsBack: Int = 0
-    package var entriesBack: Int = 0
+    /// The position of the chosen line of the history; `nil` for the line of the moment on the screen.
+    package var chosenLine: Int?
+    /// The entry that the logs are scrolled to; `nil` while they follow the newest one.
+    package var chosenEntry: LogIndex?
+    /// The position of the first key in the enlarged store.
+    package var firstKey: Int = 0
     /// The view that the user has opened.
     private var chosenLens: Lens?
     /// The view that the lesson's step has called up, until the user closes it.
@@ -26,7 +34,7 @@ package struct Viewport: Sendable {
     /// The timeline index of an event whose checks the user has asked for. It may be routine.
     var chosenDecision: Int?
 
-    /// The view that takes the place of the picture or the panes.
+    /// The view that takes the place of the panes.
     package var lens: Lens? { lessonLens ?? chosenLens }
 
     package mutating func show(_ lens: Lens?) {
@@ -55,21 +63,45 @@ package struct Viewport: Sendable {
         if lessonLens == nil { chosenLens = changed } else { lessonLens = changed }
     }
 
-    /// Whether all panes show the latest events.
-    package var isPlain: Bool { !isZoomed && filter.isEmpty && eventsBack == 0 }
+    /// True if the logs or the history are scrolled back.
+    package var isScrolled: Bool { eventsBack > 0 || chosenLine != nil || chosenEntry != nil }
 
-    /// Resets everything that only the panes show.
-    mutating func leavePanes() {
-        focus = .nodes
-        isZoomed = false
-        filter = ""
-        eventsBack = 0
-        entriesBack = 0
+    /// True if Page Down has something to scroll.
+    package var canScrollOn: Bool { focus == .store || focus != .cluster && isScrolled }
+
+    /// True for the usual screen, to which Esc leads.
+    package var isPlain: Bool {
+        let isAtHome = focus == .cluster && !isOnMessages && !isZoomed
+        return isAtHome && filter.isEmpty && !isScrolled
     }
 
-    package mutating func changeFocus(by step: Int) {
-        let panes = Pane.allCases
-        focus = panes[(focus.rawValue + step + panes.count) % panes.count]
+    /// Returns to the usual screen.
+    package mutating func leavePanes() {
+        focus = .cluster
+        isZoomed = false
+        filter = ""
+        chosenEntry = nil
+        firstKey = 0
+        followHistory()
+    }
+
+    mutating func followHistory() {
+        eventsBack = 0
+        chosenLine = nil
+    }
+
+    package mutating func enlarge(_ pane: Pane) {
+        show(nil)
+        focus = pane
+        isZoomed = true
+    }
+
+    package mutating func changeFocus(by step: Int, stopsAtMessages: Bool) {
+        let count = Pane.allCases.count + (stopsAtMessages ? 1 : 0)
+        let next = Pane(rawValue: ((isOnMessages ? Pane.allCases.count : focus.rawValue) + step + count) % count)
+        focus = next ?? .cluster
+        isOnMessages = next == nil
+        chosenLine = nil
     }
 
     /// Selects the node that is `step` places after the selected one.
@@ -86,17 +118,6 @@ package struct Viewport: Sendable {
     package mutating func scrollEvents(by step: Int, count: Int) {
         eventsBack = min(max(0, eventsBack + step), max(0, count - 1))
     }
-
-    mutating func scrollLogs(by step: Int, length: Int) { entriesBack = min(max(0, entriesBack + step), length) }
-}
-
-/// The panes, in the order in which Tab visits them.
-package enum Pane: Int, CaseIterable, Sendable {
-    case nodes
-    case logs
-    case store
-    case events
-    case cluster
 }
 
 extension Lens {

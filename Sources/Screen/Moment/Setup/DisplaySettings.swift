@@ -10,7 +10,7 @@ package struct DisplaySettings: Hashable, Sendable {
     /// True if buttons beside the screen replace the keys in its last line.
     package var hasButtons: Bool = false
 
-    /// True if the panes are shown instead of the picture.
+    /// True if Cluster has the table of nodes, and History lists every event.
     package var showsDetails: Bool = false
     /// False if the user has hidden the headline and the history.
     package var hasSentence: Bool = true

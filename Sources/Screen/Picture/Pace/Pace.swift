@@ -91,7 +91,7 @@ package struct Pace: Sendable {
         for line in lines { add(.line(line)) }
         guard lines.contains(where: { !$0.news.isCommand }) else { return }
         // A repair needs columns that may have been hidden until then.
-        let hasRepair = logsBeforeNews?.logs.columns.contains { $0.isInRepair } ?? false
+        let hasRepair = logsBeforeNews?.logs.rows.contains { $0.repair != nil } ?? false
         let beginsRepair = !hasRepair && lines.contains { $0.news.repairStep?.isHurried == false }
         // In a flood of calls, the next one would discard these columns before any frame has shown them.
         let isFlood = inputs.count >= Pace.inputsMax / 2

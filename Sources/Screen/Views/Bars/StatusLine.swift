@@ -28,21 +28,25 @@ package struct StatusLine: View {
         // The automatic rate changes its width, which must not rearrange the line.
         var room = moment.size.columns - max(Glyph.width(of: clock.text), moment.paceControl == .none ? 0 : 12)
         var items = statusItems
+        func separator(before item: StatusItem, isTight: Bool) -> String {
+            let keepsPlace = item.rank == Self.fixed || item.rank >= 0 && item.text.hasPrefix("safe ")
+            return isTight && !keepsPlace ? "  " : " \(symbols.separator) "
+        }
         func text(isTight: Bool) -> StyledText {
             items.enumerated().flatMap { place, item -> StyledText in
-                let separator = isTight && item.rank != Self.fixed ? "  " : " \(symbols.separator) "
-                return (place == 0 ? [] : [(separator, .faint)]) + [(item.text, item.style)]
+                (place == 0 ? [] : [(separator(before: item, isTight: isTight), .faint)]) + [(item.text, item.style)]
             }
         }
-        func fits(isTight: Bool) -> Bool {
-            items.reduce(-2) { $0 + Glyph.width(of: $1.text) + (isTight && $1.rank != Self.fixed ? 2 : 3) } <= room
-        }
+        func fits(isTight: Bool) -> Bool { text(isTight: isTight).width < room }
         // Before an important item is left out, the separators become narrower, and the verdict shorter.
         while let rank = items.map({ $0.rank }).max(), rank > Self.fixed, !fits(isTight: rank <= 2),
             let last = items.lastIndex(where: { $0.rank == rank })
         {
-            if items[last].text == "\(safe) linearizable \(symbols.tick)" {
-                items[last].text = safe
+            if rank <= 2, let verdict = items.firstIndex(where: { $0.text == "\(safe) linearizable \(symbols.tick)" }) {
+                items[verdict].text = safe
+                items[verdict].rank = 1
+            } else if items[last].text == safe, let mode = items.firstIndex(where: { $0.text == "paper mode" }) {
+                items[mode].text = "paper"
             } else if let verdict = items.firstIndex(where: { $0.rank < 0 && $0.text.hasPrefix(safe + " ") }), rank <= 0
             {
                 items[verdict].text.removeFirst(safe.count + 1)
@@ -98,7 +102,9 @@ package struct StatusLine: View {
         // In a lesson, these would come and go with the items that a question hides.
         if !moment.activity.isScript {
             title +=
-                (isTitleFirst ? [("raft-tui", 5, .faint)] : []) + [(count.of("node", "nodes"), 4, .faint)]
+                (moment.size.columns >= 130 && isTitleFirst ? [("raft-tui", 5, .faint)] : []) + [
+                    (count.of("node", "nodes"), 4, .faint)
+                ]
         }
         // Nothing that may be left out comes before the term and the commit index.
         if isTitleFirst { title[0].text = " " + title[0].text }
@@ -109,7 +115,7 @@ package struct StatusLine: View {
         if moment.canBranch { items.append(("SIMULATED", moment.run.isWhatIf ? 3 : 1, .faint)) }
         if audit.isMidway { items.append(("WATCHED", 3, .faint)) }
         items += modeText.map { ($0.text, $0.rank, .faint) }
-        if let loss = clusterState.links.values.map({ $0.loss }).max(), loss > 0, !moment.display.showsDetails {
+        if let loss = clusterState.links.values.map({ $0.loss }).max(), loss > 0 {
             let isEven = clusterState.links.values.count { $0.loss == loss } == count * (count - 1)
             items.append(("loss \(isEven ? "" : "up to ")\(PercentText.text(of: loss))", 1, .fault))
         }
@@ -120,8 +126,10 @@ package struct StatusLine: View {
         let isLost = moment.run.shownRecent.peaks.lostCommit(in: clusterState) != nil
         if isLost { items.append(("COMMIT LOST", isBad ? Self.notable : Self.alarming, .fault.reversed)) }
         if !verdict.isEmpty, isBad || !isLost {
-            items.append(
-                (verdict, isBad ? Self.alarming : wasStale ? Self.notable : 2, isBad ? .fault.reversed : .faint))
+            // The verdict follows the commit index, so that it stays in its place when other items come and go.
+            let place = items.firstIndex { $0.text.hasPrefix("commit ") }.map { $0 + 1 } ?? items.count
+            let rank = wasStale ? Self.notable : 2
+            items.insert(isBad ? (verdict, Self.alarming, .fault.reversed) : (verdict, rank, .faint), at: place)
         }
         if !moment.isAsking, presentation?.hasSaid("majorit") != false { items.append(majority) }
         return items
@@ -163,9 +171,14 @@ package struct StatusLine: View {
         let width = longest + "leader  t\(term)".count
         // A phone has room only for the leader.
         let rank = moment.size.columns < 60 ? 3 : Self.fixed
+        // A wide line keeps room for a second digit.
+        func field(_ name: String, _ number: UInt64) -> String {
+            "\(name) \(number)" + (isTitleFirst && number < 10 ? " " : "")
+        }
         var items: [StatusItem] = [
             (name + String(repeating: " ", count: max(0, width - Glyph.width(of: name))), Self.fixed, .plain),
-            ("term \(term)", rank, Style(Ink(term))), ("commit \(recent.committed(in: clusterState))", rank, .faint),
+            (field("term", term.rawValue), rank, Style(Ink(term))),
+            (field("commit", recent.committed(in: clusterState).rawValue), rank, .faint),
         ]
         func remark(_ text: String, _ rank: Int) { items.append((names.put(into: text), rank, .plain.bold)) }
         if let leaderCount, !isScript { remark(leaderCount, moment.size.columns < 60 ? 2 : Self.notable) }

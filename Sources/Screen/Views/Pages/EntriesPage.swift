@@ -6,13 +6,13 @@ import Picture
 import RaftCore
 import RaftEvents
 
-/// The entries, the latest first: which nodes store an entry, and which know that it is committed. If logs differ at an
+/// The entries, from the chosen or the latest one backwards: which nodes store an entry, and which know that it is committed. If logs differ at an
 /// index, each entry there has its own line.
 struct EntriesPage: View {
     let moment: Moment
 
     var lines: [Page.Line] {
-        let last = moment.run.longestLog
+        let last = min(viewport.chosenEntry?.rawValue ?? .max, moment.run.longestLog)
         let first = clusterState.nodes.map { $0.log.base.index.rawValue }.min() ?? 0
         guard last > first else { return [] }
         let shown = max(first + 1, last > Self.entriesMax ? last - Self.entriesMax + 1 : 1)
@@ -32,7 +32,7 @@ struct EntriesPage: View {
         let terms = Set(clusterState.nodes.compactMap { $0.log.term(at: index) })
         return terms.sorted(by: >).map { term in
             let holders = clusterState.nodes.filter { $0.log.term(at: index) == term }
-            let entry = holders.lazy.compactMap { $0.log.entry(at: index) }.first
+            let entry = holders.lazy.compactMap { $0.log.recalledEntry(at: index) }.first
             let what = entry.map { clusterState.name(of: $0) == nil ? "" : $0.summary } ?? "?"
             let waiting = clusterState.isDerived ? [] : holders.filter { $0.durable < index }
             let committed = holders.filter { $0.isRunning && $0.commit >= index }

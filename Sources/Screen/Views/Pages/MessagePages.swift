@@ -24,10 +24,9 @@ package struct MessagePages: View {
     var list: [Page.Line] {
         clusterState.inFlight.all.map { flight in
             let message = flight.sent.message
-            let (sign, style, _) = symbols.sign(of: message)
             return Page.Line(
                 [
-                    (Page.padded("#\(flight.sent.number)", to: 9), .plain.bold), (sign + " ", style),
+                    (Page.padded("#\(flight.sent.number)", to: 9), .plain.bold),
                     ("\(message.from) \(symbols.arrow) \(message.to)  ", .plain), (message.summary, .plain),
                     ("  " + arrival(of: flight), .faint),
                 ], link: .inspect(flight.sent.number))

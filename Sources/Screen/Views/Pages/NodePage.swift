@@ -2,6 +2,7 @@ import Canvas
 import KeyValue
 import Moment
 import Painter
+import Picture
 import RaftCore
 import RaftEvents
 
@@ -16,14 +17,18 @@ struct NodePage: View {
     }
 
     private func standingLines(_ node: NodeState) -> [Page.Line] {
-        let (sign, word, style) = symbols.appearance(of: node)
-        var lines = [Page.Line.fact("role", "\(sign) \(word)" + (node.isPaused ? ", paused" : ""), style)]
+        let card = moment.picture.cards.first { $0.id == node.id }
+        var lines = card.map { [Page.Line.fact("role", $0.role.words[0], $0.style)] } ?? []
         if let halted = node.halted { lines.append(.fact("halted", halted, Style(.red, isBold: true))) }
         if let failure = node.failure { lines.append(.fact("failed", failure, Style(.red, isBold: true))) }
         lines.append(.fact("leader", node.leader?.description ?? "unknown"))
         lines.append(.fact("members", node.members?.description ?? "as the cluster began"))
         if let port = node.port { lines.append(.fact("listens on", "127.0.0.1:\(port)")) }
         lines.append(.fact("election timer", timerText(node)))
+        if !clusterState.isOnlyAsked {
+            lines.append(
+                .fact("messages", "\(clusterState.inFlight.count) on their way in the cluster", link: .open(.messages)))
+        }
         return lines
     }
 
@@ -31,12 +36,20 @@ struct NodePage: View {
         guard node.isRunning else { return "none: the node is down" }
         if node.isTimerHeld { return "held: it never expires" }
         if clusterState.isForeign, node.standing != .leader {
-            let silence = moment.silence(of: node).flatMap { NodesPane(moment: moment).silenceTexts($0).first }
+            let silence = moment.silence(of: node).map(silenceText)
             return "can't be seen; " + (silence ?? "the leader is heard")
         }
         guard let timer = node.timer else { return "none: the node leads" }
         let left = max(0, (timer.deadline - now).nanoseconds / 1_000_000)
         return "\(left) of \(timer.timeout.nanoseconds / 1_000_000) ms left"
+    }
+
+    /// Returns the time since a node has heard from a leader, with its timeouts: `silent 3.1 s of 5-10 s`.
+    private func silenceText(_ silence: Interval) -> String {
+        let time = Picture.Fact.silent(silence).words[0]
+        // The timeouts of a program that only its messages show are unknown.
+        guard !clusterState.isDerived, let timeouts = clusterState.settings?.electionTimeout else { return time }
+        return "\(time) of \(timeouts.map { RateText.plain($0.seconds) }.joined(separator: "-")) s"
     }
 
     private func persistentLines(_ node: NodeState) -> [Page.Line] {

@@ -1,68 +1,107 @@
-// The logs as a table, the clients' calls, and the story.
+// The logs and the stores as a table, the clients' calls, and the history. `Picture+Columns.swift` explains how logs fold.
 
-/** The widths of the table's parts in em: a node's name, its remark, commit index and store, and a box with only a term. */
-const logWidths = { name: 2.6, remark: 4.6, shortRemark: 2.6, nextEntry: 6.3, shortStore: 2.6, commit: 3, store: 4.4, narrow: 1.6 }
+/** The widths of the table's parts in em: a node's name, its remark, its commit index, the smallest store, and a box with only a term. */
+const logWidths = { name: 2.6, remark: 4.6, shortRemark: 2.6, nextEntry: 6.3, commit: 3, store: 3, narrow: 1.6 }
 /** The letters of small text in one em. */
 const lettersPerEm = 2
 const entryLettersMax = 14
+const valueLettersMax = 10
 
 const aliasLettersMax = 6
 const nameWidth = ({ rows }) => logWidths.name + Math.max(0, ...rows.map(({ alias }) => alias ? .4 + .5 * Math.min(aliasLettersMax, alias.length) : 0))
 const wordsIn = ({ rows }, place) => rows.map(row => row.cells[place]?.words ?? row.cells[place] ?? '').filter(words => words !== '?')
+const totalWidth = parts => parts.reduce((sum, { width }) => sum + width, 0)
 
-/** Returns the width of a column with its words. A compact box has its term beside them. */
-const fullWidth = (logs, place, isCompact) =>
-  Math.min(entryLettersMax, Math.max(3, ...wordsIn(logs, place).map(words => words.length))) * .56 + (isCompact ? 1.9 : 1.4)
-
-/**
- * Returns the most important columns that fit into `room`, in their order, each with its place and its width. Where the
- * logs differ in more columns than fit with their words, most boxes have only their terms.
- */
-function fittingColumns(logs, room, isCompact) {
-  const { columns } = logs, wordsAt = place => wordsIn(logs, place)
-  const all = columns.map(({ importance }, place) => ({ place, importance, isNarrow: !wordsAt(place).some(Boolean) }))
-    .sort((one, other) => other.importance - one.importance || other.place - one.place)
-  const widthOf = ({ isNarrow, place }) => isNarrow ? logWidths.narrow : fullWidth(logs, place, isCompact)
-  // Entries without a command are the first to lose their words.
-  if (all.reduce((sum, each) => sum + widthOf(each), 0) > room) {
-    for (const column of all) column.isNarrow ||= wordsAt(column.place).every(words => !words || words === 'no-op')
-  }
-  const important = all.filter(column => column.importance > 0)
-  for (const column of [...all].reverse()) {
-    if (important.reduce((sum, each) => sum + widthOf(each), 0) > room) column.isNarrow = true
-  }
-  return all.filter((column, order) => (room -= widthOf(column)) >= 0 || !order)
-    .map(column => ({ ...column, width: widthOf(column) })).sort((one, other) => one.place - other.place)
+/** Returns a row's cell for a slot, which shows the columns from one place to another. */
+function foldedCell({ cells }, { from, to }) {
+  const first = cells[from], last = cells[to]
+  if (first === last) return first
+  if (!first?.term || !last?.term || first.isCommitted !== last.isCommitted) return '…'
+  return { words: '', firstTerm: first.firstTerm ?? first.term, term: last.term, ink: last.ink, isCommitted: last.isCommitted }
 }
 
-/** Returns the columns of the boxes, and the widths of the remarks and the stores. A new entry takes its room from the remarks. */
+/** Returns `2` for an entry of term 2, and `2 …` or `2–5` for a band. */
+function termsOf({ firstTerm, term }) {
+  if (!firstTerm) return term
+  return firstTerm === term ? `${term} …` : `${firstTerm}–${term}`
+}
+
+/** Returns a slot with its indices and its width. A compact box has its term beside its words. */
+function logSlot(logs, from, to, wantsWords, isCompact) {
+  const { index } = logs.columns[from], { last } = logs.columns[to], words = wordsIn(logs, from)
+  const range = index.length < 3 ? `${index}–${last}` : `…${last}`, label = index === last ? index : range
+  const isNarrow = !wantsWords || !words.some(Boolean)
+  const texts = logs.rows.map(row => foldedCell(row, { from, to })).map(cell => cell?.term ? `t${termsOf(cell)}` : cell?.slice(0, 4) ?? '')
+  const narrow = Math.max(logWidths.narrow, .3 + label.length / lettersPerEm, ...texts.map(text => .6 + text.length / lettersPerEm))
+  const full = Math.min(entryLettersMax, Math.max(3, ...words.map(each => each.length))) * .56 + (isCompact ? 1.9 : 1.4)
+  return { from, to, index, last, label, isNarrow, width: isNarrow ? narrow : Math.max(full, narrow, .3 + .65 * label.length) }
+}
+
+function foldedSlots(logs, level, isCompact) {
+  const { columns } = logs, starts = [...columns.keys()].filter(place => columns[place].joinsAt > level)
+  return starts.map((from, order) => {
+    const to = (starts[order + 1] ?? columns.length) - 1
+    return logSlot(logs, from, to, from === to && columns[from].narrowsAt > level, isCompact)
+  })
+}
+
+/** Returns the lowest level of folding at which the logs fit into `room`. */
+function fittingLevel(logs, room, isCompact) {
+  let levels = [0, ...logs.columns.flatMap(({ narrowsAt, joinsAt }) => [narrowsAt, joinsAt])]
+    .filter(level => level <= logs.levelMax).sort((one, other) => one - other)
+  while (levels.length > 1) {
+    const half = Math.ceil(levels.length / 2)
+    levels = totalWidth(foldedSlots(logs, levels[half - 1], isCompact)) <= room ? levels.slice(0, half) : levels.slice(half)
+  }
+  return levels[0]
+}
+
+/** Returns the slots of the boxes, and the widths of the remarks and the stores. A new entry takes its room from the remarks. */
 function logLayout(logs, expectsEntries, width, isCompact) {
-  const storeLetters = Math.max(0, ...logs.rows.map(row => row.store?.[0].length ?? 0)), isTight = width < 28 || logs.columns.length > 8
-  const leastRemark = expectsEntries ? logWidths.nextEntry : isTight ? logWidths.shortRemark : logWidths.remark
-  const usualStore = width < 28 && storeLetters > 0 && storeLetters < 5 ? logWidths.shortStore : logWidths.store
-  const leastStore = storeLetters || expectsEntries ? usualStore : 0
-  const room = width - nameWidth(logs) - leastRemark - logWidths.commit - leastStore
-  const shown = fittingColumns(logs, room, isCompact)
-  // Long stores get the room that the boxes leave.
-  const spare = Math.max(0, shown.reduce((rest, column) => rest - column.width, room))
-  const forStore = Math.max(0, Math.min(spare, 1 + storeLetters / lettersPerEm - leastStore))
-  return { shown, remark: leastRemark + spare - forStore, store: leastStore + forStore }
+  const isTight = width < 28 || logs.columns.length > 8, usualRemark = isTight ? logWidths.shortRemark : logWidths.remark
+  const remark = expectsEntries && logs.columns.length <= 8 ? logWidths.nextEntry : usualRemark
+  const keys = totalWidth(keyColumns(logs, Infinity))
+  const store = keys || expectsEntries ? Math.max(logWidths.store, Math.min(keys, width / 4)) : 0
+  const room = width - nameWidth(logs) - logWidths.commit - store
+  let level = fittingLevel(logs, room - remark, isCompact)
+  // The remarks give way before a recent entry folds.
+  if (level > logs.tolerated) level = Math.max(logs.tolerated, fittingLevel(logs, room - logWidths.narrow, isCompact))
+  const shown = foldedSlots(logs, level, isCompact)
+  return { shown, remark: Math.max(0, room - totalWidth(shown)), store }
 }
 
 /** Returns the layout of earlier logs with the new entries after it; nothing if it can't show `logs`. */
 function continuedLayout({ shown, remark, store }, earlier, logs, isCompact) {
-  const placeOf = ({ place }) => logs.columns.findIndex(({ index }) => index === earlier.columns[place].index)
-  const hasOutgrown = column => fullWidth(logs, placeOf(column), isCompact) > column.width
-    && logs.rows.some(({ cells }) => cells[placeOf(column)]?.isCommand && !wordsIn(earlier, column.place).includes(cells[placeOf(column)].words))
-  const isHidden = ({ isInRepair }, place) => isInRepair && place < placeOf(shown.at(-1)) && !shown.some(column => placeOf(column) === place)
-  if (shown.some(column => placeOf(column) < 0 || hasOutgrown(column)) || shown.length && logs.columns.some(isHidden)) return
-  const columns = shown.map(column => ({ ...column, place: placeOf(column) }))
-  for (let place = (columns.at(-1)?.place ?? -1) + 1; place < logs.columns.length; place++) {
-    const isNarrow = !wordsIn(logs, place).some(Boolean)
-    columns.push({ place, isNarrow, width: isNarrow ? logWidths.narrow : fullWidth(logs, place, isCompact) })
-    remark -= columns.at(-1).width
+  const { columns } = logs, slots = []
+  for (const slot of shown) {
+    const from = columns.findIndex(({ index }) => index === slot.index), to = columns.findIndex(({ last }) => last === slot.last)
+    if (from < 0 || to < 0 || columns.slice(from + 1, to + 1).some(column => column.isLandmark)) return
+    const hasNewCommand = from === to && logs.rows.some(({ cells }) => cells[to]?.isCommand && !wordsIn(earlier, slot.to).includes(cells[to].words))
+    if (logSlot(logs, from, to, hasNewCommand, isCompact).width > slot.width) return
+    slots.push({ ...slot, from, to })
   }
-  if (remark > .4) return { shown: columns, remark, store }
+  for (let place = (slots.at(-1)?.to ?? -1) + 1; place < columns.length; place++) {
+    slots.push(logSlot(logs, place, place, true, isCompact))
+    remark -= slots.at(-1).width
+  }
+  if (remark > .4) return { shown: slots, remark, store }
+}
+
+/** Returns the first keys that fit into `room`, each with its width. */
+function keyColumns({ keys, rows }, room) {
+  const all = keys.map((key, place) => {
+    const letters = Math.max(key.length, ...rows.map(({ store }) => store.values?.[place].text.length ?? 0))
+    return { key, width: Math.min(room, .8 + Math.min(valueLettersMax, letters) / lettersPerEm) }
+  })
+  return all.filter((_, place) => totalWidth(all.slice(0, place + 1)) <= room)
+}
+
+/** Returns the cells of a store. The last one stands for the keys that have no room. */
+function storeCells({ size, values }, count, hasMore) {
+  const cell = ({ text, isBehind }) =>
+    htmlOf('td', classesOf('tail store', { behind: isBehind }), htmlOf('span', '', text), isBehind && htmlOf('i', 'unseen', ', behind'))
+  const rest = { text: hasMore && values ? '…' : '', isBehind: values?.slice(count).some(value => value.isBehind) }
+  return [...Array.from({ length: count }, (_, place) => values?.[place] ?? { text: size }), rest].map(cell)
 }
 
 /** Returns the table for a width in em. It keeps the columns of `held`, which are earlier logs, if it can. */
@@ -72,20 +111,19 @@ function logTable(logs, held, expectsEntries, width, isCompact) {
   const scale = logs.isBoard ? Math.max(.7, Math.min(1, width / needed)) : 1
   const { columns, rows } = logs, layoutOf = each => logLayout(each, expectsEntries, width / scale, isCompact)
   const { shown, remark, store } = held && continuedLayout(layoutOf(held), held, logs, isCompact) || layoutOf(logs)
-  const indexAt = order => Number(columns[shown[order]?.place]?.index ?? 0)
-  const head = (width, classes, text) => Object.assign(htmlOf('th', classes, text), { style: `width: ${width}em` })
-  const heads = shown.map(({ width, isNarrow }, order) =>
-    head(width, classesOf('', { narrow: isNarrow, gap: indexAt(order) > indexAt(order - 1) + 1 }), htmlOf('span', '', indexAt(order))))
+  const hasMore = keyColumns(logs, store).length < logs.keys.length, keys = store ? keyColumns(logs, store - (hasMore ? 1.3 : 0)) : []
+  const head = (width, classes, text) => Object.assign(htmlOf('th', classes, htmlOf('span', '', text)), { style: `width: ${width}em` })
   const table = htmlOf('table', 'logs',
-    htmlOf('tr', '', head(nameWidth(logs), '', 'log'), ...heads, head(remark, 'tail', columns.length ? '' : htmlOf('span', '', 'all empty')),
-      head(logWidths.commit, 'commit', htmlOf('span', '', 'commit')), head(store, 'tail store', store > 1 && htmlOf('span', '', 'store'))),
+    htmlOf('tr', '', head(nameWidth(logs), '', 'log'), ...shown.map(({ width, isNarrow, label }) => head(width, isNarrow ? 'narrow' : '', label)),
+      head(remark, 'tail', columns.length ? '' : 'all empty'), head(logWidths.commit, 'commit', 'commit'),
+      ...keys.map(({ key, width }) => head(width, 'tail store key', key)), head(store - totalWidth(keys), 'tail store', store && !keys.length ? 'store' : '')),
     ...rows.map(row => htmlOf('tr', classesOf('', { faulty: row.isFaulty, down: row.isDown, unknown: row.isUnknown }),
       Object.assign(htmlOf('th', '', (row.isLeader ? '★' : '') + row.node, row.alias && htmlOf('small', '', ` ${row.alias.slice(0, aliasLettersMax)}`)), { scope: 'row' }),
-      ...shown.map(({ place, isNarrow }) => logCell(row, row.cells[place], columns[place].index, isNarrow)),
-      logRemark(row, remark * lettersPerEm, Number(row.next) > indexAt(shown.length - 1)), htmlOf('td', 'commit', htmlOf('span', '', row.commit)),
-      htmlOf('td', 'tail store', row.store && htmlOf('span', '', wordsWithin(row.store, store * lettersPerEm))))))
+      ...shown.map(slot => logCell(row, foldedCell(row, slot), slot.index, slot.isNarrow)),
+      logRemark(row, remark * lettersPerEm, Number(row.next) > Number(shown.at(-1)?.last ?? 0)), htmlOf('td', 'commit', htmlOf('span', '', row.commit)),
+      ...storeCells(row.store, keys.length, hasMore))))
   table.style.fontSize = `${scale}em`
-  table.setAttribute('aria-label', 'The log of each node')
+  table.setAttribute('aria-label', 'The log and the store of each node')
   return table
 }
 
@@ -103,10 +141,10 @@ function logCell({ marks, next }, cell, index, isNarrow) {
 }
 
 function logBox(cell, isNarrow) {
-  if (!cell?.term) return cell && htmlOf('div', 'box gone', htmlOf('span', '', cell))
-  const { words, term, ink, isCommand, isCommitted, isAtFault } = cell
-  const box = htmlOf('div', classesOf(`box ${ink}`, { command: isCommand, committed: isCommitted, atFault: isAtFault, narrow: isNarrow }),
-    words && words !== '?' && htmlOf('span', isNarrow ? 'unseen' : '', words), ' ', htmlOf('small', '', 't', htmlOf('i', '', 'erm '), term),
+  if (!cell?.term) return cell && htmlOf('div', 'box gone', htmlOf('span', '', isNarrow ? cell.slice(0, 4) : cell))
+  const { words, term, firstTerm = term, ink, isCommand, isCommitted, isAtFault } = cell
+  const box = htmlOf('div', classesOf(`box ${firstTerm === term ? ink : 'terms'}`, { command: isCommand, committed: isCommitted, atFault: isAtFault, narrow: isNarrow }),
+    words && words !== '?' && htmlOf('span', isNarrow ? 'unseen' : '', words), ' ', htmlOf('small', '', 't', htmlOf('i', '', 'erm '), termsOf(cell)),
     htmlOf('i', 'unseen', isCommitted ? ', committed' : ', not known to be committed'))
   if (words !== '?') box.title = words
   return box

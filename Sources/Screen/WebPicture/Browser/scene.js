@@ -2,7 +2,7 @@
  * Paints the parts of a scene, as `Scene+JSON.swift` encodes them, so that they fill an element. Swift has decided what
  * is shown. This code decides only where, and how large.
  *
- * `actions` gets the clicks: `node`, `link`, `wall`, `message`, `select`, `choice`, `event`, `entry` and `logs`; and `lostFocus` when a button
+ * `actions` gets the clicks: `node`, `link`, `wall`, `message`, `select`, `choice`, `event`, `entry`, `logs` and `enlarge`; and `lostFocus` when a button
  * with the focus has gone. Without it, the scene is only watched.
  */
 class SceneView {
@@ -40,6 +40,11 @@ class SceneView {
     this.#futures = new FuturesView(actions)
     this.#history.setAttribute('aria-label', 'History')
     this.#legend.setAttribute('aria-hidden', true)
+    // The table is replaced often, so a click would be lost on its cells.
+    if (actions?.enlarge) {
+      this.#logs.title = 'Click to see every entry, or every key'
+      this.#logs.onpointerup = ({ target, button }) => button || this.parts.lens || actions.enlarge(target.closest('.store') ? 'store' : 'logs')
+    }
     root.classList.add('scene')
     root.classList.toggle('usable', !!actions)
     root.append(this.#step, this.#headline, htmlOf('div', 'stage', this.#network.element, this.#lens, this.#records), this.#legend)

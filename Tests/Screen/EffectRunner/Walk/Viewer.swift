@@ -81,7 +81,7 @@ final class Viewer {
     private func hidesRepair(_ painter: Painter) -> Bool {
         let repairs = painter.picture.logs.rows.compactMap(\.repair)
         guard !repairs.isEmpty else { return false }
-        let heading = painter.paint().row(painter.layout.logs.row).map(\.text).joined()
+        let heading = painter.paint().row(painter.logs.row).prefix(painter.logs.size.columns).map(\.text).joined()
         let shown = heading.prefix(upTo: heading.firstRange(of: "commit")?.lowerBound ?? heading.endIndex)
             .matches(of: /\d+/).map { String($0.0) }
         let needed = repairs.flatMap { [$0.check?.index, $0.crossedOut.isEmpty ? nil : $0.crossedOut.lowerBound] }
@@ -102,7 +102,7 @@ final class Viewer {
             return false
         }
         let size = painter.layout.size
-        let text = painter.paint().row(painter.layout.logs.row).map(\.text).joined()
+        let text = painter.paint().row(painter.logs.row).prefix(painter.logs.size.columns).map(\.text).joined()
             .replacing(commitLabel) { String(repeating: " ", count: $0.0.count) }
         guard let before = heading, before.size == size else {
             heading = (text, heading?.length ?? lastLength, size)
@@ -113,4 +113,8 @@ final class Viewer {
         guard length >= before.length, length <= base + 1 else { return false }
         return zip(before.text, text).contains { ($0.isNumber || $0.isLetter) && $0 != $1 }
     }
+}
+
+extension Painter {
+    fileprivate var logs: Rect { layout.inside(.logs) ?? layout.network }
 }

@@ -4,9 +4,9 @@ import RaftCore
 import RaftEvents
 
 extension Picture {
-    /// The nodes' logs as a table, like the paper's Figure 6. Of long logs, it has only the columns that matter most.
+    /// The nodes' logs as a table, like the paper's Figure 6. Their stores are beside them.
     package struct Logs: Hashable, Sendable {
-        /// The columns in ascending order. There may be gaps between their indices.
+        /// The columns in ascending order. Each begins where the one before ends.
         package let columns: [Column]
         /// A row for each node, in ascending order.
         package let rows: [Row]
@@ -14,6 +14,10 @@ extension Picture {
         package let committed: LogIndex
         /// True for a typed board, whose entries matter more than the stores and the remarks.
         package var isBoard: Bool = false
+        /// The keys of the stores' columns.
+        package var keys: [String] = []
+        /// The entry that the user has scrolled to.
+        package var chosen: LogIndex?
     }
 
     /// The logs from before the news that is being told. Painters keep their columns, so that nothing jumps meanwhile.
@@ -23,47 +27,34 @@ extension Picture {
         package let since: UInt64
     }
 
-    package struct Column: Hashable, Sendable {
-        package let index: LogIndex
-        package let importance: Importance
-        /// True from the last entry on which a log under repair agrees with its leader's.
-        package var isInRepair: Bool = false
-    }
-
-    /// How much a column deserves its room.
-    package enum Importance: Int, Hashable, Comparable, Sendable {
-        /// All nodes agree on the entry.
-        case low
-        /// The logs differ here.
-        case medium
-        /// The end of a log, of a snapshot, or of the committed entries; or a part of a repair.
-        case high
-        /// The newest entry, the beginning of a conflict, the present step of a repair, or the entry of a broken property.
-        case highest
-
-        package static func < (left: Importance, right: Importance) -> Bool { left.rawValue < right.rawValue }
-    }
-
     package struct Row: Hashable, Sendable {
         package let node: NodeID
         /// A cell for each column.
         package let cells: [Cell]
-        /// The log's last index. It may be missing among the columns that a painter has room for.
         package let last: LogIndex
         /// The last entry that the node's snapshot covers.
         package let snapshot: LogIndex?
         /// `nil` if the node doesn't run: it keeps its commit index only in memory (paper, Figure 2).
         package let commit: LogIndex?
         /// `nil` if the store is unknown, or lost with the node's memory.
-        package let store: Store?
+        package var store: Store?
         /// True if the node doesn't reveal its state now. The cells are those that were seen last.
         package let isUnknown: Bool
-        package let remark: Remark?
+        package var remark: Remark?
         /// `nil` while the log agrees with its leader's.
-        package let repair: Repair?
+        package var repair: Repair?
 
         /// The commit index, or the sign for an unknown or a lost one.
         package var commitText: String { commit.map { "\($0)" } ?? (isUnknown ? "?" : "–") }
+
+        /// The sign for a store that is lost or unknown.
+        package var missingStoreText: String { commit == nil ? commitText : "?" }
+
+        /// Returns the cell of a band of columns.
+        package func cell(folding places: ClosedRange<Int>) -> Cell {
+            places.count == 1
+                ? cells[places.lowerBound] : Cell(from: cells[places.lowerBound], to: cells[places.upperBound])
+        }
     }
 
     package enum Cell: Hashable, Sendable {
@@ -74,20 +65,42 @@ extension Picture {
         case compacted
         /// The cluster doesn't reveal the entry.
         case unknown
+        /// A band within which the log, its snapshot or its committed part ends.
+        case mixed
+
+        package var entry: Entry? { if case .entry(let entry) = self { entry } else { nil } }
+
+        /// The cell of a band with these ends.
+        init(from first: Cell, to last: Cell) {
+            guard let one = first.entry, let other = last.entry, one.isCommitted == other.isCommitted else {
+                self = first == last ? first : .mixed
+                return
+            }
+            self = .entry(Entry(firstTerm: one.firstTerm, term: other.term, kind: .band, isCommitted: one.isCommitted))
+        }
     }
 
+    /// An entry, or a band of entries.
     package struct Entry: Hashable, Sendable {
+        /// The terms of the first and the last entry.
+        package let firstTerm: Term
         package let term: Term
         /// The content: `x←3`, `no-op`; `?` if it is unknown, and empty for an entry of a board.
-        package let words: String
-        package let kind: Kind
+        package var words: String = ""
+        package var kind: Kind
         /// True if this node knows that the entry is committed.
         package let isCommitted: Bool
         /// True if the entry is part of a broken property.
-        package let isAtFault: Bool
+        package var isAtFault: Bool = false
+
+        /// The text before the words: `t2`; for a band, `t2 …` or `t2–5`.
+        package var terms: String {
+            guard firstTerm == term else { return "t\(firstTerm)–\(term)" }
+            return kind == .band ? "t\(term) …" : "t\(term)"
+        }
 
         package enum Kind: Sendable {
-            case command, members
+            case command, members, band
             /// A no-op, or an entry whose content is unknown.
             case blank
         }
@@ -141,33 +154,36 @@ extension Picture {
     }
 }
 
-extension ClusterView {
-    /// The number of latest entries that the table has.
-    private static let latestMax: UInt64 = 32
-
-    var logs: Picture.Logs {
-        let repairs = state.nodes.map { repair(of: $0) }
-        let columns = columns(showing: repairs.compactMap { $0 })
-        let contents = contents(of: state.nodes, in: columns)
-        let differing = state.differingKeys(limit: ClusterView.pairsMax)
-        let rows = zip(state.nodes, repairs).map { node, repair in
-            row(of: node, columns, contents, differing: differing, remark: remark(on: node, repair), repair: repair)
-        }
-        return Picture.Logs(
-            columns: columns, rows: rows, committed: recent.committed(in: state), isBoard: context.boardStart != nil)
+extension Picture.Logs {
+    /// A part of the logs with a column for each entry, and without remarks or stores.
+    package init(_ indices: Range<UInt64>, _ state: ClusterState, _ recent: RecentEvents, _ context: Picture.Context) {
+        let columns = indices.map { Picture.Column(index: LogIndex($0), last: LogIndex($0)) }
+        let rows = ClusterView(state: state, recent: recent, context: context).rows(of: state.nodes, in: columns)
+        self.init(columns: columns, rows: rows, committed: recent.committed(in: state), chosen: context.chosenEntry)
     }
+}
+
+extension ClusterView {
+    var logs: Picture.Logs { logs(of: state.nodes, isOwn: false) }
 
     /// Returns a table with one node's log, which depends on no other node.
-    func ownLog(of node: NodeState) -> Picture.Logs {
-        let last = node.log.last.rawValue
-        let first = max(node.log.base.index.rawValue, last - min(last, ClusterView.latestMax) + 1, 1)
-        let columns = (first..<max(first, last + 1)).map { raw in
-            let isCommit = raw == node.commit.rawValue
-            return Picture.Column(index: LogIndex(raw), importance: raw == last ? .highest : isCommit ? .high : .low)
+    func ownLog(of node: NodeState) -> Picture.Logs { logs(of: [node], isOwn: true) }
+
+    private func logs(of nodes: [NodeState], isOwn: Bool) -> Picture.Logs {
+        let committed = isOwn ? nodes[0].commit : recent.committed(in: state)
+        let repairs = nodes.map { isOwn ? nil : repair(of: $0) }
+        let columns = ColumnPlan(nodes, committed: committed, repairs: repairs.compactMap { $0 }, context).columns
+        let stores = StoreComparison(nodes, in: state, changed: isOwn ? [] : recent.changedKeys.keys)
+        let keys = stores.firstKeys
+        var rows = rows(of: nodes, in: columns)
+        for (place, node) in nodes.enumerated() {
+            rows[place].store = stores.store(of: node, keys: keys)
+            rows[place].repair = repairs[place]
+            if !isOwn || node.standing == .leader { rows[place].remark = remark(on: node, repairs[place]) }
         }
-        let remark = node.standing == .leader ? remark(on: node, nil) : nil
-        let row = row(of: node, columns, contents(of: [node], in: columns), differing: [], remark: remark)
-        return Picture.Logs(columns: columns, rows: [row], committed: node.commit)
+        return Picture.Logs(
+            columns: columns, rows: rows, committed: committed, isBoard: context.boardStart != nil,
+            keys: keys.map(stores.name), chosen: context.chosenEntry)
     }
 
     private typealias Contents = [LogPosition: (words: String, kind: Picture.Entry.Kind)]
@@ -177,8 +193,8 @@ extension ClusterView {
     private func contents(of nodes: [NodeState], in columns: [Picture.Column]) -> Contents {
         var contents: Contents = [:]
         for node in nodes {
-            for column in columns {
-                guard let entry = node.log.entry(at: column.index) else { continue }
+            for column in columns where column.index == column.last {
+                guard let entry = node.log.recalledEntry(at: column.index) else { continue }
                 let position = LogPosition(term: entry.term, index: column.index)
                 guard contents[position] == nil else { continue }
                 contents[position] = (
@@ -189,46 +205,17 @@ extension ClusterView {
         return contents
     }
 
-    private func row(
-        of node: NodeState, _ columns: [Picture.Column], _ contents: Contents, differing: [Bytes],
-        remark: Picture.Remark?, repair: Picture.Repair? = nil
-    ) -> Picture.Row {
-        Picture.Row(
-            node: node.id, cells: columns.map { cell(of: node, at: $0.index, contents) }, last: node.log.last,
-            snapshot: node.snapshot?.index, commit: node.isRunning ? node.commit : nil,
-            store: store(of: node, differing: differing),
-            isUnknown: node.isUnseen, remark: remark, repair: repair)
-    }
-
-    private func columns(showing repairs: [Picture.Repair]) -> [Picture.Column] {
-        guard let longest = state.nodes.max(by: { $0.log.last < $1.log.last })?.log, longest.last > .zero else {
-            return []
-        }
-        let reference = state.leaders.first?.log ?? longest
-        let conflicts = state.nodes.compactMap { $0.log.firstConflict(with: reference) }
-        let peaks = Set(
-            context.findings.compactMap { $0.entry } + conflicts + [longest.last] + repairs.flatMap { $0.focus })
-        let agreed = repairs.map { $0.agreed }.min()
-        let landmarks = peaks.union(state.nodes.map { $0.log.last } + [recent.committed(in: state)])
-        let first = longest.last.rawValue - min(longest.last.rawValue, ClusterView.latestMax) + 1
-        let latest = (first...longest.last.rawValue).map { LogIndex($0) }
-        // One column stands for each snapshot, unless it is long past.
-        let bases = state.nodes.map { $0.log.base.index }.filter { base in landmarks.contains { $0 <= base } }
-        // The entries before a board's first one stay out of sight, unless a log ends among them or differs there.
-        let start =
-            (peaks.union(state.nodes.map { $0.log.last }).filter { $0 > .zero } + [context.boardStart ?? LogIndex(1)])
-            .min()
-        return landmarks.union(latest).union(bases).filter { $0 >= start ?? .zero && $0 <= longest.last }.sorted().map {
-            index in
-            let isInRepair = agreed.map { index >= $0 } ?? false
-            if peaks.contains(index) {
-                return Picture.Column(index: index, importance: .highest, isInRepair: isInRepair)
+    fileprivate func rows(of nodes: [NodeState], in columns: [Picture.Column]) -> [Picture.Row] {
+        let contents = contents(of: nodes, in: columns)
+        return nodes.map { node in
+            let cells = columns.map { column in
+                let first = cell(of: node, at: column.index, contents)
+                return column.index == column.last
+                    ? first : Picture.Cell(from: first, to: cell(of: node, at: column.last, [:]))
             }
-            if isInRepair || context.boardStart != nil || landmarks.contains(index) || bases.contains(index) {
-                return Picture.Column(index: index, importance: .high, isInRepair: isInRepair)
-            }
-            let terms = Set(state.nodes.filter { $0.log.base.index < index }.map { $0.log.term(at: index) })
-            return Picture.Column(index: index, importance: terms.count > 1 ? .medium : .low)
+            return Picture.Row(
+                node: node.id, cells: cells, last: node.log.last, snapshot: node.snapshot?.index,
+                commit: node.isRunning ? node.commit : nil, isUnknown: node.isUnseen)
         }
     }
 
@@ -238,11 +225,11 @@ extension ClusterView {
         var content = contents[LogPosition(term: term, index: index)]
         // With a broken property, or after a salvage, two entries at the same position may differ.
         if !context.findings.isEmpty || recent.hasSalvage {
-            content = node.log.entry(at: index).map { (state.name(of: $0) ?? "", $0.kind) }
+            content = node.log.recalledEntry(at: index).map { (state.name(of: $0) ?? "", $0.kind) }
         }
         return .entry(
             Picture.Entry(
-                term: term, words: content?.words ?? "?", kind: content?.kind ?? .blank,
+                firstTerm: term, term: term, words: content?.words ?? "?", kind: content?.kind ?? .blank,
                 isCommitted: node.isRunning && index <= node.commit,
                 isAtFault: context.findings.contains { $0.entry == index && $0.nodes.contains(node.id) }))
     }

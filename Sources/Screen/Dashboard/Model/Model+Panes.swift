@@ -1,0 +1,51 @@
+import Moment
+import Painter
+import Picture
+import Views
+
+// Scrolling the panes, and opening what they show.
+
+extension Moment {
+    /// False while Page Up and Page Down are the keys of a presenter's clicker.
+    var scrollsByPages: Bool { !activity.isScript && (plan.origin == nil || run.viewport.focus != .cluster) }
+}
+
+extension Model {
+    /// Scrolls a pane by entries, keys or lines. A negative step leads to older entries and lines.
+    mutating func scroll(_ pane: Pane, by step: Int) {
+        run.viewport.show(nil)
+        run.viewport.focus = pane == .cluster ? .history : pane
+        switch pane {
+        case .logs: run.scrollLogs(by: step)
+        case .store:
+            // Only the enlarged pane has all keys.
+            guard let last = BodyView(moment).picture.lastPageOfKeys else { return run.viewport.enlarge(.store) }
+            run.viewport.firstKey = max(0, min(run.viewport.firstKey + step, last))
+        case .cluster, .history: scrollHistory(by: step)
+        }
+    }
+
+    mutating func scrollPage(by step: Int) {
+        let pane = run.viewport.focus
+        scroll(pane, by: step * (BodyView(moment).picture.pageLength(of: pane) ?? 10))
+    }
+
+    private mutating func scrollHistory(by step: Int) {
+        if moment.showsEvents { return run.viewport.scrollEvents(by: -step, count: run.shownLines.count) }
+        guard let chosen = moment.chosenLine else { return }
+        let history = moment.history
+        let line = max(0, min(chosen + step, history.lines.count + history.laterLines.count - 1))
+        run.viewport.chosenLine = line == history.lines.count - 1 ? nil : line
+    }
+
+    /// Opens what the pane with the focus shows.
+    mutating func inspect() {
+        switch run.viewport.focus {
+        case .cluster where run.viewport.isOnMessages: overlays.open(.messages)
+        case .cluster, .store: overlays.open(.node(run.viewport.selected))
+        case .logs: overlays.open(.entries)
+        case .history where moment.showsEvents: explain()
+        case .history: if let line = moment.chosenHistoryLine { showLine(at: line.index) }
+        }
+    }
+}

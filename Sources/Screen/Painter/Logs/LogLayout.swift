@@ -1,0 +1,171 @@
+import Canvas
+import Picture
+import RaftCore
+
+/// The screen's columns for the logs' boxes, their remarks and the commit indices.
+struct LogLayout {
+    /// The place of an entry or a band.
+    struct Slot {
+        /// The positions of the picture's columns that it shows.
+        var places: ClosedRange<Int>
+        let first: LogIndex
+        let last: LogIndex
+        let columns: Range<Int>
+        /// False if there is room only for the terms.
+        let hasWords: Bool
+
+        var isBand: Bool { first < last }
+        var label: String { LogLayout.label(from: first, to: last) }
+    }
+
+    private(set) var slots: [Slot] = []
+    /// The columns of the boxes and the remarks after them.
+    let boxes: Range<Int>
+    let commits: Range<Int>
+
+    private static let wordsMax = 14
+
+    /// Keeps the layout of `held`, which are earlier logs, as long as it can show `logs`.
+    init(_ logs: Picture.Logs, held: Picture.Logs?, in area: Range<Int>, expectsEntries: Bool) {
+        let commitWidth = area.count < 24 ? 0 : max(2, "\(logs.committed)".count) + 2
+        boxes = area.dropLast(commitWidth)
+        commits = area.suffix(commitWidth)
+        let kept = held.flatMap { continued(fitted($0, expectsEntries: expectsEntries), of: $0, for: logs) }
+        slots = kept ?? fitted(logs, expectsEntries: expectsEntries)
+    }
+
+    /// A layout that gives each column the same width.
+    init(_ logs: Picture.Logs, in area: Range<Int>, boxWidth: Int) {
+        boxes = area
+        commits = area.suffix(0)
+        var slots: [Slot] = []
+        for place in logs.columns.indices {
+            append(place...place, of: logs, width: boxWidth, hasWords: true, to: &slots)
+        }
+        self.slots = slots
+    }
+
+    /// The place for remarks is always there, so that boxes don't move when one appears. A new entry shares it.
+    private func remarkWidth(expectsEntries: Bool) -> Int {
+        switch boxes.count {
+        case 100...: 28
+        case 64...: expectsEntries ? 16 : 14
+        case 48...: 14
+        case 40...: 7
+        default: boxes.count >= 24 ? 3 : 0
+        }
+    }
+
+    /// Returns the slots with the least folding that fits. The remarks give way before terms or recent entries fold.
+    private func fitted(_ logs: Picture.Logs, expectsEntries: Bool) -> [Slot] {
+        let widths = logs.columns.indices.map { LogLayout.fullWidth(of: $0, in: logs) }
+        let levels = ([0] + logs.columns.flatMap { [$0.narrowsAt, $0.joinsAt] })
+            .filter { $0 < Picture.Folding.never.level }.sorted()
+        func lowestLevel(leaving remarks: Int) -> Int {
+            var candidates = levels[...]
+            while candidates.count > 1 {
+                let middle = candidates.startIndex + (candidates.count - 1) / 2
+                let fits = end(of: folded(logs, to: levels[middle], widths)) + remarks <= boxes.upperBound
+                candidates = fits ? candidates[...middle] : candidates[(middle + 1)...]
+            }
+            return levels[candidates.startIndex]
+        }
+        let remarks = logs.chosen == nil ? remarkWidth(expectsEntries: expectsEntries) : 0
+        var level = lowestLevel(leaving: remarks)
+        let concessions: [(before: Picture.Folding, remarks: Int)] = [
+            (.settledTerms, 10), (.recentEntries, logs.isBoard ? 1 : 4),
+        ]
+        for (stage, shorter) in concessions where level >= stage.level {
+            level = max(stage.level - 1, lowestLevel(leaving: min(remarks, shorter)))
+        }
+        return folded(logs, to: level, widths)
+    }
+
+    private func folded(_ logs: Picture.Logs, to level: Int, _ fullWidths: [Int]) -> [Slot] {
+        var slots: [Slot] = []
+        let starts = logs.columns.indices.filter { logs.columns[$0].joinsAt > level }
+        for (start, end) in zip(starts, starts.dropFirst() + [logs.columns.count]) {
+            let places = start...end - 1
+            let hasWords = places.count == 1 && logs.columns[start].narrowsAt > level
+            let width = hasWords ? fullWidths[start] : LogLayout.narrowWidth(of: places, in: logs)
+            append(places, of: logs, width: width, hasWords: hasWords, to: &slots)
+        }
+        return slots
+    }
+
+    /// Returns the same slots for later logs, followed by slots for their new entries; `nil` if these don't fit, if a
+    /// slot is too narrow for a new command, or if a band would hide something new.
+    private func continued(_ earlier: [Slot], of held: Picture.Logs, for logs: Picture.Logs) -> [Slot]? {
+        var slots: [Slot] = []
+        var next = 0
+        for var slot in earlier where next < logs.columns.count {
+            guard logs.columns[next].index == slot.first,
+                let end = logs.columns.firstIndex(where: { $0.last == slot.last })
+            else { return nil }
+            let hidesLandmark = logs.columns[next...end].dropFirst().contains { $0.isLandmark }
+            let hasNewCommand =
+                !slot.isBand && logs.commandWidth(at: end) > held.commandWidth(at: slot.places.upperBound)
+            let needed =
+                hasNewCommand ? LogLayout.fullWidth(of: end, in: logs) : LogLayout.narrowWidth(of: next...end, in: logs)
+            guard !hidesLandmark, needed <= slot.columns.count else { return nil }
+            slot.places = next...end
+            slots.append(slot)
+            next = end + 1
+        }
+        for place in next..<logs.columns.count {
+            append(place...place, of: logs, width: LogLayout.fullWidth(of: place, in: logs), hasWords: true, to: &slots)
+        }
+        return end(of: slots) <= boxes.upperBound ? slots : nil
+    }
+
+    func end(of slots: [Slot]) -> Int { slots.last?.columns.upperBound ?? boxes.lowerBound }
+
+    private func append(
+        _ places: ClosedRange<Int>, of logs: Picture.Logs, width: Int, hasWords: Bool, to slots: inout [Slot]
+    ) {
+        let start = end(of: slots)
+        slots.append(
+            Slot(
+                places: places, first: logs.columns[places.lowerBound].index,
+                last: logs.columns[places.upperBound].last,
+                columns: start..<start + width, hasWords: hasWords))
+    }
+
+    // MARK: - Widths
+
+    /// Returns the text above a slot. A band with long indices names only its last one.
+    private static func label(from first: LogIndex, to last: LogIndex) -> String {
+        guard first < last else { return "\(first)" }
+        return first.rawValue < 100 ? "\(first)–\(last)" : "…\(last)"
+    }
+
+    /// Returns the width of a column with its words.
+    static func fullWidth(of place: Int, in logs: Picture.Logs) -> Int {
+        logs.rows.reduce(narrowWidth(of: place...place, in: logs)) { width, row in
+            switch row.cells[place] {
+            case .entry(let entry) where !entry.words.isEmpty:
+                max(width, entry.terms.count + 3 + min(wordsMax, entry.words.width))
+            case .compacted where place == 0: max(width, "[snapshot]".count)
+            default: width
+            }
+        }
+    }
+
+    private static func narrowWidth(of places: ClosedRange<Int>, in logs: Picture.Logs) -> Int {
+        let label = label(from: logs.columns[places.lowerBound].index, to: logs.columns[places.upperBound].last)
+        return logs.rows.reduce(max(4, label.count + 1)) { width, row in
+            switch row.cell(folding: places) {
+            case .entry(let entry): max(width, entry.terms.count + 2)
+            case .compacted where places.lowerBound == 0: max(width, "[snap]".count)
+            default: width
+            }
+        }
+    }
+}
+
+extension Picture.Logs {
+    /// Returns the width of a column's longest words, apart from no-ops.
+    fileprivate func commandWidth(at place: Int) -> Int {
+        rows.compactMap { $0.cells[place].entry }.filter { $0.kind != .blank }.map { $0.words.width }.max() ?? 0
+    }
+}

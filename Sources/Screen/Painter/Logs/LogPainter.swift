@@ -1,0 +1,90 @@
+import Canvas
+import Picture
+import RaftCore
+
+/// Draws the logs as rows of boxes, each with its node's commit index at the end.
+struct LogPainter {
+    let logs: Picture.Logs
+    let layout: LogLayout
+    let box: BoxPainter
+
+    /// Draws the indices. A bar runs through those that are committed in the cluster.
+    func drawHeading(row: Int, on canvas: inout Canvas) {
+        let committed = layout.slots.filter { $0.last <= logs.committed }
+        let barEnd = layout.end(of: committed)
+        canvas.fill(box.isASCII ? "=" : "━", row: row, columns: layout.boxes.lowerBound..<barEnd, style: .faint)
+        for slot in layout.slots {
+            let text = [" \(slot.label) ", slot.label].fitting(slot.columns.count - 1) ?? slot.label
+            // The bar would join the labels of two bands.
+            if slot.isBand { canvas.fill(row: row, columns: slot.columns) }
+            let isChosen = logs.chosen.map { (slot.first...slot.last).contains($0) } ?? false
+            let column = slot.columns.lowerBound + (slot.columns.count - text.width) / 2
+            canvas.write(text, row: row, column: column, style: Style(.plain, isBold: true, isReversed: isChosen))
+        }
+        if committed.last?.last == logs.committed {
+            canvas.write(box.isASCII ? "|" : "┫", row: row, column: barEnd - 1, style: .plain.bold)
+        }
+        guard !layout.commits.isEmpty else { return }
+        let end = layout.end(of: layout.slots)
+        let title = [" commit ", "commit"].fitting(layout.commits.upperBound - end) ?? ""
+        canvas.writeRight(title, row: row, before: layout.commits.upperBound, style: .faint)
+        guard !committed.isEmpty else { return }
+        let forms =
+            end == barEnd ? [" committed "] : [" committed up to \(logs.committed) ", " committed: \(logs.committed) "]
+        let words = forms.fitting(layout.commits.upperBound - title.count - 2 - end)
+        canvas.write(words ?? "", row: row, column: end, style: .faint)
+    }
+
+    func draw(_ log: Picture.Row, at row: Int, on canvas: inout Canvas) {
+        let own = layout.slots.filter { $0.first <= log.last }
+        var compacted: Range<Int>?
+        for slot in own {
+            func write(_ sign: String) {
+                canvas.write(
+                    sign.centred(in: slot.columns.count), row: row, column: slot.columns.lowerBound, style: .faint)
+            }
+            switch log.cell(folding: slot.places) {
+            case .compacted: compacted = layout.boxes.lowerBound..<slot.columns.upperBound
+            case .entry(let entry): draw(entry, in: slot, isRunning: log.commit != nil, row: row, on: &canvas)
+            case .unknown: write("?")
+            case .empty, .mixed: write("…")
+            }
+        }
+        if let compacted {
+            let names = ["snapshot up to \(log.snapshot ?? .zero)", "snapshot", "snap"]
+            let name = names.fitting(compacted.count - 2) ?? ""
+            box.draw("", name, .filled, .grey, at: Rect(row: row, columns: compacted), on: &canvas)
+        }
+        // The marks of a repair may be beyond the end of the log.
+        let end = layout.end(of: log.repair == nil ? own : layout.slots)
+        if let remark = log.remark { draw(remark, row: row, from: end, on: &canvas) }
+        RepairPainter(logs: logs, slots: layout.slots, height: box.height).draw(on: log, at: row, on: &canvas)
+        if !layout.commits.isEmpty {
+            canvas.writeRight(log.commitText, row: row, before: layout.commits.upperBound - 1)
+        }
+    }
+
+    private func draw(
+        _ entry: Picture.Entry, in slot: LogLayout.Slot, isRunning: Bool, row: Int, on canvas: inout Canvas
+    ) {
+        let uncommitted: BoxPainter.Look = isRunning ? .hollow : .broken
+        let look = entry.isCommitted || entry.isAtFault ? .filled : uncommitted
+        let hue = entry.firstTerm == entry.term ? Ink(entry.term) : .grey
+        let fits = entry.kind != .blank || entry.words.width + entry.terms.count + 3 <= slot.columns.count
+        let words = slot.hasWords && fits ? entry.words : ""
+        box.draw(
+            entry.terms, words, look, entry.isAtFault ? .red : hue, at: Rect(row: row, columns: slot.columns),
+            on: &canvas)
+        if entry.isAtFault { canvas.write("!", row: row, column: slot.columns.lowerBound, style: .fault.reversed) }
+    }
+
+    private func draw(_ remark: Picture.Remark, row: Int, from start: Int, on canvas: inout Canvas) {
+        guard let text = remark.words.fitting(layout.boxes.upperBound - start - 1) else { return }
+        let style: Style =
+            switch remark {
+            case .removed, .unsyncedRemoval: .fault
+            case .receivesSnapshot, .copies, .progress: .plain.bold
+            }
+        canvas.write(text, row: row, column: start + 1, style: style)
+    }
+}

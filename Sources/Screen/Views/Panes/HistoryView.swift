@@ -1,0 +1,133 @@
+import Canvas
+import KeyValue
+import Moment
+import Painter
+import Picture
+import RaftEvents
+
+/// The content of the pane History, and the timeline. Below the logs and without a frame, the timeline is its rule.
+package struct HistoryView: View {
+    package let moment: Moment
+    /// `nil` while the screen doesn't show the panes.
+    private let picture: PictureView?
+    /// The place of the history's lines; `nil` if it has none.
+    private var area: Rect?
+    /// The pane with its title; `nil` if the title is in the timeline's row.
+    private var pane: Rect?
+    /// `nil` if the timeline has no room.
+    package private(set) var timelineRow: Int?
+
+    /// - Parameters:
+    ///   - rows: The rows below the screen's body that are free for the timeline and the history.
+    ///   - isCovered: True while a page or a list is open.
+    package init(_ moment: Moment, rows: Range<Int>, isCovered: Bool) {
+        self.moment = moment
+        picture = moment.lens == nil ? BodyView(moment).picture : nil
+        timelineRow = moment.lens?.hidesCluster ?? false ? nil : rows.first
+        guard let picture, picture.hasHistory else { return }
+        if let place = picture.layout.panes[.history] {
+            pane = picture.onScreen(place)
+            area = picture.layout.inside(.history).map(picture.onScreen)
+            if !picture.layout.isFramed { _ = area?.takeTop(1) }
+        } else if !isCovered {
+            let top = picture.room.rows.upperBound - picture.layout.historyRows
+            let end = rows.isEmpty ? picture.room.rows.upperBound : rows.upperBound
+            // The last row that is left goes to the history. The console has a rule of its own.
+            timelineRow = end - top > 1 && moment.consoleRows == 0 ? top : nil
+            let first = timelineRow == nil ? top : top + 1
+            area = Rect(row: first, column: 0, size: Size(rows: end - first, columns: moment.size.columns))
+        }
+    }
+
+    private func painter(in area: Rect) -> HistoryPainter {
+        HistoryPainter(moment.history, in: area, isPast: moment.isPast, chosen: moment.chosenLine)
+    }
+
+    package func draw(on canvas: inout Canvas) {
+        var skipped = 0
+        if let area {
+            if moment.showsEvents {
+                EventList(moment: moment, area: area).draw(on: &canvas)
+            } else {
+                skipped = painter(in: area).draw(on: &canvas)
+            }
+        }
+        if let pane, let picture {
+            if !picture.layout.isFramed { canvas.drawRule(titled: "", above: pane) }
+            let title = pane.columns.dropFirst(picture.layout.isFramed ? 2 : 0).dropLast(2)
+            canvas.write(
+                heading(skipped: skipped), row: pane.row, column: title.lowerBound, limit: title.count, cutMark: "…")
+        }
+        guard let row = timelineRow else { return }
+        let (note, columns) = rule
+        var bar = Canvas(Size(rows: 1, columns: columns.count))
+        TimelineBar(moment).draw(row: 0, on: &bar)
+        canvas.draw(bar, row: row, column: columns.lowerBound)
+        canvas.write(heading(), row: row, column: 0, limit: columns.lowerBound)
+        canvas.write(
+            note, row: row, column: columns.upperBound, limit: moment.size.columns - columns.upperBound,
+            cutMark: symbols.ellipsis)
+    }
+
+    private func heading(skipped: Int = 0) -> StyledText {
+        let key = skipped > 0 ? "(L: \(skipped) more)" : "(L)"
+        let style = picture?.titleStyle(of: .history) ?? .plain
+        return [(" \(Pane.history.title) ", style), ((moment.showsEvents ? eventsNote : key) + " ", .faint)]
+    }
+
+    private var eventsNote: String {
+        let filter = viewport.filter
+        let choice = filter.first == "!" ? "without '\(filter.dropFirst())'" : "with '\(filter)'"
+        var parts = [filter.isEmpty ? "all events" : "events " + choice]
+        if viewport.eventsBack > 0 { parts.append("\(viewport.eventsBack) back") }
+        if clusterState.droppedEvents > 0 { parts.append("\(clusterState.droppedEvents) dropped") }
+        return parts.joined(separator: ", ")
+    }
+
+    /// The text at the end of the timeline's row, and the columns that are left for the timeline.
+    private var rule: (note: StyledText, columns: Range<Int>) {
+        let width = moment.size.columns
+        let note = note
+        let text = note + (keys(after: note)?.text ?? [])
+        let end = width - min(text.width, width * 3 / 4)
+        return (text, min(end - 4, titleWidth)..<end)
+    }
+
+    private var titleWidth: Int { pane == nil && area != nil ? heading().width : 0 }
+
+    /// Returns the keys of a pane without a frame. The cluster's keys give way to a lesson, and to the timeline.
+    private func keys(after note: StyledText) -> PaneKeys? {
+        guard let layout = picture?.layout, !layout.isFramed, area != nil else { return nil }
+        let isAtHome = viewport.focus == .cluster && !viewport.isOnMessages
+        if isAtHome, isScript { return nil }
+        return PaneKeys(moment, layout, width: moment.size.columns - titleWidth - note.width - (isAtHome ? 36 : 8))
+    }
+
+    /// What must stay in sight whatever the headline has room for.
+    private var note: StyledText {
+        guard let picture else { return [] }
+        var note: StyledText = []
+        let calls = picture.callsOutOfSight
+        if let first = calls.first {
+            let others = calls.count > 1 ? " and \(calls.count - 1) more" : ""
+            note += [
+                (" \(first)\(others) ", .plain.bold), (calls.count > 1 ? " wait " : " waits ", .plain.bold.reversed),
+            ]
+        }
+        if calls.isEmpty, pane == nil, let answer = moment.answerOfLesson { note.append((" \(answer) ", .plain)) }
+        let count = moment.counterRows > 0 ? "" : moment.promiseLine ?? moment.loadNote
+        return count.isEmpty ? note : note + [(" \(count) ", .plain)]
+    }
+
+    package func target(row: Int, column: Int) -> MouseTarget? {
+        if let area, area.contains(row: row, column: column) {
+            if moment.showsEvents { return EventList(moment: moment, area: area).target(row: row) ?? .pane(.history) }
+            return painter(in: area).line(row: row, column: column).map { .historyLine($0.index) } ?? .pane(.history)
+        }
+        guard row == timelineRow else { return nil }
+        if let key = keys(after: note)?.target(column: column, end: moment.size.columns) { return key }
+        let columns = rule.columns
+        guard column >= columns.lowerBound else { return .title(.history) }
+        return TimelineBar(moment).index(atColumn: column - columns.lowerBound, of: columns.count).map { .moment($0) }
+    }
+}

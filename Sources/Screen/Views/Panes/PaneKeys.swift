@@ -1,0 +1,44 @@
+import Canvas
+import Moment
+import Painter
+import Picture
+
+/// The keys of the pane that has the focus, at the end of its frame or of the history's rule. Each is a button, too.
+struct PaneKeys {
+    private var keys: [(name: String, effect: String)] = []
+
+    /// Takes as many keys as fit into `width`.
+    init(_ moment: Moment, _ layout: Layout, width: Int) {
+        // In the console, these keys are text.
+        guard !moment.hasConsole, moment.activity.acceptsInput else { return }
+        let viewport = moment.run.viewport
+        let isAtHome = viewport.focus == .cluster && layout.enlarged == nil
+        if !isAtHome { keys.append(("Esc", "back")) }
+        let turnsPages = layout.enlarged != nil && !moment.activity.isScript
+        let own: [(String, String)] =
+            switch viewport.focus {
+            case .cluster where viewport.isOnMessages: [("Enter", "messages")]
+            case .cluster: []
+            case .logs: [(turnsPages ? "Page Up" : "Left", "older")]
+            case .store: layout.enlarged == nil ? [] : [("Down", "scroll")]
+            case .history: [("Up", "older"), ("Enter", moment.showsEvents ? "why" : "go there")]
+            }
+        keys += own
+        if layout.enlarged == nil, !isAtHome || layout.isFramed { keys.append(("+", "enlarge")) }
+        keys.append(("Tab", "next pane"))
+        if viewport.focus == .logs { keys += [("Home", "first"), ("Enter", "entries")] }
+        while !keys.isEmpty, text.width > width { keys.removeLast() }
+    }
+
+    var text: StyledText { keys.flatMap { [(" \($0.name) ", Style.plain.bold), ("\($0.effect) ", Style.faint)] } }
+
+    /// Returns the key at a column, if the text ends before `end`.
+    func target(column: Int, end: Int) -> MouseTarget? {
+        var start = end
+        for key in keys.reversed() where column < start {
+            start -= key.name.count + key.effect.count + 3
+            if column >= start { return Key(named: key.name).map { .key($0) } }
+        }
+        return nil
+    }
+}

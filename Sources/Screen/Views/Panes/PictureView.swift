@@ -1,0 +1,231 @@
+import Canvas
+import KeyValue
+import Moment
+import Painter
+import Picture
+import RaftCore
+import RaftEvents
+
+/// The headline and the panes, with a lesson's counter of promised writes below them.
+package struct PictureView: View {
+    package let moment: Moment
+    let room: Rect
+
+    /// The part of the screen that the picture itself takes.
+    package let area: Rect
+    package let layout: Layout
+
+    init(moment: Moment, room: Rect) {
+        self.moment = moment
+        self.room = room
+        area = Rect(
+            row: room.row, column: 0, size: Size(rows: room.size.rows - moment.counterRows, columns: room.size.columns))
+        let needs = moment.needs(in: area.size)
+        let usual = Layout(area.size, needs)
+        let viewport = moment.run.viewport
+        let hasPlace = usual.panes[viewport.focus] != nil || viewport.focus == .history && usual.historyRows > 0
+        let isEnlarged = (viewport.isZoomed || !hasPlace) && !(moment.needsRing && viewport.focus != .cluster)
+        layout = isEnlarged ? Layout(area.size, needs, enlarging: viewport.focus) : usual
+    }
+
+    /// True if the history has rows or a pane.
+    package var hasHistory: Bool {
+        moment.historyShare != .none && (layout.panes[.history] != nil || layout.historyRows > 0)
+    }
+
+    /// Returns the screen's cells for a part of the layout.
+    package func onScreen(_ place: Rect) -> Rect {
+        Rect(row: place.row + area.row, column: place.column, size: place.size)
+    }
+
+    /// The waiting calls, if the headline has no room for them.
+    var callsOutOfSight: [String] {
+        guard clusterState.openCalls.contains(where: { Load.number(of: $0.client) == nil }) else { return [] }
+        let headline = moment.headline
+        let version = moment.hidesWords ? nil : Painter.version(of: headline, in: layout.headline.size)
+        return version?.hasCalls == true ? [] : headline.waitingCalls
+    }
+
+    func draw(on canvas: inout Canvas) {
+        let painter = painter
+        var panes = painter.paint()
+        var notes: [Pane: String] = [.cluster: clusterNote, .store: storeNote(of: painter.picture)]
+        table(of: painter.picture)?.draw(on: &panes)
+        if let logs = enlargedLogs(of: painter.picture) {
+            for strip in logs.strips { strip.draw(on: &panes) }
+            notes[.logs] = logs.indices.last.map { "\(logs.indices.lowerBound)–\($0) of \(moment.run.longestLog)" }
+        }
+        if let store = enlargedStore {
+            store.draw(on: &panes)
+            notes[.store] = store.note
+        }
+        if moment.historyShare == .none { notes[.history] = "is hidden: S shows it" }
+        drawFrames(notes: notes, on: &panes)
+        canvas.draw(panes, row: area.row, column: 0)
+        if moment.counterRows > 0 { drawPromises(row: area.rows.upperBound - layout.historyRows, on: &canvas) }
+    }
+
+    private func table(of picture: Picture) -> NodeTable? {
+        layout.table.map { NodeTable(moment: moment, cards: picture.cards, area: $0) }
+    }
+
+    private func enlargedLogs(of picture: Picture) -> EnlargedLogs? {
+        layout.enlarged == .logs ? layout.inside(.logs).map { EnlargedLogs(moment, picture, in: $0, options) } : nil
+    }
+
+    private var enlargedStore: EnlargedStore? {
+        layout.enlarged == .store ? layout.inside(.store).map { EnlargedStore(moment, in: $0) } : nil
+    }
+
+    /// The position of the first key on the store's last page; `nil` unless the store is enlarged.
+    package var lastPageOfKeys: Int? { enlargedStore?.lastPageStart }
+
+    /// Returns the number of entries or keys that an enlarged pane shows at once.
+    package func pageLength(of pane: Pane) -> Int? {
+        guard pane == .logs else { return enlargedStore?.pageLength }
+        return enlargedLogs(of: painter.picture)?.pageLength
+    }
+
+    /// Returns the nodes whose logs begin in this row of the screen, or below it.
+    func nodes(from row: Int) -> NodeSet {
+        let painter = painter
+        let nodes = (0..<area.size.rows).map(painter.node(atRow:))
+        return NodeSet(nodes.compactMap { $0 }).subtracting(
+            NodeSet(nodes.prefix(max(0, row - area.row)).compactMap { $0 }))
+    }
+
+    func target(row: Int, column: Int) -> MouseTarget? {
+        let row = row - area.row
+        if layout.headline.contains(row: row, column: column) { return .headline }
+        guard let (pane, place) = layout.panes.first(where: { $0.value.contains(row: row, column: column) }) else {
+            return nil
+        }
+        if let (keys, keysRow, end) = keysInFrame, row == keysRow, let key = keys.target(column: column, end: end) {
+            return key
+        }
+        if row == place.row, layout.isFramed || pane != .cluster { return .title(pane) }
+        return item(in: pane, row: row, column: column) ?? .pane(pane)
+    }
+
+    private func item(in pane: Pane, row: Int, column: Int) -> MouseTarget? {
+        let painter = painter
+        if let table = table(of: painter.picture), table.area.contains(row: row, column: column) {
+            return table.rows.node(at: row).map { .node($0, pane) }
+        }
+        if let logs = enlargedLogs(of: painter.picture) {
+            return logs.strips.compactMap { $0.node(atRow: row) }.first.map { .node($0, pane) }
+        }
+        let messages = moment.run.isStill ? clusterState.choosableMessages(at: now).map { $0.sent.number } : []
+        return switch painter.target(row: row, column: column, messages: messages) {
+        case .message(let number)?: .message(number)
+        case .node(let node)?: .node(node, pane)
+        case .link(let one, let other)?: .link(one, other)
+        case .wall?: .wall
+        case nil: nil
+        }
+    }
+
+    /// The picture for the summary of a lecture.
+    package var svg: String {
+        var needs = Layout.Needs(nodes: clusterState.nodes.count)
+        needs.hasHeadline = false
+        needs.history = .none
+        needs.storeWidthMax = moment.storeWidthMax
+        let layout = Layout(Size(rows: 19, columns: 80), needs)
+        return Painter(moment.picture, in: layout, options: options).paint().svg(.light)
+    }
+
+    var painter: Painter { Painter(moment.picture, in: layout, options: options) }
+
+    private var options: Painter.Options {
+        var options = Painter.Options()
+        options.isASCII = symbols.isASCII
+        options.selected = viewport.selected
+        options.isHeadlineBlank = moment.hidesWords
+        options.expectsEntries = !moment.isStaged && moment.run.look == nil
+        options.glide = moment.run.glide.way.map { ($0.from, $0.share * $0.share * (3 - 2 * $0.share)) }
+        return options
+    }
+
+    /// Draws the counter, readable from the last row.
+    private func drawPromises(row: Int, on canvas: inout Canvas) {
+        guard let count = presentation?.promises?.count(at: moment.run.past?.index ?? .max) else { return }
+        var column = 1
+        let parts = [
+            ("promised", count.promised, Style.plain.bold),
+            ("lost", count.lost, Style(count.lost > 0 ? .red : .plain, isBold: true)),
+        ]
+        for (name, number, style) in parts {
+            column = canvas.write(name, row: row + 2, column: column, style: style)
+            column += (symbols.isASCII ? 1 : 4) * "\(number)".count + (symbols.isASCII ? 2 : 1)
+            canvas.writeLarge("\(number)", row: row, before: column, style: style, isASCII: symbols.isASCII)
+            column += 2
+        }
+    }
+}
+
+extension Moment {
+    fileprivate var hasLessonText: Bool { presentation.map { !$0.isSilent } ?? false }
+
+    /// True while the user chooses a side or a message, which only the ring shows.
+    fileprivate var needsRing: Bool { plannedSide != nil || chosenMessage != nil }
+
+    fileprivate func needs(in size: Size) -> Layout.Needs {
+        var needs = Layout.Needs(nodes: clusterState.nodes.count)
+        needs.hasTable = display.showsDetails && !needsRing
+        // A lesson's own sentence comes first where there is room for only one, and so does the table's last row.
+        let isCrowded = hasLessonText && size.rows < 26 || needs.hasTable && size.rows == 2 * needs.nodes + 3
+        needs.hasHeadline = display.hasSentence && !isCrowded
+        needs.history = historyShare
+        needs.storeWidthMax = storeWidthMax
+        return needs
+    }
+
+    /// Lessons, tasks and typed logs have few keys, and need the room for their entries.
+    fileprivate var storeWidthMax: Int {
+        let keys = run.shownRecent.changedKeys.keys
+        if run.look != nil {
+            let isLong = run.longestLog >= run.firstEntry + UInt64(size.columns / 7)
+            guard keys.isEmpty else { return 13 }
+            return isLong ? 0 : 7
+        }
+        let hasShortKeys = keys.count <= 2 && keys.allSatisfy { $0.count == 1 }
+        return hasShortKeys && (hasLessonText || activity.isTask) ? 13 : .max
+    }
+
+    /// Lessons, tasks and many nodes need the room for their cards.
+    fileprivate var historyShare: Layout.HistoryShare {
+        if showsEvents { return .full }
+        guard display.hasSentence else { return .none }
+        if !hasLessonText, !activity.isTask, clusterState.nodes.count <= 5 { return .full }
+        // The console and the counter have the answers, and some lessons have no calls.
+        let needsAnswers = consoleRows == 0 && counterRows == 0 && (!hasLessonText || presentation?.hasCalls == true)
+        return .spare(rowsMin: needsAnswers ? 1 : 0)
+    }
+
+    /// The height of the counter in large digits; 0 if the lesson has none, or if there is no room for them.
+    var counterRows: Int {
+        presentation?.promises != nil && size.rows >= Moment.fullSize.rows && !display.showsDetails ? 3 : 0
+    }
+
+    /// The counter as words, for screens without room for large digits; `nil` if the lesson has none.
+    package var promiseLine: String? {
+        presentation?.promises.map { $0.count(at: run.past?.index ?? .max) }.map {
+            "promised \($0.promised), lost \($0.lost)"
+        }
+    }
+
+    /// The target rate of the load (steady writes by clients), and its actual rate.
+    package var loadNote: String {
+        guard let load = clusterState.load else { return "" }
+        let through = Int(run.chronicle.statistics.perSecond({ $0.loaded }, at: run.now).rounded())
+        return "load \(load.rate.grouped)/s: \(through.grouped)/s done"
+    }
+}
+
+extension Int {
+    /// The number with separated thousands: `10,000`.
+    fileprivate var grouped: String {
+        self < 1_000 ? "\(self)" : (self / 1_000).grouped + "," + String("\(1_000 + self % 1_000)".dropFirst())
+    }
+}

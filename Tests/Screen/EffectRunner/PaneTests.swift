@@ -1,0 +1,87 @@
+import Canvas
+import Moment
+import Painter
+import Picture
+import RaftCore
+import Testing
+import Views
+
+@testable import Dashboard
+
+/// The four panes, on a cluster with 30 keys.
+struct PaneTests {
+    private let session = SimulatedSession()
+
+    init() {
+        session.wait(8)
+        session.type(">speed 1\n")
+        for number in 1...30 {
+            session.type("set k\(number) v\(number)\n")
+            session.wait(0.2)
+        }
+        session.press(.escape)
+    }
+
+    private func resize(_ columns: Int, _ rows: Int) { session.handle(.resized(Size(rows: rows, columns: columns))) }
+
+    @Test(
+        "the panes and the main keys keep their places through faults, Tab and the details",
+        arguments: [(80, 24), (120, 40)])
+    func places(columns: Int, rows: Int) throws {
+        resize(columns, rows)
+        func cutKey() throws -> Int { try #require(session.screen.firstMatch(of: /\n> console.*c cut/)).0.count }
+        let (panes, key) = (BodyView(session.model.moment).picture.layout.panes, try cutKey())
+        for keys in ["x", "=", "||", " ", "b", "H"] {
+            session.type(keys)
+            session.press(.tab)
+            session.wait(1)
+            #expect(BodyView(session.model.moment).picture.layout.panes == panes)
+            #expect(try cutKey() == key)
+            #expect([" Logs ", " Store ", " History "].allSatisfy(session.screen.contains), "\(session.screen)")
+        }
+    }
+
+    @Test("the enlarged panes lead to every entry and every key", arguments: [(40, 12), (80, 24), (200, 55)])
+    func everything(columns: Int, rows: Int) {
+        resize(columns, rows)
+        func pages(turnedBy key: Key) -> String {
+            (1...20).map { _ in
+                defer { session.press(key) }
+                return session.screen
+            }.joined()
+        }
+        session.press(.tab)
+        session.type("+")
+        let logs = pages(turnedBy: .pageUp)
+        session.press(.tab)
+        let store = pages(turnedBy: .pageDown)
+        #expect((1...30).allSatisfy { logs.contains("k\($0)←v\($0)") && store.contains(" k\($0) ") })
+    }
+
+    @Test("scrolled logs stay at their entry while new ones arrive, until Esc")
+    func scrolling() {
+        for key in [Key.tab, .home, .right, .right] { session.press(key) }
+        session.type("=")
+        session.wait(1)
+        #expect(session.screen.contains("t1 k2←v2") && !session.screen.contains("t1 x←1"), "\(session.screen)")
+        session.press(.escape)
+        #expect(!session.screen.contains("t1 k2←v2") && session.screen.contains("t1 x←1"), "\(session.screen)")
+    }
+
+    @Test("Up chooses a line in History, and Enter shows its moment")
+    func history() {
+        for key in [Key.backTab, .up, .up, .enter] { session.press(key) }
+        #expect(session.model.moment.isPast && session.model.run.longestLog <= 1, "\(session.screen)")
+    }
+
+    @Test("a long answer in the console says how many logs it covers")
+    func longAnswer() throws {
+        session.type(">keys\n")
+        session.wait(1)
+        let covered = try #require(session.screen.firstMatch(of: /covers (\d) more log/), "\(session.screen)").1
+        #expect(Int(covered) == 5 - session.screen.matches(of: /n\d . ▐t1/).count)
+    }
+
+    @Test("in free use, a card names its leader instead of its vote")
+    func votes() { #expect(session.screen.matches(of: /follows n\d/).count == 4 && !session.screen.contains("voted")) }
+}
