@@ -26,12 +26,13 @@ static void set_modes(void) {
     intrflush(stdscr, FALSE);
 }
 
-// Makes Ctrl-S a key, which doesn't stop the output. ncurses must know of it, or it turns flow control on again for a
-// moment when the process resumes.
-static void turn_off_flow_control(void) {
+// Makes keys of Ctrl-S, which would stop the output, and of Ctrl-V, Ctrl-O and Ctrl-Y, which macOS would intercept.
+// ncurses must know of it, or it restores the old modes for a moment when the process resumes.
+static void free_control_keys(void) {
     struct termios modes;
     if (tcgetattr(STDIN_FILENO, &modes) != 0) return;
     modes.c_iflag &= ~(tcflag_t)IXON;
+    modes.c_lflag &= ~(tcflag_t)IEXTEN;
     tcsetattr(STDIN_FILENO, TCSANOW, &modes);
     def_prog_mode();
 }
@@ -59,7 +60,7 @@ bool cn_open(void) {
         return false;
     }
     set_modes();
-    turn_off_flow_control();
+    free_control_keys();
     // Frames are drawn as a whole, also if a key arrives meanwhile.
     typeahead(-1);
     if (has_colors()) {
