@@ -52,7 +52,7 @@ extension Key {
     }
 
     /// The key pressed together with Alt; `nil` if that means nothing.
-    var withAlt: Key? {
+    package var withAlt: Key? {
         switch self {
         case .character(let letter): .alt(letter)
         case .left: .alt("b")
@@ -62,6 +62,15 @@ extension Key {
         default: nil
         }
     }
+
+    /// True for a character that needs AltGr or Option on some keyboards.
+    package var mayNeedAltGr: Bool {
+        guard case .character(let letter) = self else { return false }
+        return !letter.isASCII || "|@#[]{}\\~^`$&*<>;".contains(letter)
+    }
+
+    /// True if the key edits a line when it is pressed with Alt.
+    var editsWithAlt: Bool { [.alt("b"), .alt("f"), .alt("d"), .control("w")].contains(withAlt) }
 
     /// Returns an arrow, Home or End together with modifiers; `nil` if that means nothing.
     private func modified(by modifiers: Modifiers) -> Key? {
@@ -173,7 +182,10 @@ extension Key {
             let shifted = codes.count > 1 ? Unicode.Scalar(UInt32(clamping: codes[1])).map(Character.init) : nil
             letter = shifted ?? letter.uppercased().first ?? letter
         }
-        if modifiers.hasControl {
+        // AltGr is reported as Alt, on Windows together with Control.
+        if modifiers.hasAlt, Key.character(letter).mayNeedAltGr {
+            self = .character(letter)
+        } else if modifiers.hasControl {
             guard letter.isASCII, letter.isLetter, let lower = letter.lowercased().first else { return nil }
             // As without these reports: Ctrl-M is Enter, Ctrl-I is Tab, and Ctrl-H deletes.
             self = Key(code: UInt32(lower.asciiValue ?? 0) - 0x60) ?? .control(lower)

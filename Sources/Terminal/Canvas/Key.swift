@@ -5,6 +5,9 @@ package enum Key: Hashable, Sendable {
     case control(Character)
     /// A letter together with Alt.
     case alt(Character)
+    /// A key that arrived together with an escape character, and that also has a meaning with Alt or AltGr. The bytes
+    /// are the same as for Esc and then this key, so the receiver decides.
+    indirect case escaped(Key)
     case enter
     case escape
     case tab

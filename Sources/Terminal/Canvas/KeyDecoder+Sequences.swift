@@ -37,7 +37,10 @@ extension KeyDecoder {
         }
         guard text[0] == KeyDecoder.escape else { return KeyDecoder.character(in: text) }
         guard text.count > 1 else { return (.nothing, 0) }
+        let isEscapeNext = text.dropFirst(2).first == KeyDecoder.escape
         switch text[1] {
+        // The bracket was typed with AltGr, and then typed again.
+        case UInt8(ascii: "[") where isEscapeNext && askedAt == nil: break
         case UInt8(ascii: "["): return KeyDecoder.controlSequence(in: text)
         case UInt8(ascii: "O"): return KeyDecoder.singleShift(in: text)
         case KeyDecoder.escape:
@@ -45,12 +48,9 @@ extension KeyDecoder {
             guard text.count > 2 else { return (.nothing, 0) }
             guard KeyDecoder.introducers.contains(text[2]) else { return (.key(.escape), 1) }
             let (meaning, length) = next(in: text[1...])
-            guard length > 0, case .key(let key) = meaning else { return (.nothing, length > 0 ? length + 1 : 0) }
-            // Or Esc was pressed, and the next key came together with it over a slow connection.
-            guard let key = key.withAlt else { return (.key(.escape), 1) }
-            return (.key(key), length + 1)
-        // Scripts often send Esc and the key that opens a line in one write. Alt has no meaning with these keys.
-        case UInt8(ascii: ":"), UInt8(ascii: "/"), UInt8(ascii: "?"): return (.key(.escape), 1)
+            return KeyDecoder.escape(before: meaning, length: length)
+        // This ends an answer, whose beginning may have been dropped already.
+        case UInt8(ascii: "\\"): return (.nothing, 2)
         case UInt8(ascii: "]"), UInt8(ascii: "P"), UInt8(ascii: "_"), UInt8(ascii: "^"), UInt8(ascii: "X"):
             guard text.count > 2 else { return (.nothing, 0) }
             if KeyDecoder.beginsAnswer(text[1], text[2]) || KeyDecoder.hasEndOfAnswer(bytes) {
@@ -59,8 +59,15 @@ extension KeyDecoder {
         default: break
         }
         let (meaning, length) = KeyDecoder.character(in: Array(text[1...]))
-        guard length > 0, case .key(let key) = meaning else { return (.nothing, length > 0 ? length + 1 : 0) }
-        return (Meaning(key.withAlt), length + 1)
+        return KeyDecoder.escape(before: meaning, length: length)
+    }
+
+    /// Decodes an escape character that arrived together with other input. tmux holds Esc back until the next key comes,
+    /// so it is a key of its own, unless Alt or AltGr has a meaning with that key.
+    private static func escape(before meaning: Meaning, length: Int) -> (Meaning, Int) {
+        guard length > 0 else { return (.nothing, 0) }
+        guard case .key(let key) = meaning, key.editsWithAlt || key.mayNeedAltGr else { return (.key(.escape), 1) }
+        return (.key(.escaped(key)), length + 1)
     }
 
     /// Decodes a character in UTF-8, or in Latin-1 if it isn't UTF-8.

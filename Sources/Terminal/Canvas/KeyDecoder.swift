@@ -136,7 +136,8 @@ package struct KeyDecoder: Sendable {
     /// - Parameter isAfterAnswer: Whether it came together with an answer, so that no user has typed it.
     private func delay(at now: Int64, isAfterAnswer: Bool) -> Int64 {
         if paste != nil { return KeyDecoder.pasteDelay }
-        let mayBeKeys = isEscape || isAfterEscape || hasEscapeActed
+        // The standard has a sequence that begins with ESC X, but no known terminal sends it.
+        let mayBeKeys = isEscape || isAfterEscape || hasEscapeActed || keyAfterEscape == .character("X")
         let usual = isEscape ? escapeDelay : mayBeKeys ? KeyDecoder.partDelay / 5 : KeyDecoder.partDelay
         guard let askedAt else { return usual }
         let window = askedAt + KeyDecoder.answerWindow - now
@@ -148,6 +149,14 @@ package struct KeyDecoder: Sendable {
 
     /// Whether only Esc is pending, once or several times.
     private var isEscape: Bool { !pending.isEmpty && pending.allSatisfy { $0 == KeyDecoder.escape } }
+
+    /// The key after a pending Esc, such as `O`, which could also begin a sequence; `nil` if it may begin an outstanding
+    /// answer.
+    private var keyAfterEscape: Key? {
+        guard pending.count == 2, pending[0] == KeyDecoder.escape else { return nil }
+        let mayBeAnswer = askedAt != nil && KeyDecoder.mayBeginAnswer([pending[1]])
+        return mayBeAnswer ? nil : Key(code: UInt32(pending[1]))
+    }
 
     /// Decodes what has waited in vain for its rest.
     private mutating func expire() -> [Key] {
@@ -166,6 +175,7 @@ package struct KeyDecoder: Sendable {
         }
         if hasEscapeActed { return pending.dropFirst().map { .character(Character(Unicode.Scalar($0))) } }
         if isAfterEscape, pending.count == 2 { return [.escape, .character(Character(Unicode.Scalar(pending[1])))] }
+        if let key = keyAfterEscape { return key.mayNeedAltGr ? [.escaped(key)] : [.escape, key] }
         // A lone letter of an older character set, such as Latin-1.
         guard pending[0] != KeyDecoder.escape else { return [] }
         return pending.map { .character(Character(Unicode.Scalar($0))) }

@@ -10,7 +10,7 @@ struct TerminalsInTmux {
     func keypad(term: String) throws {
         let tmux = try Tmux(columns: 100, rows: 30)
         try tmux.shell("TERM=\(term) \(Program.path) --nodes 3 --speed 1", until: "leader n")
-        try tmux.press("KP8", "KP1", "M-x", "C-Left", "F5")
+        try tmux.press("KP8", "KP1", "C-Left", "F5")
         try tmux.type(":set x ")
         try tmux.press("KP4", "KP2", "KPEnter", until: "set x 42: ok")
         #expect(try !tmux.screen.contains("down"))

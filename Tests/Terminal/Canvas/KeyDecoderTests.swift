@@ -20,9 +20,12 @@ struct KeyDecoderTests {
             [.character("0"), .character("8"), .character("1"), .enter, .character("+")]
         ),
         // With Alt, with Control, and with both.
-        ("\u{1b}x\u{1b}b\u{1b}é", [.alt("x"), .alt("b"), .alt("é")]),
-        ("\u{1b}\u{7f}\u{1b}\r", [.control("w")]),
-        ("\u{1b}[1;5D\u{1b}[1;3C\u{1b}Od\u{1b}\u{1b}[C\u{1b}[1;5A", [.alt("b"), .alt("f"), .alt("b"), .alt("f")]),
+        ("\u{1b}x\u{1b}b\u{1b}é", [.escape, .character("x"), .escaped(.character("b")), .escaped(.character("é"))]),
+        ("\u{1b}\u{7f}\u{1b}\r", [.escaped(.backspace), .escape, .enter]),
+        (
+            "\u{1b}[1;5D\u{1b}[1;3C\u{1b}Od\u{1b}\u{1b}[C\u{1b}[1;5A",
+            [.alt("b"), .alt("f"), .alt("b"), .escaped(.right)]
+        ),
         // Esc and the next key in one go.
         ("\u{1b}\u{1b}[6~\u{1b}\u{1b}OA", [.escape, .pageDown, .escape, .up]),
         // Function keys, focus reports, and other keys with Shift.
@@ -128,7 +131,7 @@ struct KeyDecoderTests {
     @Test("the terminal's own codes count first")
     func ownCodes() {
         var decoder = KeyDecoder(codes: [Array("\u{1b}A".utf8): .up, [0x0b]: .up])
-        #expect(decoder.decode("\u{1b}A\u{b}\u{1b}B".utf8, at: 0) == [.up, .up, .alt("B")])
+        #expect(decoder.decode("\u{1b}A\u{b}\u{1b}B".utf8, at: 0) == [.up, .up, .escape, .character("B")])
     }
 
     @Test("no unknown sequence acts as other keys", arguments: 1...200)

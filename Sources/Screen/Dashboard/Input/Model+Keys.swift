@@ -29,6 +29,20 @@ extension Model {
         if action == nil { beginCommand(with: key) }
     }
 
+    /// Returns the meaning of a key that arrived together with an escape character. It was pressed with Alt or AltGr if
+    /// the open line or overlay has a use for that. Otherwise Esc was pressed before it.
+    func keys(forEscaped key: Key) -> [Key] {
+        let hasText = overlays.top?.traits.field.map { !$0.line.text.isEmpty } ?? false
+        if key.mayNeedAltGr {
+            let confirmsPartition = key == .character("|") && overlays.top is PartitionPreview
+            return hasText || confirmsPartition ? [key] : [.escape, key]
+        }
+        // Deleting one word too many must not close the line.
+        let deletesWord = isAtPrompt && [.backspace, .character("d")].contains(key)
+        guard let edit = key.withAlt, hasText || deletesWord else { return [.escape, key] }
+        return [edit]
+    }
+
     /// Triggers the action of a key in the table. A lowercase letter without one begins a command.
     mutating func press(_ key: Key) {
         if let action = Action.bound(to: key, at: moment) {

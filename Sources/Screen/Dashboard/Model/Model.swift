@@ -65,6 +65,7 @@ package struct Model: Sendable {
         case .key(let key): actAfterWaitingKeys { $0.handle($0.isAtPrompt ? key : key.narrowed) }
         case .action(let id): actAfterWaitingKeys { $0.trigger(id) }
         case .pointed(let input): actAfterWaitingKeys { $0.handle(input) }
+        case .typed(.escaped(let key), let time): for key in keys(forEscaped: key) { receive(key, at: time) }
         case .typed(let key, let time): receive(isAtPrompt ? key : key.narrowed, at: time)
         case .silence: handleSilence()
         case .stage(let summary): classroom.stage = summary
