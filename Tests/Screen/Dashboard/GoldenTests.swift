@@ -47,7 +47,7 @@ struct GoldenTests {
     /// Each step is a key, or a click on a text of the key bar.
     private static let walks: [String: [String]] = [
         "choices": ["|", "1", "click apply", "c", "2", "click done", "#", "click three"],
-        "lists": ["?", "x", "Tab", "v", "Esc", "F", "Down", "Esc", "s", "Up", "click start the"],
+        "lists": ["?", "Down", "Tab", "v", "Esc", "F", "Down", "Esc", "s", "Up", "click start the"],
         "pages": ["Enter", "Down", ":", "Esc", "x", "o", "click change", "q", "/", "n", "Enter"],
     ]
 

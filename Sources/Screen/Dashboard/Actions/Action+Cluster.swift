@@ -84,6 +84,7 @@ extension Action {
             return $0.size.columns < 100 ? "cut" : "cut a link"
         }
         .giving { _ in .links(.cut, []) }
+        .label(.help) { $0.clusterState.nodes.count > 1 ? "Cut the link from \($0.selected) to another node" : nil }
         .label(.nodeBar, text: "cut a link"),
         Action("isolate", keys: "i", needs: .faults, does: "Isolate the node: cut all its links.") {
             $0.order(.isolate(.node($0.moment.selected)))

@@ -95,6 +95,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
 
     private static func help(at moment: Moment) -> [String] {
         var ids = !moment.activity.isScript ? [] : ["next", "back", "repeat"]
+        var ifRoom: [String] = []
         if moment.isPast {
             ids += ["now", "earlier", "later", "earlier-sentence", "first"]
             if moment.isOpenPast { ids += ["kill-leader", "message"] }
@@ -108,13 +109,15 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             ids += ["freeze", "later", "earlier", "now", "reset"]
         } else {
             let isLesson = moment.activity.isScript
-            ids += (lectureKeys + ["write-here", "resize", "slower"]).filter { !isLesson || !notInLessons.contains($0) }
+            ids += (lectureKeys + ["cut", "resize", "slower"]).filter { !isLesson || !notInLessons.contains($0) }
             if moment.isFrozen, !moment.isStaged { ids.append("message") }
+            // The key bar offers this key when it matters: with two leaders, and after a node was selected.
+            ifRoom = ["write-here"]
         }
         let others = [
             "explain", "lessons", "futures", "questions", "diagram", "history", "node-view", "checks", "picture",
         ]
-        return ids + others.filter { !ids.contains($0) } + ["end-lesson", "quit"]
+        return ids + others.filter { !ids.contains($0) } + ifRoom + ["end-lesson", "quit"]
     }
 }
 

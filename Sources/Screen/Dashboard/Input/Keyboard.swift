@@ -20,6 +20,8 @@ struct Keyboard: Sendable {
     /// How long ``waiting`` waits.
     fileprivate var delay = Keyboard.pause
     fileprivate var repeated: Repetition?
+    /// True if the last key was a `q` that closed the help.
+    fileprivate var hasQuitHelp = false
 
     fileprivate enum Repetition: Sendable {
         /// The key was pressed a second time. It acts after a silence.
@@ -66,6 +68,9 @@ extension Model {
         let gap = time - keyboard.lastPress
         keyboard.lastPress = time
         if gap > Keyboard.longPause { keyboard.letters = RecentLetters() }
+        if resumesSearch(with: key, after: gap) { return }
+        let isQuitInHelp = key == .character("q") && overlays.hasHelp
+        defer { keyboard.hasQuitHelp = isQuitInHelp && !overlays.hasHelp }
         if takesRepeat(key, after: gap) { return }
         if case .character(let letter) = key, let word = keyboard.letters.command(endingWith: letter) {
             return openPrompt(withWord: word)
@@ -119,6 +124,15 @@ extension Model {
         // The effect of a command doesn't wait for earlier lines of the history.
         if own.contains(where: { $0.command?.isOfClock == false }) { run.pace.noteCommand() }
         keyboard.letters.note(own)
+    }
+
+    /// Opens the help again if the `q` that closed it begins a word, such as "quorum". Returns whether it did.
+    private mutating func resumesSearch(with key: Key, after gap: Int64) -> Bool {
+        let followsQuit = keyboard.hasQuitHelp && gap <= Keyboard.longPause
+        guard followsQuit, key == .character("u") else { return false }
+        keyboard.hasQuitHelp = false
+        overlays.push(HelpOverlay(LineEditor("qu")))
+        return true
     }
 
     // MARK: - Held keys and double clicks

@@ -23,7 +23,7 @@ struct RecentLetters: Sendable {
 
     private struct Letter: Sendable {
         let letter: Character
-        /// `nil` if the letter was typed into a line.
+        /// `nil` if the letter was typed into a line, or into the help.
         let before: Snapshot?
         var effects: [Effect] = []
     }
@@ -39,7 +39,8 @@ struct RecentLetters: Sendable {
             isUsed: run.isUsed, overlays: model.overlays, setup: model.setup, plan: model.classroom.plan,
             viewport: run.viewport,
             past: run.past, activity: run.activity)
-        letters = letters.suffix(1) + [Letter(letter: letter, before: model.isAtPrompt ? nil : before)]
+        let isText = model.isAtPrompt || model.overlays.hasHelp
+        letters = letters.suffix(1) + [Letter(letter: letter, before: isText ? nil : before)]
     }
 
     mutating func note(_ effects: [Effect]) { if !isEmpty { letters[letters.count - 1].effects += effects } }

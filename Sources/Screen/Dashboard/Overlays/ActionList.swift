@@ -1,18 +1,17 @@
 import Canvas
 import Moment
+import Script
 import Views
 
 /// The first page of the help: the most useful keys that work now, each with its effect on this cluster.
 final class ActionList: Overlay {
     let traits: OverlayTraits = OverlayTraits(covers: .body)
     private let chosen: Int?
-    /// The letter that has chosen an action. With a second letter, it becomes a search.
-    private let typed: String
 
     /// The list fills the window. In a window with less room than this, it scrolls.
     private static let leastCount = 18
 
-    init(chosen: Int? = nil, typed: String = "") { (self.chosen, self.typed) = (chosen, typed) }
+    init(chosen: Int? = nil) { self.chosen = chosen }
 
     func buttons(at moment: Moment) -> [Button] {
         let all = Surface.help.buttons(at: moment)
@@ -33,19 +32,16 @@ final class ActionList: Overlay {
         ]
     }
 
-    /// Letters search the whole help, but the letter of an action first chooses that action.
+    /// Letters search the whole help, and never act. Digits and symbols close the help, and act.
     func handle(_ key: Key, in model: inout Model) -> Bool {
         model.overlays.pop()
         let isBound = Action.bound(to: key, at: model.moment) != nil
         switch key {
-        case .character("?") where typed.isEmpty, .character("q") where typed.isEmpty: break
+        case .character("?"), .character("q"): break
         case .left, .right: model.press(key)
         case .paste: return HelpOverlay().handle(key, in: &model)
-        case .character(let letter) where typed.isEmpty && !letter.isLetter && isBound: model.press(key)
-        case .character(let letter):
-            let word = typed + String(letter)
-            let index = typed.isEmpty ? buttons(at: model.moment).firstIndex { $0.name == word } : nil
-            model.overlays.push(index == nil ? HelpOverlay(LineEditor(word)) : ActionList(chosen: index, typed: word))
+        case .character(let letter) where !letter.isLetter && isBound: model.press(key)
+        case .character(let letter): model.overlays.push(HelpOverlay(LineEditor(String(letter))))
         default: model.overlays.push(ActionList(chosen: key == .backspace ? nil : chosen))
         }
         return true
@@ -67,13 +63,17 @@ final class ActionList: Overlay {
 
     private func box(at moment: Moment) -> ListBox {
         let items = buttons(at: moment).map { (name: $0.name, text: $0.effect) }
-        return ListBox(moment: moment, items: items, chosen: chosen, columns: (2, 9), margin: 1)
+        let nameWidth = items.reduce(5) { max($0, $1.name.count) }
+        return ListBox(moment: moment, items: items, chosen: chosen, columns: (2, nameWidth + 4), margin: 1)
     }
 
     func draw(_ moment: Moment, on canvas: inout Canvas) {
         let box = box(at: moment)
         let part = "\(box.visible.lowerBound + 1) to \(box.visible.upperBound) of \(box.items.count)"
-        box.draw(title: "Help: what you can do now", note: box.visible.count < box.items.count ? part : "", on: &canvas)
+        let mentionsPanes = moment.size.columns >= 80 && moment.lens == nil && !moment.display.hasButtons
+        let panes = mentionsPanes ? "after Esc: Tab next pane, + enlarge it" : ""
+        box.draw(
+            title: "Help: what you can do now", note: box.visible.count < box.items.count ? part : panes, on: &canvas)
     }
 
     func line(row: Int, column: Int, at moment: Moment) -> Int? { box(at: moment).item(row: row) }

@@ -12,6 +12,8 @@ struct OverlayStack: Sendable {
 
     /// True while the console gets the input.
     var hasConsole: Bool { top?.traits.isConsole == true }
+    /// True while a page of the help gets the input.
+    var hasHelp: Bool { top is ActionList || top is HelpOverlay }
     var containsConsole: Bool { all.contains { $0.traits.isConsole } }
 
     /// True while letters are text rather than keys.
