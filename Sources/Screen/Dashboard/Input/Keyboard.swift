@@ -1,6 +1,8 @@
 import Canvas
+import ClusterControl
 import Moment
 import Picture
+import RaftEvents
 import Script
 
 /// Tracks the timing of key presses, to detect held keys and commands that are typed without the colon. Terminals send no
@@ -117,12 +119,17 @@ extension Model {
     /// Carries out the user's input.
     private mutating func act(_ input: (inout Model) -> Void) {
         let count = effects.count
+        let isTyped = overlays.top?.traits.prompt != nil
         input(&self)
         askBeforeLoss(from: count)
         run.updateLens()
         let own = Array(effects.dropFirst(count))
         // The effect of a command doesn't wait for earlier lines of the history.
-        if own.contains(where: { $0.command?.isOfClock == false }) { run.pace.noteCommand() }
+        if let command = own.compactMap({ $0.command }).last(where: { !$0.isOfClock }) {
+            let isTypedCall = if case .client = command { isTyped } else { false }
+            let isHealthy = !present.hasFaults && present.nodes.allSatisfy { $0.isRunning || $0.hasLeft }
+            run.pace.noteCommand(isRoutine: isTypedCall && isHealthy)
+        }
         keyboard.letters.note(own)
     }
 

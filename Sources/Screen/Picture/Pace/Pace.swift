@@ -48,7 +48,8 @@ package struct Pace: Sendable {
 
     private enum Input: Sendable {
         case line(History.Line)
-        case command, call
+        case command(isRoutine: Bool)
+        case call
         case result(ClientResult)
     }
 
@@ -113,7 +114,9 @@ package struct Pace: Sendable {
     package mutating func begin(with history: History) { subtitles = Subtitles(showing: history) }
 
     /// Notes a command of the user. Its effect doesn't wait for earlier lines.
-    package mutating func noteCommand() { add(.command) }
+    ///
+    /// - Parameter isRoutine: True for a client's command that was typed while the cluster has no faults.
+    package mutating func noteCommand(isRoutine: Bool) { add(.command(isRoutine: isRoutine)) }
 
     private mutating func add(_ input: Input) {
         if inputs.count >= Pace.inputsMax {
@@ -170,9 +173,9 @@ package struct Pace: Sendable {
 
     private mutating func take(_ input: Input, at time: Instant, _ circumstances: Circumstances) {
         switch input {
-        case .command:
+        case .command(let isRoutine):
             subtitles.interrupt(at: time)
-            bursts.noteCommand(at: time)
+            bursts.noteCommand(at: time, isRoutine: isRoutine)
         case .call:
             bursts.noteCall(at: time)
             followed = [:]
