@@ -88,8 +88,7 @@ extension ClientCommand: CustomStringConvertible {
         switch request {
         case .write(let operation): words = [operation.description]
         case .get(let key, let mode): words = ["get", Word.quoted(key)] + Self.words(of: mode)
-        case .keys(let prefix, let mode, _):
-            words = ["keys"] + (prefix.isEmpty ? [] : [Word.quoted(prefix)]) + Self.words(of: mode)
+        case .keys(let prefix, let mode, _): words = [Request.keys(prefix: prefix, mode).line]
         }
         if let via { words += ["via", via.description] }
         if client != ClientCommand.defaultClient { words += ["as", Word.quoted(Array(client.utf8))] }
