@@ -69,10 +69,12 @@ package enum Vocabulary {
     /// - Parameter names: The main names that are possible in this place.
     static func unknown(_ word: Token, among names: [String]) -> ScriptError {
         let lowered = word.name.lowercased()
-        let start = "unknown command '\(word.text)'"
+        let usage = Catalogue.usage(of: lowered)
+        let start = usage == nil ? "unknown command '\(word.text)'" : "'\(word.text)' isn't a command"
         if let sentence = advice.first(where: { $0.value.contains(lowered) })?.key {
             return ScriptError("\(start): \(sentence)", column: word.column)
         }
+        if let usage { return ScriptError("'\(word.text)' \(usage)", column: word.column) }
         let candidates = (names + synonymNames).filter { name in
             let main = mainName(for: name) ?? name
             return names.contains(main) && maySuggest(name, meaning: main, for: lowered)
