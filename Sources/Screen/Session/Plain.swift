@@ -137,6 +137,7 @@ package struct Plain: Sendable {
         case .command(let command): perform(command)
         case .shorthand(let shorthand): perform(shorthand)
         case .status: (clusterState.table, [])
+        case .store: (clusterState.storeLines { "\($0)" }, [])
         case .nodes(let count):
             clusterState.hasData
                 ? ([Plain.error("a new cluster deletes all data: run reset first")], []) : ([], [.newCluster(count)])

@@ -58,7 +58,8 @@ package enum Catalogue {
 
     /// Returns the help of the command with which `line` begins; `nil` if there is no such command.
     package static func entry(for line: String) -> HelpEntry? {
-        let name = Vocabulary.name(of: String(line.split(separator: " ").first ?? ""))
+        // With arguments, `store` means `set`.
+        let name = line == "store" ? line : Vocabulary.name(of: String(line.split(separator: " ").first ?? ""))
         let entries = (commands + [prompt, scripts]).flatMap { $0.entries }
         return entries.first { $0.names.first == name }
     }
@@ -66,7 +67,7 @@ package enum Catalogue {
 
 /// The name of a line that only the prompt has.
 enum PromptName: String, CaseIterable {
-    case status, log, nodes, futures
+    case status, log, store, nodes, futures
     case lesson, hint, faq, next, previous, hands, presenter, summary
     case why, back, live, screenshot, save, record, clear, help, quit
 
@@ -231,6 +232,7 @@ extension PromptName {
         switch self {
         case .status: ["status [N]": "Say who leads and who is down, or show all about a node."]
         case .log: ["log": "List the entries of all logs, with the nodes that have each."]
+        case .store: ["store": "Show the keys and values that each node has applied."]
         case .nodes: ["nodes COUNT": "Start a new cluster of 1 to 9 nodes. It asks before it deletes data."]
         case .lesson: ["lesson [LESSON]": "Start a lesson, exercise, story or task by its name, or list the course."]
         case .hint: ["hint": "In a task or an exercise: give a hint."]

@@ -81,7 +81,7 @@ struct ConsoleTests {
 
     @Test("a pattern gets a hint")
     func pattern() {
-        enter("set a 1", "keys a*")
+        enter("set a 1", "keys *a")
         #expect(session.screen.contains("no keys") && session.screen.contains("* is a letter here"))
     }
 

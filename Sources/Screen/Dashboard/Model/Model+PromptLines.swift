@@ -1,7 +1,9 @@
 import ClusterControl
 import Explanations
+import Lessons
 import Moment
 import Picture
+import RaftEvents
 import Script
 import Views
 
@@ -14,6 +16,11 @@ extension Model {
         var prompt = Prompt(text, after: setup.history)
         prompt.faultsToRestore = faultsToRestore
         overlays.push(PromptOverlay(prompt))
+    }
+
+    /// Parses a line of the prompt or the console; `nil` if it is empty or a comment.
+    func promptLine(_ text: String) throws(ScriptError) -> PromptLine? {
+        try PromptLine(parsing: text, nodes: present.highestNodeNumber, names: run.names)?.resolvingPattern
     }
 
     /// Adds a line to the history.
@@ -44,6 +51,9 @@ extension Model {
             run.viewport.selected = node
             return .node(node)
         case .log: return .entries
+        case .store:
+            let lines = run.clusterState.storeLines { run.spokenNames.put(into: "\($0)") }
+            say(lines.joined(separator: overlays.hasConsole ? "\n" : "; "))
         case .futures(let board): open(board)
         case .nodes(let count): resize(to: count)
         case .expect(let condition):

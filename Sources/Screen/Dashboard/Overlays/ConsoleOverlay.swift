@@ -16,7 +16,7 @@ final class ConsoleOverlay: Overlay {
         Keys:   set KEY VALUE, get KEY, del KEY, incr KEY -5, cas KEY OLD NEW, keys
         Where:  set x 1 via 2 asks only n2; get x local via 2 reads n2's own store
         Faults: kill 2, revive 2, partition, partition 1,2 | 3,4,5, heal, undo
-        More:   status, log, faq, clear; help WORD explains a command
+        More:   status, log, store, faq, clear; help WORD explains a command
         """
 
     init(_ prompt: Prompt, _ extent: ConsoleView.Extent = .ownRows) { (self.prompt, self.extent) = (prompt, extent) }
@@ -76,9 +76,7 @@ final class ConsoleOverlay: Overlay {
         let next = ConsoleOverlay(prompt.next(after: model.setup.history), .lastAnswer)
         model.overlays.show(next)
         do {
-            guard
-                let line = try PromptLine(parsing: text, nodes: model.present.highestNodeNumber, names: model.run.names)
-            else { return }
+            guard let line = try model.promptLine(text) else { return }
             guard line != .clear else { return model.run.console = ConsoleLog() }
             guard line != .quit else {
                 model.overlays.pop()

@@ -52,7 +52,7 @@ final class PromptOverlay: Overlay {
         let text = prompt.line.line
         let line: PromptLine?
         do {
-            line = try PromptLine(parsing: text, nodes: model.present.highestNodeNumber, names: model.run.names)
+            line = try model.promptLine(text)
         } catch {
             return reject(text, for: error, in: &model)
         }

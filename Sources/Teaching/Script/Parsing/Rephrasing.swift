@@ -50,6 +50,7 @@ struct Rephrasing {
             arguments.insert(name, at: 0)
             return call(it: "set")
         }
+        if word == "store", arguments.isEmpty { return call(it: word) }
         if word == "step", arguments.first?.name == "down" { return call(it: "stepdown") }
         if let second = arguments.first, let main = Vocabulary.mainName(for: "\(word) \(second.name.lowercased())") {
             arguments.removeFirst()

@@ -2,9 +2,28 @@ import ClusterControl
 import KeyValue
 
 extension PromptLine {
+    /// The line as the screen reads it: `keys user*` means `keys user`, as in redis-cli. Events and saved scripts have
+    /// the prefix, because `*` is text in a script.
+    package var resolvingPattern: PromptLine {
+        guard case .command(.client(var command)) = self, case .keys(let pattern, let mode, let page) = command.request
+        else { return self }
+        let prefix = Bytes(pattern.dropLast())
+        guard pattern.last == UInt8(ascii: "*"), PromptLine.wildcard(in: prefix) == nil else { return self }
+        command.request = .keys(prefix: prefix, mode, page: page)
+        return .command(.client(command))
+    }
+
+    private static func wildcard(in text: Bytes) -> Unicode.Scalar? {
+        text.first { "*?[".utf8.contains($0) }.map { Unicode.Scalar($0) }
+    }
+
     /// Returns a hint if the line has a quote, a semicolon or a pattern that a shell or a database would interpret, and that is text here.
     package func hint(forText text: String) -> String? {
-        guard case .command(.client(let command)) = self, !text.contains("\"") else { return nil }
+        guard case .command(.client(let command)) = self else { return nil }
+        if case .keys(let prefix, _, _) = command.request, let sign = PromptLine.wildcard(in: prefix) {
+            return "\(sign) is a letter here: the only patterns are keys * and keys PREFIX*"
+        }
+        guard !text.contains("\"") else { return nil }
         let words: [Bytes] =
             switch command.request {
             case .get(let key, _), .keys(let key, _, _): [key]

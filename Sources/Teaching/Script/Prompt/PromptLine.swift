@@ -11,6 +11,8 @@ package enum PromptLine: Hashable, Sendable {
     case status(NodeID?)
     /// Lists the entries of all logs.
     case log
+    /// Shows the keys and values of each node.
+    case store
     /// Replaces the cluster by a new one of this size.
     case nodes(Int)
     /// Sets the cluster aside, and starts nodes with these logs.
@@ -84,6 +86,7 @@ package enum PromptLine: Hashable, Sendable {
         switch name {
         case .status: self = .status(parser.next == nil ? nil : try parser.node())
         case .log: self = .log
+        case .store: self = .store
         case .futures: self = .display(.futures)
         case .nodes:
             self = parser.next == nil ? .status(nil) : .nodes(try parser.count("a cluster's size", in: 1...9))
