@@ -63,7 +63,13 @@ struct RandomKeysInTmux {
             closed = try closeAll(in: tmux)
         }
         // A lesson that the keys have started would move the clock by itself.
-        if closed.contains("q q end") { try tmux.type("qq", until: "q quit") }
+        // Leaving it may lead to another lesson, which it has interrupted.
+        for _ in 1...4 where !closed.contains("q quit") {
+            let heading = closed.split(separator: "\n").prefix(2).last
+            try tmux.type("qq")
+            try tmux.wait("the lesson's end") { $0.split(separator: "\n").prefix(2).last != heading }
+            closed = try closeAll(in: tmux)
+        }
         try tmux.type(":freeze\n")
         let screen = try tmux.wait(for: "FROZEN")
         #expect(screen.contains("raft-tui") || screen.contains("leader"))
