@@ -22,7 +22,7 @@ struct PaneTests {
         session.press(.escape)
     }
 
-    private func resize(_ columns: Int, _ rows: Int) { session.handle(.resized(Size(rows: rows, columns: columns))) }
+    private func resize(_ columns: Int, _ rows: Int) { session.send(.resized(Size(rows: rows, columns: columns))) }
 
     @Test(
         "the panes and the main keys keep their places through faults, Tab and the details",

@@ -31,33 +31,43 @@ type_line() {
     tmux send-keys -t "$session" : && tmux send-keys -t "$session" -l "$1" && tmux send-keys -t "$session" Enter
 }
 
-# The animation: a write, a partition, a new leader, and the repair of the conflicting entries.
+# The animation: a write, the leader's death and return, and a partition.
 recording=$(mktemp)
-open_dashboard 80 24 --paper
+open_dashboard 80 24
 wait_for 'n1 leads term'
 sleep 2
 type_line "record $recording"
 press '='
 wait_for 'answered set x'
-sleep 2
-press '|'
+sleep 0.5
+press X
+wait_for 'won term 2'
+sleep 1
+press x
+wait_for 'started again'
 sleep 1.5
 press '|'
-wait_for 'replaced leader'
-sleep 2
-press '1@'
-wait_for 'x←2 waits'
-sleep 2.5
-press '='
-wait_for 'answered set x'
-sleep 2
-press H
-wait_for 'removed its conflicting'
-sleep 4
+sleep 0.7
+press '|'
+wait_for 'won term 3'
 type_line 'record off'
 wait_for 'recording saved'
 Tests/Tools/Screenshots/animate.py "$recording" assets/dashboard.gif
 rm "$recording"
+
+# The panes with long logs, several keys, and a node that is behind.
+open_dashboard 120 40 --speed 1
+keys=(x alice bob y z carol)
+for value in $(seq 56); do
+    type_line "set ${keys[value % 6]} $value"
+    sleep 0.2
+    case $value in
+    20 | 38) press X && sleep 1.5 && press u && sleep 1 ;;
+    54) type_line 'isolate 3' && sleep 1.5 ;;
+    esac
+done
+type_line "screenshot $PWD/assets/panes.svg"
+wait_for 'screenshot saved to'
 
 # Why there is a leader: back to the command that killed the one before.
 open_dashboard 120 40 --seed 4 --speed 1
