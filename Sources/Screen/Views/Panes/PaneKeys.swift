@@ -15,7 +15,7 @@ struct PaneKeys {
         let isAtHome = viewport.focus == .cluster && layout.enlarged == nil
         if !isAtHome { keys.append(("Esc", "back")) }
         let turnsPages = layout.enlarged != nil && !moment.activity.isScript
-        let own: [(String, String)] =
+        let own: [(name: String, effect: String)] =
             switch viewport.focus {
             case .cluster where viewport.isOnMessages: [("Enter", "messages")]
             case .cluster: []
