@@ -82,7 +82,7 @@ struct Frames {
         return JSON(fields: [
             "task": JSON(taskAt: screen.moment), "item": screen.moment.courseItem.map { JSON($0) },
             "archive": bench?.draft.archive.map { JSON($0) }, "isOpen": JSON(screen.isAnythingOpen),
-            "wantsLink": JSON(wantsLink),
+            "wantsLink": JSON(wantsLink), "isInPane": JSON(screen.moment.isInPane),
             "isLesson": JSON(screen.presentation != nil), "link": link.map { JSON($0.description) },
             "typed": screen.typedLine.map { JSON(fields: ["purpose": JSON($0.purpose), "text": JSON($0.text)]) },
             "events": JSON(strings: events.map { $0.text }), "now": screen.spokenHeadline.map { JSON($0) },
@@ -92,4 +92,9 @@ struct Frames {
             "copied": copied.map { JSON($0) }, "files": JSON(list: files.map { JSON(strings: [$0.name, $0.text]) }),
         ])
     }
+}
+
+extension Moment {
+    /// True while a pane of the terminal has replaced the browser's picture, outside the details.
+    fileprivate var isInPane: Bool { !run.viewport.isPlain && lens == nil && !showsEvents }
 }

@@ -7,7 +7,7 @@ const linkInAddress = () => location.hash.slice(1).replace(/%(26|2B|2C|3B|3D)/gi
 const addressOf = link => `${location.href.split('#')[0]}#${link}`
 /** The steps of a lesson share one entry of the history, and so do the edits of given logs. */
 const withoutStep = link => link.replace(/&step=\d+/, '').replace(/&futures=[^&]*/, '&futures')
-const isAnythingOpen = () => !!(state.isOpen || openDialog() || !$('actions').hidden)
+const isAnythingOpen = () => !!(state.isOpen || state.isInPane || openDialog() || !$('actions').hidden)
 /** The link that this page has last opened or written. */
 let currentLink, isGoingBack = false
 
@@ -48,6 +48,7 @@ addEventListener('popstate', () => {
     if (openDialog()) openDialog().close()
     else if (!$('actions').hidden) closeActions()
     else if (state.isOpen) trigger('close')
+    else if (state.isInPane) trigger('picture')
   } else {
     currentLink = link
     openLink(link, { play: ownPlay.read(link) })

@@ -170,7 +170,14 @@ const sceneActions = {
     for (const animation of $('scene').getAnimations({ subtree: true })) if (animation.constructor === Animation) animation.pause()
     showActions(message.title, message.buttons, placeOf(event), message.lines)
   },
-  enlarge: pane => state.isOpen || trigger(`enlarge-${pane}`),
+  pane: pane => lastPress.isSpent || sceneActions.enlarge(pane),
+  enlarge(pane) {
+    if (state.isOpen && !controls.console) return
+    endWelcome()
+    engine.send('close')
+    trigger(`enlarge-${pane}`)
+    focusScreen()
+  },
   choice: number => engine.send(`choice ${number}`),
   event: index => engine.send(`event ${index}`),
   lostFocus: () => ($('buttons').querySelector('.primary') ?? $('screen')).focus({ preventScroll: true }),

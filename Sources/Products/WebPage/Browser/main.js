@@ -50,6 +50,7 @@ function showFrame(frame, isLatest) {
   document.body.classList.toggle('beginner', !!scene.parts.step?.unexplained && !showsCells() && !scene.parts.lens)
   document.body.classList.toggle('open', state.isOpen)
   document.body.classList.toggle('inLens', !!scene.parts.lens)
+  $('leavePane').hidden = !state.isInPane || state.isOpen
   showPlace()
   showWork(before, isLatest)
   showGoals()
@@ -116,6 +117,10 @@ function followKeyboard() {
   Object.assign(document.body.style, { top: isCovered ? `${offsetTop}px` : '', height: isCovered ? `${height}px` : '' })
 }
 
+$('leavePane').onclick = () => {
+  trigger('picture')
+  focusScreen()
+}
 $('stop').onclick = () => visit('v1')
 light.onchange = followSystem
 fingers.onchange = fit

@@ -2,6 +2,10 @@
 
 /** The widths of the table's parts in em: a node's name, its remark, its commit index, the smallest store, and a box with only a term. */
 const logWidths = { name: 2.6, remark: 4.6, shortRemark: 2.6, nextEntry: 6.3, commit: 3, store: 3, narrow: 1.6 }
+/** The width in em of the column that stands for the keys that have no room. */
+const moreKeysWidth = 1.2
+/** Logs with more columns are long: they get shorter remarks, and may get smaller letters. */
+const shortLogMax = 8
 /** The letters of small text in one em. */
 const lettersPerEm = 2
 const entryLettersMax = 14
@@ -17,7 +21,8 @@ function foldedCell({ cells }, { from, to }) {
   const first = cells[from], last = cells[to]
   if (first === last) return first
   if (!first?.term || !last?.term || first.isCommitted !== last.isCommitted) return '…'
-  return { words: '', firstTerm: first.firstTerm ?? first.term, term: last.term, ink: last.ink, isCommitted: last.isCommitted }
+  const inks = [...new Map(cells.slice(from, to + 1).filter(cell => cell?.term).map(cell => [cell.term, cell.ink])).values()]
+  return { words: '', firstTerm: first.firstTerm ?? first.term, term: last.term, ink: last.ink, inks, isCommitted: last.isCommitted }
 }
 
 /** Returns `2` for an entry of term 2, and `2 …` or `2–5` for a band. */
@@ -56,12 +61,22 @@ function fittingLevel(logs, room, isCompact) {
   return levels[0]
 }
 
-/** Returns the slots of the boxes, and the widths of the remarks and the stores. A new entry takes its room from the remarks. */
+const hidesLandmark = ({ columns }, { from, to }) => columns.slice(from + 1, to + 1).some(column => column.isLandmark)
+const spansTerms = cell => !!cell?.firstTerm && cell.firstTerm !== cell.term
+
+/** Returns the slots of the boxes, and the widths of the remarks and the stores. The stores give way to terms and differences. */
 function logLayout(logs, expectsEntries, width, isCompact) {
-  const isTight = width < 28 || logs.columns.length > 8, usualRemark = isTight ? logWidths.shortRemark : logWidths.remark
-  const remark = expectsEntries && logs.columns.length <= 8 ? logWidths.nextEntry : usualRemark
-  const keys = totalWidth(keyColumns(logs, Infinity))
-  const store = keys || expectsEntries ? Math.max(logWidths.store, Math.min(keys, width / 4)) : 0
+  const hasStore = logs.keys.length > 0 || expectsEntries
+  const layouts = [width / 4, 0].map(room => layoutBeside(hasStore ? storeWidth(logs, room) : 0, logs, expectsEntries, width, isCompact))
+  const joinsTerms = slot => logs.rows.some(row => spansTerms(foldedCell(row, slot)))
+  const faithful = layouts.filter(({ shown }) => !shown.some(slot => hidesLandmark(logs, slot)))
+  return faithful.find(({ shown }) => !shown.some(joinsTerms)) ?? faithful[0] ?? layouts.at(-1)
+}
+
+/** Returns the layout for stores of a given width. A new entry takes its room from the remarks. */
+function layoutBeside(store, logs, expectsEntries, width, isCompact) {
+  const isLong = logs.columns.length > shortLogMax, usualRemark = width < 28 || isLong ? logWidths.shortRemark : logWidths.remark
+  const remark = expectsEntries && !isLong ? logWidths.nextEntry : usualRemark
   const room = width - nameWidth(logs) - logWidths.commit - store
   let level = fittingLevel(logs, room - remark, isCompact)
   // The remarks give way before a recent entry folds.
@@ -75,7 +90,7 @@ function continuedLayout({ shown, remark, store }, earlier, logs, isCompact) {
   const { columns } = logs, slots = []
   for (const slot of shown) {
     const from = columns.findIndex(({ index }) => index === slot.index), to = columns.findIndex(({ last }) => last === slot.last)
-    if (from < 0 || to < 0 || columns.slice(from + 1, to + 1).some(column => column.isLandmark)) return
+    if (from < 0 || to < 0 || hidesLandmark(logs, { from, to })) return
     const hasNewCommand = from === to && logs.rows.some(({ cells }) => cells[to]?.isCommand && !wordsIn(earlier, slot.to).includes(cells[to].words))
     if (logSlot(logs, from, to, hasNewCommand, isCompact).width > slot.width) return
     slots.push({ ...slot, from, to })
@@ -84,16 +99,20 @@ function continuedLayout({ shown, remark, store }, earlier, logs, isCompact) {
     slots.push(logSlot(logs, place, place, true, isCompact))
     remark -= slots.at(-1).width
   }
-  if (remark > .4) return { shown: slots, remark, store }
+  const growth = store && Math.max(0, storeWidth(logs, 0) - store)
+  if (remark - growth > .4) return { shown: slots, remark: remark - growth, store: store + growth }
 }
 
-/** Returns the first keys that fit into `room`, each with its width. */
-function keyColumns({ keys, rows }, room) {
-  const all = keys.map((key, place) => {
-    const letters = Math.max(key.length, ...rows.map(({ store }) => store.values?.[place].text.length ?? 0))
-    return { key, width: Math.min(room, .8 + Math.min(valueLettersMax, letters) / lettersPerEm) }
+const keysWidth = (logs, shown) => totalWidth(shown) + (shown.length < logs.keys.length ? moreKeysWidth : 0)
+const storeWidth = (logs, room) => Math.max(logWidths.store, keysWidth(logs, keyColumns(logs, room)))
+
+/** Returns the first key, and the next ones that fit into `room`, each with its width. */
+function keyColumns(logs, room) {
+  const all = logs.keys.map((key, place) => {
+    const letters = Math.max(key.length, ...logs.rows.map(({ store }) => store.values?.[place].text.length ?? 0))
+    return { key, width: .7 + Math.min(valueLettersMax, letters) / lettersPerEm }
   })
-  return all.filter((_, place) => totalWidth(all.slice(0, place + 1)) <= room)
+  return all.filter((_, place) => place === 0 || keysWidth(logs, all.slice(0, place + 1)) <= room)
 }
 
 /** Returns the cells of a store. The last one stands for the keys that have no room. */
@@ -104,24 +123,31 @@ function storeCells({ size, values }, count, hasMore) {
   return [...Array.from({ length: count }, (_, place) => values?.[place] ?? { text: size }), rest].map(cell)
 }
 
-/** Returns the table for a width in em. It keeps the columns of `held`, which are earlier logs, if it can. */
-function logTable(logs, held, expectsEntries, width, isCompact) {
-  // A board that is too long gets smaller boxes, so that all its entries stay in sight.
+/** Returns the factor for the table's letters. Boards and long logs get smaller ones, so that less of them folds. */
+function logScale(logs, width, em) {
   const needed = nameWidth(logs) + logWidths.shortRemark + logWidths.commit + logWidths.narrow * logs.columns.length + .1
-  const scale = logs.isBoard ? Math.max(.7, Math.min(1, width / needed)) : 1
+  if (logs.isBoard) return Math.max(.7, Math.min(1, width / needed))
+  const isCrowded = logs.columns.length > shortLogMax && (logs.keys.length > 0 || needed > width), pixelsMin = 13
+  return isCrowded ? Math.min(1, Math.max(.78, pixelsMin / em)) : 1
+}
+
+/** Returns the table for a width in pixels. It keeps the columns of `held`, which are earlier logs, if it can. */
+function logTable(logs, held, expectsEntries, pixels, em, isCompact) {
+  const width = pixels / em, scale = logScale(held && !logs.isBoard ? held : logs, width, em)
   const { columns, rows } = logs, layoutOf = each => logLayout(each, expectsEntries, width / scale, isCompact)
   const { shown, remark, store } = held && continuedLayout(layoutOf(held), held, logs, isCompact) || layoutOf(logs)
-  const hasMore = keyColumns(logs, store).length < logs.keys.length, keys = store ? keyColumns(logs, store - (hasMore ? 1.3 : 0)) : []
+  const keys = store ? keyColumns(logs, store) : [], hasMore = keys.length < logs.keys.length
   const head = (width, classes, text) => Object.assign(htmlOf('th', classes, htmlOf('span', '', text)), { style: `width: ${width}em` })
   const table = htmlOf('table', 'logs',
+    htmlOf('caption', '', store > 0 && Object.assign(htmlOf('div', 'store', htmlOf('span', '', 'store')), { style: `width: ${store}em` })),
     htmlOf('tr', '', head(nameWidth(logs), '', 'log'), ...shown.map(({ width, isNarrow, label }) => head(width, isNarrow ? 'narrow' : '', label)),
       head(remark, 'tail', columns.length ? '' : 'all empty'), head(logWidths.commit, 'commit', 'commit'),
-      ...keys.map(({ key, width }) => head(width, 'tail store key', key)), head(store - totalWidth(keys), 'tail store', store && !keys.length ? 'store' : '')),
+      ...keys.map(({ key, width }) => head(width, 'tail store key', key)), store > 0 && head(store - totalWidth(keys), 'tail store', '')),
     ...rows.map(row => htmlOf('tr', classesOf('', { faulty: row.isFaulty, down: row.isDown, unknown: row.isUnknown }),
       Object.assign(htmlOf('th', '', (row.isLeader ? '★' : '') + row.node, row.alias && htmlOf('small', '', ` ${row.alias.slice(0, aliasLettersMax)}`)), { scope: 'row' }),
       ...shown.map(slot => logCell(row, foldedCell(row, slot), slot.index, slot.isNarrow)),
       logRemark(row, remark * lettersPerEm, Number(row.next) > Number(shown.at(-1)?.last ?? 0)), htmlOf('td', 'commit', htmlOf('span', '', row.commit)),
-      ...storeCells(row.store, keys.length, hasMore))))
+      ...store ? storeCells(row.store, keys.length, hasMore) : [])))
   table.style.fontSize = `${scale}em`
   table.setAttribute('aria-label', 'The log and the store of each node')
   return table
@@ -140,13 +166,20 @@ function logCell({ marks, next }, cell, index, isNarrow) {
     sign && htmlOf('b', 'sign', sign), meaning && htmlOf('i', 'unseen', `, ${meaning}`))
 }
 
+/** Returns the background of a band of several terms, with a stripe for each. */
+function stripesOf(inks) {
+  const stripes = inks.map((ink, place) => `var(--${ink}) 0 ${100 * (place + 1) / inks.length}%`)
+  return `linear-gradient(to right, ${stripes}) border-box`
+}
+
 function logBox(cell, isNarrow) {
   if (!cell?.term) return cell && htmlOf('div', 'box gone', htmlOf('span', '', isNarrow ? cell.slice(0, 4) : cell))
-  const { words, term, firstTerm = term, ink, isCommand, isCommitted, isAtFault } = cell
-  const box = htmlOf('div', classesOf(`box ${firstTerm === term ? ink : 'terms'}`, { command: isCommand, committed: isCommitted, atFault: isAtFault, narrow: isNarrow }),
+  const { words, ink, inks = [], isCommand, isCommitted, isAtFault } = cell
+  const box = htmlOf('div', classesOf(`box ${spansTerms(cell) ? 'plain' : ink}`, { command: isCommand, committed: isCommitted, atFault: isAtFault, narrow: isNarrow }),
     words && words !== '?' && htmlOf('span', isNarrow ? 'unseen' : '', words), ' ', htmlOf('small', '', 't', htmlOf('i', '', 'erm '), termsOf(cell)),
     htmlOf('i', 'unseen', isCommitted ? ', committed' : ', not known to be committed'))
-  if (words !== '?') box.title = words
+  if (words && words !== '?') box.title = words
+  if (isCommitted && inks.length > 1) box.style.background = stripesOf(inks)
   return box
 }
 

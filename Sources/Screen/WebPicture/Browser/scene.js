@@ -2,8 +2,8 @@
  * Paints the parts of a scene, as `Scene+JSON.swift` encodes them, so that they fill an element. Swift has decided what
  * is shown. This code decides only where, and how large.
  *
- * `actions` gets the clicks: `node`, `link`, `wall`, `message`, `select`, `choice`, `event`, `entry`, `logs` and `enlarge`; and `lostFocus` when a button
- * with the focus has gone. Without it, the scene is only watched.
+ * `actions` gets the clicks: `node`, `link`, `wall`, `message`, `select`, `choice`, `event`, `entry`, `logs`, `pane` and `enlarge`; and
+ * `lostFocus` when a button with the focus has gone. Without it, the scene is only watched.
  */
 class SceneView {
   /** The latest JSON of each part. */
@@ -40,17 +40,28 @@ class SceneView {
     this.#futures = new FuturesView(actions)
     this.#history.setAttribute('aria-label', 'History')
     this.#legend.setAttribute('aria-hidden', true)
-    // The table is replaced often, so a click would be lost on its cells.
-    if (actions?.enlarge) {
-      this.#logs.title = 'Click to see every entry, or every key'
-      this.#logs.onpointerup = ({ target, button }) => button || this.parts.lens || actions.enlarge(target.closest('.store') ? 'store' : 'logs')
-    }
+    if (actions?.enlarge) this.#offerEnlarging()
     root.classList.add('scene')
     root.classList.toggle('usable', !!actions)
     root.append(this.#step, this.#headline, htmlOf('div', 'stage', this.#network.element, this.#lens, this.#records), this.#legend)
     // Painting may change sizes, which an observer must not do itself.
     const observer = new ResizeObserver(() => requestAnimationFrame(() => this.#fit()))
     for (const element of [root, this.#network.element, this.#lens]) observer.observe(element)
+  }
+
+  /** Lets a click open the enlarged logs or store. Keyboards and screen readers get two buttons. */
+  #offerEnlarging() {
+    const button = (pane, text) => Object.assign(htmlOf('button', 'enlarge', text), { onclick: () => this.#actions.enlarge(pane) })
+    this.#logs.after(button('logs', 'Show every entry'), button('store', 'Show every key'))
+    let press
+    const release = ({ target }) => {
+      if (press && !this.parts.lens) this.#actions.pane(target.closest('.store') ? 'store' : 'logs')
+      press = null
+    }
+    addEventListener('pointerdown', event => { press = event.button === 0 && this.#logs.contains(event.target) ? event : null })
+    // A mouse's click is lost if the table is replaced while the button is down. A finger that lifts may have swiped.
+    this.#logs.onpointerup = event => { if (event.pointerType === 'mouse') release(event) }
+    this.#logs.onclick = release
   }
 
   /** Shows the parts that have changed. */
@@ -73,7 +84,7 @@ class SceneView {
       // While news is told, the table keeps the columns that it had before.
       if (logs.hold !== this.#shownLogs?.hold) this.#heldLogs = logs.hold && this.#shownLogs
       this.#shownLogs = logs
-      this.#logs.replaceChildren(logTable(logs, this.#heldLogs, !step?.count && !logs.isBoard, this.#recordsWidth / this.#em, this.#root.matches('.low, .crowded')))
+      this.#logs.replaceChildren(logTable(logs, this.#heldLogs, !step?.count && !logs.isBoard, this.#recordsWidth, this.#em, this.#root.matches('.low, .crowded')))
     }
     if ('calls' in changes) this.#calls.replaceChildren(...calls ? callList(calls) : [])
     if ('history' in changes) this.#history.replaceChildren(...history ? historyList(history, this.#actions) : [])
@@ -146,6 +157,9 @@ class SceneView {
   }
 
   #showLens(lens) {
+    const canEnlarge = !lens && !!this.#actions?.enlarge
+    this.#records.classList.toggle('enlargeable', canEnlarge)
+    this.#logs.title = canEnlarge ? 'Click to see every entry, or every key' : ''
     this.#lens.hidden = !lens
     this.#root.classList.toggle('withFutures', !!lens?.futures)
     this.#lens.classList.toggle('checked', !!lens?.checks)
