@@ -11,6 +11,9 @@ import { watchPicture } from './tidiness.mjs'
 const laptop = { width: 1280, height: 720 }, phone = { width: 390, height: 760, isTouch: true }
 const linkTo = script => execFileSync(process.argv[2], ['link', '-', '--page', ''], { input: script, encoding: 'utf8' }).trim()
 const storedBy = (version, name) => Object.entries(JSON.parse(readFileSync(`Tests/Released/${version}/${name}.json`, 'utf8')))
+/** Waits until the table of stores shows a value under a key. */
+const seesStored = (tab, key, value) => tab.until(`[...document.querySelectorAll('.logs th.key')].some(head => head.textContent === '${key}'
+  && head.checkVisibility() && [...head.closest('table').rows].some(row => row.cells[head.cellIndex].textContent === '${value}'))`)
 const browser = startChromium()
 
 const on = (device, link, name, body) => test(name, async () => {
@@ -36,7 +39,7 @@ await on(laptop, '', 'keys write, kill the leader and go back in time, and a scr
   for (const text of [`${leader} ✕ down`, `The leader ${leader} was killed.`, 'Now: ', 'x←17 term 1']) assert(heard.some(name => name.startsWith(text)), text)
   await tab.press('b')
   await tab.until("$('spoken').textContent.includes('PAST')")
-  assert((await names()).includes('Nodes'))
+  assert((await names()).some(name => name.startsWith('node term last commit')))
 })
 
 await on(laptop, '#v1', 'in the past, * points at a message, and the death of the leader loses the write', async tab => {
@@ -102,7 +105,7 @@ await on(laptop, '', 'a mouse alone begins, writes, kills, revives, partitions, 
   }
   await tab.until("controls.ruler.place === 0 && !document.querySelector('.box')")
   await tab.tapButton('Now')
-  for (const [view, pattern] of [['Diagram', /★ leads term/], ['One node', /believes that|knows of no/], ['Checks', /§5/], ['Details', /Nodes/]]) {
+  for (const [view, pattern] of [['Diagram', /★ leads term/], ['One node', /believes that|knows of no/], ['Checks', /§5/], ['Details', /node +term last commit/]]) {
     await tab.tapButton(view)
     await tab.sees(pattern)
   }
@@ -137,6 +140,31 @@ await on(phone, '#v1&lesson=figure-7&step=2', "a phone shows where each of Figur
   }).join()`
   await tab.until(`state.lesson && ${ends} === '10,9,4,11,12,7,11'`)
 })
+
+const writes = (count, value) => Array.from({ length: count }, (_, key) => `set k${key} ${value}\n`).join('')
+const longPlay = `timeout 1\n${writes(40, 'a')}transfer 2\nsleep 1s\n${writes(9, 'b')}sleep 1s\nisolate 5\nset k0 <i> via 2\nsleep 1s`
+for (const device of [laptop, phone]) {
+  await on(device, '#v1', `at ${device.width} px, logs fold into bands, an old value stands out, and a click leads to the rest`, async tab => {
+    const texts = selector => tab.evaluate(`[...document.querySelectorAll('.logs ${selector}')].map(cell => cell.textContent).join()`)
+    await tab.sees(/★ LEADER/)
+    await tab.evaluate(`openLink('v1', { play: ${JSON.stringify(longPlay)} })`)
+    await tab.sees(/your commands were repeated/)
+    await seesStored(tab, 'k0', '<i>')
+    assert.match(await texts('th'), /^log,1–41,42–.*,52,/)
+    assert.equal(await texts('.behind'), 'b, behind')
+    for (const [selector, direction, farthest] of [['.box', -1, /t1 no-op/], ['.behind', 1, /–40 of 40 keys/]]) {
+      await tab.tap(await tab.placeOf(`document.querySelector('.logs ${selector}')`))
+      await tab.until('showsCells()')
+      for (let count = 0; count < 8; count++) {
+        if (device.isTouch) await tab.touch(...[0, 100, 200].map(way => ({ x: 200, y: 300 - direction * way })))
+        else await tab.call('Input.dispatchMouseEvent', { type: 'mouseWheel', x: 200, y: 300, deltaX: 0, deltaY: direction * 200 })
+      }
+      await tab.sees(farthest)
+      await (device.isTouch ? tab.evaluate('history.back()') : tab.tapButton('Back to the picture'))
+      await tab.until('!showsCells()')
+    }
+  })
+}
 
 await on(phone, '#v1&futures=1+1+1+1+1', 'taps enter the logs of Figure 8 (c), and the address and the answers follow', async tab => {
   const tap = async (key, logs) => {
@@ -216,7 +244,14 @@ await on(laptop, '#v1', 'a keyboard alone reaches a node, its actions and the me
   await tab.sees(/n2 ✕ down/)
   await tab.press('b')
   await tab.until('showsCells()')
-  await tab.press('Escape', 'Tab')
+  await tab.press('Escape')
+  await tab.until('!showsCells()')
+  // The five nodes come first.
+  await tab.press(...Array(6).fill('Tab'), 'Enter')
+  await tab.until("showsCells() && !$('leavePane').hidden")
+  await tab.press('Escape')
+  await tab.until('!showsCells()')
+  await tab.press(...Array(10).fill('Tab'))
   await tab.until("$('buttons').contains(document.activeElement)")
   await tab.evaluate("$('more').focus()")
   await tab.press('Enter')
@@ -275,7 +310,7 @@ await on(laptop, '#v1', "after a reload in typed logs, Back leads to the user's 
   await tab.evaluate('self.isOld = true, location.reload()')
   await tab.until('!self.isOld && document.body?.innerText.includes("These logs can exist") && ownPlay.timer === null')
   await tab.evaluate('history.back()')
-  await tab.sees(/mine=7/)
+  await seesStored(tab, 'mine', 7)
 })
 
 await on(laptop, '#v1', 'L makes a link that repeats the commands', async tab => {
@@ -505,10 +540,12 @@ await on(laptop, '#v1', 'the console shows answers, and its cluster survives an 
   await tab.sees(/> set mine 7\s+ok: entry \d+, term \d+, by n\d\s+> get mine/)
   await tab.press('Escape', ...':faq 4', 'Enter')
   await tab.tapButton('Your cluster')
-  await tab.sees(/mine=7[^]*your cluster is back/)
+  await tab.sees(/your cluster is back/)
+  await seesStored(tab, 'mine', 7)
   await tab.until("sessionStorage.getItem(ownPlay.key)?.includes('set mine 7') && location.hash === '#v1'")
   await tab.evaluate('self.isOld = true, location.reload()')
-  await tab.until('!self.isOld && document.body?.innerText.includes("mine=7")')
+  await tab.until('!self.isOld')
+  await seesStored(tab, 'mine', 7)
   await tab.sees(/your commands were repeated on new nodes/)
 })
 

@@ -24,7 +24,7 @@ async function leader(other = 0) {
 await test('seats are closed until the lecturer opens them, and the first five phones become n1 to n5', async () => {
   assert.equal(await status(spare, '/seat'), 409)
   room.press('Escape')
-  await room.sees(/History|log .*store/)
+  await room.sees(/Logs.*Store/)
   room.press('N', 'N')
   // Browsers run in real time. With timeouts of 15 s, a busy machine causes no election.
   await room.sees(/│ phones │/)

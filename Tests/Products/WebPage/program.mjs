@@ -117,9 +117,10 @@ await test('a command that is typed slowly in the past keeps the later writes', 
     program.ask('typed', letter)
     program.pass(600)
   }
-  assert.doesNotMatch(dashboard.look(), /late=1/)
+  const isStored = () => /"keys":\["late"\]/.test(dashboard.look()) && dashboard.scene.logs.rows.some(row => row.store.values[0].text === '1')
+  assert(!isStored())
   dashboard.press('Esc', 'End')
-  assert.match(dashboard.look(), /late=1/)
+  assert(isStored())
 })
 
 await test('the last steps of the first lesson are prepared at full speed', async () => {

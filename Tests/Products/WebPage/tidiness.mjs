@@ -30,7 +30,7 @@ export function watchPicture() {
 
   function checkLogs() {
     const { hold, columns, rows } = scene.parts.logs, width = boxOf(document.querySelector('.logs')).width
-    const places = new Map(visible('.logs tr:first-child th').filter(head => head.textContent).map(head => [head.textContent, boxOf(head).x]))
+    const places = new Map(visible('.logs tr:first-of-type th').filter(head => head.textContent).map(head => [head.textContent, boxOf(head).x]))
     // A column of empty entries is narrow on a phone, and must widen if another leader puts a command there.
     const narrow = visible('.logs th.narrow').map(head => head.textContent)
     if (!hold || before?.hold !== hold || before.width !== width) before = { hold, width, places, narrow, count: lastCount }
