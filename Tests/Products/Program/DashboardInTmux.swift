@@ -54,7 +54,7 @@ struct DashboardInTmux {
 
         try tmux.type(":speed 1\n", until: "LIVE 1")
         try tmux.type(":set x 5\n", until: "set x 5: ok")
-        screen = try tmux.wait("the value on all servers") { $0.matches(of: /x=5/).count == 5 }
+        screen = try tmux.wait("the value on all servers") { $0.matches(of: /x←5▌.*1 key  5/).count == 5 }
 
         let first = try leader(in: screen)
         try tmux.type("X")
@@ -97,11 +97,11 @@ struct DashboardInTmux {
         let tmux = try Tmux(columns: 120, rows: 40)
         _ = try start(tmux)
         try tmux.wait(for: "History")
-        try tmux.type("b", until: "Store")
+        try tmux.type("b", until: "all events")
         try tmux.resize(columns: 80, rows: 24)
-        try tmux.wait("80x24") { !$0.contains("Store") && $0.contains("Logs") && $0.contains("Events") }
+        try tmux.wait("80x24") { !$0.contains("Cluster") && $0.contains("Logs") && $0.contains("History") }
         try tmux.resize(columns: 40, rows: 12)
-        try tmux.wait("40x12") { $0.contains("Nodes") && !$0.contains("Logs") && $0.contains("leader n") }
+        try tmux.wait("40x12") { $0.contains("last commit") && !$0.contains("Logs") && $0.contains("leader n") }
         try tmux.resize(columns: 39, rows: 11)
         try tmux.wait(for: "raft-tui needs 40x12")
         try tmux.resize(columns: 160, rows: 50)
@@ -114,10 +114,10 @@ struct DashboardInTmux {
         _ = try start(tmux, "--speed 1 --nodes 3 --details")
         try tmux.type(#":set evil "\x1b[2J\x07\x9b31m漢字"#)
         try tmux.press("\"", "Enter", until: "→ ok")
-        let screen = try tmux.wait("the value") { $0.contains("evil=") }
+        let screen = try tmux.wait("the value") { $0.contains(##"1 key  "\x1b[2J"##) }
         let lines = screen.split(separator: "\n", omittingEmptySubsequences: false)
         #expect(lines[0].contains("leader n") && lines[0].contains("safe ✓"))
-        #expect(lines.contains { $0.hasPrefix("└") && $0.hasSuffix("┘") })
+        #expect(lines.contains { $0.hasPrefix("> console") && $0.hasSuffix("q quit") })
     }
 
     @Test("typed commands are remembered in the next session")
@@ -199,15 +199,15 @@ struct DashboardInTmux {
         try tmux.shell("export TERM=xterm-256color; echo ready", until: "ready")
         _ = try start(tmux, "--nodes 3 --details")
         #expect(try tmux.reportsMouse)
-        try tmux.wait(for: "▌n1")
-        try tmux.click(on: " n3]")
-        try tmux.wait(for: "▌n3")
-        try tmux.click(on: " n3]")
+        try tmux.wait(for: "›n1")
+        try tmux.click(on: "n3 follower")
+        try tmux.wait(for: "›n3")
+        try tmux.click(on: "n3 follower")
         try tmux.wait(for: "currentTerm")
         try tmux.press("Escape")
         try tmux.wait("the panes") { !$0.contains("currentTerm") }
-        try tmux.click(on: " Events ")
-        try tmux.wait(for: "━ Events")
+        try tmux.click(on: " History ")
+        try tmux.wait(for: "━ History")
         try tmux.type("m", until: "selects text")
         #expect(try !tmux.reportsMouse)
         try tmux.type("m", until: "mouse: click selects")
@@ -257,14 +257,14 @@ struct DashboardInTmux {
         try tmux.type("put kept 1\n", until: "set kept 1: ok")
         try tmux.type("nodes 3\n", until: "That deletes all data")
         try tmux.type("y")
-        try tmux.wait("three nodes") { $0.contains("3 nodes") && $0.contains("LEADER") && !$0.contains("kept=") }
-        try tmux.type("=", until: "x=1")
+        try tmux.wait("three nodes") { $0.contains("3 nodes") && $0.contains("LEADER") && !$0.contains("kept←") }
+        try tmux.type("=", until: "x←1▌")
         try tmux.type("||", until: "CheckQuorum made")
         try tmux.type("HM")
         try tmux.wait("one cluster") { $0.contains("heard 3 of 3") && !$0.contains(/of 3: (no )?majority/) }
         try tmux.type("||", until: "replaced leader")
         try tmux.type("rr")
-        try tmux.wait("empty disks") { $0.contains("LEADER") && !$0.contains("x=1") }
+        try tmux.wait("empty disks") { $0.contains("LEADER") && !$0.contains("x←1▌") }
     }
 
     @Test("a light terminal gets the light theme, by COLORFGBG or by its answer", arguments: [true, false])

@@ -49,7 +49,7 @@ struct RandomKeysInTmux {
         try settle(tmux)
         // The screen may be read while it is drawn, or while a lesson starts.
         return try tmux.wait("the picture or the panes") {
-            ($0.contains(" log ") || $0.contains("Nodes")) && $0.contains("? help")
+            ($0.contains(" Logs ") || $0.contains("last commit")) && $0.contains("? help")
         }
     }
 

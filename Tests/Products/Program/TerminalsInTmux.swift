@@ -65,7 +65,7 @@ struct TerminalsInTmux {
     func ascii() throws {
         let tmux = try Tmux(columns: 120, rows: 30)
         try tmux.shell("env LC_ALL=C \(Program.path) --nodes 3 --speed 1", until: "ASCII: LC_ALL=C")
-        try tmux.type(":set name Grüße\n", until: "name=Gruse")
+        try tmux.type(":set name Grüße\n", until: "| Gruse ")
     }
 
     @Test("with too few open files, the error says how many are needed")

@@ -70,13 +70,16 @@ struct PaneTests {
 
     @Test("Up chooses a line in History, and Enter shows its moment")
     func history() {
-        for key in [Key.backTab, .up, .up, .enter] { session.press(key) }
+        session.wait(2)
+        for key in [Key.backTab, .pageUp, .up, .enter] { session.press(key) }
         #expect(session.model.moment.isPast && session.model.run.longestLog <= 1, "\(session.screen)")
     }
 
     @Test("a long answer in the console says how many logs it covers")
     func longAnswer() throws {
-        session.type(">keys\n")
+        session.type(">set \(String(repeating: "k", count: 30)) 1\n")
+        session.wait(1)
+        session.type("keys\n")
         session.wait(1)
         let covered = try #require(session.screen.firstMatch(of: /covers (\d) more log/), "\(session.screen)").1
         #expect(Int(covered) == 5 - session.screen.matches(of: /n\d . ▐t1/).count)

@@ -76,6 +76,7 @@ struct StoryTests {
     @Test("the entries of a new member say what they are")
     func members() {
         enter("set alice 100", "add 4", wait: 30)
+        session.send(.resized(Size(rows: 24, columns: 100)))
         #expect(session.screen.contains("t1 learner n4") && session.screen.contains("t1 4 voters"), "\(session.screen)")
     }
 

@@ -256,7 +256,7 @@ struct WhatIfSessionTests {
         #expect((session.present[message.to]?.log.last == LogIndex(2)) == (key == "d"))
         #expect(session.model.moment.hasCutLink == (key == "c"))
         #expect(session.model.moment.isFrozen && session.model.run.isWhatIf == isPast)
-        #expect(session.screen.contains(/\* (pick a )?message/))
+        #expect(Surface.bar.buttons(at: session.model.moment).contains { $0.action == "message" })
     }
 
     @Test("a click chooses a message that stands still, and leaves its link alone")

@@ -35,13 +35,13 @@ struct FoldingTests {
             let nodes = session.state.nodes
             let last = nodes.map(\.log.last.rawValue).max() ?? 0
             let logs = session.picture { $0.chosenEntry = step % 4 == 0 ? LogIndex(last / 2 + 1) : nil }.logs
-            for width in [30, 56, 140] {
+            for width in [30, 56, 400] {
                 let slots = slots(of: logs, width: width)
                 #expect(slots.flatMap { $0.first.rawValue...$0.last.rawValue } == Array(1..<last + 1))
                 #expect(slots.allSatisfy { $0.columns.upperBound <= width })
                 for slot in slots where slot.isBand {
                     bands += 1
-                    check(slot, of: logs, nodes, hasRoom: width == 140)
+                    check(slot, of: logs, nodes, hasRoom: width == 400)
                 }
             }
         }

@@ -10,7 +10,7 @@ struct ScreenOptions: ParsableArguments {
     @Option(help: "Record the screen in this file, for asciinema.", completion: .file())
     var record: String?
 
-    @Flag(help: "Start with the details, which have five panes, instead of the picture.")
+    @Flag(help: "Start with the details: a table of nodes, and every event.")
     var details = false
 
     @Flag(help: "Use only ASCII characters.")

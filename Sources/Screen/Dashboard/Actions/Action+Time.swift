@@ -36,8 +36,14 @@ extension Action {
             if $0.moment.lens?.isChecks == true { return $0.run.goToEarlierDecision() }
             $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: -1) : $0.goBack(by: 1)
         }
-        .label(.bar) { $0.isPast || $0.lens != nil ? "back" : !$0.activity.isScript ? "back in time" : nil }
+        .label(.bar) {
+            // In Logs, the key scrolls, and the pane names it.
+            guard $0.run.viewport.focus != .logs else { return nil }
+            if $0.isPast || $0.lens != nil { return "back" }
+            return $0.activity.isScript ? nil : "back in time"
+        }
         .label(.help) {
+            if $0.run.viewport.focus == .logs { return "Scroll to an older entry" }
             if $0.isPast || $0.activity.isTrace { return "Go back by one event" }
             return $0.hasOwnNodes ? "Go back in time, and ask \"what if?\"" : "Go back in time"
         }

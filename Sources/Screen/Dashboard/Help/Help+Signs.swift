@@ -14,7 +14,11 @@ extension Help {
                 sign("›n2", ">n2", "The selected node."),
                 HelpEntry("log 9 commit 8", does: "This node's last index and its commit index."),
                 HelpEntry("heard 3 of 5", does: "The voters that this leader has just heard from, with itself."),
-                sign("▰▰▰▱▱", "###..", "The time until this node starts an election."),
+                sign("▰▰▰▱▱", "###..", "The time until this node starts an election. On a leader's card: its lease."),
+                HelpEntry("timer held", does: "A command such as hold-timer has stopped the election timer."),
+                HelpEntry(
+                    "read: 2 of 5", does: "A read waits, and two nodes have confirmed that this node still leads."),
+                HelpEntry("may not vote", does: "The node's disk was wiped, so it has forgotten its earlier votes."),
                 sign("►", ">", "A heartbeat, and its direction."),
                 sign("▷", "+", "The answer to a heartbeat or to entries."),
                 sign("x←1 ►", "x=1 >", "An entry on its way to a follower."),
@@ -31,6 +35,7 @@ extension Help {
                 sign(
                     "…", "~",
                     "A band in which this log, its snapshot or its committed part ends. Enlarge Logs to see it."),
+                HelpEntry("6 voters", does: "An entry that changes the members, like learner n6 and old+new voters."),
                 HelpEntry("snap", does: "The entries that a snapshot has replaced."),
                 HelpEntry("retry: skipped", does: "An entry with a write that the log already has. It isn't applied."),
                 sign("━━┫", "==|", "The entries up to here are committed in the cluster."),

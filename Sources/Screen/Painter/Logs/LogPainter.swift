@@ -26,7 +26,7 @@ struct LogPainter {
         }
         guard !layout.commits.isEmpty else { return }
         let end = layout.end(of: layout.slots)
-        let title = [" commit ", "commit"].fitting(layout.commits.upperBound - end) ?? ""
+        let title = [" commit", "commit"].fitting(layout.commits.upperBound - end) ?? ""
         canvas.writeRight(title, row: row, before: layout.commits.upperBound, style: .faint)
         guard !committed.isEmpty else { return }
         let forms =

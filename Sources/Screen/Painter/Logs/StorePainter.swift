@@ -39,7 +39,8 @@ struct StorePainter {
 
     func drawHeading(on canvas: inout Canvas) {
         if !isFramed {
-            canvas.drawRule(titled: sizes.isEmpty ? "" : Pane.store.title + " ", above: area)
+            canvas.drawRule(titled: sizes.isEmpty ? "" : Pane.store.title, above: area)
+            canvas.fill(row: area.row, columns: sizes.dropFirst(Pane.store.title.count))
             for row in area.rows.dropFirst() { canvas.write("│", row: row, column: area.column, style: Style(.shade)) }
         }
         for (key, columns) in zip(logs.keys, keys) {

@@ -71,7 +71,10 @@ struct NodeTable: View {
             _ = write(columns.map { $0.values[place] }, row: row, style: node.isRunning ? .plain : .faint, on: &canvas)
             canvas.write(status(of: card, node, width: room), row: row, column: start, limit: room, cutMark: "…")
         }
-        if area.size.rows >= cards.count + 4 { drawCharts(row: area.row + cards.count + 2, on: &canvas) }
+        // In the past, a chart's last bar would count later events.
+        if area.size.rows >= cards.count + 4, !moment.isPast {
+            drawCharts(row: area.row + cards.count + 2, on: &canvas)
+        }
     }
 
     /// Returns the card's timer and its fact. If only one fits, a follower that has nothing unusual keeps its timer.
