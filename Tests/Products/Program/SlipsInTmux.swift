@@ -153,7 +153,7 @@ struct SlipsInTmux {
     func releasedRun(kind: String, saved: (version: Released, timeouts: String)) throws {
         let file = "\(saved.version.directory)/last-run-\(kind).json.gz"
         try tmux.shell("mkdir -p ~/state/raft-tui; gzip -dc '\(file)' > \(lastRun); \(Program.path) --resume")
-        try tmux.wait { screen in ["x←2▌", "n2 ✕ down", "> console"].allSatisfy(screen.contains) }
+        try tmux.wait { screen in ["1 key  2", "n2 ✕ down", "> console"].allSatisfy(screen.contains) }
         try tmux.type("o", until: saved.timeouts)
     }
 
