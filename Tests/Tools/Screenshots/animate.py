@@ -19,6 +19,9 @@ for time, _, text in changes:
     stream.feed(text)
     if any(":rec" in line or "recording" in line for line in screen.display):
         continue
+    # The first frame is also the preview, so it shows a message with an entry.
+    if not times and not any("←1 ►" in line for line in screen.display):
+        continue
     if not times or time - times[-1] >= FRAME_SECONDS:
         frames.append(cells.picture(screen))
         times.append(time)

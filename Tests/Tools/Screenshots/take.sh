@@ -50,6 +50,7 @@ press '|'
 sleep 0.7
 press '|'
 wait_for 'won term 3'
+sleep 1
 type_line 'record off'
 wait_for 'recording saved'
 Tests/Tools/Screenshots/animate.py "$recording" assets/dashboard.gif
