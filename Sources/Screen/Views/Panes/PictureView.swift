@@ -184,11 +184,12 @@ extension Moment {
     /// Lessons, tasks and typed logs have few keys, and need the room for their entries.
     fileprivate var storeWidthMax: Int {
         let keys = run.shownRecent.changedKeys.keys
+        let isLong = run.longestLog >= run.firstEntry + UInt64(size.columns / 8)
         if run.look != nil {
-            let isLong = run.longestLog >= run.firstEntry + UInt64(size.columns / 7)
             guard keys.isEmpty else { return 13 }
             return isLong ? 0 : 7
         }
+        if hasLessonText, keys.isEmpty, isLong { return 7 }
         let hasShortKeys = keys.count <= 2 && keys.allSatisfy { $0.count == 1 }
         return hasShortKeys && (hasLessonText || activity.isTask) ? 13 : .max
     }
