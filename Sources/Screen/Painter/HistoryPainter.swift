@@ -84,7 +84,9 @@ package struct HistoryPainter {
     }
 
     private func rows(around chosen: Int) -> [Row] {
-        let (all, height, timeWidth) = (history.lines + history.laterLines, area.size.rows, timeWidth)
+        let all = history.lines + history.laterLines
+        let height = area.size.rows
+        let timeWidth = timeWidth
         func rows(at place: Int) -> [Row] {
             var style = HistoryPainter.style(of: history.tone(of: all[place]), isNewest: place == chosen)
             if place >= history.lines.count, place != chosen { style = Style(.shade) }

@@ -115,7 +115,10 @@ package struct Run: Sendable {
     package mutating func restart(as activity: Activity) {
         if let task = activity.task { console.follow(script: task.script) } else { console.leaveTask() }
         self.activity = activity
-        (chronicle, past, openCall, reportedFindings) = (Chronicle(), nil, nil, 0)
+        chronicle = Chronicle()
+        past = nil
+        openCall = nil
+        reportedFindings = 0
         viewport.followHistory()
         viewport.chosenEntry = nil
     }

@@ -31,7 +31,9 @@ struct EnlargedLogs: View {
 
     /// The indices of the page with the chosen entry. Pages are counted from the end of the logs.
     var indices: Range<UInt64> {
-        let (first, last, length) = (moment.run.firstEntry, moment.run.longestLog, UInt64(pageLength))
+        let first = moment.run.firstEntry
+        let last = moment.run.longestLog
+        let length = UInt64(pageLength)
         let chosen = min(viewport.chosenEntry?.rawValue ?? last, last)
         let end = min(last + 1, max(first + length, last + 1 - (last - chosen) / length * length))
         return min(end, max(first, end - min(end, length)))..<end

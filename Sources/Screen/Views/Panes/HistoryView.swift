@@ -103,7 +103,7 @@ package struct HistoryView: View {
         return PaneKeys(moment, layout, width: moment.size.columns - titleWidth - note.width - (isAtHome ? 36 : 8))
     }
 
-    /// What must stay in sight whatever the headline has room for.
+    /// The waiting calls that don't fit into the headline, a lesson's last answer, and a counter.
     private var note: StyledText {
         guard let picture else { return [] }
         var note: StyledText = []
