@@ -17,8 +17,17 @@ extension Catalogue {
         }
         if allNames.contains(word) { return "can't be used here: raft-tui help \(word) explains it" }
         if let form = form(with: word, in: commands + [prompt, scripts]) { return "is part of a command: \(form)" }
-        return form(with: word, in: [conditions]).map { "is part of a condition: expect \($0)" }
+        if let form = form(with: word, in: [conditions]) { return "is part of a condition: expect \(form)" }
+        if word == "all" { return "stands for every node: revive all" }
+        if word == "details" || word == "picture" { return "is a view: the key b shows or hides the details" }
+        return subcommands.contains(word) ? "is a subcommand: in a shell, run raft-tui \(word)" : nil
     }
+
+    /// The program's subcommands. A test compares the list with the command line's.
+    private static let subcommands = [
+        "open", "run", "rules", "simulate", "explore", "soak", "bench", "etcd", "why", "node", "watch", "exam", "go",
+        "make", "check", "replay", "lecture", "play", "link", "grade",
+    ]
 
     private static func form(with word: String, in groups: [HelpGroup]) -> String? {
         // Numbers in a form are only examples.

@@ -9,6 +9,12 @@ import Testing
 /// The program's errors: one sentence with what, where and what to do, and the right exit status.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct CommandLineTests {
+    @Test("the prompt calls no subcommand unknown", arguments: ShowHelp.subcommandNames)
+    func subcommandAtPrompt(name: String) {
+        let result = Result { try PromptLine(parsing: name, nodes: 5) }
+        #expect(!"\(result)".contains("unknown command"))
+    }
+
     @Test("the program's version is the changelog's latest")
     func version() throws {
         let changes = try String(contentsOf: Page.root.appending(path: "CHANGELOG.md"), encoding: .utf8)

@@ -69,19 +69,19 @@ package enum Vocabulary {
     /// - Parameter names: The main names that are possible in this place.
     static func unknown(_ word: Token, among names: [String]) -> ScriptError {
         let lowered = word.name.lowercased()
-        let usage = Catalogue.usage(of: lowered)
-        let start = usage == nil ? "unknown command '\(word.text)'" : "'\(word.text)' isn't a command"
         if let sentence = advice.first(where: { $0.value.contains(lowered) })?.key {
-            return ScriptError("\(start): \(sentence)", column: word.column)
+            return ScriptError("'\(word.text)' isn't a command: \(sentence)", column: word.column)
         }
-        if let usage { return ScriptError("'\(word.text)' \(usage)", column: word.column) }
+        if let usage = Catalogue.usage(of: lowered) {
+            return ScriptError("'\(word.text)' \(usage)", column: word.column)
+        }
         let candidates = (names + synonymNames).filter { name in
             let main = mainName(for: name) ?? name
             return names.contains(main) && maySuggest(name, meaning: main, for: lowered)
         }
         let help = names.contains("help") ? "help" : "raft-tui help commands"
         let hint = Spelling.hint(for: lowered, among: candidates, otherwise: ": \(help) lists them")
-        return ScriptError(start + hint, column: word.column)
+        return ScriptError("unknown command '\(word.text)'" + hint, column: word.column)
     }
 
     /// A harmless word must not lead to harm: `cat` is no misspelling of `cut`. A command that stops something is

@@ -23,6 +23,7 @@ extension PromptLine {
         if case .keys(let prefix, _, _) = command.request, let sign = PromptLine.wildcard(in: prefix) {
             return "\(sign) is a letter here: the only patterns are keys * and keys PREFIX*"
         }
+        if text.lowercased().hasPrefix("scan 0") { return "0 is a prefix here, not a cursor: keys * lists all keys" }
         guard !text.contains("\"") else { return nil }
         let words: [Bytes] =
             switch command.request {
