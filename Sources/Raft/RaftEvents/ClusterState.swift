@@ -88,21 +88,6 @@ package struct ClusterState: Sendable {
         links[LinkID(from: from, to: to)] ?? LinkState(from: from, to: to)
     }
 
-    /// Returns the number of voters, including the leader, that have the leader's last entry on disk and can exchange
-    /// messages with the leader.
-    package func acknowledgements(of leader: NodeState) -> Int {
-        let last = leader.log.last
-        let followers = leader.peers.values.filter { $0.isCounted && $0.match >= last && answers($0.peer, leader.id) }
-        let nodes = followers.map { $0.peer } + (isDerived || leader.durable >= last ? [leader.id] : [])
-        return nodes.count { leader.members?.electorate.contains($0) ?? true }
-    }
-
-    /// Whether a follower can receive messages from its leader and answer them.
-    private func answers(_ follower: NodeID, _ leader: NodeID) -> Bool {
-        guard let node = self[follower], node.isRunning, !node.isPaused, node.halted == nil else { return false }
-        return !link(from: leader, to: follower).isCut && !link(from: follower, to: leader).isCut
-    }
-
     /// Whether a node is paused, its timer held or its disk faulty, or a link cut. Stopped nodes don't count, because
     /// they may be down for other reasons.
     package var hasFaults: Bool {
