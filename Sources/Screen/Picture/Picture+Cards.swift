@@ -166,7 +166,9 @@ extension ClusterView {
             return .refused(refusal.candidate)
         }
         let keepsVote = context.keepsVotes && node.vote != node.id
-        if let vote = node.vote, keepsVote || node.leader == nil { return .votedFor(vote) }
+        // An entry of this term proves that its election is over, also to a node that has forgotten the leader.
+        let isDecided = node.leader != nil || !context.keepsVotes && node.log.end.term == node.term
+        if let vote = node.vote, keepsVote || !isDecided { return .votedFor(vote) }
         return node.leader.flatMap { isInTouch(node, with: $0) ? .follows($0) : nil }
     }
 
