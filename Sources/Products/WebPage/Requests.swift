@@ -86,7 +86,7 @@ struct Requests {
             if session?.model.screen.typedLine != nil { press([.end, .control("u")] + text.map { .character($0) }) }
         case .paste: press([text.utf8.count > 1 << 20 ? .pasteTooLong : .paste(text)])
         case .tap, .wheel:
-            let action: Mouse.Action = name == .tap ? .tap : numbers[2] < 0 ? .wheelUp : .wheelDown
+            let action: Mouse.Action = name == .tap ? .press : numbers[2] < 0 ? .wheelUp : .wheelDown
             if session?.model.setup.display.mouse == .on {
                 press([.mouse(Mouse(action, row: numbers[0], column: numbers[1]))])
             }

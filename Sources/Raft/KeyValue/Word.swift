@@ -9,6 +9,8 @@ package enum Word {
 
     /// Returns `bytes` for a table of keys and values: letters and digits of any alphabet need no quotes there.
     package static func shown(_ bytes: Bytes) -> String {
+        // There, a star after a value is a mark.
+        if bytes.last == UInt8(ascii: "*") { return "\"" + escaped(bytes) + "\"" }
         guard let text = String(validating: bytes, as: UTF8.self), text.utf8.contains(where: { $0 >= 0x80 }),
             text.unicodeScalars.allSatisfy({ $0.properties.isAlphabetic || $0.properties.numericType != nil })
         else { return quoted(bytes) }

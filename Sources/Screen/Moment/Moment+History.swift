@@ -9,9 +9,6 @@ extension Moment {
     /// The lines that the screen shows beside the picture. The automatic pace may still hold back the newest ones.
     package var history: ShownHistory { shown(display.hasSentence ? pacedHistory : History()) }
 
-    /// All lines, also those that the pace or the user has hidden.
-    package var wholeHistory: ShownHistory { shown(run.past?.narrator.history ?? run.chronicle.narrator.history) }
-
     /// The last answer that a client has got, in a lesson whose newest line is another. Its steps often speak of it.
     package var answerOfLesson: String? {
         guard isStaged, presentation?.promises == nil else { return nil }
@@ -20,12 +17,14 @@ extension Moment {
     }
 
     /// The position of the chosen line among the history's lines and later lines; `nil` unless they have the focus.
+    /// If the chosen line has folded, the line after it takes its place.
     package var chosenLine: Int? {
         guard run.viewport.focus == .history, !showsEvents else { return nil }
         let history = history
         guard !history.lines.isEmpty else { return nil }
-        return min(
-            run.viewport.chosenLine ?? history.lines.count - 1, history.lines.count + history.laterLines.count - 1)
+        guard let chosen = run.viewport.chosenLine else { return history.lines.count - 1 }
+        let all = history.lines + history.laterLines
+        return all.firstIndex(of: chosen) ?? all.firstIndex { $0.index >= chosen.index } ?? all.count - 1
     }
 
     package var chosenHistoryLine: History.Line? { chosenLine.map { (history.lines + history.laterLines)[$0] } }

@@ -6,7 +6,7 @@ import Picture
 /// Cluster is at the top, with Logs and Store side by side below it. History is beside Cluster in a wide window, and
 /// otherwise at the bottom. The panes get frames, and the history more room, only if the cards stay whole.
 package struct Layout {
-    let size: Size
+    let area: Rect
     package let headline: Rect
     package let isFramed: Bool
     /// The place of each pane that has one, with its frame. A history below the logs may have ``historyRows`` instead.
@@ -15,7 +15,7 @@ package struct Layout {
     /// The cards' places in ``network``; `nil` if there is no room for a ring.
     private(set) var ring: Ring?
     /// The place of the list that replaces the ring and the logs in a small window.
-    private(set) var list: Rect?
+    package private(set) var list: Rect?
     /// The place of the table of nodes.
     package private(set) var table: Rect?
     /// The number of rows of each log.
@@ -52,17 +52,19 @@ package struct Layout {
     /// The height of the ring from which the table is shown without being asked for.
     private static let ampleRingRows = 22
 
-    package init(_ size: Size, _ needs: Needs) {
-        self = Layout.best(for: size, needs)
+    package init(_ area: Rect, _ needs: Needs) {
+        self = Layout.best(for: area, needs)
         addTable(needs)
     }
 
     /// A layout with only one pane.
-    package init(_ size: Size, _ needs: Needs, enlarging pane: Pane) {
-        self.size = size
-        var rest = Rect(row: 0, column: 0, size: size)
-        let hasRoom = pane != .logs || size.rows >= Layout.framedSizeMin.rows
-        headline = rest.takeTop(hasRoom ? Layout.headlineRows(in: size, needs) : 0)
+    ///
+    /// - Parameter headlineRowsMin: The height of the whole headline, if it must be shown.
+    package init(_ area: Rect, _ needs: Needs, enlarging pane: Pane, headlineRowsMin: Int) {
+        self.area = area
+        var rest = area
+        let hasRoom = pane != .logs || area.size.rows >= Layout.framedSizeMin.rows
+        headline = rest.takeTop(max(headlineRowsMin, hasRoom ? Layout.headlineRows(in: area.size, needs) : 0))
         isFramed = true
         enlarged = pane
         panes[pane] = rest
@@ -72,7 +74,8 @@ package struct Layout {
         addTable(needs)
     }
 
-    private static func best(for size: Size, _ needs: Needs) -> Layout {
+    private static func best(for area: Rect, _ needs: Needs) -> Layout {
+        let size = area.size
         var rowsMin = needs.history == .full ? 1 : 0
         if case .spare(let rows) = needs.history { rowsMin = rows }
         let hasHistory = needs.history != .none
@@ -80,31 +83,31 @@ package struct Layout {
         let column = isWide ? min(72, size.columns / 3) : 0
         if size.rows >= framedSizeMin.rows, size.columns >= framedSizeMin.columns {
             let rows = hasHistory && !isWide ? max(5, size.rows / 6) : 0
-            let framed = Layout(size, needs, isFramed: true, historyRows: rows, historyColumns: column)
+            let framed = Layout(area, needs, isFramed: true, historyRows: rows, historyColumns: column)
             let hasWholeCards = framed.cardSize.rows >= (needs.nodes > 5 ? 2 : 3)
             if hasWholeCards, framed.network.size.rows >= 12 { return framed }
         }
-        let least = Layout(size, needs, historyRows: rowsMin)
+        let least = Layout(area, needs, historyRows: rowsMin)
         guard hasHistory else { return least }
         func keepsCards(_ other: Layout) -> Bool {
             other.ring != nil && other.cardSize.rows >= least.cardSize.rows
                 && other.cardSize.columns >= least.cardSize.columns
         }
         if isWide {
-            let beside = Layout(size, needs, historyColumns: column)
+            let beside = Layout(area, needs, historyColumns: column)
             if keepsCards(beside) || beside.ring != nil && needs.history == .full { return beside }
         }
         let rowsInLowWindow = size.columns < 70 ? 2 : 1
         let rowsMax = size.rows >= 24 ? 3 : rowsInLowWindow
-        let below = (rowsMin..<rowsMax).reversed().lazy.map { Layout(size, needs, historyRows: $0 + 1) }
+        let below = (rowsMin..<rowsMax).reversed().lazy.map { Layout(area, needs, historyRows: $0 + 1) }
         return below.first(where: keepsCards) ?? least
     }
 
-    private init(_ size: Size, _ needs: Needs, isFramed: Bool = false, historyRows: Int = 0, historyColumns: Int = 0) {
-        self.size = size
+    private init(_ area: Rect, _ needs: Needs, isFramed: Bool = false, historyRows: Int = 0, historyColumns: Int = 0) {
+        self.area = area
         self.isFramed = isFramed
-        var rest = Rect(row: 0, column: 0, size: size)
-        headline = rest.takeTop(Layout.headlineRows(in: size, needs))
+        var rest = area
+        headline = rest.takeTop(Layout.headlineRows(in: area.size, needs))
         let frame = isFramed ? 2 : 0
         let room = rest.size.rows - historyRows - 2 * frame - 1
         let hasSpacedLogs = size.columns >= 70 && room - 2 * needs.nodes >= (needs.nodes <= 3 ? 11 + frame : 17)
@@ -178,6 +181,8 @@ package struct Layout {
         let isNarrow = size.columns < 70 && size.rows >= needs.nodes + 7
         return isRoomy || isNarrow ? 2 : 1
     }
+
+    var size: Size { area.size }
 
     private var cardSize: Size { ring?.seats[0].size ?? Size(rows: 0, columns: 0) }
 }

@@ -39,7 +39,7 @@ extension Painter {
         let cards = area.takeLeft(1 + Painter.cardWidth)
         let status = area.takeLeft(area.size.columns >= (picture.logs.isBoard ? 80 : 50) ? 14 : 0)
         let messages = area.takeLeft(area.size.columns >= (picture.logs.isBoard ? 60 : 36) ? 10 : 7)
-        let columns = LogLayout(picture.logs, held: picture.heldLogs?.logs, in: area.columns, expectsEntries: false)
+        let columns = LogLayout(picture.logs, held: picture.heldLogs?.logs, in: area.columns)
         let table = LogPainter(
             logs: picture.logs, layout: columns, box: BoxPainter(height: 1, isASCII: options.isASCII))
         let stores = stores

@@ -13,8 +13,6 @@ package struct Painter {
         package var selected: NodeID?
         /// True if the rows of the headline stay empty.
         package var isHeadlineBlank = false
-        /// True if the logs keep room for one more entry. A lesson needs that room for the entries that it talks about.
-        package var expectsEntries: Bool = false
         /// The seats that the cards are leaving, and the share of their way that they have covered.
         package var glide: (from: [NodeID], share: Double)?
 
@@ -28,25 +26,24 @@ package struct Painter {
     }
 
     package func paint() -> Canvas {
-        var canvas = Canvas(layout.size)
+        var canvas = Canvas(Size(rows: layout.area.rows.upperBound, columns: layout.size.columns))
+        draw(on: &canvas)
+        return canvas
+    }
+
+    package func draw(on canvas: inout Canvas) {
         if !options.isHeadlineBlank { drawHeadline(on: &canvas) }
         if let ring = layout.ring {
             var network = NetworkPainter(picture, ring, options)
             canvas.draw(network.paint(), row: layout.network.row, column: layout.network.column)
         }
         if let list = layout.list { drawList(in: list, on: &canvas) }
-        guard layout.enlarged == nil, let logs = layout.inside(.logs) else { return canvas }
+        guard layout.enlarged == nil, let logs = layout.inside(.logs) else { return }
         if !layout.isFramed { canvas.drawRule(titled: Pane.logs.title, above: logs) }
-        logTable?.draw(on: &canvas)
+        let held = picture.heldLogs?.logs
+        LogTablePainter(picture.logs, picture.cards, in: logs, rowHeight: layout.logHeight, options, held: held)
+            .draw(on: &canvas)
         stores?.draw(rowHeight: layout.logHeight, on: &canvas)
-        return canvas
-    }
-
-    private var logTable: LogTablePainter? {
-        layout.inside(.logs).map {
-            LogTablePainter(
-                picture.logs, picture.cards, in: $0, rowHeight: layout.logHeight, options, held: picture.heldLogs?.logs)
-        }
     }
 
     var stores: StorePainter? {

@@ -68,7 +68,7 @@ package struct ConsoleView: View {
     /// Returns the mark for the nodes' rows that a long answer covers.
     private func coverNote(from row: Int) -> StyledText {
         guard row <= moment.body.rows, moment.lens == nil else { return [] }
-        let count = BodyView(moment).picture.nodes(from: row).count
+        let count = BodyView(moment).picture.logsHidden(from: row)
         return count == 0 ? [] : [("covers " + count.of("more log", "more logs") + " ", .plain)]
     }
 

@@ -1,10 +1,8 @@
 /// A mouse event and its position on the screen.
 package struct Mouse: Hashable, Sendable {
     package enum Action: Hashable, Sendable {
-        /// The first button was pressed.
+        /// The first button was pressed, or a finger has tapped.
         case press
-        /// A finger has tapped. It is less exact than a pointer.
-        case tap
         case wheelUp
         case wheelDown
     }

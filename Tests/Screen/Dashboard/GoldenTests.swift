@@ -95,7 +95,7 @@ struct GoldenTests {
         #expect(canvas.size == model.setup.size)
         let picture = BodyView(model.moment).picture
         let hasFrames = model.moment.isLargeEnough && model.moment.lens == nil && picture.layout.isFramed
-        let framedRows = hasFrames ? picture.layout.panes.values.flatMap { picture.onScreen($0).rows } : []
+        let framedRows = hasFrames ? picture.layout.panes.values.flatMap { $0.rows } : []
         for number in 0..<canvas.size.rows {
             let cells = canvas.row(number).map(\.text)
             let text = cells.joined()

@@ -15,7 +15,7 @@ struct TouchTests {
         let lines = stage.screen.split(separator: "\n", omittingEmptySubsequences: false)
         let row = try #require(lines.firstIndex { $0.contains(text) })
         let start = try #require(lines[row].firstRange(of: text)).lowerBound
-        return .mouse(Mouse(.tap, row: row + below, column: lines[row][..<start].count))
+        return .mouse(Mouse(.press, row: row + below, column: lines[row][..<start].count))
     }
 
     @Test("a tap on a card selects its node")

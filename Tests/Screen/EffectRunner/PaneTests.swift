@@ -1,4 +1,6 @@
 import Canvas
+import EffectRunner
+import ScreenSupport
 import Moment
 import Painter
 import Picture
@@ -37,7 +39,7 @@ struct PaneTests {
             session.wait(1)
             #expect(BodyView(session.model.moment).picture.layout.panes == panes)
             #expect(try cutKey() == key)
-            #expect([" Logs ", " Store ", " History "].allSatisfy(session.screen.contains), "\(session.screen)")
+            #expect([" Logs ", "Store ", " History "].allSatisfy(session.screen.contains), "\(session.screen)")
         }
     }
 
@@ -75,16 +77,57 @@ struct PaneTests {
         #expect(session.model.moment.isPast && session.model.run.longestLog <= 1, "\(session.screen)")
     }
 
-    @Test("a long answer in the console says how many logs it covers")
-    func longAnswer() throws {
+    @Test("L enlarges History below the whole headline, and Enter leads back to the cluster")
+    func enlargedHistory() {
+        for line in ["kill 2", "pause 3", "disk 4 stall", "cut 1-5"] { session.command(line) }
+        session.wait(2)
+        resize(40, 12)
+        session.type("L")
+        let words = session.screen.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        #expect(words.contains(session.model.moment.headlineText) && words.contains("History line"), "\(words)")
+        for key in [Key.up, .enter] { session.press(key) }
+        #expect(session.model.moment.isPast && session.model.run.viewport.isPlain)
+    }
+
+    @Test("in the past, Home and End scroll Logs and the enlarged Store without changing the moment")
+    func ends() {
+        session.type("(")
+        let moment = session.model.run.now
+        for key in [Key.tab, .home, .end] { session.press(key) }
+        #expect(session.screen.contains("k30←v30") && !session.screen.contains("Right forward"), "\(session.screen)")
+        for key in [Key.tab, .character("+"), .end] { session.press(key) }
+        #expect(session.screen.contains(" k1 "), "\(session.screen)")
+        session.press(.home)
+        #expect(!session.screen.contains(" k1 "))
+        #expect(session.model.moment.isPast && session.model.run.now == moment)
+    }
+
+    @Test("a long key keeps the end that tells it from others, and a value's own star is quoted")
+    func longKey() {
+        session.command("set customer:1005 5*")
+        session.wait(1)
+        #expect([":1005\n", #"keys "5*""#].allSatisfy(session.screen.contains), "\(session.screen)")
+    }
+
+    @Test("a long answer in the console says how many logs it covers", arguments: [(80, 24), (40, 12)])
+    func longAnswer(columns: Int, rows: Int) throws {
+        resize(columns, rows)
         session.type(">set \(String(repeating: "k", count: 30)) 1\n")
         session.wait(1)
         session.type("keys\n")
         session.wait(1)
         let covered = try #require(session.screen.firstMatch(of: /covers (\d) more log/), "\(session.screen)").1
-        #expect(Int(covered) == 5 - session.screen.matches(of: /n\d . ▐t1/).count)
+        #expect(Int(covered) == 5 - session.screen.matches(of: /n\d [^\n]*▐t1/).count)
     }
 
     @Test("in free use, a card names its leader instead of its vote")
     func votes() { #expect(session.screen.matches(of: /follows n\d/).count == 4 && !session.screen.contains("voted")) }
+
+    @Test("a leader that steps down doesn't show its old vote")
+    func oldVote() {
+        session.command("hold-timer all")
+        session.command("isolate leader")
+        session.wait { session.present.leaders.isEmpty }
+        #expect(!session.screen.contains("voted"), "\(session.screen)")
+    }
 }

@@ -9,7 +9,7 @@ import Testing
 /// How long logs fold into bands.
 struct FoldingTests {
     private func slots(of logs: Picture.Logs, width: Int) -> [LogLayout.Slot] {
-        LogLayout(logs, held: nil, in: 0..<width, expectsEntries: true).slots
+        LogLayout(logs, held: nil, in: 0..<width).slots
     }
 
     /// Three nodes with `x←2` at index 3, `x←3` at index 4, and so on.
@@ -35,13 +35,13 @@ struct FoldingTests {
             let nodes = session.state.nodes
             let last = nodes.map(\.log.last.rawValue).max() ?? 0
             let logs = session.picture { $0.chosenEntry = step % 4 == 0 ? LogIndex(last / 2 + 1) : nil }.logs
-            for width in [30, 56, 400] {
+            for width in [30, 56, 180] {
                 let slots = slots(of: logs, width: width)
                 #expect(slots.flatMap { $0.first.rawValue...$0.last.rawValue } == Array(1..<last + 1))
                 #expect(slots.allSatisfy { $0.columns.upperBound <= width })
                 for slot in slots where slot.isBand {
                     bands += 1
-                    check(slot, of: logs, nodes, hasRoom: width == 400)
+                    check(slot, of: logs, nodes, hasRoom: width == 180)
                 }
             }
         }
@@ -69,6 +69,16 @@ struct FoldingTests {
         #expect(slots(of: logs, width: 140).map(\.label) == (1...12).map(String.init))
         #expect(slots(of: logs, width: 84).map(\.label) == ["1–5"] + (6...12).map(String.init))
         #expect(slots(of: logs, width: 56).map(\.label) == ["1–9", "10", "11", "12"])
+    }
+
+    @Test("in a narrow pane, the newest command gives way before a log's end vanishes in a band")
+    func narrowPane() throws {
+        var session = try session(entries: 8)
+        for line in ["isolate 3", "set a 1 via 1 as c20", "set b 1 via 1 as c21", "set temperature 21 via 1 as c22"] {
+            try session.perform(line)
+            session.pass(.milliseconds(100))
+        }
+        #expect(slots(of: session.picture.logs, width: 32).map(\.label) == ["1–8", "9–10", "11"])
     }
 
     @Test("a long log has no more columns than a short one, and its oldest commands can be reached")

@@ -51,7 +51,7 @@ struct PainterTests {
 
     @Test("no wall runs into a card, however the ring is divided", arguments: 2...7, pictureSizes)
     func wallsAndCards(count: Int, size: Size) {
-        guard let ring = Layout(size, Layout.Needs(nodes: count)).ring else { return }
+        guard let ring = Layout(Rect(row: 0, column: 0, size: size), Layout.Needs(nodes: count)).ring else { return }
         let nodes = (1...count).map { NodeID($0) }
         // Each bit stands for a wall after one seat.
         for walls in 0..<1 << count where walls.nonzeroBitCount > 1 {
@@ -159,7 +159,7 @@ struct PainterTests {
 extension Painter {
     /// A painter that leaves room for the history, as in free use.
     fileprivate init(_ picture: Picture, size: Size) {
-        let layout = Layout(size, Layout.Needs(nodes: picture.cards.count))
+        let layout = Layout(Rect(row: 0, column: 0, size: size), Layout.Needs(nodes: picture.cards.count))
         self.init(picture, in: layout, options: Options())
     }
 }

@@ -4,8 +4,8 @@ extension Canvas {
     /// The cells of the pane Store as a user reads them, each with the key above it: `x=1`.
     package var storeTable: [String] {
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-        guard let top = lines.firstIndex(where: { $0.contains(" Store ") }),
-            let title = lines[top].firstRange(of: " Store ")
+        guard let top = lines.firstIndex(where: { $0.contains(/[ │]Store\s/) }),
+            let title = lines[top].firstRange(of: /[ │]Store\s/)
         else { return [] }
         let isFramed = lines[top].contains(/[╮┓]$/)
         let start = isFramed ? lines[top][..<title.lowerBound].count : lines[top][..<title.upperBound].count

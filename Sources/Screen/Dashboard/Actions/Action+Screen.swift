@@ -114,7 +114,7 @@ extension Action {
             id, keys: key, shownAs: "Up or Down",
             does: "Choose a node, or a line in History. Scroll the enlarged Store."
         ) {
-            let hasLines = $0.run.viewport.focus == .history || BodyView($0.moment).picture.layout.enlarged == .store
+            let hasLines = $0.run.viewport.focus == .history || $0.moment.listsKeys
             if hasLines, $0.moment.lens == nil { return $0.scroll($0.run.viewport.focus, by: step) }
             $0.run.viewport.selectNext(step, among: $0.run.clusterState.nodes)
             $0.run.showsNodeActions = $0.moment.lens != .futures && $0.run.viewport.focus == .cluster

@@ -60,7 +60,10 @@ extension Action {
             }
             $0.moment.lens?.isChecks == true ? $0.run.goToLaterDecision() : $0.goForward()
         }
-        .label(.bar) { $0.isPast ? "forward" : $0.activity.isTrace ? "next event" : nil }
+        .label(.bar) {
+            guard $0.run.viewport.focus != .logs else { return nil }
+            return $0.isPast ? "forward" : $0.activity.isTrace ? "next event" : nil
+        }
         .label(.help) { $0.isPast ? "Go forward by one event" : "Go to the next event" }
         .button(.clock) { Button("later", isEnabled: $0.isPast || $0.isFrozen) },
         Action(
@@ -77,18 +80,23 @@ extension Action {
             $0.run.goToLaterStep()
         },
         opening(
-            "history", key: "L", does: "List the whole history. Up and Down choose a line, and Enter shows its moment."
+            "history", key: "L", does: "Enlarge History. Up and Down choose a line, and Enter shows its moment."
         ) {
-            $0.openHistory()
+            $0.run.viewport.enlarge(.history)
         }
         .label(.help, text: "List the history, and go to one of its moments"),
         Action("first", keys: "Home", does: "Go to the first event that is kept.") {
+            if $0.moment.listsKeys { return $0.scroll(.store, by: -$0.run.viewport.firstKey) }
             if $0.run.past?.index == $0.run.chronicle.firstIndex { $0.say("this is the first event") }
             $0.run.viewport.focus == .logs
                 ? $0.run.scrollLogs(by: -Int(clamping: $0.run.longestLog)) : $0.run.showMoment(after: 0)
         }
         .label(.bar) { $0.isPast ? "first" : nil }
         .label(.help, text: "Go to the first event"),
+        Action(
+            "scroll-to-end", keys: "End", does: "In scrolled Logs or the enlarged Store: go to the last entry or key.",
+            while: { $0.run.viewport.focus == .logs ? $0.run.viewport.chosenEntry != nil : $0.listsKeys }
+        ) { $0.scroll($0.run.viewport.focus, by: .max / 2) },
         Action("now", keys: "End", does: "Return to the present. In a replay, go to its end.") {
             if $0.run.activity.isTrace, !$0.moment.isPast { return $0.perform(.step(.max)) }
             if !$0.moment.isPast, !$0.run.viewport.isScrolled {

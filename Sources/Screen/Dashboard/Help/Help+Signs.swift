@@ -34,7 +34,8 @@ extension Help {
                 sign("▐t2–5▌", "#t2-5#", "A band of the terms 2 to 5, which have no room for a band each."),
                 sign(
                     "…", "~",
-                    "A band in which this log, its snapshot or its committed part ends. Enlarge Logs to see it."),
+                    "A band in which a snapshot or the committed part ends. Enlarge Logs to see it."),
+                sign("…9", "~9", "A band in which this log ends, at index 9."),
                 HelpEntry("6 voters", does: "An entry that changes the members, like learner n6 and old+new voters."),
                 HelpEntry("snap", does: "The entries that a snapshot has replaced."),
                 HelpEntry("retry: skipped", does: "An entry with a write that the log already has. It isn't applied."),
@@ -47,8 +48,13 @@ extension Help {
                 sign("≠t2≠", "#t2#", "The follower's entry is of another term, so it refuses the request."),
                 HelpEntry("none", does: "The follower has no entry there, so it refuses the request."),
                 sign("t2✕", "t2x", "An entry that the request on its way will remove."),
+                HelpEntry(
+                    "*4 keys", does: "In Store: a value that has no room here is behind. Enlarge Store to see it."),
                 HelpEntry("5*", does: "In Store: a value that is behind the node that has applied most."),
-                sign("·", ".", "In Store: this node lacks the key."),
+                sign("·", ".", "In Store: this node lacks the key. On the timeline: committed writes."),
+                sign("✕2◐★", "x2?*", "On the timeline: a fault, then term 2 with its election and its new leader."),
+                HelpEntry("!", does: "On an entry or the timeline: one of Raft's properties is broken here."),
+                sign("»", ">", "On the timeline: the start of a what-if."),
                 sign("–", "-", "The node is down. It keeps its commit index and its store only in memory."),
                 HelpEntry("?", does: "The dashboard can't see this, such as the store of your own Raft."))
         ]

@@ -19,7 +19,7 @@ extension Mouse {
 extension Model {
     mutating func handle(_ mouse: Mouse) {
         let target = screen.target(row: mouse.row, column: mouse.column)
-        guard mouse.action == .press || mouse.action == .tap else {
+        guard mouse.action == .press else {
             return turnWheel(by: mouse.action == .wheelUp ? -1 : 1, over: target)
         }
         if overlays.top?.traits.pick?.click == mouse {
@@ -79,7 +79,7 @@ extension Model {
             run.viewport.focus = .history
             run.showMoment(after: index)
         case .historyLine(let index): showLine(at: index)
-        case .headline: openHistory()
+        case .headline: run.viewport.enlarge(.history)
         case .key(let key): if overlays.top == nil { press(key) }
         case .title(run.viewport.focus): run.viewport.isZoomed.toggle()
         case .moment(run.chronicle.timeline.endIndex - 1): run.returnToPresent()
@@ -104,8 +104,8 @@ extension Model {
     private mutating func turnWheel(by step: Int, over target: MouseTarget?) {
         switch target {
         case .event, .historyLine, .pane(.history), .title(.history): scroll(.history, by: step * Mouse.wheelLines)
-        case .pane(.logs), .title(.logs), .node(_, .logs): scroll(.logs, by: step * Mouse.wheelLines)
-        case .pane(.store): scroll(.store, by: step * Mouse.wheelLines)
+        case .pane(.logs), .title(.logs), .node(_, .logs): run.scrollLogs(by: step * Mouse.wheelLines)
+        case .pane(.store), .title(.store), .node(_, .store): scroll(.store, by: step * Mouse.wheelLines)
         case .moment: step < 0 ? goBack(by: 1) : run.goForward(by: 1)
         case .line: overlays.top?.scroll(by: step, in: &self)
         case .node, .future, .pane, .link, .message, .wall, .headline, .key, .title, nil: break

@@ -1,4 +1,5 @@
 import Moment
+import Painter
 import Picture
 import Views
 
@@ -11,13 +12,12 @@ extension Model {
         return setup.display.hasButtons ? setup.display.hasSentence : BodyView(moment).picture.hasHistory
     }
 
-    /// Opens the whole history, with the cursor on the line of the moment on the screen.
-    mutating func openHistory() {
-        overlays.show(PageOverlay(.history, anchor: moment.wholeHistory.lines.last?.index))
-    }
-
     mutating func showLine(at index: Int) {
-        if !run.showLine(at: index) { reject("that moment is no longer kept: Home goes to the first one that is") }
+        guard run.showLine(at: index) else {
+            return reject("that moment is no longer kept: Home goes to the first one that is")
+        }
+        // The enlarged history would hide the cluster at that moment.
+        if BodyView(moment).picture.layout.enlarged == .history { run.viewport.leavePanes() }
     }
 
     mutating func goToEarlierStep() {

@@ -8,6 +8,9 @@ import Views
 extension Moment {
     /// False while Page Up and Page Down are the keys of a presenter's clicker.
     var scrollsByPages: Bool { !activity.isScript && (plan.origin == nil || run.viewport.focus != .cluster) }
+
+    /// True while the store is enlarged.
+    var listsKeys: Bool { lens == nil && BodyView(self).picture.layout.enlarged == .store }
 }
 
 extension Model {
@@ -34,8 +37,9 @@ extension Model {
         if moment.showsEvents { return run.viewport.scrollEvents(by: -step, count: run.shownLines.count) }
         guard let chosen = moment.chosenLine else { return }
         let history = moment.history
-        let line = max(0, min(chosen + step, history.lines.count + history.laterLines.count - 1))
-        run.viewport.chosenLine = line == history.lines.count - 1 ? nil : line
+        let all = history.lines + history.laterLines
+        let line = all[max(0, min(chosen + step, all.count - 1))]
+        run.viewport.chosenLine = line == history.lines.last ? nil : line
     }
 
     /// Opens what the pane with the focus shows.

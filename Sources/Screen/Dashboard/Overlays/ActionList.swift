@@ -32,12 +32,13 @@ final class ActionList: Overlay {
         ]
     }
 
-    /// Letters search the whole help, and never act. Digits and symbols close the help, and act.
+    /// Letters and `/` search the whole help, and never act. Digits and symbols close the help, and act.
     func handle(_ key: Key, in model: inout Model) -> Bool {
         model.overlays.pop()
         let isBound = Action.bound(to: key, at: model.moment) != nil
         switch key {
         case .character("?"), .character("q"): break
+        case .character("/"): model.overlays.push(HelpOverlay())
         case .left, .right: model.press(key)
         case .paste: return HelpOverlay().handle(key, in: &model)
         case .character(let letter) where !letter.isLetter && isBound: model.press(key)

@@ -14,7 +14,7 @@ final class LinkChoice: Overlay {
     }
 
     func question(at moment: Moment) -> String? {
-        "cut which link of \(moment.selected)? \(others(at: moment).map { String($0) }.joined(separator: " "))"
+        "cut the link from \(moment.selected) to which node? \(others(at: moment).map { String($0) }.joined(separator: " "))"
     }
 
     func actions(at moment: Moment) -> [Action] {
@@ -24,7 +24,7 @@ final class LinkChoice: Overlay {
         }
         return [
             Action("close", keys: "Esc", "Enter") { $0.overlays.pop() }.closing(as: "done"),
-            .legend("1-9", "cut both ways, then one way, the other way, heal"),
+            .legend("1-9", "cut; press again for one way only, the other way, or to heal"),
         ] + links
     }
 

@@ -70,13 +70,9 @@ extension PageOverlay {
         case .showMoment(let index):
             model.overlays.closeAll()
             model.run.showMoment(after: index)
-        case .showLine(let index):
-            model.overlays.closeAll()
-            model.showLine(at: index)
         case .showChecks(let index):
             if model.run.checks(at: index) != nil { model.overlays.closeAll() }
             model.run.showChecks(at: index)
-        case .close: model.overlays.closeAll()
         case .perform(let command): model.perform(command)
         case .type(let line): model.overlays.show(PromptOverlay(Prompt(line, after: model.setup.history)))
         case .lesson(let name): model.effects.append(.lesson(name, step: 1))

@@ -7,18 +7,14 @@ import Views
 /// A page over the cluster, with its selected line.
 final class PageOverlay: Overlay {
     let page: Page
-    /// The selected row, counted from the anchor if there is one.
     private let chosen: Int
-    /// The timeline index of the selected line of the history. Its row changes when earlier lines fold.
-    private let anchor: Int?
 
     /// The height of the box below a page that cuts its lines. It has the whole selected line.
     private static let wholeLineRows = 6
 
-    init(_ page: Page, chosen: Int = 0, anchor: Int? = nil) {
+    init(_ page: Page, chosen: Int = 0) {
         self.page = page
         self.chosen = chosen
-        self.anchor = anchor
     }
 
     var traits: OverlayTraits { OverlayTraits(covers: .part, passes: .pageKeys, page: page) }
@@ -45,14 +41,7 @@ final class PageOverlay: Overlay {
             // Cover at least the lower half, so that the page doesn't move while it grows.
             _ = area.takeTop(max(0, area.size.rows - max(lines.count + 2, area.size.rows / 2)))
         }
-        return Layout(area: area, lines: lines, cursor: ListCursor(chosenRow(in: lines), of: lines.count))
-    }
-
-    /// If the selected line has folded, the line after it takes its place.
-    private func chosenRow(in lines: [Page.Line]) -> Int {
-        guard let anchor else { return chosen }
-        if let first = lines.firstIndex(where: { $0.historyIndex == anchor }) { return first + chosen }
-        return lines.firstIndex { $0.historyIndex ?? .max > anchor } ?? 0
+        return Layout(area: area, lines: lines, cursor: ListCursor(chosen, of: lines.count))
     }
 
     func draw(_ moment: Moment, on screen: inout Canvas) {
@@ -103,9 +92,6 @@ final class PageOverlay: Overlay {
     }
 
     func choose(_ index: Int, in model: inout Model) {
-        let lines = page == .history ? layout(at: model.moment).lines : []
-        let anchor = lines.dropFirst(max(0, index)).first?.historyIndex
-        let first = anchor.flatMap { anchor in lines.firstIndex { $0.historyIndex == anchor } } ?? 0
-        model.overlays.replaceTop(by: PageOverlay(page, chosen: index - first, anchor: anchor))
+        model.overlays.replaceTop(by: PageOverlay(page, chosen: index))
     }
 }

@@ -25,11 +25,16 @@ extension Screen {
                 + moment.picture.spokenLines + history.lines.suffix(3).map(history.text)
                 + lines(area.rows.upperBound..<moment.size.rows, 0..<moment.size.columns)
         }
-        var places = Pane.allCases.compactMap { picture.layout.panes[$0] }
+        var panes = picture.layout.panes
+        // A row of the store is read after its log, which begins with the node's name.
+        if panes[.logs] != nil, let store = panes.removeValue(forKey: .store) {
+            panes[.logs]?.size.columns += store.size.columns
+        }
+        var places = Pane.allCases.compactMap { panes[$0] }
         // The table says all that the ring does.
         if let table = picture.layout.table { places[0] = table }
-        let areas = isCovered ? [] : places.map(picture.onScreen)
-        let top = isCovered ? 0 : picture.onScreen(picture.layout.headline).rows.upperBound
+        let areas = isCovered ? [] : places
+        let top = isCovered ? 0 : picture.layout.headline.rows.upperBound
         let bottom = min(moment.size.rows, areas.map { $0.rows.upperBound }.max() ?? 0)
         let middle = areas.flatMap { lines($0.rows, $0.columns) }
         return lines(0..<top, 0..<moment.size.columns) + middle

@@ -76,6 +76,7 @@ struct Footer: View {
         if let question { return question }
         if overlay != nil || moment.activity.isScript { return "" }
         if moment.activity.isTask, !moment.isPast { return "What you do becomes a line of your script." }
+        if moment.run.viewport.isZoomed { return "Tap the title to shrink this pane." }
         return moment.isPast ? "The line above is time: choose a moment." : "Choose a node, a link or an event."
     }
 

@@ -87,7 +87,7 @@ extension DashboardMessage {
     /// hurries, so that no conclusion goes unseen.
     fileprivate var needsEndOfScript: Bool {
         switch self {
-        case .key(.mouse(let mouse)), .typed(.mouse(let mouse), _): mouse.action == .press || mouse.action == .tap
+        case .key(.mouse(let mouse)), .typed(.mouse(let mouse), _): mouse.action == .press
         case .key(let key), .typed(let key, _): ![.character("u"), .character("n"), .pageDown].contains(key)
         case .action(let id): id != "undo" && id != "next"
         case .pointed: true

@@ -19,8 +19,8 @@ package struct Viewport: Sendable {
     package var filter: String = ""
     /// The number of lines by which the events are scrolled back.
     package var eventsBack: Int = 0
-    /// The position of the chosen line of the history; `nil` for the line of the moment on the screen.
-    package var chosenLine: Int?
+    /// The chosen line of the history; `nil` for the line of the moment on the screen.
+    package var chosenLine: History.Line?
     /// The entry that the logs are scrolled to; `nil` while they follow the newest one.
     package var chosenEntry: LogIndex?
     /// The position of the first key in the enlarged store.

@@ -23,15 +23,18 @@ struct LogLayout {
     let boxes: Range<Int>
     let commits: Range<Int>
 
-    private static let wordsMax = 14
+    /// The room for a short remark, or for one more short entry.
+    private static let shortRemarkWidth = 10
+
+    private var wordsMax: Int { max(14, min(24, boxes.count / 3)) }
 
     /// Keeps the layout of `held`, which are earlier logs, as long as it can show `logs`.
-    init(_ logs: Picture.Logs, held: Picture.Logs?, in area: Range<Int>, expectsEntries: Bool) {
+    init(_ logs: Picture.Logs, held: Picture.Logs?, in area: Range<Int>) {
         let commitWidth = area.count < 24 ? 0 : max(2, "\(logs.committed)".count) + 2
         boxes = area.dropLast(commitWidth)
         commits = area.suffix(commitWidth)
-        let kept = held.flatMap { continued(fitted($0, expectsEntries: expectsEntries), of: $0, for: logs) }
-        slots = kept ?? fitted(logs, expectsEntries: expectsEntries)
+        let kept = held.flatMap { continued(fitted($0), of: $0, for: logs) }
+        slots = kept ?? fitted(logs)
     }
 
     /// A layout that gives each column the same width.
@@ -46,19 +49,19 @@ struct LogLayout {
     }
 
     /// The place for remarks is always there, so that boxes don't move when one appears. A new entry shares it.
-    private func remarkWidth(expectsEntries: Bool) -> Int {
+    private var remarkWidth: Int {
         switch boxes.count {
         case 100...: 28
-        case 64...: expectsEntries ? 16 : 14
         case 48...: 14
         case 40...: 7
         default: boxes.count >= 24 ? 3 : 0
         }
     }
 
-    /// Returns the slots with the least folding that fits. The remarks give way before terms or recent entries fold.
-    private func fitted(_ logs: Picture.Logs, expectsEntries: Bool) -> [Slot] {
-        let widths = logs.columns.indices.map { LogLayout.fullWidth(of: $0, in: logs) }
+    /// Returns the slots with the least folding that fits. The remarks give way if that avoids all bands, and before
+    /// terms or recent entries fold.
+    private func fitted(_ logs: Picture.Logs) -> [Slot] {
+        let widths = logs.columns.indices.map { fullWidth(of: $0, in: logs) }
         let levels = ([0] + logs.columns.flatMap { [$0.narrowsAt, $0.joinsAt] })
             .filter { $0 < Picture.Folding.never.level }.sorted()
         func lowestLevel(leaving remarks: Int) -> Int {
@@ -70,10 +73,13 @@ struct LogLayout {
             }
             return levels[candidates.startIndex]
         }
-        let remarks = logs.chosen == nil ? remarkWidth(expectsEntries: expectsEntries) : 0
+        let remarks = logs.chosen == nil ? remarkWidth : 0
+        let tightest = lowestLevel(leaving: min(remarks, LogLayout.shortRemarkWidth))
         var level = lowestLevel(leaving: remarks)
+        let firstBands = Picture.Folding.settledEntries.level
+        if tightest < firstBands { level = min(level, firstBands - 1) }
         let concessions: [(before: Picture.Folding, remarks: Int)] = [
-            (.settledTerms, 10), (.recentEntries, logs.isBoard ? 1 : 4),
+            (.settledTerms, LogLayout.shortRemarkWidth), (.recentEntries, logs.isBoard ? 1 : 4), (.anchorWords, 0),
         ]
         for (stage, shorter) in concessions where level >= stage.level {
             level = max(stage.level - 1, lowestLevel(leaving: min(remarks, shorter)))
@@ -106,14 +112,14 @@ struct LogLayout {
             let hasNewCommand =
                 !slot.isBand && logs.commandWidth(at: end) > held.commandWidth(at: slot.places.upperBound)
             let needed =
-                hasNewCommand ? LogLayout.fullWidth(of: end, in: logs) : LogLayout.narrowWidth(of: next...end, in: logs)
+                hasNewCommand ? fullWidth(of: end, in: logs) : LogLayout.narrowWidth(of: next...end, in: logs)
             guard !hidesLandmark, needed <= slot.columns.count else { return nil }
             slot.places = next...end
             slots.append(slot)
             next = end + 1
         }
         for place in next..<logs.columns.count {
-            append(place...place, of: logs, width: LogLayout.fullWidth(of: place, in: logs), hasWords: true, to: &slots)
+            append(place...place, of: logs, width: fullWidth(of: place, in: logs), hasWords: true, to: &slots)
         }
         return end(of: slots) <= boxes.upperBound ? slots : nil
     }
@@ -140,11 +146,11 @@ struct LogLayout {
     }
 
     /// Returns the width of a column with its words.
-    static func fullWidth(of place: Int, in logs: Picture.Logs) -> Int {
-        logs.rows.reduce(narrowWidth(of: place...place, in: logs)) { width, row in
+    func fullWidth(of place: Int, in logs: Picture.Logs, wordsMax limit: Int? = nil) -> Int {
+        logs.rows.reduce(LogLayout.narrowWidth(of: place...place, in: logs)) { width, row in
             switch row.cells[place] {
             case .entry(let entry) where !entry.words.isEmpty:
-                max(width, entry.terms.count + 3 + min(wordsMax, entry.words.width))
+                max(width, entry.terms.count + 3 + min(limit ?? wordsMax, entry.words.width))
             case .compacted where place == 0: max(width, "[snapshot]".count)
             default: width
             }

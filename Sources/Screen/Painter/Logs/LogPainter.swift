@@ -47,6 +47,8 @@ struct LogPainter {
             case .compacted: compacted = layout.boxes.lowerBound..<slot.columns.upperBound
             case .entry(let entry): draw(entry, in: slot, isRunning: log.commit != nil, row: row, on: &canvas)
             case .unknown: write("?")
+            case .mixed where log.last < slot.last:
+                write(["… to \(log.last)", "…\(log.last)"].fitting(slot.columns.count) ?? "…")
             case .empty, .mixed: write("…")
             }
         }

@@ -23,7 +23,7 @@ package struct LogTablePainter {
         let columns = area.columns.dropFirst(6 + LogTablePainter.aliasWidth(of: cards, in: area))
         let layout =
             boxWidth.map { LogLayout(logs, in: columns, boxWidth: $0) }
-            ?? LogLayout(logs, held: held, in: columns, expectsEntries: options.expectsEntries)
+            ?? LogLayout(logs, held: held, in: columns)
         painter = LogPainter(logs: logs, layout: layout, box: BoxPainter(height: rowHeight, isASCII: options.isASCII))
     }
 
@@ -38,7 +38,9 @@ package struct LogTablePainter {
 
     /// The width of the widest entry with its words.
     package var widestBox: Int {
-        painter.logs.columns.indices.map { LogLayout.fullWidth(of: $0, in: painter.logs) }.max() ?? 0
+        let limit = max(14, min(40, width / 3))
+        return painter.logs.columns.indices.map { painter.layout.fullWidth(of: $0, in: painter.logs, wordsMax: limit) }
+            .max() ?? 0
     }
 
     private var rows: NodeRows { NodeRows(cards, selected: selected, in: area, height: painter.box.height) }

@@ -41,12 +41,12 @@ struct StorePainter {
         if !isFramed {
             canvas.drawRule(titled: sizes.isEmpty ? "" : Pane.store.title, above: area)
             canvas.fill(row: area.row, columns: sizes.dropFirst(Pane.store.title.count))
-            for row in area.rows.dropFirst() { canvas.write("│", row: row, column: area.column, style: Style(.shade)) }
+            for row in area.rows { canvas.write("│", row: row, column: area.column, style: Style(.shade)) }
         }
         for (key, columns) in zip(logs.keys, keys) {
             canvas.fill(row: area.row, columns: columns)
             canvas.write(
-                key.cut(to: columns == keys.last ? columns.count : columns.count - 1), row: area.row,
+                key.cutAsKey(to: columns == keys.last ? columns.count : columns.count - 1), row: area.row,
                 column: columns.lowerBound, style: .plain.bold)
         }
     }
@@ -60,9 +60,17 @@ struct StorePainter {
         canvas.write(store.size, row: row, column: sizes.lowerBound, style: .faint, limit: sizes.count)
         // The number of keys stands for the values that have no room.
         if let behind = store.values.firstIndex(where: { $0.isBehind }), behind >= keys.count {
-            let column = sizes.isEmpty ? area.column : sizes.lowerBound
-            canvas.write(sizes.isEmpty ? "*" : store.size + "*", row: row, column: column, style: .plain.bold.reversed)
+            canvas.write(
+                "*" + store.size, row: row, column: area.column, style: .plain.bold.reversed, limit: 1 + sizes.count)
         }
+    }
+}
+
+extension String {
+    /// Shortens a key. One with a namespace, such as `user:7:email`, keeps its end, where it differs from the others.
+    package func cutAsKey(to columns: Int) -> String {
+        let hasNamespace = first != "?" && contains { ":/-_.".contains($0) }
+        return hasNamespace ? String(String(reversed()).cut(to: columns).reversed()) : cut(to: columns)
     }
 }
 

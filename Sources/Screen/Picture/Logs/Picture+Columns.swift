@@ -26,7 +26,7 @@ extension Picture {
     /// The stages of folding, by what each gives up. Within a stage, the columns far from the anchor go first.
     package enum Folding: Int, Sendable {
         case nothing, blankWords, settledEntries, unsettledWords, unsettledEntries, settledTerms
-        case recentWords, recentEntries, recentTerms, urgentWords, differences, anchorWords, urgentEntries, never
+        case recentWords, recentEntries, recentTerms, urgentWords, anchorWords, differences, urgentEntries, never
 
         /// The stage's first level.
         package var level: Int { rawValue * 1_000 }
@@ -42,9 +42,13 @@ private struct Importance {
     /// A committed entry about which no two logs disagree.
     static let settled = Importance(words: .settledEntries, entries: .settledEntries, terms: .settledTerms)
     static let unsettled = Importance(words: .unsettledWords, entries: .unsettledEntries, terms: .recentTerms)
-    /// One of the two latest commands, the unsettled end of a log, or an entry of a short repair.
+    /// An entry of a short repair.
+    static let repaired = Importance(words: .unsettledEntries, entries: .recentEntries, terms: .recentTerms)
+    /// One of the two latest commands, or the unsettled end of a log.
     static let recent = Importance(words: .recentWords, entries: .recentEntries, terms: .recentTerms)
-    /// The beginning of a conflict, the present step of a repair, or the entry of a broken property.
+    /// The first entry of a conflict. It may begin a band, but is the last difference to vanish in one.
+    static let conflict = Importance(words: .urgentWords, entries: .anchorWords, terms: .anchorWords)
+    /// The present step of a repair, or the entry of a broken property.
     static let urgent = Importance(words: .urgentWords, entries: .urgentEntries, terms: .urgentEntries)
     static let anchor = Importance(words: .anchorWords, entries: .never, terms: .never)
 }
@@ -60,6 +64,8 @@ struct ColumnPlan {
     private var termStarts: Set<LogIndex> = []
     /// The indices at which a difference between the rows begins.
     private var differences: Set<LogIndex>
+    private var conflicts: Set<LogIndex> = []
+    private var repaired: Set<LogIndex> = []
     private var urgent: Set<LogIndex> = []
     private var recent: Set<LogIndex> = []
 
@@ -83,15 +89,16 @@ struct ColumnPlan {
         termStarts = Set(logs.flatMap(ColumnPlan.termStarts))
         guard context.chosenEntry == nil else { return }
         recent = Set(indices(within: ColumnPlan.reach).filter(hasCommand).suffix(2))
-        urgent = Set(faults + conflicts + repairs.flatMap { $0.focus })
+        self.conflicts = Set(conflicts)
+        urgent = Set(faults + repairs.flatMap { $0.focus })
         recent.formUnion(logs.map { $0.last }.filter { !isSettled($0) })
         for repair in repairs where distance(of: repair.agreed) <= ColumnPlan.shortRepairMax {
-            recent.formUnion(indices(within: distance(of: repair.agreed)))
+            repaired.formUnion(indices(within: distance(of: repair.agreed)))
         }
     }
 
     var columns: [Picture.Column] {
-        let singles = urgent.union(recent).union(indices(within: ColumnPlan.reach)).filter { index in
+        let singles = urgent.union(conflicts).union(recent).union(indices(within: ColumnPlan.reach)).filter { index in
             logs.contains { $0.term(at: index) != nil }
         }
         let first = first
@@ -113,6 +120,7 @@ struct ColumnPlan {
                 level(termStarts.contains(index) ? importances[$0].terms : importances[$0].entries, at: $0)
             }
             if differences.contains(index) { levels.append(level(.differences, at: place)) }
+            if conflicts.contains(index) { levels.append(level(.urgentEntries, at: place)) }
             column.joinsAt = levels.reduce(0, max)
             return column
         }
@@ -120,13 +128,15 @@ struct ColumnPlan {
 
     /// The entries before a board's first one stay out of sight, unless a log ends among them or differs there.
     private var first: LogIndex {
-        let needed = urgent.union(logs.map { $0.last } + [anchor]).filter { $0 > .zero }
+        let needed = urgent.union(conflicts).union(logs.map { $0.last } + [anchor]).filter { $0 > .zero }
         return needed.reduce(context.boardStart ?? LogIndex(1), min)
     }
 
     private func importance(of index: LogIndex) -> Importance {
         if urgent.contains(index) { return .urgent }
+        if conflicts.contains(index) { return .conflict }
         if recent.contains(index) || context.boardStart != nil { return .recent }
+        if repaired.contains(index) { return .repaired }
         return context.chosenEntry != nil || isSettled(index) ? .settled : .unsettled
     }
 

@@ -173,7 +173,9 @@ extension ClusterView {
         let committed = isOwn ? nodes[0].commit : recent.committed(in: state)
         let repairs = nodes.map { isOwn ? nil : repair(of: $0) }
         let columns = ColumnPlan(nodes, committed: committed, repairs: repairs.compactMap { $0 }, context).columns
-        let stores = StoreComparison(nodes, in: state, changed: isOwn ? [] : recent.changedKeys.keys)
+        // The order must not reveal a change that the node hasn't applied.
+        let knowsOrder = !isOwn || nodes[0].applied >= recent.changedKeys.latest
+        let stores = StoreComparison(nodes, in: state, changed: knowsOrder ? recent.changedKeys.keys : [])
         let keys = stores.firstKeys
         var rows = rows(of: nodes, in: columns)
         for (place, node) in nodes.enumerated() {

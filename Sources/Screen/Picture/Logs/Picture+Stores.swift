@@ -22,7 +22,7 @@ extension Picture {
 /// The keys that were changed last in the cluster, the latest first.
 package struct ChangedKeys: Sendable {
     package private(set) var keys: [Bytes] = []
-    private var latest = LogIndex.zero
+    private(set) var latest: LogIndex = .zero
 
     private static let countMax = 64
 

@@ -6,15 +6,16 @@ import Picture
 import RaftCore
 import RaftEvents
 
-/// The entries, from the chosen or the latest one backwards: which nodes store an entry, and which know that it is committed. If logs differ at an
-/// index, each entry there has its own line.
+/// The entries, from the chosen or the latest one backwards: which nodes store an entry, and which know that it is
+/// committed. If logs differ at an index, each entry there has its own line.
 struct EntriesPage: View {
     let moment: Moment
 
     var lines: [Page.Line] {
         let last = min(viewport.chosenEntry?.rawValue ?? .max, moment.run.longestLog)
         let first = clusterState.nodes.map { $0.log.base.index.rawValue }.min() ?? 0
-        guard last > first else { return [] }
+        let compacted = first > 0 ? [Page.Line("Snapshots have replaced the entries up to \(first).", .faint)] : []
+        guard last > first else { return compacted }
         let shown = max(first + 1, last > Self.entriesMax ? last - Self.entriesMax + 1 : 1)
         var lines = [
             Page.Line(
@@ -23,7 +24,7 @@ struct EntriesPage: View {
                     + Page.padded("committed at", to: 22) + "command", .faint)
         ]
         for raw in (shown...last).reversed() { lines += variants(at: LogIndex(raw)) }
-        return lines
+        return lines + (shown == first + 1 ? compacted : [])
     }
 
     private static let entriesMax: UInt64 = 200

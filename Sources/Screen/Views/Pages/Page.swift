@@ -12,8 +12,6 @@ package enum Page: Hashable, Sendable {
     case message(UInt64, sentAt: Int?)
     /// The entries of all logs, and the nodes that have them.
     case entries
-    /// The whole history and the whole headline.
-    case history
     /// The clients' calls and their answers.
     case operations
     /// The keys of the store that a client listed last.
@@ -51,9 +49,6 @@ package enum Page: Hashable, Sendable {
             return text
         }
 
-        /// The timeline index of a line of the history; `nil` for any other line.
-        package var historyIndex: Int? { if case .showLine(let index)? = link { index } else { nil } }
-
         static func heading(_ text: String) -> Line { Line(text, Style(.sky, isBold: true)) }
 
         /// Returns a line with a name and its value.
@@ -73,9 +68,6 @@ package enum Page: Hashable, Sendable {
         case showChecks(Int)
         /// Show the moment after the event at this timeline index.
         case showMoment(Int)
-        /// Show the moment of the history's line whose event has this index.
-        case showLine(Int)
-        case close
         case perform(Command)
         /// Open the prompt with this unfinished line.
         case type(String)
@@ -90,7 +82,6 @@ package enum Page: Hashable, Sendable {
         case .message(let number, let index):
             MessagePages(moment: moment).lines(of: number, sentAt: index, columns: columns)
         case .entries: EntriesPage(moment: moment).lines
-        case .history: HistoryPage(moment: moment).lines(columns: columns)
         case .operations: ClientsPage(moment: moment).lines(columns: columns)
         case .keys: ClientsPage(moment: moment).keysLines
         case .options:
@@ -112,7 +103,6 @@ package enum Page: Hashable, Sendable {
         case .messages: "Messages in flight"
         case .message(let number, _): "Message #\(number)"
         case .entries: "Entries"
-        case .history: "History"
         case .operations: "Clients"
         case .keys: "Keys"
         case .options: "Options"
@@ -132,7 +122,7 @@ package enum Page: Hashable, Sendable {
         case .keys: "read its value"
         case .options: "change"
         case .rules: "last use"
-        case .why, .history: "go to that moment"
+        case .why: "go to that moment"
         case .summary: "do it"
         case .entries, .audience: nil
         }

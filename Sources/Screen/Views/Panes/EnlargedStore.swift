@@ -38,7 +38,7 @@ struct EnlargedStore: View {
         let names = shown.map(stores.name)
         var rest = area
         let nameWidth = min(names.reduce(3) { max($0, $1.width) }, area.size.columns / 4)
-        write(["key"] + names, in: rest.takeLeft(nameWidth + 3), on: &canvas)
+        write(["key"] + names.map { $0.cutAsKey(to: nameWidth + 1) }, in: rest.takeLeft(nameWidth + 3), on: &canvas)
         if clusterState.isOnlyAsked { return write(["not shown: the command keys lists them"], in: rest, on: &canvas) }
         if clusterState.isDerived {
             let values = shown.map { Word.shown((clusterState.clientStore[$0] ?? []).abridged) }

@@ -26,8 +26,8 @@ package struct HistoryView: View {
         timelineRow = moment.lens?.hidesCluster ?? false ? nil : rows.first
         guard let picture, picture.hasHistory else { return }
         if let place = picture.layout.panes[.history] {
-            pane = picture.onScreen(place)
-            area = picture.layout.inside(.history).map(picture.onScreen)
+            pane = place
+            area = picture.layout.inside(.history)
             if !picture.layout.isFramed { _ = area?.takeTop(1) }
         } else if !isCovered {
             let top = picture.room.rows.upperBound - picture.layout.historyRows
@@ -70,9 +70,21 @@ package struct HistoryView: View {
     }
 
     private func heading(skipped: Int = 0) -> StyledText {
-        let key = skipped > 0 ? "(L: \(skipped) more)" : "(L)"
         let style = picture?.titleStyle(of: .history) ?? .plain
-        return [(" \(Pane.history.title) ", style), ((moment.showsEvents ? eventsNote : key) + " ", .faint)]
+        return [
+            (" \(Pane.history.title) ", style),
+            (moment.showsEvents ? eventsNote + " " : linesNote(skipped: skipped), .faint),
+        ]
+    }
+
+    private func linesNote(skipped: Int) -> String {
+        if picture?.layout.enlarged != nil, moment.hidesWords { return "is hidden until the answer " }
+        if pane != nil, let chosen = moment.chosenLine {
+            return "line \(chosen + 1) of \(moment.history.lines.count + moment.history.laterLines.count) "
+        }
+        // In a browser, L makes a link.
+        guard !moment.display.hasButtons, !viewport.isZoomed else { return "" }
+        return skipped > 0 ? "(L: \(skipped) more) " : "(L) "
     }
 
     private var eventsNote: String {

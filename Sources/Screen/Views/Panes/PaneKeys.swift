@@ -6,31 +6,41 @@ import Picture
 /// The keys of the pane that has the focus, at the end of its frame or of the history's rule. Each is a button, too.
 struct PaneKeys {
     private var keys: [(name: String, effect: String)] = []
+    /// The pane's name, if the keys aren't in its own frame.
+    private var owner: String = ""
 
     /// Takes as many keys as fit into `width`.
     init(_ moment: Moment, _ layout: Layout, width: Int) {
         // In the console, these keys are text.
         guard !moment.hasConsole, moment.activity.acceptsInput else { return }
         let viewport = moment.run.viewport
-        let isAtHome = viewport.focus == .cluster && layout.enlarged == nil
+        let isAtHome = viewport.focus == .cluster && !viewport.isOnMessages && layout.enlarged == nil
         if !isAtHome { keys.append(("Esc", "back")) }
+        if !isAtHome, !layout.isFramed { owner = viewport.isOnMessages ? " Messages:" : " \(viewport.focus.title):" }
         let turnsPages = layout.enlarged != nil && !moment.activity.isScript
         let own: [(name: String, effect: String)] =
             switch viewport.focus {
-            case .cluster where viewport.isOnMessages: [("Enter", "messages")]
+            case .cluster where viewport.isOnMessages: [("Enter", "list them")]
             case .cluster: []
             case .logs: [(turnsPages ? "Page Up" : "Left", "older")]
-            case .store: layout.enlarged == nil ? [] : [("Down", "scroll")]
+            case .store: layout.enlarged == nil ? [] : [("Down", "scroll"), ("End", "last")]
             case .history: [("Up", "older"), ("Enter", moment.showsEvents ? "why" : "go there")]
             }
         keys += own
+        if viewport.focus == .logs, viewport.chosenEntry != nil {
+            keys.append((turnsPages ? "Page Down" : "Right", "newer"))
+        }
         if layout.enlarged == nil, !isAtHome || layout.isFramed { keys.append(("+", "enlarge")) }
         keys.append(("Tab", "next pane"))
         if viewport.focus == .logs { keys += [("Home", "first"), ("Enter", "entries")] }
         while !keys.isEmpty, text.width > width { keys.removeLast() }
     }
 
-    var text: StyledText { keys.flatMap { [(" \($0.name) ", Style.plain.bold), ("\($0.effect) ", Style.faint)] } }
+    var text: StyledText {
+        guard !keys.isEmpty else { return [] }
+        return [(owner, .plain)]
+            + keys.flatMap { [(" \($0.name) ", Style.plain.bold), ("\($0.effect) ", Style.faint)] }
+    }
 
     /// Returns the key at a column, if the text ends before `end`.
     func target(column: Int, end: Int) -> MouseTarget? {

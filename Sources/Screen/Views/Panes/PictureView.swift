@@ -21,21 +21,17 @@ package struct PictureView: View {
         area = Rect(
             row: room.row, column: 0, size: Size(rows: room.size.rows - moment.counterRows, columns: room.size.columns))
         let needs = moment.needs(in: area.size)
-        let usual = Layout(area.size, needs)
+        let usual = Layout(area, needs)
         let viewport = moment.run.viewport
         let hasPlace = usual.panes[viewport.focus] != nil || viewport.focus == .history && usual.historyRows > 0
         let isEnlarged = (viewport.isZoomed || !hasPlace) && !(moment.needsRing && viewport.focus != .cluster)
-        layout = isEnlarged ? Layout(area.size, needs, enlarging: viewport.focus) : usual
+        let headlineRows = isEnlarged && viewport.focus == .history ? moment.wholeHeadlineRows(in: area.size) : 0
+        layout = isEnlarged ? Layout(area, needs, enlarging: viewport.focus, headlineRowsMin: headlineRows) : usual
     }
 
     /// True if the history has rows or a pane.
     package var hasHistory: Bool {
         moment.historyShare != .none && (layout.panes[.history] != nil || layout.historyRows > 0)
-    }
-
-    /// Returns the screen's cells for a part of the layout.
-    package func onScreen(_ place: Rect) -> Rect {
-        Rect(row: place.row + area.row, column: place.column, size: place.size)
     }
 
     /// The waiting calls, if the headline has no room for them.
@@ -48,20 +44,19 @@ package struct PictureView: View {
 
     func draw(on canvas: inout Canvas) {
         let painter = painter
-        var panes = painter.paint()
+        painter.draw(on: &canvas)
         var notes: [Pane: String] = [.cluster: clusterNote, .store: storeNote(of: painter.picture)]
-        table(of: painter.picture)?.draw(on: &panes)
+        table(of: painter.picture)?.draw(on: &canvas)
         if let logs = enlargedLogs(of: painter.picture) {
-            for strip in logs.strips { strip.draw(on: &panes) }
+            for strip in logs.strips { strip.draw(on: &canvas) }
             notes[.logs] = logs.indices.last.map { "\(logs.indices.lowerBound)–\($0) of \(moment.run.longestLog)" }
         }
         if let store = enlargedStore {
-            store.draw(on: &panes)
+            store.draw(on: &canvas)
             notes[.store] = store.note
         }
         if moment.historyShare == .none { notes[.history] = "is hidden: S shows it" }
-        drawFrames(notes: notes, on: &panes)
-        canvas.draw(panes, row: area.row, column: 0)
+        drawFrames(notes: notes, on: &canvas)
         if moment.counterRows > 0 { drawPromises(row: area.rows.upperBound - layout.historyRows, on: &canvas) }
     }
 
@@ -86,16 +81,14 @@ package struct PictureView: View {
         return enlargedLogs(of: painter.picture)?.pageLength
     }
 
-    /// Returns the nodes whose logs begin in this row of the screen, or below it.
-    func nodes(from row: Int) -> NodeSet {
+    /// Returns the number of logs that are out of sight if the screen is covered from this row down.
+    func logsHidden(from row: Int) -> Int {
         let painter = painter
-        let nodes = (0..<area.size.rows).map(painter.node(atRow:))
-        return NodeSet(nodes.compactMap { $0 }).subtracting(
-            NodeSet(nodes.prefix(max(0, row - area.row)).compactMap { $0 }))
+        guard layout.list != nil || layout.panes[.logs] != nil else { return 0 }
+        return clusterState.nodes.count - NodeSet((0..<max(0, row)).compactMap(painter.node(atRow:))).count
     }
 
     func target(row: Int, column: Int) -> MouseTarget? {
-        let row = row - area.row
         if layout.headline.contains(row: row, column: column) { return .headline }
         guard let (pane, place) = layout.panes.first(where: { $0.value.contains(row: row, column: column) }) else {
             return nil
@@ -131,7 +124,7 @@ package struct PictureView: View {
         needs.hasHeadline = false
         needs.history = .none
         needs.storeWidthMax = moment.storeWidthMax
-        let layout = Layout(Size(rows: 19, columns: 80), needs)
+        let layout = Layout(Rect(row: 0, column: 0, size: Size(rows: 19, columns: 80)), needs)
         return Painter(moment.picture, in: layout, options: options).paint().svg(.light)
     }
 
@@ -142,7 +135,6 @@ package struct PictureView: View {
         options.isASCII = symbols.isASCII
         options.selected = viewport.selected
         options.isHeadlineBlank = moment.hidesWords
-        options.expectsEntries = !moment.isStaged && moment.run.look == nil
         options.glide = moment.run.glide.way.map { ($0.from, $0.share * $0.share * (3 - 2 * $0.share)) }
         return options
     }
@@ -165,45 +157,6 @@ package struct PictureView: View {
 }
 
 extension Moment {
-    fileprivate var hasLessonText: Bool { presentation.map { !$0.isSilent } ?? false }
-
-    /// True while the user chooses a side or a message, which only the ring shows.
-    fileprivate var needsRing: Bool { plannedSide != nil || chosenMessage != nil }
-
-    fileprivate func needs(in size: Size) -> Layout.Needs {
-        var needs = Layout.Needs(nodes: clusterState.nodes.count)
-        needs.hasTable = display.showsDetails && !needsRing
-        // A lesson's own sentence comes first where there is room for only one, and so does the table's last row.
-        let isCrowded = hasLessonText && size.rows < 26 || needs.hasTable && size.rows == 2 * needs.nodes + 3
-        needs.hasHeadline = display.hasSentence && !isCrowded
-        needs.history = historyShare
-        needs.storeWidthMax = storeWidthMax
-        return needs
-    }
-
-    /// Lessons, tasks and typed logs have few keys, and need the room for their entries.
-    fileprivate var storeWidthMax: Int {
-        let keys = run.shownRecent.changedKeys.keys
-        let isLong = run.longestLog >= run.firstEntry + UInt64(size.columns / 8)
-        if run.look != nil {
-            guard keys.isEmpty else { return 13 }
-            return isLong ? 0 : 7
-        }
-        if hasLessonText, keys.isEmpty, isLong { return 7 }
-        let hasShortKeys = keys.count <= 2 && keys.allSatisfy { $0.count == 1 }
-        return hasShortKeys && (hasLessonText || activity.isTask) ? 13 : .max
-    }
-
-    /// Lessons, tasks and many nodes need the room for their cards.
-    fileprivate var historyShare: Layout.HistoryShare {
-        if showsEvents { return .full }
-        guard display.hasSentence else { return .none }
-        if !hasLessonText, !activity.isTask, clusterState.nodes.count <= 5 { return .full }
-        // The console and the counter have the answers, and some lessons have no calls.
-        let needsAnswers = consoleRows == 0 && counterRows == 0 && (!hasLessonText || presentation?.hasCalls == true)
-        return .spare(rowsMin: needsAnswers ? 1 : 0)
-    }
-
     /// The height of the counter in large digits; 0 if the lesson has none, or if there is no room for them.
     var counterRows: Int {
         presentation?.promises != nil && size.rows >= Moment.fullSize.rows && !display.showsDetails ? 3 : 0

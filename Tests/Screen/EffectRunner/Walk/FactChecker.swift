@@ -173,7 +173,7 @@ final class FactChecker {
         guard voters.subtracting(named).isEmpty else { return ["the headline lacks a voter (\(voters))"] }
         guard moment.showsPicture, session.model.overlays.visible == nil, moment.isLargeEnough else { return [] }
         let picture = BodyView(moment).picture
-        let rows = picture.layout.headline.rows.map { session.model.view().row($0 + picture.area.row) }
+        let rows = picture.layout.headline.rows.map { session.model.view().row($0) }
         let line = rows.map { $0.map(\.text).joined() }.joined()
         let isWhole = voters.allSatisfy { line.contains(moment.run.spokenNames.put(into: "\($0)")) }
         let saysMore = line.contains(/\+\d+\s+more|…/)
