@@ -24,7 +24,7 @@ final class LinkChoice: Overlay {
         }
         return [
             Action("close", keys: "Esc", "Enter") { $0.overlays.pop() }.closing(as: "done"),
-            .legend("1-9", "cut; press again for one way only, the other way, or to heal"),
+            .legend(moment.digitRange, "cut; press again for one way only, the other way, or to heal"),
         ] + links
     }
 

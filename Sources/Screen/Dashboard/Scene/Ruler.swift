@@ -30,7 +30,7 @@ extension Screen {
     /// `nil` before the first event, and beside a node's own view.
     package var ruler: Ruler? {
         guard moment.lens?.hidesCluster != true, let first = moment.run.chronicle.firstMoment else { return nil }
-        let axis = TimeAxis(from: first, to: moment.run.presentNow, columns: Ruler.places)
+        guard let axis = TimelineBar(moment).timelineAxis(columns: Ruler.places) else { return nil }
         var bands: [Ruler.Band] = []
         for band in moment.run.chronicle.bar.bands {
             let place = axis.column(of: band.at)

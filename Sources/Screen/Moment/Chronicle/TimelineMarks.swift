@@ -28,6 +28,8 @@ package struct TimelineMarks: Sendable {
 
     package private(set) var marks: [Mark] = []
     package private(set) var bands: [Band] = []
+    /// The time of the cluster's start or last reset.
+    package private(set) var start: Instant?
 
     private static let marksMax = 4_096
     /// Marks of the same kind within this time are merged.
@@ -35,7 +37,7 @@ package struct TimelineMarks: Sendable {
 
     mutating func apply(_ event: Event) {
         switch event.kind {
-        case .began: self = TimelineMarks()
+        case .began: self = TimelineMarks(start: event.at)
         case .node(_, let term, _) where term > bands.last?.term ?? .zero:
             bands.append(Band(at: event.at, term: term))
             if bands.count > TimelineMarks.marksMax { bands.removeFirst(TimelineMarks.marksMax / 2) }

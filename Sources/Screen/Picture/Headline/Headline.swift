@@ -37,6 +37,9 @@ package struct Headline: Sendable {
         waitingCalls = view.openCalls.map(words)
         latestAnswer = recent.calls.records.last.flatMap { record in
             let mark = context.staleReads.contains(record.call.call) ? ": STALE" : ""
+            guard record.result != .unknown || record.call.request.isRead else {
+                return "\(words(record)) → \(ClientResult.unknown.words(isOfRead: false))"
+            }
             return record.result.map { "\(words(record)) → \($0.words.brief)\(mark)" }
         }
     }

@@ -11,8 +11,11 @@ package struct TimelineBar: View {
     package init(_ moment: Moment) { self.moment = moment }
 
     /// Returns the axis from the first event that is kept to the present.
-    private func timelineAxis(columns: Int) -> TimeAxis? {
-        moment.run.chronicle.firstMoment.map { TimeAxis(from: $0, to: moment.run.presentNow, columns: columns) }
+    /// In a lesson, it begins at the last reset, so that the marks since then have room.
+    package func timelineAxis(columns: Int) -> TimeAxis? {
+        guard var first = moment.run.chronicle.firstMoment else { return nil }
+        if moment.isStaged, let reset = moment.run.chronicle.bar.start { first = max(first, reset) }
+        return TimeAxis(from: first, to: moment.run.presentNow, columns: columns)
     }
 
     /// Returns the timeline index of the last event that had happened by this column of a bar.

@@ -2,6 +2,7 @@ import Canvas
 import Moment
 import Painter
 import Picture
+import RaftCore
 
 /// The keys of the pane that has the focus, at the end of its frame or of the history's rule. Each is a button, too.
 struct PaneKeys {
@@ -16,12 +17,14 @@ struct PaneKeys {
         let viewport = moment.run.viewport
         let isAtHome = viewport.focus == .cluster && !viewport.isOnMessages && layout.enlarged == nil
         if !isAtHome { keys.append(("Esc", "back")) }
-        if !isAtHome, !layout.isFramed { owner = viewport.isOnMessages ? " Messages:" : " \(viewport.focus.title):" }
+        let isOnOwnRule = layout.isFramed || viewport.focus == .history
+        if !isAtHome, !isOnOwnRule { owner = viewport.isOnMessages ? " Messages:" : " \(viewport.focus.title):" }
         let turnsPages = layout.enlarged != nil && !moment.activity.isScript
         let own: [(name: String, effect: String)] =
             switch viewport.focus {
             case .cluster where viewport.isOnMessages: [("Enter", "list them")]
             case .cluster: []
+            case .logs where viewport.chosenEntry?.rawValue == moment.run.firstEntry: []
             case .logs: [(turnsPages ? "Page Up" : "Left", "older")]
             case .store: layout.enlarged == nil ? [] : [("Down", "scroll"), ("End", "last")]
             case .history: [("Up", "older"), ("Enter", moment.showsEvents ? "why" : "go there")]
