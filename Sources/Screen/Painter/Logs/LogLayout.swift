@@ -147,8 +147,11 @@ struct LogLayout {
 
     /// Returns the width of a column with its words.
     func fullWidth(of place: Int, in logs: Picture.Logs, wordsMax limit: Int? = nil) -> Int {
-        logs.rows.reduce(LogLayout.narrowWidth(of: place...place, in: logs)) { width, row in
-            switch row.cells[place] {
+        // Most logs have the same entry, and measuring its words is slow.
+        let cells = logs.rows.map { $0.cells[place] }
+        let distinct = cells.prefix(1) + cells.filter { $0 != cells[0] }
+        return distinct.reduce(LogLayout.narrowWidth(of: place...place, in: logs)) { width, cell in
+            switch cell {
             case .entry(let entry) where !entry.words.isEmpty:
                 max(width, entry.terms.count + 3 + min(limit ?? wordsMax, entry.words.width))
             case .compacted where place == 0: max(width, "[snapshot]".count)

@@ -60,7 +60,15 @@ package struct TimelineBar: View {
     /// Draws the marks, and each term's number where the term begins. Simultaneous ones are drawn side by side if there
     /// is room. Writes get only the columns that no other mark needs.
     private func drawMarks(_ marks: [TimelineMarks.Mark], _ axis: TimeAxis, row: Int, on canvas: inout Canvas) {
-        var items = marks.map { mark in
+        // A load has thousands of writes, and a column has room for one.
+        var lastWriteColumn = -1
+        let visible = marks.filter { mark in
+            guard mark.kind == .write else { return true }
+            let column = axis.column(of: mark.at)
+            defer { lastWriteColumn = column }
+            return column != lastWriteColumn
+        }
+        var items = visible.map { mark in
             let (sign, style) = symbols.sign(of: mark.kind)
             return (at: mark.at, rank: mark.kind.rawValue, text: sign, style: style)
         }
