@@ -5,6 +5,7 @@ import Moment
 import Painter
 import Picture
 import RaftCore
+import RaftEvents
 import Testing
 import Views
 
@@ -124,10 +125,12 @@ struct PaneTests {
     func votes() { #expect(session.screen.matches(of: /follows n\d/).count == 4 && !session.screen.contains("voted")) }
 
     @Test("a leader that steps down doesn't show its old vote")
-    func oldVote() {
-        session.command("hold-timer all")
+    func oldVote() throws {
+        let leader = try #require(session.present.leader).id
+        session.command("speed 1/10")
         session.command("isolate leader")
-        session.wait { session.present.leaders.isEmpty }
-        #expect(!session.screen.contains("voted"), "\(session.screen)")
+        session.wait { session.screen.contains("\(leader) follower") }
+        #expect(session.screen.contains("\(leader) follower"))
+        #expect(!session.screen.contains("voted for \(leader)"), "\(session.screen)")
     }
 }
