@@ -13,6 +13,7 @@ struct LogPainter {
         let committed = layout.slots.filter { $0.last <= logs.committed }
         let barEnd = layout.end(of: committed)
         canvas.fill(box.isASCII ? "=" : "━", row: row, columns: layout.boxes.lowerBound..<barEnd, style: .faint)
+        var labelsEnd = layout.boxes.lowerBound
         for slot in layout.slots {
             let text = [" \(slot.label) ", slot.label].fitting(slot.columns.count - 1) ?? slot.label
             // The bar would join the labels of two bands.
@@ -20,18 +21,22 @@ struct LogPainter {
             let isChosen = logs.chosen.map { (slot.first...slot.last).contains($0) } ?? false
             let column = slot.columns.lowerBound + (slot.columns.count - text.width) / 2
             canvas.write(text, row: row, column: column, style: Style(.plain, isBold: true, isReversed: isChosen))
+            labelsEnd = column + text.width
         }
-        if committed.last?.last == logs.committed {
-            canvas.write(box.isASCII ? "|" : "┫", row: row, column: barEnd - 1, style: .plain.bold)
-        }
-        guard !layout.commits.isEmpty else { return }
+        // The title may reach over the last box, but not over its index.
         let end = layout.end(of: layout.slots)
-        let title = [" commit", "commit"].fitting(layout.commits.upperBound - end) ?? ""
-        canvas.writeRight(title, row: row, before: layout.commits.upperBound, style: .faint)
-        guard !committed.isEmpty else { return }
+        let edge = layout.commits.upperBound
+        let fitting = [" commit"].fitting(edge - end) ?? ["commit"].fitting(edge - min(end, labelsEnd + 1))
+        let title = layout.commits.isEmpty ? "" : fitting ?? ""
+        canvas.writeRight(title, row: row, before: edge, style: .faint)
+        if committed.last?.last == logs.committed {
+            let column = min(barEnd, edge - title.count) - 1
+            canvas.write(box.isASCII ? "|" : "┫", row: row, column: column, style: .plain.bold)
+        }
+        guard !committed.isEmpty, !layout.commits.isEmpty else { return }
         let forms =
             end == barEnd ? [" committed "] : [" committed up to \(logs.committed) ", " committed: \(logs.committed) "]
-        let words = forms.fitting(layout.commits.upperBound - title.count - 2 - end)
+        let words = forms.fitting(edge - title.count - 2 - end)
         canvas.write(words ?? "", row: row, column: end, style: .faint)
     }
 
