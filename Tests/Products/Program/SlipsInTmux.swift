@@ -57,7 +57,7 @@ struct SlipsInTmux {
         "--resume brings back data, faults, options and the console", arguments: ["", "--data-dir ~/d", "--simulated"])
     func resume(arguments: String) throws {
         try startAndWrite(arguments)
-        try tmux.type(":kill 5\n:isolate 4\n", until: "n4 was cut off")
+        try tmux.type(":kill 5\n:isolate 4\n", until: "1 of 5: no majority")
         try tmux.type("M", until: " paper")
         try tmux.type("q", until: "To continue where you were")
         #expect(try FileManager.default.attributesOfItem(atPath: lastRun)[.posixPermissions] as? Int == 0o600)
