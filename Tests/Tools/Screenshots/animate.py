@@ -17,7 +17,7 @@ screen, stream = cells.terminal(header["width"], header["height"])
 frames, times = [], []
 for time, _, text in changes:
     stream.feed(text)
-    if any(":rec" in line or "recording" in line for line in screen.display):
+    if any(line.startswith(":") or "recording" in line for line in screen.display):
         continue
     # The first frame is also the preview, so it shows a message with an entry.
     if not times and not any("←1 ►" in line for line in screen.display):
