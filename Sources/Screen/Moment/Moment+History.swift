@@ -23,11 +23,11 @@ extension Moment {
         let history = history
         guard !history.lines.isEmpty else { return nil }
         guard let chosen = run.viewport.chosenLine else { return history.lines.count - 1 }
-        let all = history.lines + history.laterLines
+        let all = history.allLines
         return all.firstIndex(of: chosen) ?? all.firstIndex { $0.index >= chosen.index } ?? all.count - 1
     }
 
-    package var chosenHistoryLine: History.Line? { chosenLine.map { (history.lines + history.laterLines)[$0] } }
+    package var chosenHistoryLine: History.Line? { chosenLine.map { history.allLines[$0] } }
 
     var pacedHistory: History { run.past?.narrator.history ?? run.pace.heldHistory ?? run.chronicle.narrator.history }
 

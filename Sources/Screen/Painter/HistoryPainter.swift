@@ -84,7 +84,7 @@ package struct HistoryPainter {
     }
 
     private func rows(around chosen: Int) -> [Row] {
-        let all = history.lines + history.laterLines
+        let all = history.allLines
         let height = area.size.rows
         let timeWidth = timeWidth
         func rows(at place: Int) -> [Row] {

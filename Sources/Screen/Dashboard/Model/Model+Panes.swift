@@ -37,7 +37,7 @@ extension Model {
         if moment.showsEvents { return run.viewport.scrollEvents(by: -step, count: run.shownLines.count) }
         guard let chosen = moment.chosenLine else { return }
         let history = moment.history
-        let all = history.lines + history.laterLines
+        let all = history.allLines
         let line = all[max(0, min(chosen + step, all.count - 1))]
         run.viewport.chosenLine = line == history.lines.last ? nil : line
     }

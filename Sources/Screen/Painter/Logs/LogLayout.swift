@@ -74,10 +74,11 @@ struct LogLayout {
             return levels[candidates.startIndex]
         }
         let remarks = logs.chosen == nil ? remarkWidth : 0
-        let tightest = lowestLevel(leaving: min(remarks, LogLayout.shortRemarkWidth))
         var level = lowestLevel(leaving: remarks)
         let firstBands = Picture.Folding.settledEntries.level
-        if tightest < firstBands { level = min(level, firstBands - 1) }
+        if level >= firstBands, lowestLevel(leaving: min(remarks, LogLayout.shortRemarkWidth)) < firstBands {
+            level = firstBands - 1
+        }
         let concessions: [(before: Picture.Folding, remarks: Int)] = [
             (.settledTerms, LogLayout.shortRemarkWidth), (.recentEntries, logs.isBoard ? 1 : 4), (.anchorWords, 0),
         ]

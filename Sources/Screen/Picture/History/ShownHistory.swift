@@ -7,6 +7,7 @@ package struct ShownHistory: Sendable {
     package let lines: [History.Line]
     /// The lines after that moment.
     package let laterLines: [History.Line]
+    package var allLines: [History.Line] { lines + laterLines }
     private let names: NodeNames
     private let staleReads: [UInt64]
 

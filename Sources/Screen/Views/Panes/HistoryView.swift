@@ -80,7 +80,7 @@ package struct HistoryView: View {
     private func linesNote(skipped: Int) -> String {
         if picture?.layout.enlarged != nil, moment.hidesWords { return " is hidden until the answer " }
         if pane != nil, let chosen = moment.chosenLine {
-            return " line \(chosen + 1) of \(moment.history.lines.count + moment.history.laterLines.count) "
+            return " line \(chosen + 1) of \(moment.history.allLines.count) "
         }
         // In a browser, L makes a link.
         guard !moment.display.hasButtons, !viewport.isZoomed else { return "" }
