@@ -35,12 +35,18 @@ struct RandomKeysInTmux {
     }
 
     /// Waits until all keys have been handled. Keys are handled in order: once the help has opened and closed, the
-    /// earlier ones have taken effect.
+    /// earlier ones have taken effect. Random keys open the help too, so this searches it for a word that they don't type.
     private func settle(_ tmux: Tmux) throws {
-        try tmux.press("?")
-        try tmux.wait("the help") { $0.contains("Help: ") }
+        try tmux.type("?/settled")
+        // The screen may be read while it is drawn. The end of the key bar is drawn last.
+        try tmux.wait("the help") { $0.contains("Help on 'settled'") && $0.contains("Esc close") }
         try tmux.press("Escape")
-        try tmux.wait("no help any more") { !$0.contains("Help: ") }
+        try tmux.wait("no help any more") { !$0.contains("Help on ") && showsWayOut($0) }
+    }
+
+    /// Whether the key bar ends with the key that quits, or with the keys that leave a lesson or a what-if.
+    private func showsWayOut(_ screen: String) -> Bool {
+        screen.contains("? help  q quit") || screen.contains("? help  q q ")
     }
 
     /// Closes what is open, discards a line that is being typed, and returns to the present. Returns the screen.
@@ -48,8 +54,9 @@ struct RandomKeysInTmux {
         try tmux.pressAtOnce(["C-u"] + Array(repeating: "Escape", count: 24))
         try settle(tmux)
         // The screen may be read while it is drawn, or while a lesson starts.
-        return try tmux.wait("the picture or the panes") {
-            ($0.contains(" Logs ") || $0.contains("last commit")) && $0.contains("? help")
+        return try tmux.wait("the picture or the panes") { screen in
+            let hasPanes = screen.contains(" Logs ") || screen.contains("last commit")
+            return hasPanes && showsWayOut(screen)
         }
     }
 
