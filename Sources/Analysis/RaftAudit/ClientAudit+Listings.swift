@@ -1,3 +1,4 @@
+import HashTreeCollections
 import KeyValue
 
 // A list of keys is checked as one read for each key, which reveals whether that key exists. Those reads must also

@@ -1,4 +1,5 @@
 import DequeModule
+import HashTreeCollections
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -22,7 +23,8 @@ package struct ClientAudit: Sendable {
 
     private var waiting = Deque<Step>()
     private var calls: [UInt64: Call] = [:]
-    var keys: [Bytes: KeyAudit] = [:]
+    /// A persistent collection, because the dashboard keeps checkpoints of the audit.
+    var keys: TreeDictionary<Bytes, KeyAudit> = [:]
     var broken: Set<Bytes> = []
     /// The open calls that list keys.
     var listings: [UInt64: Listing] = [:]

@@ -193,6 +193,9 @@ struct KeyHistory: Sendable {
     /// Returns a configuration with the key's value after a call; `nil` if the call's result is impossible.
     private func value(after slot: Slot, on configuration: Configuration) -> Configuration? {
         if configuration.isAny { return firstEffect(of: slot) }
+        if case .write(.increment) = slot.request, let value = configuration.value, value.mayBeCutNumber {
+            return firstEffect(of: slot)
+        }
         var value = configuration.value
         let outcome: Outcome
         switch slot.request {

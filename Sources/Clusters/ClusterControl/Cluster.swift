@@ -106,6 +106,9 @@ package protocol RunningCluster: Cluster {
     /// reports it, and traces and saved scripts don't have it.
     func slowDown(by divisor: Int)
 
+    /// The moments at which a branch can begin; `nil` if the cluster records none.
+    var past: (any ClusterPast)? { get }
+
     /// Returns simulated nodes that continue from an earlier moment of this cluster, which doesn't change. Their first
     /// events are the rest of the turn that the moment is in.
     ///
@@ -135,6 +138,8 @@ extension RunningCluster {
     /// By default there is no slow motion, because other programs have clocks of their own.
     package func slowDown(by divisor: Int) {}
 
+    package var past: (any ClusterPast)? { nil }
+
     package func branch(
         at point: BranchPoint, given clusterState: ClusterState
     ) throws(CommandError) -> any RunningCluster {
@@ -147,21 +152,6 @@ extension RunningCluster {
 
     /// By default, every accepted command is carried out.
     package func takeRefusals() -> [CommandError] { [] }
-}
-
-/// An earlier moment from which a cluster continues differently.
-package struct BranchPoint: Hashable, Sendable {
-    /// The number of the last event by then.
-    package let sequence: UInt64
-    /// The time, if it is later than that event's.
-    package let time: Instant
-    /// A message that must still be on its link, although its sender may have just passed it to the network.
-    package var message: UInt64?
-
-    package init(after sequence: UInt64, at time: Instant = .zero) {
-        self.sequence = sequence
-        self.time = time
-    }
 }
 
 /// Why a command can't be carried out, as one sentence for the user.
@@ -177,12 +167,6 @@ package struct CommandError: Error, Hashable, Sendable, CustomStringConvertible 
 
     package static let foreignPast = CommandError(
         "a what-if needs raft-tui's own nodes in this process: End returns to now")
-    package static let forgottenPast = CommandError(
-        "a what-if needs the first events, which are no longer kept: press End to act now, or reset the cluster")
-    package static let pastWithSnapshot = CommandError(
-        "a what-if can't begin after a snapshot: go further back, or reset the cluster")
-    package static let unstartedPast = CommandError(
-        "the nodes are still starting at this moment: go forward with Right")
 
     /// `compact` and `defragment` work only on etcd clusters.
     package static let onlyEtcd = CommandError("only etcd has this command: here, use snapshot")

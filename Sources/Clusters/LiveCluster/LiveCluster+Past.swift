@@ -10,19 +10,22 @@ extension LiveCluster {
     package func branch(
         at point: BranchPoint, given clusterState: ClusterState
     ) throws(CommandError) -> any RunningCluster {
-        guard let past else { throw CommandError("these nodes don't record their past: Esc returns to now") }
-        return try PacedCluster(past, at: point, given: clusterState)
+        guard let journal else { throw CommandError("these nodes don't record their past: Esc returns to now") }
+        return try PacedCluster(journal.past, at: point, given: clusterState)
     }
 
-    /// `nil` without ``Options/keepsJournal``.
-    var past: RecordedPast? {
-        events.journal.map { RecordedPast($0, plans: plans, seed: seed, unusedCall: callNumbers.unused) }
+    package var past: (any ClusterPast)? { journal?.past }
+
+    func record(_ entries: [JournalEntry]) {
+        guard let journal else { return }
+        let needsCopies = journal.add(entries)
+        guard needsCopies, !isClosed else { return }
+        for host in hosts.values { host.execute { $0.recordCopy() } }
     }
 
     /// Emits the events of a command, and records the planner with the orders that will follow.
     func announce(_ kinds: [Event.Kind], with orders: [Order]) {
-        let isRecording = events.isRecording
-        if isRecording { plans.append(RecordedPast.Plan(planner, orders: orders)) }
-        events.emit(kinds, at: clock.now, recording: isRecording ? .plan : nil)
+        journal?.expect(planner, orders: orders)
+        events.emit(kinds, at: clock.now, recording: journal == nil ? nil : .plan)
     }
 }

@@ -43,8 +43,8 @@ package final class LiveCluster: RunningCluster {
         /// Whether the nodes keep their logs only in memory. A node that stops forgets its votes and entries, and
         /// restarts with a new incarnation. This serves to measure what disks cost.
         package var keepsLogInMemory = false
-        /// Whether the nodes' inputs are recorded, so that simulated nodes can continue from an earlier moment.
-        package var keepsJournal: Bool = false
+        /// The memory for the past, from which simulated nodes can continue; `nil` to record nothing.
+        package var pastBytes: Int?
         /// The parent of the temporary directory; `nil` for the system's default.
         package var temporaryParent: String?
         /// The initial contents of the temporary directory.
@@ -109,8 +109,8 @@ package final class LiveCluster: RunningCluster {
     let isNew: Bool
     /// The state that all commands so far lead to. The nodes follow with a delay.
     var planner: CommandPlanner
-    /// The planner's earlier states, as far as the journal has recorded them.
-    var plans: [RecordedPast.Plan] = []
+    /// `nil` without ``Options/pastBytes``.
+    let journal: InputJournal?
     package internal(set) var clock: ClusterClock
     /// The number by which slow motion divides the rate.
     var slowdown = 1.0
@@ -122,7 +122,7 @@ package final class LiveCluster: RunningCluster {
     /// (``releaseWatched()``).
     private var lastTaken: UInt64 = 0
     private var lastReleased: UInt64 = 0
-    private var isClosed = false
+    private(set) var isClosed = false
 
     /// Creates the cluster without starting its nodes.
     ///
@@ -137,7 +137,10 @@ package final class LiveCluster: RunningCluster {
         firstNodes = nodes
         seed = options.seed
         isNew = plan.isNew
-        events = EventQueue(first: options.beginning.sequence, keepsJournal: options.keepsJournal)
+        events = EventQueue(first: options.beginning.sequence, isRecording: options.pastBytes != nil)
+        journal = options.pastBytes.map { [callNumbers] in
+            InputJournal(first: options.beginning.sequence, seed: options.seed, bytesMax: $0) { callNumbers.unused }
+        }
         planner = CommandPlanner(
             nodes: nodes, settings: options.settings, speed: options.speed, latency: options.latency)
         planner.restoredSettings = options.restoredSettings ?? options.settings
@@ -266,7 +269,8 @@ package final class LiveCluster: RunningCluster {
         advanceSteps()
         wereOrdersDone = open.isEmpty
         isSettled = wereOrdersDone && stepping == nil
-        let (taken, dropped) = events.take()
+        let (taken, dropped, entries) = events.take()
+        record(entries)
         if dropped > 0 { events.emit([.dropped(count: dropped)], at: clock.now) }
         lastTaken = taken.last?.sequence ?? lastTaken
         noteFailures(in: taken)

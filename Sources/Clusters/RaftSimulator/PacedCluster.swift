@@ -2,50 +2,46 @@ import ClusterControl
 import ClusterTime
 import RaftCore
 import RaftEvents
-import RaftReplica
 
 /// A simulated cluster that runs in real time, for a dashboard without real nodes.
 ///
-/// It saves checkpoints, so that the user can return to an earlier moment and continue differently from there.
+/// It records its past, so that the user can return to an earlier moment and continue differently from there.
 package final class PacedCluster: RunningCluster {
     private let cluster: SimulatedCluster
     /// The clock that the simulation follows.
     package private(set) var clock: ClusterClock
     private var slowdown = 1.0
-    /// `nil` if the cluster can't branch.
-    private var checkpoints: Checkpoints?
 
     /// The most simulation steps before events are returned.
     private static let stepsMax = 5_000
 
     /// Creates the cluster without starting its nodes.
     ///
-    /// - Parameter canBranch: False to save no checkpoints. After each one, the next write copies the nodes' whole logs.
+    /// - Parameter canBranch: False to record no past.
     package convenience init(_ options: SimulatedCluster.Options, canBranch: Bool = true) {
-        self.init(SimulatedCluster(options), canBranch ? Checkpoints() : nil)
+        self.init(SimulatedCluster(options))
+        if canBranch { cluster.record() }
     }
 
-    /// Continues from an earlier moment of real nodes.
+    /// Continues from an earlier moment of real or simulated nodes.
     package convenience init(
-        _ past: RecordedPast, at point: BranchPoint, given clusterState: ClusterState
+        _ past: RollingPast, at point: BranchPoint, given clusterState: ClusterState
     ) throws(CommandError) {
-        let cluster = try past.cluster(at: point, given: clusterState)
-        var checkpoints = Checkpoints(first: past.journal.first)
-        checkpoints.save(cluster, since: point.sequence - 1)
-        self.init(cluster, checkpoints)
+        self.init(try past.branch(at: point, given: clusterState))
     }
 
-    private init(_ cluster: SimulatedCluster, _ checkpoints: Checkpoints?) {
+    private init(_ cluster: SimulatedCluster) {
         self.cluster = cluster
-        self.checkpoints = checkpoints
         clock = ClusterClock(rate: cluster.rate, from: cluster.now)
     }
+
+    package var past: (any ClusterPast)? { cluster.recorder?.past }
 
     package func branch(
         at point: BranchPoint, given clusterState: ClusterState
     ) throws(CommandError) -> any RunningCluster {
-        guard let earlier = try checkpoints?.branch(at: point) else { throw .forgottenPast }
-        return PacedCluster(earlier.cluster, earlier.checkpoints)
+        guard let past = cluster.recorder?.past else { throw PastObstacle.Reason.forgotten.error }
+        return try PacedCluster(past, at: point, given: clusterState)
     }
 
     package var members: [NodeID] { cluster.members }
@@ -63,7 +59,7 @@ package final class PacedCluster: RunningCluster {
 
     package func start() {
         cluster.pass(to: clock.now)
-        withCheckpoint { $0.start() }
+        cluster.start()
     }
 
     /// The commands that undo all present faults and restore the initial settings.
@@ -74,10 +70,8 @@ package final class PacedCluster: RunningCluster {
     package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
         advance()
         if !cluster.isFrozen { cluster.pass(to: clock.now) }
-        let begin = cluster.lastSequence
         let call = try cluster.perform(command, given: clusterState)
         clock = ClusterClock(rate: cluster.rate / slowdown, from: cluster.now)
-        checkpoints?.save(cluster, since: begin)
         return call
     }
 
@@ -86,11 +80,9 @@ package final class PacedCluster: RunningCluster {
         get { cluster.isWatched }
         set {
             guard newValue != cluster.isWatched else { return }
-            withCheckpoint { cluster in
-                cluster.isWatched = newValue
-                // The nodes that pause because of this setting continue.
-                if !newValue { cluster.releaseWatched() }
-            }
+            cluster.isWatched = newValue
+            // The nodes that pause because of this setting continue.
+            if !newValue { cluster.releaseWatched() }
         }
     }
 
@@ -100,15 +92,13 @@ package final class PacedCluster: RunningCluster {
     /// Lets the nodes continue that pause because of ``isWatched``, if ``takeEvents()`` has returned all events.
     package func releaseWatched() {
         guard cluster.isWatched, cluster.isSettled else { return }
-        withCheckpoint { $0.releaseWatched() }
+        cluster.releaseWatched()
     }
 
     /// Returns the events up to now, in order.
     package func takeEvents() -> [Event] {
         advance()
-        let events = cluster.takeEvents()
-        checkpoints?.saveIfDue(cluster)
-        return events
+        return cluster.takeEvents()
     }
 
     /// Always `nil`: the next event comes after ``delay``, and nothing else leads to one.
@@ -133,12 +123,5 @@ package final class PacedCluster: RunningCluster {
         cluster.advance(to: clock.now, steps: PacedCluster.stepsMax)
         // Single steps advance the clock although it is frozen.
         if cluster.isFrozen, cluster.now > clock.now { clock = ClusterClock(rate: 0, from: cluster.now) }
-    }
-
-    /// Changes the cluster with `order`, and saves a checkpoint after that.
-    private func withCheckpoint(_ order: (SimulatedCluster) -> Void) {
-        let begin = cluster.lastSequence
-        order(cluster)
-        checkpoints?.save(cluster, since: begin)
     }
 }

@@ -2,6 +2,7 @@ import ClusterControl
 import KeyValue
 import RaftCore
 import RaftEvents
+import RaftReplica
 
 /// The simulated cluster: the same nodes and commands as the live one, but time passes only in
 /// ``waitForEvents(until:)``, and the same seed and commands give the same events.
@@ -37,12 +38,15 @@ package final class SimulatedCluster: Cluster {
 
     private(set) var world: World
     private var planner: CommandPlanner
+    /// The number of calls of ``step()``.
+    private(set) var stepCount: UInt64 = 0
+    /// `nil` if the cluster can't branch.
+    private(set) var recorder: SimulationRecorder?
 
     init(world: World, planner: CommandPlanner, hasStarted: Bool) {
         self.world = world
         self.planner = planner
         self.hasStarted = hasStarted
-        isWatched = world.isWatched
     }
 
     /// Creates the cluster without starting its nodes.
@@ -83,8 +87,10 @@ package final class SimulatedCluster: Cluster {
 
     package func start() {
         guard !hasStarted else { return }
+        recorder?.catchUp(with: self)
         hasStarted = true
         for order in planner.startAll() { world.carryOut(order) }
+        recorder?.beginChapter(with: self)
     }
 
     /// The commands that undo all present faults and restore the initial settings.
@@ -94,8 +100,20 @@ package final class SimulatedCluster: Cluster {
     @discardableResult
     package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
         let orders = try planner.orders(for: command, given: clusterState)
-        world.emit(.command(CommandDone(text: command.description, takesBack: planner.takenBack)))
-        return carryOut(orders)
+        let done = CommandDone(text: command.description, takesBack: planner.takenBack)
+        // A value is in the text, in the request, and in each node's log file and store.
+        let bytes = planner.bytes + 2 * (1 + members.count) * done.text.utf8.count
+        return change(bytes: bytes) { [planner] cluster in
+            cluster.planner = planner
+            cluster.world.emit(.command(done))
+            return cluster.carryOut(orders)
+        }
+    }
+
+    /// Changes the cluster in a way that the seed doesn't determine. A branch may repeat `body` on a copy.
+    private func change<Result>(bytes: Int = 0, _ body: @escaping (SimulatedCluster) -> Result) -> Result {
+        recorder?.add(SimulationRecorder.Input(steps: stepCount, time: now) { _ = body($0) }, bytes: bytes)
+        return body(self)
     }
 
     /// Returns the number of the call, if one of the orders is a client's request.
@@ -111,8 +129,9 @@ package final class SimulatedCluster: Cluster {
     }
 
     /// Whether each node pauses after every step, before its output leaves the node.
-    package var isWatched = false {
-        didSet { if isWatched != oldValue { world.watch(isWatched) } }
+    package var isWatched: Bool {
+        get { world.isWatched }
+        set { if newValue != isWatched { change { $0.world.watch(newValue) } } }
     }
 
     /// Whether all commands have taken effect, and ``takeEvents()`` has returned all events.
@@ -121,8 +140,13 @@ package final class SimulatedCluster: Cluster {
     /// Returns the events since the last call, in order.
     package func takeEvents() -> [Event] {
         let events = world.takeEvents()
-        for case .node(let node, _, .failed) in events.map({ $0.kind }) { planner.noteFailure(of: node) }
+        noteFailures(in: events)
+        recorder?.catchUp(with: self)
         return events
+    }
+
+    private func noteFailures(in events: [Event]) {
+        for case .node(let node, _, .failed) in events.map({ $0.kind }) { planner.noteFailure(of: node) }
     }
 
     /// Simulates until there are events to take, or `moment` is reached, or nothing more can happen. This takes no real
@@ -130,14 +154,13 @@ package final class SimulatedCluster: Cluster {
     package func waitForEvents(until moment: Instant?, orReadable descriptor: Int32) {
         // Commands may already have led to events.
         guard world.events.isEmpty else { return }
-        world.releaseWatched()
+        releaseWatched()
         let wasWorking = hasWork
         // Also return when pending work ends without an event, because the caller may wait for ``isSettled``.
         while world.events.isEmpty, hasWork || !wasWorking {
-            if world.isFrozen {
-                guard world.continueFrozen() else { return }
-            } else if let next = world.next, moment.map({ next <= $0 }) ?? true {
-                world.step()
+            let isDue = world.next.map { $0 <= moment ?? $0 } ?? false
+            if world.isFrozen || isDue {
+                guard step() else { return }
             } else {
                 if let moment { world.now = max(world.now, moment) }
                 return
@@ -150,7 +173,23 @@ package final class SimulatedCluster: Cluster {
 
 extension SimulatedCluster {
     /// Returns a copy that continues independently.
-    package func copy() -> SimulatedCluster { SimulatedCluster(world: world, planner: planner, hasStarted: hasStarted) }
+    package func copy() -> SimulatedCluster {
+        let copy = SimulatedCluster(world: world, planner: planner, hasStarted: hasStarted)
+        copy.stepCount = stepCount
+        return copy
+    }
+
+    /// Records all that happens from now on, so that a branch can begin there.
+    func record(in past: RollingPast = RollingPast(first: 1, bytesMax: PastLimit.nodeBytes)) {
+        world.auditsItself = false
+        recorder = SimulationRecorder(past)
+        recorder?.beginChapter(with: self)
+    }
+
+    func replay(_ input: SimulationRecorder.Input) {
+        world.now = input.time
+        input.change(self)
+    }
 
     /// Seconds of cluster time per real second; zero while frozen.
     var rate: Double { planner.rate }
@@ -168,10 +207,14 @@ extension SimulatedCluster {
     var hasWork: Bool { world.stepsLeft != nil || world.disksInHand > 0 }
 
     /// Lets the nodes continue that pause because of ``isWatched``.
-    func releaseWatched() { world.releaseWatched() }
+    func releaseWatched() {
+        guard world.servers.indices.contains(where: { world.servers[$0].replica.waitsForViewer }) else { return }
+        change { $0.world.releaseWatched() }
+    }
 
     /// Simulates the next step. Returns false if there is none.
     func step() -> Bool {
+        stepCount += 1
         if world.isFrozen { return world.continueFrozen() }
         guard world.next != nil else { return false }
         world.step()
@@ -190,6 +233,7 @@ extension SimulatedCluster {
 
     /// Makes a cluster that has just emitted the point's event ready to continue differently.
     func prepareBranch(at point: BranchPoint) {
+        noteFailures(in: world.events.filter { $0.sequence <= point.sequence })
         world.events.removeAll { $0.sequence <= point.sequence }
         isWatched = false
         if let number = point.message { world.recall(number) }

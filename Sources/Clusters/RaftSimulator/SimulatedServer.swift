@@ -15,8 +15,8 @@ struct SimulatedServer: Sendable {
     var extraSyncTime = Interval.zero
     /// Whether the disk failed, so data that was not synced may be lost when the node stops.
     var hasFailed = false
-    /// The disks that were wiped, the latest last. `undo` can restore them.
-    var wipedDisks: [SimulatedDisk] = []
+    /// The disk that was wiped last. `undo` can restore it.
+    var wipedDisk: SimulatedDisk?
     /// The snapshot that is written, but not synced yet.
     var snapshot: (image: SnapshotImage, digest: UInt64)?
     /// The task with snapshot files that is in progress.

@@ -17,7 +17,7 @@ extension World {
         switch diskOperation {
         case .open: break
         case .close(let how): close(index, how)
-        case .restore: servers[index].disk = servers[index].wipedDisks.popLast() ?? servers[index].disk
+        case .restore: servers[index].disk = servers[index].wipedDisk.take() ?? servers[index].disk
         case .salvage: break
         }
     }
@@ -67,7 +67,7 @@ extension World {
         servers[index].close()
         if how == .power || servers[index].hasFailed { servers[index].disk.losePower(&random) }
         if how == .wipe {
-            servers[index].wipedDisks.append(servers[index].disk)
+            servers[index].wipedDisk = servers[index].disk
             servers[index].disk = newDisk(of: servers[index].id)
         }
         servers[index].hasFailed = false

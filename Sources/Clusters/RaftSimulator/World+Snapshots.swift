@@ -67,7 +67,7 @@ extension SimulatedServer.Files {
     }
 
     /// Carries out `task`. Returns its result as an input for the node, if there is one.
-    fileprivate mutating func perform(_ task: SnapshotTask) throws(StorageError) -> NodeInput? {
+    mutating func perform(_ task: SnapshotTask) throws(StorageError) -> NodeInput? {
         switch try snapshots.perform(task, on: &log.disk) {
         case .result(let result): .raft(.snapshot(result))
         case .arrived(let image, let machine):

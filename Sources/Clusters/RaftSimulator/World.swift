@@ -35,8 +35,8 @@ package struct World: Sendable {
     private let drawsClusterIDs: Bool
     /// False while the nodes may form several clusters, which the audit would take for one.
     var isAudited = true
-    /// False if the world continues another cluster, whose earlier events the audit would need.
-    private var hasAllEvents = true
+    /// False if the reader of the events audits them.
+    var auditsItself = true
     /// A node with the disk of another cluster. Its events are not part of this cluster's history.
     var stranger: NodeID?
     /// The number of nodes at the start.
@@ -227,7 +227,7 @@ package struct World: Sendable {
 
     mutating func emit(_ kind: Event.Kind) {
         guard isAudited else { return }
-        if hasAllEvents { audit.check(kind, sequence: nextSequence) }
+        if auditsItself { audit.check(kind, sequence: nextSequence) }
         if keepsEvents { events.append(Event(at: now, sequence: nextSequence, kind: kind)) }
         nextSequence += 1
     }
@@ -236,7 +236,7 @@ package struct World: Sendable {
     mutating func continueEvents(after sequence: UInt64) {
         events = []
         nextSequence = sequence + 1
-        hasAllEvents = false
+        auditsItself = false
     }
 
     /// Emits an event that the audit doesn't need, if events are kept.

@@ -28,7 +28,7 @@ final class EventPump: Sendable {
         while !isOver.load(ordering: .acquiring) {
             RealTime.wait(forReadable: [events.descriptor])
             events.acknowledgeSignal()
-            let (taken, newlyDropped) = events.take()
+            let (taken, newlyDropped, _) = events.take()
             dropped += newlyDropped
             if dropped > 0, let last = taken.last {
                 events.emit([.dropped(count: dropped)], at: last.at)

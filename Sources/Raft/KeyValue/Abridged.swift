@@ -18,6 +18,21 @@ extension Bytes {
         return prefix(end) + Bytes("…[\(count) bytes, \(zeros)\(digits)]".utf8)
     }
 
+    /// The longest value that a dashboard keeps whole, in bytes. A line at its prompt is shorter.
+    package static let unshortenedMax: Int = 16 << 10
+
+    /// The value as a dashboard keeps it: ``abridged`` if it is very long.
+    package var shortened: Bytes { count > Bytes.unshortenedMax ? abridged : self }
+
+    /// Whether a value from an event stands for this one.
+    package func isReported(as value: Bytes?) -> Bool { value == self || value == shortened }
+
+    /// True for a cut value that may have been a number, because only leading zeros are left of it.
+    package var mayBeCutNumber: Bool {
+        guard count > Bytes.unabridgedMax, last == UInt8(ascii: "]") else { return false }
+        return self[1..<Bytes.unabridgedMax].allSatisfy { $0 == UInt8(ascii: "0") }
+    }
+
     /// A 64-bit hash of all bytes, eight at a time, similar to FNV-1a. Two values of the same length that differ in
     /// only one group of eight never have the same hash.
     private var digest: UInt64 {

@@ -30,6 +30,19 @@ package struct Store: Hashable, Sendable {
     /// for the store and the sessions.
     package static let bytesMax = 768 << 20
 
+    /// The number of values that ``shortened`` cuts.
+    private var longCount = 0
+
+    /// The store with its very long values cut (``Swift/Array/shortened``).
+    package var shortened: Store {
+        guard longCount > 0 else { return self }
+        var store = self
+        for (key, value) in pairs where value.count > Bytes.unshortenedMax {
+            _ = store.apply(.set(key: key, value: value.shortened))
+        }
+        return store
+    }
+
     package var count: Int { values.count }
 
     /// The value of `key`; `nil` if the key doesn't exist.
@@ -92,6 +105,8 @@ package struct Store: Hashable, Sendable {
     }
 
     private mutating func count(_ key: Bytes, from old: Bytes?, to new: Bytes?) {
+        if let old, old.count > Bytes.unshortenedMax { longCount -= 1 }
+        if let new, new.count > Bytes.unshortenedMax { longCount += 1 }
         bytes += (new.map { key.count + $0.count } ?? 0) - (old.map { key.count + $0.count } ?? 0)
     }
 }

@@ -2,7 +2,7 @@
 package enum Word {
     /// Returns `bytes` as one word, in quotes if necessary.
     package static func quoted(_ bytes: Bytes) -> String {
-        let isPlain = !bytes.isEmpty && bytes.allSatisfy { $0 > 0x20 && $0 < 0x7f && !special.contains($0) }
+        let isPlain = !bytes.isEmpty && bytes.allSatisfy { $0 > 0x20 && $0 < 0x7f && !isSpecial($0) }
         let text = String(decoding: bytes, as: UTF8.self)
         return isPlain && !keywords.contains(text) ? text : "\"" + escaped(bytes) + "\""
     }
@@ -20,7 +20,12 @@ package enum Word {
     /// Words that end the arguments of a client's command, and are therefore quoted in them.
     package static let keywords: Set<String> = ["via", "as", "retry", "&"]
 
-    private static let special: Set<UInt8> = Set("\"\\#|&".utf8)
+    private static func isSpecial(_ byte: UInt8) -> Bool {
+        switch Unicode.Scalar(byte) {
+        case "\"", "\\", "#", "|", "&": true
+        default: false
+        }
+    }
 
     private static func escaped(_ bytes: Bytes) -> String {
         var text = ""

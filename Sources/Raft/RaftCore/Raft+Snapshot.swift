@@ -120,7 +120,7 @@ extension Raft {
         }
         guard let progress = progress(at: index) else { return }
         var transfer = progress.installing ?? SnapshotTransfer(last: image.metadata.last, size: image.size)
-        if transfer.last != image.metadata.last {
+        if transfer.last != image.metadata.last || transfer.size != image.size {
             transfer = SnapshotTransfer(last: image.metadata.last, size: image.size)
         }
         guard !transfer.isSent, transfer.received < transfer.size else { return }

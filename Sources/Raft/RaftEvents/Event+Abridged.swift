@@ -13,7 +13,9 @@ extension Event {
     }
 
     /// The approximate size of the event in bytes, in memory or as text.
-    package var weight: Int { 200 + kind.weight }
+    package var weight: Int { kind.weight }
+
+    package static let weightMin: Int = 200
 }
 
 extension Event.Kind {
@@ -38,21 +40,37 @@ extension Event.Kind {
         }
     }
 
-    fileprivate var weight: Int {
+    package var weight: Int { Event.weightMin + contentWeight }
+
+    private var contentWeight: Int {
         switch self {
+        case .command(let command): command.text.utf8.count
+        case .printed(let printed): printed.line.utf8.count
         case .node(_, _, .raft(.appended(let appended))): appended.entries.weight
         case .node(_, _, .started(let started)): started.entries?.weight ?? 0
         case .node(_, _, .applied(let applied)): (applied.key?.count ?? 0) + (applied.value?.count ?? 0)
         case .node(_, _, .state(let state)):
             state.store.reduce(0) { $0 + $1.key.count + $1.value.count } + 32 * state.log.count
-        case .sent(let sent): (sent.message.entries?.weight ?? 0) + (sent.message.count ?? 0)
+        case .sent(let sent): sent.contentWeight + sent.foreignBytes.count
         case .called(let call): call.request.weight
         case .returned(let answer):
             if case .keys(let keys) = answer.result {
-                keys.reduce(0) { $0 + $1.count }
+                keys.reduce(0) { $0 + 8 + $1.count }
             } else {
                 answer.result.detail.count
             }
+        default: 0
+        }
+    }
+}
+
+extension MessageSent {
+    /// The weight of the message's entries, or of its part of a snapshot.
+    var contentWeight: Int {
+        // The original is much faster to read.
+        switch original?.body {
+        case .append(let append)?: append.entries.reduce(0) { $0 + ObservedEntry($1).weight }
+        case .snapshot?, nil: (message.entries?.weight ?? 0) + (message.count ?? 0)
         default: 0
         }
     }
@@ -79,6 +97,9 @@ extension NodeEvent {
 }
 
 extension ObservedEntry {
+    /// Adds 100 bytes, because each entry is a JSON object of its own.
+    fileprivate var weight: Int { 100 + byteCount }
+
     /// The entry with long keys and values truncated, as in events over HTTP.
     package var abridged: ObservedEntry {
         byteCount > Bytes.unabridgedMax ? ObservedEntry(term: term, content: content.abridged(as: command)) : self
@@ -101,8 +122,7 @@ extension ObservedEntry.Content {
 }
 
 extension [ObservedEntry] {
-    /// Adds 100 bytes for each entry, because each is a JSON object of its own.
-    fileprivate var weight: Int { reduce(0) { $0 + 100 + $1.byteCount } }
+    fileprivate var weight: Int { reduce(0) { $0 + $1.weight } }
 }
 
 extension Request {

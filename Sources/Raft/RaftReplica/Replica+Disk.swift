@@ -41,6 +41,11 @@ extension Replica {
         if let last { handle(.raft(.durable(last)), at: now) }
     }
 
+    /// Tells the node that the snapshot for its followers is another file now, because another driver has taken over.
+    package mutating func replaceOpenSnapshot(by image: SnapshotImage, at now: Instant) {
+        handle(.raft(.snapshot(.opened(image))), at: now)
+    }
+
     /// Passes the disk failure to the node at once, even if the node was paused.
     mutating func failDisk(_ reason: String, at now: Instant) {
         dropTurn()

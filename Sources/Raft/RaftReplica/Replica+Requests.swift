@@ -57,6 +57,12 @@ extension Replica {
         perhapsForLeader = []
     }
 
+    /// Gives the open requests the requesters of another driver.
+    package mutating func replaceRequesters(by new: (Requester, RequestID) -> Requester) {
+        waiting.replaceRequesters(by: new)
+        turn.replies = turn.replies.map { ($0.reply, new($0.to, $0.reply.id)) }
+    }
+
     /// Sends a reply to its requester, unless the request is no longer waiting.
     mutating func send(_ reply: Reply) {
         guard let (requester, id) = waiting.remove(reply.id) else { return }

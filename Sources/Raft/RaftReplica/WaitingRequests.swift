@@ -57,6 +57,10 @@ struct WaitingRequests: Sendable {
         return pending
     }
 
+    mutating func replaceRequesters(by new: (Requester, RequestID) -> Requester) {
+        for index in slots.indices { slots[index].pending = slots[index].pending.map { (new($0.from, $0.id), $0.id) } }
+    }
+
     /// All waiting requests, in the order of the numbers that their requesters gave them.
     var all: [Pending] { slots.compactMap { $0.pending }.sorted { $0.id < $1.id } }
 }

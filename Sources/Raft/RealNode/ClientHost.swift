@@ -74,7 +74,7 @@ package final class ClientHost {
         if isRecorded { events.record(.clientsBegan(sessionSuffix: sessionSuffix)) }
     }
 
-    /// The journal has the clients of commands, but not those of HTTP servers.
+    /// The journal has the clients of commands, but only the events of those of HTTP servers.
     private var isRecorded: Bool { !knowsOnlyOne && events.isRecording }
 
     private func newClient(_ name: String) -> Client {
@@ -222,8 +222,12 @@ package final class ClientHost {
             }
         }
         let now = clock.now
-        let turn = isRecorded ? ClientTurn(cause, of: hosted.client, actions, events: kinds, at: now) : nil
-        events.emit(kinds, at: now, recording: turn.map { .client($0) })
+        if isRecorded {
+            let turn = ClientTurn(cause, of: hosted.client, actions, events: kinds, at: now)
+            events.emit(kinds, at: now, recording: .client(turn))
+        } else {
+            events.emit(kinds, at: now)
+        }
     }
 
     private func send(_ request: ClientRequest, to node: NodeID, for hosted: HostedClient) {

@@ -18,14 +18,15 @@ package final class EventQueue: Sendable {
         var next: UInt64
         /// The number of events that were dropped since the reader last took events.
         var dropped = 0
-        var journal: InputJournal?
+        var entries: [JournalEntry] = []
     }
 
     /// The threads lock this only for an instant: to add a batch, or to take them all.
     private let state: Mutex<State>
     private let dropEpoch = Atomic<Int>(0)
     private let isSignaled = Atomic<Bool>(false)
-    private let isJournalOpen: Atomic<Bool>
+    /// True if the queue also carries the entries of a journal.
+    package let isRecording: Bool
     private let pipe = WakingPipe()
 
     /// If more events than this wait for the reader, new ones are dropped if they are ``Event/isDroppable``.
@@ -33,17 +34,14 @@ package final class EventQueue: Sendable {
     /// How many waiting events the reader can handle without a visible delay.
     private static let crowdedMin = 5_000
 
+    /// The number of entries for which the reader is woken, even if they have no events.
+    private static let silentEntriesMax = 1_000
+
     /// Creates a queue whose first event gets this number.
-    package init(first: UInt64 = 1, keepsJournal: Bool = false) {
-        state = Mutex(State(next: first, journal: keepsJournal ? InputJournal(first: first) : nil))
-        isJournalOpen = Atomic(keepsJournal)
+    package init(first: UInt64 = 1, isRecording: Bool = false) {
+        state = Mutex(State(next: first))
+        self.isRecording = isRecording
     }
-
-    /// The journal so far; `nil` if the queue keeps none.
-    package var journal: InputJournal? { state.withLock { $0.journal } }
-
-    /// True until the journal has reached one of its limits.
-    package var isRecording: Bool { isJournalOpen.load(ordering: .relaxed) }
 
     /// A descriptor that becomes readable when there are events to take, or ``signal()`` was called.
     package var descriptor: Int32 { pipe.descriptor }
@@ -54,40 +52,32 @@ package final class EventQueue: Sendable {
     /// Adds events, in order. Returns the number of the last one; zero if none was added.
     @discardableResult
     package func emit(_ kinds: [Event.Kind], at moment: Instant) -> UInt64 {
-        emit(kinds, at: moment, recording: isRecording ? .events(kinds, at: moment) : nil)
+        emit(kinds, at: moment, recording: isRecording && !kinds.isEmpty ? .events(kinds, at: moment) : nil)
     }
 
     /// Adds events, and in the same instant their record in the journal.
     @discardableResult
-    package func emit(
-        _ kinds: [Event.Kind], at moment: Instant, recording record: InputJournal.Record?, _ use: DiskUse = DiskUse()
-    ) -> UInt64 {
+    package func emit(_ kinds: [Event.Kind], at moment: Instant, recording record: JournalEntry.Record?) -> UInt64 {
         guard !kinds.isEmpty || record != nil else { return 0 }
         let events = kinds.map { Event(at: moment, sequence: 0, kind: $0) }
-        let last = state.withLock { state -> UInt64 in
+        let (numbers, entryCount) = state.withLock { state in
             var events = events
-            let previous = state.next - 1
-            if state.count > EventQueue.queuedMax {
-                events.removeAll(where: \.isDroppable)
-                state.dropped += kinds.count - events.count
-                state.journal?.stop(after: previous, at: .events)
-            }
-            if let record {
-                state.journal?.append(record, use, after: previous)
-                if state.journal?.end != nil { isJournalOpen.store(false, ordering: .relaxed) }
-            }
-            guard !events.isEmpty else { return 0 }
-            state.batches.append(events)
+            if state.count > EventQueue.queuedMax { events.removeAll(where: \.isDroppable) }
+            let dropped = kinds.count - events.count
+            let numbers = state.next..<state.next + UInt64(events.count)
+            if let record { state.entries.append(JournalEntry(record, events: numbers, dropped: dropped)) }
+            if !events.isEmpty { state.batches.append(events) }
+            state.dropped += dropped
             state.count += events.count
-            state.next += UInt64(events.count)
-            return state.next - 1
+            state.next = numbers.upperBound
+            return (numbers, state.entries.count)
         }
-        if last > 0 { signal() }
-        return last
+        if !numbers.isEmpty || entryCount >= EventQueue.silentEntriesMax { signal() }
+        return numbers.last ?? 0
     }
 
     /// Adds a record without events to the journal, if there is one.
-    package func record(_ record: @autoclosure () -> InputJournal.Record) {
+    package func record(_ record: @autoclosure () -> JournalEntry.Record) {
         if isRecording { emit([], at: .zero, recording: record()) }
     }
 
@@ -108,24 +98,20 @@ package final class EventQueue: Sendable {
     /// Whether the reader is behind, so producers should wait if they can.
     var isCrowded: Bool { state.withLock { $0.count } > EventQueue.crowdedMin }
 
-    /// Returns the waiting events in the order of their numbers, and how many were dropped since the last call.
-    package func take() -> (events: [Event], dropped: Int) {
-        // Freeing a whole journal takes too long to do it under the lock.
-        let (taken, outdated) = state.withLock { state in
-            let last = state.next - 1
-            let outdated = state.journal?.removeIfOutdated(at: last)
-            if state.journal?.end != nil { isJournalOpen.store(false, ordering: .relaxed) }
-            var taken = State(next: state.next, journal: state.journal.take())
+    /// Returns the waiting events in the order of their numbers, how many were dropped since the last call, and the
+    /// journal's entries for all these.
+    package func take() -> (events: [Event], dropped: Int, entries: [JournalEntry]) {
+        let taken = state.withLock { state in
+            var taken = State(next: state.next)
             swap(&taken, &state)
-            return (taken, outdated)
+            return taken
         }
-        withExtendedLifetime(outdated) {}
         if taken.dropped > 0 { dropEpoch.add(1, ordering: .relaxed) }
         var events: [Event] = []
         events.reserveCapacity(taken.count)
         for batch in taken.batches { events += batch }
         let first = taken.next - UInt64(taken.count)
         for index in events.indices { events[index].sequence = first + UInt64(index) }
-        return (events, taken.dropped)
+        return (events, taken.dropped, taken.entries)
     }
 }

@@ -33,7 +33,7 @@ package final class NodeHost {
     /// the whole log.
     package private(set) var replica: Replica
     /// The changes of the replica in this turn, while the journal records them.
-    private var changes: [InputJournal.Change] = []
+    private var changes: [NodeTurn.Change] = []
     /// The endpoint and the disk of the running node.
     var resources: Resources?
     /// The channels of the clients in this process. A channel's index is its ``Requester`` number.
@@ -237,7 +237,14 @@ package final class NodeHost {
         eventsSinceState += actions.events.count
         guard events.isRecording else { return events.emit(actions.events, at: end, recording: nil) }
         defer { changes = [] }
-        return events.emit(actions.events, at: end, recording: .turn(id, changes, end: end), DiskUse(changes, actions))
+        let turn = NodeTurn(of: id, changes, actions, disk: replica.disk, end: end)
+        return events.emit(actions.events, at: end, recording: .turn(turn))
+    }
+
+    /// Adds a copy of the replica to the journal. The next write then copies the log's array once.
+    package func recordCopy() {
+        while !changes.isEmpty { endTurn() }
+        events.record(.copy(replica))
     }
 
     /// Turns event emission on or off. It is off while nothing reads the events, because they take a third of a write's

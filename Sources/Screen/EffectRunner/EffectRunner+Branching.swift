@@ -9,8 +9,7 @@ extension EffectRunner {
     /// Carries out commands at the moment on the screen. If one fails, nothing has changed.
     func branch(_ branch: Branch) throws(CommandError) {
         if stage.cluster?.isSettled == false { settle() }
-        guard let dashboard, let source = dashboard.run.showsRealPast ? stage.suspended[.real]?.cluster : stage.cluster
-        else { throw .foreignPast }
+        guard let dashboard, let source = stage.cluster else { throw .foreignPast }
         let state = dashboard.run.clusterState
         let nodes = try source.branch(at: branch.point, given: state)
         if branch.restores { nodes.restore(given: state) }
@@ -23,7 +22,8 @@ extension EffectRunner {
             }
             calls.append(.called(call, line: command.description))
         }
-        if let slot = !dashboard.moment.canBranch ? .real : dashboard.isAfterLetter ? SuspensionSlot.typing : nil {
+        if !dashboard.moment.canBranch || dashboard.isAfterLetter {
+            let slot: SuspensionSlot = dashboard.moment.canBranch ? .typing : .real
             attempt([.freeze])
             suspend(stage.occupant, with: Faults(present), in: slot)
             stage.changeView(in: slot) { $0.console.noteWhatIf() }
@@ -34,6 +34,23 @@ extension EffectRunner {
         for call in calls { update(call) }
         // The screen may have taken a while to go back, and that time must not count.
         nodes.slowDown(by: 1)
+    }
+
+    /// Lets the timeline drop the moments that the cluster has dropped, so that a branch can begin at all others.
+    func reportForgotten() {
+        guard let forgotten = stage.cluster?.past?.forgotten, forgotten != stage.forgotten else { return }
+        stage.forgotten = forgotten
+        update(.forgot(upTo: forgotten))
+    }
+
+    /// Tells the cluster which moment the screen shows, and the screen whether a branch can begin there.
+    func reportObstacle() {
+        guard let past = stage.cluster?.past, let run = dashboard?.run else { return }
+        past.shown = run.past?.clusterState.sequence
+        guard let shown = past.shown else { return }
+        let first = run.chronicle.timeline[run.chronicle.firstIndex].sequence
+        let obstacle = past.obstacle(at: shown, lookingFrom: first)
+        if obstacle != run.past?.obstacle { update(.obstacle(obstacle)) }
     }
 
     /// Carries out `reset` during a what-if.

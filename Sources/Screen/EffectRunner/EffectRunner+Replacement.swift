@@ -39,7 +39,9 @@ extension EffectRunner {
             return open(workbench)
         }
         let isBesideOwn = isDemonstration || slot == .own || stage.suspended[.own] != nil
-        try replaceCluster(nodes: script.nodes, for: .script(start.subject, isBesideOwn: isBesideOwn), keepingIn: slot)
+        let purpose = ClusterPurpose.script(start.subject, isBesideOwn: isBesideOwn)
+        let cluster = try replaceCluster(nodes: script.nodes, for: purpose, keepingIn: slot)
+        update(.limits(cluster.limits))
         var start = start
         start.step = min(start.step, max(1, script.slideCount))
         present(script, start)
@@ -108,7 +110,6 @@ extension EffectRunner {
     }
 
     /// Puts a new cluster on the stage. If that fails, the present one continues.
-    @discardableResult
     private func replaceCluster(nodes: Int?, for purpose: ClusterPurpose, keepingIn slot: SuspensionSlot?)
         throws(CommandError) -> any RunningCluster
     {

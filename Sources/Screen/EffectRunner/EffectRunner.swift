@@ -46,6 +46,7 @@ extension EffectRunner {
     package func update(_ message: DashboardMessage) {
         finishMove(before: message)
         for effect in show(message) { execute(effect) }
+        if case .events = message { reportForgotten() } else { reportObstacle() }
     }
 
     /// Brings the dashboard's knowledge of the clusters up to date.

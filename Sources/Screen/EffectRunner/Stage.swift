@@ -27,6 +27,9 @@ package struct Stage {
         didSet { if slowdown != oldValue { cluster?.slowDown(by: slowdown) } }
     }
 
+    /// The cluster's ``ClusterPast/forgotten``, as far as the dashboard knows.
+    var forgotten: UInt64 = 0
+
     /// A cluster that was frozen to be set aside.
     package struct SuspendedCluster {
         package let occupant: Occupant
@@ -61,6 +64,7 @@ package struct Stage {
     /// Continues with another cluster. The present one is closed unless it is in a slot.
     mutating func replace(by other: Occupant) {
         slowdown = 1
+        forgotten = 0
         if !suspended.values.contains(where: { $0.cluster === cluster }) { cluster?.close() }
         occupant = other
     }

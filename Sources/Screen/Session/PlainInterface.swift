@@ -98,7 +98,8 @@ final class PlainInterface: UserInterface {
             Console.print(plain.begin(script, named: start.subject.name ?? ""))
         case .progress(let progress): print(plain.apply(progress))
         case .newCluster: plain.restart()
-        case .key, .action, .pointed, .typed, .silence, .resized, .branched, .restarted, .phones, .audience, .planned,
+        case .key, .action, .pointed, .typed, .silence, .resized, .branched, .restarted, .limits, .forgot, .obstacle,
+            .phones, .audience, .planned,
             .stage, .beganTask, .task, .skipped, .broughtBack, .resumed:
             break
         }

@@ -14,7 +14,7 @@ extension Transcript {
         let newest = state.nodes.max { $0.log.end < $1.log.end }
         let store = state.nodes.max { $0.applied < $1.applied }?.store
         let checksum = (store?.keys() ?? []).reduce(FNV1a.offsetBasis) { sum, key in
-            FNV1a.hash(ArraySlice(key + [0] + (store?[key] ?? []) + [0]), seed: sum)
+            FNV1a.hash(ArraySlice(key + [0] + (store?[key]?.shortened ?? []) + [0]), seed: sum)
         }
         return [
             "faults: " + Transcript.list(Faults(state).lastingFaults),

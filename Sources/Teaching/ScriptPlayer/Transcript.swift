@@ -92,6 +92,9 @@ package struct Transcript: Sendable {
 
     package init() {}
 
+    /// The approximate memory that a copy adds.
+    package var bytesOfCopy: Int { steps.count * MemoryLayout<Step>.stride }
+
     /// Makes a script that has just ended the prologue.
     package mutating func endPrologue(_ script: Script) {
         origin.prologue = Prologue(script: script, steps: steps.count, end: now, freeze: frozen)
@@ -185,7 +188,8 @@ package struct Transcript: Sendable {
         guard Load.number(of: call.client) == nil else { return }
         let place = uncalled.firstIndex { index in
             guard case .client(let command) = steps[index].command else { return false }
-            return command.client == call.client && command.request == call.request && command.isRetry == call.isRetry
+            let isSameRequest = command.request.shortened == call.request.shortened
+            return isSameRequest && command.client == call.client && command.isRetry == call.isRetry
         }
         if let place {
             steps[uncalled.remove(at: place)].call = call.call

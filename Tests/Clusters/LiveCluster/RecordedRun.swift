@@ -13,53 +13,69 @@ import Testing
 @testable import RaftSimulator
 @testable import RealNode
 
-/// Real nodes that have had random faults, with their memory after each turn.
+/// Real nodes with random faults, and their memory after each turn. Their past is so small that it rolls over often.
 final class RecordedRun {
     let bench: ClusterBench
-    let past: RecordedPast
+    let journal: InputJournal
+    private var faults: RandomFaults
     private let memories = Memories()
+
+    static let pastBytes: Int = 150_000
 
     private final class Memories: Sendable {
         let byNode = Mutex<[NodeID: [String]]>([:])
     }
 
-    /// Ends with a frozen clock, and with nodes and disks that are at rest.
     init(seed: UInt64) throws {
         // Without latency, the messages on their way are in the sockets.
         let latency = Interval.milliseconds(seed.isMultiple(of: 2) ? 0 : 8)
         var options = LiveCluster.Options(nodes: seed % 4 < 2 ? 3 : 5, seed: seed, latency: .zero...latency)
-        options.keepsJournal = true
+        options.pastBytes = RecordedRun.pastBytes
+        options.settings.compaction.every = 4
+        options.settings.compaction.trailing = Int(seed % 3)
+        options.settings.limits.bytesPerChunkMax = 40
         let live = try LiveCluster(options)
         for host in live.hosts.values {
             try host.submit { [memories] host in
-                host.listener = { host, _ in
-                    let memory = RecordedRun.memory(of: host.replica)
+                host.listener = { host, events in
+                    let memory = RecordedRun.memory(of: host.replica, after: events)
                     memories.byNode.withLock { $0[host.id, default: []].append(memory) }
                 }
             }.wait()
         }
         bench = ClusterBench(live)
+        journal = try #require(live.journal)
+        faults = RandomFaults(seed: seed)
         try bench.follow { $0.leader != nil }
-        var faults = RandomFaults(seed: seed)
-        for _ in 1...40 {
-            try? bench.begin(faults.line(in: bench.clusterState))
-            let end = live.now + faults.pause()
-            while live.now < end {
-                live.waitForEvents(until: end)
-                try bench.follow()
+    }
+
+    /// Carries out a random line, and lets some time pass.
+    func advance() throws {
+        let live = try bench.live
+        try? bench.begin(faults.line(in: bench.clusterState))
+        let end = live.now + faults.pause()
+        repeat {
+            live.waitForEvents(until: end)
+            try bench.follow()
+        } while live.now < end
+    }
+
+    /// Repeats each node's turns since its last copy. Returns the nodes that never had these events and this memory.
+    func nodesWithOtherTurns() -> [NodeID] {
+        journal.state.nodes.compactMap { node in
+            guard var replica = node.copy?.replica, let real = memories.byNode.withLock({ $0[replica.id] }) else {
+                return nil
             }
+            var actions = Replica.Actions()
+            let repeated = node.turns.map { turn in
+                turn.replay(on: &replica, into: &actions)
+                return RecordedRun.memory(of: replica, after: actions.events)
+            }
+            return real.indices.contains { real[$0...].starts(with: repeated) } ? nil : replica.id
         }
-        try bench.perform("freeze")
-        try bench.perform("step")
-        past = try #require(live.past)
     }
 
-    /// Returns a real node's memory after some turns; `nil` before its first one, and for a node that was added.
-    func memory(of node: NodeID, afterTurns count: Int) -> String? {
-        memories.byNode.withLock { count > 0 ? $0[node]?[count - 1] : nil }
-    }
-
-    static func memory(of replica: Replica) -> String {
+    private static func memory(of replica: Replica, after events: [Event.Kind]) -> String {
         let raft = replica.node.map { node in
             let raft = node.raft
             return "\(raft.role) \(raft.currentTerm) \(raft.votedFor as Any) \(raft.log.last) \(raft.commitIndex) "
@@ -67,7 +83,7 @@ final class RecordedRun {
         }
         let links = replica.links.all.map { "\($0.link.state(from: replica.id, to: $0.peer)) \($0.link.count)" }
         return "\(raft ?? "down") \(replica.deadline as Any) \(replica.isPaused) \(replica.disk) \(links) "
-            + "\(replica.waiting.all.map(\.id)) \(replica.writes.count) \(replica.writing as Any)"
+            + "\(replica.waiting.all.map(\.id)) \(replica.writes.count) \(replica.writing as Any) \(events.hashValue)"
     }
 }
 
@@ -92,6 +108,7 @@ struct RandomFaults {
             "revive \(down)", "revive \(down)", "undo", "undo", "undo", "pause \(node)", "timeout \(node)",
             "timeout \(node)", "isolate leader", "cut \(node)>\(other)", "hold \(node)-\(other)", "heal", "release",
             "disk \(node) stall", "disk \(node) fail", "option prevote off", "add \(state.nodes.count + 1)",
+            "snapshot leader", "snapshot \(node)", "incr z &", "incr z &", "remove \(max(4, node))",
         ]
         let line = lines[Int(random.below(UInt64(lines.count)))]
         // A node that starts with an empty disk may leave the cluster without a majority for good.

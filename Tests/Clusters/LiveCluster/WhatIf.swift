@@ -19,11 +19,11 @@ final class WhatIf {
 
     var state: ClusterState { audited.clusterState }
 
-    init(of past: RecordedPast, after real: ArraySlice<Event>, message: UInt64? = nil) throws {
+    init(of past: RollingPast, after real: ArraySlice<Event>, message: UInt64? = nil) throws {
         let state = real.reduce(into: ClusterState()) { $0.apply($1) }
         var point = BranchPoint(after: state.sequence, at: state.now)
         point.message = message
-        cluster = try past.cluster(at: point, given: state)
+        cluster = try past.branch(at: point, given: state)
         add(real + cluster.takeEvents())
     }
 
@@ -118,7 +118,8 @@ final class WhatIf {
     func nodesWithOtherDisks() -> [NodeID] {
         func promises(of node: NodeID) -> String? {
             cluster.world.servers[cluster.world.index(of: node)].replica.node.map {
-                "\($0.raft.currentTerm) \($0.raft.votedFor as Any) \($0.raft.log.entries(from: LogIndex(1)))"
+                "\($0.raft.currentTerm) \($0.raft.votedFor as Any) \($0.raft.snapshot?.last as Any) "
+                    + "\($0.raft.log.base) \($0.raft.log.entries(from: $0.raft.log.firstIndex))"
             }
         }
         comeToRest()

@@ -58,9 +58,9 @@ final class PacedClusterTests {
 
     @Test("only a cluster that can branch keeps its earlier states", arguments: [true, false])
     func checkpoints(canBranch: Bool) throws {
-        let cluster = PacedCluster(SimulatedCluster.Options(), canBranch: canBranch)
+        cluster = PacedCluster(SimulatedCluster.Options(speed: 100), canBranch: canBranch)
         cluster.start()
-        let last = try #require(cluster.takeEvents().last)
+        let last = try #require(events { $0.leader != nil }.last)
         let hasBranched = (try? cluster.branch(at: BranchPoint(after: last.sequence), given: ClusterState())) != nil
         #expect(hasBranched == canBranch)
     }
@@ -73,7 +73,9 @@ final class PacedClusterTests {
         let first = events(until: { $0.acknowledgedWrites == 1 && $0.isConverged }, after: elected)
         // No command follows the write, so that the events after every later moment are the same.
         let called = try #require(first.lastIndex { if case .called = $0.kind { true } else { false } })
+        let original = cluster
         for index in stride(from: called + 1, to: first.count, by: 7) {
+            cluster = original
             try branch(after: first[index].sequence)
             let again = events(until: { $0.acknowledgedWrites == 1 && $0.isConverged }, after: Array(first[...index]))
             let count = min(again.count, first.count)

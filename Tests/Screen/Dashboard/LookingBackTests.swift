@@ -22,38 +22,40 @@ struct LookingBackTests {
 
     @Test("the state at any earlier event equals the one derived from all events up to it")
     func folds() {
-        var timeline = Timeline()
+        var chronicle = Chronicle()
+        var timeline: Timeline { chronicle.timeline }
         var clusterState = ClusterState()
         var commits: [LogIndex?] = []
         let events = stage().model.run.chronicle.timeline.map(\.self)
         for round in 0..<200 {
             for event in events {
-                if timeline.beginsChapter { timeline.beginChapter(with: clusterState) }
-                timeline.append(event)
+                _ = chronicle.narrate(event)
+                chronicle.fold(event, isInLesson: false)
                 clusterState.apply(event)
                 commits.append(clusterState[NodeID(1)]?.commit)
             }
             #expect(timeline.endIndex == events.count * (round + 1))
         }
-        #expect(timeline.count > 8_192, "more than a chapter")
+        #expect(timeline.count > 8_400, "more than a chapter")
         for index in stride(from: timeline.startIndex, to: timeline.endIndex, by: 97) {
             #expect(timeline.moment(after: index).clusterState[NodeID(1)]?.commit == commits[index])
             #expect(timeline[index] == events[index % events.count])
         }
     }
 
-    @Test("the oldest chapters are removed when there are too many, and the other events keep their positions")
-    func bounded() {
+    @Test(
+        "the timeline drops its oldest events at a number of bytes, and the others keep their positions",
+        arguments: [(letters: 6, events: 300_000, kept: 230_000..<280_000), (1_000_000, 100, 45..<67)])
+    func bounded(load: (letters: Int, events: Int, kept: Range<Int>)) {
         var timeline = Timeline()
-        for number in 0..<120_000 as Range<UInt64> {
-            let event = Event(at: .zero, sequence: number, kind: .command(CommandDone(text: "kill 1")))
-            if timeline.beginsChapter { timeline.beginChapter(with: ClusterState()) }
-            #expect(timeline.append(event) == Int(number))
+        let kind = Event.Kind.printed(PrintedLine(String(repeating: "x", count: load.letters)))
+        for number in 0..<load.events {
+            if timeline.isChapterFull { timeline.beginChapter(after: Chronicle()) }
+            _ = timeline.append(Event(at: .zero, sequence: UInt64(number), kind: kind))
         }
-        #expect(timeline.count >= 100_000 && timeline.count < 115_000)
-        #expect(timeline[timeline.startIndex].sequence == UInt64(timeline.startIndex))
-        #expect(timeline[119_999].sequence == 119_999)
-        #expect(timeline.moment(after: 119_999).clusterState.sequence == 119_999)
+        #expect(load.kept.contains(timeline.count) && timeline.endIndex == load.events)
+        #expect(timeline.indices.allSatisfy { timeline[$0].sequence == $0 })
+        #expect(timeline.moment(after: timeline.startIndex).clusterState.sequence == timeline.startIndex)
     }
 
     @Test("Left goes back by one line, Right goes forward by one, and End returns to the present")

@@ -11,15 +11,16 @@ final class SteppedCluster: RunningCluster {
     private(set) var isClosed: Bool = false
     /// True if the nodes stand in for real ones, so that a branch is a what-if.
     private let standsInForReal: Bool
-    private var checkpoints: Checkpoints
 
-    convenience init(_ options: SimulatedCluster.Options, standsInForReal: Bool = true) {
-        self.init(SimulatedCluster(options), Checkpoints(), standsInForReal: standsInForReal)
+    convenience init(
+        _ options: SimulatedCluster.Options, standsInForReal: Bool = true, pastBytes: Int = PastLimit.nodeBytes
+    ) {
+        self.init(SimulatedCluster(options), standsInForReal: standsInForReal)
+        cluster.record(in: RollingPast(first: 1, bytesMax: pastBytes))
     }
 
-    private init(_ cluster: SimulatedCluster, _ checkpoints: Checkpoints, standsInForReal: Bool) {
+    private init(_ cluster: SimulatedCluster, standsInForReal: Bool) {
         self.cluster = cluster
-        self.checkpoints = checkpoints
         self.standsInForReal = standsInForReal
     }
 
@@ -30,11 +31,12 @@ final class SteppedCluster: RunningCluster {
     var restoringCommands: [Command] { cluster.restoringCommands }
     var canUndo: Bool { cluster.canUndo }
     var eventDescriptor: Int32? { nil }
+    var past: (any ClusterPast)? { cluster.recorder?.past }
     var delay: Int64? { nil }
 
     var isWatched: Bool {
         get { cluster.isWatched }
-        set { if newValue != isWatched { withCheckpoint { cluster.isWatched = newValue } } }
+        set { cluster.isWatched = newValue }
     }
 
     func refusal(of capability: Capability) -> CommandError? {
@@ -42,31 +44,21 @@ final class SteppedCluster: RunningCluster {
     }
 
     func prepare(_ boot: Boot) throws(CommandError) { try cluster.prepare(boot) }
-    func start() { withCheckpoint { cluster.start() } }
+    func start() { cluster.start() }
     func takeEvents() -> [Event] { cluster.takeEvents() }
     func releaseWatched() {}
     func close() { isClosed = true }
 
     func waitForEvents(until moment: Instant?, orReadable descriptor: Int32) {
-        if isWatched, !cluster.hasEvents { withCheckpoint { cluster.releaseWatched() } }
         cluster.waitForEvents(until: moment)
     }
 
     func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
-        let begin = cluster.lastSequence
-        let call = try cluster.perform(command, given: clusterState)
-        checkpoints.save(cluster, since: begin)
-        return call
+        try cluster.perform(command, given: clusterState)
     }
 
     func branch(at point: BranchPoint, given clusterState: ClusterState) throws(CommandError) -> any RunningCluster {
-        let earlier = try checkpoints.branch(at: point)
-        return SteppedCluster(earlier.cluster, earlier.checkpoints, standsInForReal: false)
-    }
-
-    private func withCheckpoint(_ change: () -> Void) {
-        let begin = cluster.lastSequence
-        change()
-        checkpoints.save(cluster, since: begin)
+        guard let past = cluster.recorder?.past else { throw .foreignPast }
+        return SteppedCluster(try past.branch(at: point, given: clusterState), standsInForReal: false)
     }
 }

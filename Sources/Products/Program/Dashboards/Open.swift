@@ -131,7 +131,7 @@ struct DashboardOptions: ParsableArguments {
             if !request.inheritsDirectory { options.dataDirectory = nil }
         }
         if request.needsOtherPorts { options.basePort = nil }
-        options.keepsJournal = !screen.plain && trace.path == nil
+        if !screen.plain, trace.path == nil { options.pastBytes = PastLimit.nodeBytes }
         options.committed = request.committed
         options.lastBareTerm = request.lastBareTerm
         switch request.contents {

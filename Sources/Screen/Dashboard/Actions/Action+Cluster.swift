@@ -78,7 +78,7 @@ extension Action {
                 Cut the node's link to another. The same digit again: cut in one direction, in the other, restored. \
                 Esc ends.
                 """
-        ) { if let refusal = $0.moment.pastRefusal { $0.reject(refusal) } else { $0.overlays.show(LinkChoice()) } }
+        ) { if $0.moment.pastRefusal != nil { $0.rejectPast() } else { $0.overlays.show(LinkChoice()) } }
         .label(.bar) {
             guard $0.isLive, $0.clusterState.nodes.count > 1 else { return nil }
             return $0.size.columns < 100 ? "cut" : "cut a link"

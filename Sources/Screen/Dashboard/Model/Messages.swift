@@ -32,6 +32,12 @@ package enum DashboardMessage: Sendable {
     case phones(Bool, limits: [Capability: String])
     /// A cluster of another size has replaced the nodes. It lacks these capabilities.
     case newCluster(limits: [Capability: String])
+    /// A script's new cluster lacks these capabilities.
+    case limits([Capability: String])
+    /// The cluster has dropped its past up to the event with this number.
+    case forgot(upTo: UInt64)
+    /// The reason why the cluster can't continue from the earlier moment on the screen; `nil` if it can.
+    case obstacle(PastObstacle?)
     case stage(StageSummary)
     /// The cluster from this slot has replaced the one on the screen.
     indirect case broughtBack(SuspendedRun, from: SuspensionSlot)

@@ -10,13 +10,22 @@ extension Model {
         if moment.repeatsStepInPast { return tryAtShownStep(command) }
         // A reset has the same result at any moment, and is meant for the real nodes.
         if command == .reset, run.isWhatIf || !moment.canBranch { return reject(Run.pastNotice) }
-        if let refusal = moment.pastRefusal { return reject(refusal) }
+        guard moment.pastRefusal == nil else { return rejectPast() }
         if extendBranch({ $0.commands.append(command) }) { return }
         run.goBeforeUnseenCommand()
         guard let past = run.past else { return }
         var point = BranchPoint(after: past.clusterState.sequence, at: past.now)
         if case .messages(_, .numbered(let number)) = command { point.message = number }
         effects.append(.branch(Branch(point: point, restores: past.index < run.presentationEnd, commands: [command])))
+    }
+
+    /// Says why the cluster can't continue from the moment on the screen, and shows the nearest one from which it can.
+    mutating func rejectPast() {
+        guard moment.refusalOfAnyPast == nil, let obstacle = run.past?.obstacle, let nearest = obstacle.nearest else {
+            return reject(moment.pastRefusal ?? Run.pastNotice)
+        }
+        run.showMoment(after: run.chronicle.timeline.index(ofSequence: nearest))
+        reject("\(obstacle.reason.text): now at \(run.now.clockText), the nearest that works")
     }
 
     /// Changes the branch that the present input has just asked for. Returns false if there is none.

@@ -15,7 +15,8 @@ extension Model {
     mutating func apply(_ events: [Event], at now: Instant) {
         run.presentNow = now
         run.console.endAnswer()
-        for event in events {
+        for whole in events {
+            let event = whole.shortened
             // A replay has returned to the start of the trace: discard what was derived from its events.
             if run.activity.isTrace, case .began = event.kind {
                 (run.chronicle, run.past) = (run.chronicle.restarted, nil)

@@ -68,6 +68,9 @@ package struct Model: Sendable {
         case .typed(.escaped(let key), let time): for key in keys(forEscaped: key) { receive(key, at: time) }
         case .typed(let key, let time): receive(isAtPrompt ? key : key.narrowed, at: time)
         case .silence: handleSilence()
+        case .forgot(let sequence): run.chronicle.forget(upTo: sequence)
+        case .obstacle(let obstacle): run.past?.obstacle = obstacle
+        case .limits(let limits): setup.limits = limits
         case .stage(let summary): classroom.stage = summary
         case .resumed(let console, let ended, let hasOwnWrite, let look):
             run.chronicle.transcript.origin.look = run.look ?? look

@@ -43,7 +43,7 @@ final class LinkChoice: Overlay {
         guard others(at: model.moment).contains(number) else {
             return model.reject("\(node) has no link to n\(number)")
         }
-        if let refusal = model.moment.pastRefusal { return model.reject(refusal) }
+        guard model.moment.pastRefusal == nil else { return model.rejectPast() }
         model.say("")
         let other = NodeID(number)
         let back = LinkReference(from: .node(other), to: .node(node), isBothWays: false)

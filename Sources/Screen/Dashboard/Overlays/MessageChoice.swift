@@ -73,7 +73,7 @@ final class MessageChoice: Overlay {
 
     private func changes(at moment: Moment) -> [Action] {
         let sent = moment.chosenMessage.flatMap { moment.clusterState.inFlight[$0]?.sent }
-        let refusal = sent == nil ? "no message is chosen" : moment.pastRefusal
+        let isPossible = sent != nil && moment.pastRefusal == nil
         let message = MessageReference.numbered(sent?.number ?? 0)
         let links = (sent?.message).map { [LinkReference(from: .node($0.from), to: .node($0.to))] } ?? []
         let changes: [(key: String, text: String, command: Command)] = [
@@ -82,7 +82,8 @@ final class MessageChoice: Overlay {
         ]
         return changes.map { key, text, command in
             Action(text, keys: key, needs: command.capability) { model in
-                if let refusal { return model.reject(refusal) }
+                guard sent != nil else { return model.reject("no message is chosen") }
+                guard isPossible else { return model.rejectPast() }
                 model.overlays.pop()
                 model.order(command)
                 model.extendBranch { $0.point.message = sent?.number }
@@ -90,7 +91,7 @@ final class MessageChoice: Overlay {
                 model.effects.removeAll { $0 == .perform(.thaw) }
             }
             .giving { _ in command }
-            .label(.bar, .browser, text: refusal == nil ? text : nil)
+            .label(.bar, .browser, text: isPossible ? text : nil)
         }
     }
 

@@ -116,7 +116,7 @@ extension PageOverlay {
         {
             letter(key, text, needs: .messages) { model in
                 guard let number else { return }
-                if let refusal = model.moment.pastRefusal { return model.reject(refusal) }
+                guard model.moment.pastRefusal == nil else { return model.rejectPast() }
                 let state = model.run.clusterState
                 guard let message = state.inFlight[number]?.sent.message else {
                     return model.reject("#\(number) is no longer in flight")

@@ -17,7 +17,7 @@ final class PartitionPreview: Overlay {
     /// Opens a preview in which the leader is in the minority.
     static func open(in model: inout Model) {
         let state = model.run.clusterState
-        if let refusal = model.moment.pastRefusal, !model.moment.repeatsStepInPast { return model.reject(refusal) }
+        if model.moment.pastRefusal != nil, !model.moment.repeatsStepInPast { return model.rejectPast() }
         guard state.nodes.count > 1 else { return model.reject("a partition needs two nodes: # starts more") }
         model.overlays.show(PartitionPreview(state.minority(around: state.leader?.id ?? model.run.viewport.selected)))
         // A held key must not apply the partition.

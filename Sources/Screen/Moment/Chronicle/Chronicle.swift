@@ -34,6 +34,39 @@ package struct Chronicle: Sendable {
     /// The timeline index at which the script that has set up a typed board had ended; otherwise 0.
     private(set) var prologueEnd = 0
 
+    package init() {}
+
+    init(bytesMax: Int) { timeline = Timeline(bytesMax: bytesMax) }
+
+    /// The approximate memory that a checkpoint adds. Of the parts that it doesn't share, only two can be large.
+    var bytesOfCopy: Int { 400_000 + log.lines.capacity * MemoryLayout<EventLog.Line>.stride + transcript.bytesOfCopy }
+
+    private var checkpoint: Chronicle {
+        var copy = self
+        copy.timeline = Timeline()
+        copy.diagramLog = nil
+        return copy
+    }
+
+    /// Drops the events up to the one with this number.
+    package mutating func forget(upTo sequence: UInt64) { timeline.forget(upTo: sequence) }
+
+    /// Discards the events after an earlier moment. Returns the latest lines of the history by then.
+    mutating func rewind(to moment: Past, isInLesson: Bool) -> [History.Line] {
+        let later = self
+        self = moment.chapter.before
+        timeline = later.timeline
+        timeline.drop(from: moment.chapter)
+        var lines: [History.Line] = []
+        for event in moment.chapter.events[...(moment.index - moment.chapter.first)] {
+            lines += narrate(event)
+            fold(event, isInLesson: isInLesson)
+            if timeline.endIndex == later.prologueEnd { endPrologue() }
+        }
+        transcript.origin = later.transcript.origin
+        return lines
+    }
+
     /// The index of the first event to which the user can go back.
     package var firstIndex: Int { max(timeline.startIndex, prologueEnd - 1) }
     /// The time of that event; `nil` if there is none.
@@ -75,7 +108,7 @@ package struct Chronicle: Sendable {
     mutating func narrate(_ event: Event) -> [History.Line] {
         // Store no copy of the cluster's state in a variable here. With a copy, each event would copy the whole state
         // before it changes it.
-        if timeline.beginsChapter { timeline.beginChapter(with: auditedState.clusterState, calls, recent, narrator) }
+        if timeline.isChapterFull { timeline.beginChapter(after: checkpoint) }
         let lines = narrator.apply(event, index: timeline.endIndex, before: auditedState.clusterState, recent)
         stops.add(lines, before: auditedState.clusterState)
         return lines

@@ -38,6 +38,8 @@ package struct EventLog: Sendable {
 
     private static let linesMax = 2_000
     private static let routineMax = 500
+    /// The line of a heavier event has only the beginning of its keys and values.
+    private static let weightMax = 1_000
 
     /// Adds a line for an event, unless the event is unimportant.
     mutating func apply(_ event: Event, index: Int, given state: ClusterState) {
@@ -53,6 +55,7 @@ package struct EventLog: Sendable {
         // Skip `step`: the events that follow say more.
         if case .command(let command) = event.kind, command.name == .step { return }
         if event.isFrequent { return }
+        let event = event.weight > EventLog.weightMax ? event.abridged : event
         let explanation = event.explanation
         guard explanation.weight >= (isLoaded && event.isOfNode ? .important : .normal) else { return }
         append(
@@ -67,7 +70,7 @@ package struct EventLog: Sendable {
         var message = sent.message
         // The voter's own event already reports the answer.
         if message.isRoutine || message.kind == .voteResponse { return addRoutine(sent, at: moment, index: index) }
-        message.entries = message.entries.map(state.described)
+        message.entries = message.entries.map { state.described($0.map { $0.abridged }) }
         let summary = message.summary
         var line = Line(at: moment, index: index, nodes: [message.from], text: "", weight: .normal, message: summary)
         if let last = lines.last, last.message == summary, last.nodes.first == message.from, last.at == moment {

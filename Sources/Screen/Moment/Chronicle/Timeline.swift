@@ -1,86 +1,121 @@
+import ClusterControl
 import Picture
+import RaftAudit
 import RaftCore
 import RaftEvents
 
-/// The latest events, from which the cluster's state after any of them can be rebuilt.
+/// The latest events, in a limited number of bytes. The state after any of them can be rebuilt.
 ///
 /// An event's index is the number of events before it since the timeline began. Events are kept in chapters, each with
-/// the state at its beginning, so that rebuilding a state applies at most one chapter of events.
+/// a checkpoint of the chronicle, so that rebuilding a state applies at most one chapter of events.
 package struct Timeline: RandomAccessCollection, Sendable {
-    private struct Chapter: Sendable {
-        let before: ClusterState
-        let calls: CallHistory
-        let recent: RecentEvents
-        let narrator: Narrator
-        var events: [Event]
+    struct Chapter: Sendable {
+        /// The chronicle before the first event, without its timeline.
+        @Indirect var before: Chronicle
+        /// The index of the first event.
+        let first: Int
+        var events: [Event] = []
+        /// The approximate memory of the checkpoint and the events.
+        fileprivate var bytes: Int
     }
 
     private var chapters: [Chapter] = []
     /// The index of the first event that is kept.
     package private(set) var startIndex: Int = 0
-
-    private static let chapterLength = 8_192
-    /// The maximum number of chapters: more than 100,000 events.
-    private static let chaptersMax = 14
-
     /// The index of the next event.
-    package var endIndex: Int {
-        guard let last = chapters.last else { return startIndex }
-        return startIndex + (chapters.count - 1) * Timeline.chapterLength + last.events.count
-    }
+    package private(set) var endIndex: Int = 0
+    /// The approximate memory of all chapters.
+    private(set) var bytes = 0
+    private let bytesMax: Int
+    /// The bytes of events that the last chapter may still take.
+    private var room = 0
 
-    /// Whether the next event needs a new chapter: call ``beginChapter(with:_:_:_:)`` first.
-    var beginsChapter: Bool { chapters.last.map { $0.events.count == Timeline.chapterLength } ?? true }
+    /// The number of chapters whose events fill the limit. Such a chapter has up to 8,400 events.
+    private static let chaptersMax = 40
 
-    /// Begins a chapter with the state before its first event. Drops the oldest chapter if there are too many.
-    mutating func beginChapter(
-        with clusterState: ClusterState, _ calls: CallHistory = CallHistory(), _ recent: RecentEvents = RecentEvents(),
-        _ narrator: Narrator = Narrator()
-    ) {
-        var events: [Event] = []
+    init(bytesMax: Int = PastLimit.timelineBytes) { self.bytesMax = bytesMax }
+
+    // MARK: - Adding and dropping
+
+    /// Whether the next event needs a new chapter.
+    var isChapterFull: Bool { room <= 0 }
+
+    /// Begins a chapter, and drops the oldest ones to make room for it.
+    mutating func beginChapter(after chronicle: Chronicle) {
+        var chapter = Chapter(before: chronicle, first: endIndex, bytes: chronicle.bytesOfCopy)
+        room = bytesMax / Timeline.chaptersMax
         // A growing array can need twice its final memory, and the old buffer while it copies.
-        events.reserveCapacity(Timeline.chapterLength)
-        chapters.append(Chapter(before: clusterState, calls: calls, recent: recent, narrator: narrator, events: events))
-        guard chapters.count > Timeline.chaptersMax else { return }
-        chapters.removeFirst()
-        startIndex += Timeline.chapterLength
+        chapter.events.reserveCapacity(room / Event.weightMin + 1)
+        chapters.append(chapter)
+        bytes += chapter.bytes
+        while bytes + room > bytesMax, chapters.count > 2 { drop(before: chapters[1].first) }
     }
 
     /// Appends an event to the latest chapter. Returns its index.
-    @discardableResult
     mutating func append(_ event: Event) -> Int {
-        let index = endIndex
+        let weight = event.weight + event.bytesOfStore
         chapters[chapters.count - 1].events.append(event)
-        return index
+        chapters[chapters.count - 1].bytes += weight
+        bytes += weight
+        room -= weight
+        endIndex += 1
+        return endIndex - 1
     }
+
+    /// Drops the events up to the one with this number, apart from the last event.
+    mutating func forget(upTo sequence: UInt64) { if !isEmpty { drop(before: index(ofSequence: sequence + 1)) } }
+
+    private mutating func drop(before index: Int) {
+        startIndex = Swift.max(startIndex, index)
+        while chapters.count > 1, chapters[1].first <= startIndex { bytes -= chapters.removeFirst().bytes }
+    }
+
+    /// Drops a chapter and all later ones. If it was dropped already, no event is left.
+    mutating func drop(from chapter: Chapter) {
+        chapters.removeAll { $0.first >= chapter.first }
+        bytes = chapters.reduce(0) { $0 + $1.bytes }
+        startIndex = Swift.min(startIndex, chapter.first)
+        endIndex = chapter.first
+        room = 0
+    }
+
+    // MARK: - Looking back
 
     /// The event at an index that is still kept.
     package subscript(index: Int) -> Event {
-        let (chapter, rest) = (index - startIndex).quotientAndRemainder(dividingBy: Timeline.chapterLength)
-        return chapters[chapter].events[rest]
+        let number = chapterNumber(at: index)
+        return chapters[number].events[index - chapters[number].first]
+    }
+
+    private func chapterNumber(at index: Int) -> Int {
+        chapters.indices.partitionPoint { chapters[$0].first > index } - 1
+    }
+
+    /// Returns the index of the first event with at least this number, or else of the last event.
+    package func index(ofSequence sequence: UInt64) -> Int {
+        Swift.min(indices.partitionPoint { self[$0].sequence >= sequence }, endIndex - 1)
     }
 
     var window: EventWindow { EventWindow(indices) { self[$0] } }
 
     /// Returns the moment after the event at `index`, which must still be kept.
     func moment(after index: Int) -> Past {
-        let (number, rest) = (index - startIndex).quotientAndRemainder(dividingBy: Timeline.chapterLength)
-        let first = startIndex + number * Timeline.chapterLength
-        var clusterState = chapters[number].before
-        var calls = chapters[number].calls
-        var recent = chapters[number].recent
-        var narrator = chapters[number].narrator
-        for (offset, event) in chapters[number].events[...rest].enumerated() {
-            narrator.apply(event, index: first + offset, before: clusterState, recent)
+        let chapter = chapters[chapterNumber(at: index)]
+        var clusterState = chapter.before.auditedState.clusterState
+        var calls = chapter.before.calls
+        var recent = chapter.before.recent
+        var narrator = chapter.before.narrator
+        for (index, event) in zip(chapter.first...index, chapter.events) {
+            narrator.apply(event, index: index, before: clusterState, recent)
             calls.noteRemovals(by: event, given: clusterState)
-            recent.apply(event, index: first + offset, before: clusterState)
+            recent.apply(event, index: index, before: clusterState)
             clusterState.apply(event)
-            calls.apply(event, index: first + offset, given: clusterState)
+            calls.apply(event, index: index, given: clusterState)
         }
         if let change = roleChange(dueAfter: index, in: clusterState) { clusterState.apply(change) }
         return Past(
             index: index, now: clusterState.now, clusterState: clusterState, calls: calls, recent: recent,
-            narrator: narrator)
+            narrator: narrator, chapter: chapter)
     }
 
     /// A node that hears of a later term becomes a follower at once (paper §5.1), but reports the term first. Returns the
@@ -105,6 +140,30 @@ package struct Past: Sendable {
     var calls: CallHistory
     var recent: RecentEvents
     var narrator: Narrator
+    /// The chapter of that event. A branch needs it, and the timeline may drop it while the user looks at this moment.
+    let chapter: Timeline.Chapter
+    /// The reason why the nodes can't continue from this moment; `nil` if they can.
+    package var obstacle: PastObstacle?
     /// True if the user has come here by single events, and not by the steps of the history or of a lesson.
     var isAtEvent = false
+}
+
+extension Range<Int> {
+    /// Returns the first number for which a condition is true, or else the end. It must be true for all later numbers.
+    package func partitionPoint(where isTrue: (Int) -> Bool) -> Int {
+        var (low, high) = (lowerBound, upperBound)
+        while low < high {
+            let middle = low + (high - low) / 2
+            if isTrue(middle) { high = middle } else { low = middle + 1 }
+        }
+        return low
+    }
+}
+
+extension Event {
+    /// The approximate memory that a large store in a node's full state doesn't share with the next such state.
+    fileprivate var bytesOfStore: Int {
+        guard case .node(_, _, .state(let state)) = kind, state.wholeStore != nil else { return 0 }
+        return 64 * min(state.storeCount, 4_000)
+    }
 }

@@ -23,26 +23,16 @@ extension Run {
         past?.now = shown.now
     }
 
-    /// Discards the events after the moment on the screen, because other nodes continue from there. Rebuilds the state
-    /// from the events before.
+    /// Discards the events after the moment on the screen, because other nodes continue from there.
     package mutating func branch(startsWhatIf: Bool) {
         guard let moment = past else { return }
         if startsWhatIf || showsRealPast { whatIfStart = moment }
-        let events = Array(chronicle.timeline[...moment.index])
         presentationEnd = min(presentationEnd, moment.index + 1)
-        let origin = chronicle.transcript.origin
-        let prologueEnd = prologueEnd
         openCommands = OpenCommands()
-        chronicle = Chronicle()
         past = nil
         pace = Pace()
-        for event in events {
-            pace.follow(chronicle.narrate(event))
-            chronicle.fold(event, isInLesson: activity.isScript)
-            if chronicle.timeline.endIndex == prologueEnd { chronicle.endPrologue() }
-        }
+        pace.follow(chronicle.rewind(to: moment, isInLesson: activity.isScript))
         pace.begin(with: chronicle.narrator.history)
-        chronicle.transcript.origin = origin
         presentNow = moment.now
         staleReads = staleReads.filter { $0.sequence <= present.sequence }
         reportedFindings = audit.findings.count
@@ -84,14 +74,13 @@ extension Moment {
     package var isOpenPast: Bool { isPast && pastRefusal == nil }
 
     /// Why the cluster can't continue from the earlier moment on the screen; `nil` if it may, or in the present.
-    package var pastRefusal: String? {
+    package var pastRefusal: String? { refusalOfAnyPast ?? run.past?.obstacle?.reason.error.description }
+
+    /// The same, if no other earlier moment would do either.
+    package var refusalOfAnyPast: String? {
         guard isPast else { return nil }
         if activity.isTask || activity.isTrace || repeatsStepInPast { return Run.pastNotice }
         guard hasCopyableNodes else { return CommandError.foreignPast.description }
-        if setup.isTraced { return "a what-if can't begin while --trace records: End returns to now" }
-        if !canBranch, clusterState.nodes.contains(where: { $0.snapshot != nil }) {
-            return CommandError.pastWithSnapshot.description
-        }
-        return run.chronicle.timeline.startIndex > 0 ? CommandError.forgottenPast.description : nil
+        return setup.isTraced ? "a what-if can't begin while --trace records: End returns to now" : nil
     }
 }

@@ -22,16 +22,9 @@ package struct TimelineBar: View {
     package func index(atColumn column: Int, of columns: Int) -> Int? {
         // A column stands for the time until the next column begins.
         guard let end = timelineAxis(columns: columns)?.end(of: column) else { return nil }
-        var (low, high) = (timeline.startIndex, timeline.endIndex - 1)
-        while low < high {
-            let middle = (low + high + 1) / 2
-            if timeline[middle].at < end || column >= columns - 1 {
-                low = middle
-            } else {
-                high = middle - 1
-            }
-        }
-        return low
+        guard column < columns - 1 else { return timeline.endIndex - 1 }
+        let timeline = timeline
+        return max(timeline.startIndex, timeline.indices.partitionPoint { timeline[$0].at >= end } - 1)
     }
 
     /// Draws the bar across the whole canvas, and marks the moment on the screen.

@@ -105,12 +105,12 @@ extension Condition {
         case .answered(let key, let value):
             switch clusterState.lastAnswered {
             case .get(let read, _)?: return read == key && value == nil
-            case .write(.set(let written, let new))?: return written == key && new == value
+            case .write(.set(let written, let new))?: return written == key && value?.isReported(as: new) ?? false
             default: return false
             }
         case .result(let isEqual, let name, let value):
             guard let result = clusterState.lastReturn?.result else { return !isEqual }
-            return (result.name == name && (value == nil || value == result.detail)) == isEqual
+            return (result.name == name && (value?.isReported(as: result.detail) ?? true)) == isEqual
         case .acknowledged(let comparison, let count):
             return comparison.holds(UInt64(clusterState.acknowledgedWrites), count)
         case .converged: return clusterState.isConverged
