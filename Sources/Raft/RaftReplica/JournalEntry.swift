@@ -25,18 +25,18 @@ package struct JournalEntry: Sendable {
     /// The numbers of the record's events.
     package let events: Range<UInt64>
     package let record: Record
-    /// The number of its events that were dropped, because their reader was behind.
-    package let dropped: Int
+    /// The events that are left of it if their reader was behind; `nil` if none could be dropped.
+    package let kept: [Event]?
 
-    package init(_ record: Record, events: Range<UInt64>, dropped: Int) {
+    package init(_ record: Record, events: Range<UInt64>, kept: [Event]?) {
         self.record = record
         self.events = events
-        self.dropped = dropped
+        self.kept = kept
     }
 
     /// The approximate memory that the entry takes, apart from a replica.
     package var bytes: Int {
-        let own = 2 * MemoryLayout<JournalEntry>.stride
+        let own = 2 * MemoryLayout<JournalEntry>.stride + (kept?.count ?? 0) * Event.weightMin
         switch record {
         case .created, .copy, .clientsBegan, .plan: return own
         case .turn(let turn): return own + turn.bytes

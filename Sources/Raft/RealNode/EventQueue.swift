@@ -16,9 +16,30 @@ package final class EventQueue: Sendable {
         var count = 0
         /// The number of the next event.
         var next: UInt64
-        /// The number of events that were dropped since the reader last took events.
-        var dropped = 0
+        /// The number of dropped events that no waiting event reports; `nil` if none was dropped.
+        var dropped: Int?
+        /// True if the waiting events tell the reader that it doesn't know any node's log.
+        var hasWarned = false
         var entries: [JournalEntry] = []
+
+        /// Drops the events that may be dropped. A notice marks the beginning of the gap, because the audit would take
+        /// the commit of an entry that it hasn't seen for a violation.
+        mutating func thin(_ events: [Event]) -> [Event] {
+            var kept: [Event] = []
+            for event in events {
+                if !event.isDroppable {
+                    kept.append(event)
+                    if event.kind.describesWholeLog { hasWarned = false }
+                } else if hasWarned {
+                    dropped? += 1
+                } else {
+                    kept.append(Event(at: event.at, sequence: 0, kind: .dropped(count: 1)))
+                    dropped = dropped ?? 0
+                    hasWarned = true
+                }
+            }
+            return kept
+        }
     }
 
     /// The threads lock this only for an instant: to add a batch, or to take them all.
@@ -61,13 +82,11 @@ package final class EventQueue: Sendable {
         guard !kinds.isEmpty || record != nil else { return 0 }
         let events = kinds.map { Event(at: moment, sequence: 0, kind: $0) }
         let (numbers, entryCount) = state.withLock { state in
-            var events = events
-            if state.count > EventQueue.queuedMax { events.removeAll(where: \.isDroppable) }
-            let dropped = kinds.count - events.count
+            let isFull = state.count > EventQueue.queuedMax
+            let events = isFull ? state.thin(events) : events
             let numbers = state.next..<state.next + UInt64(events.count)
-            if let record { state.entries.append(JournalEntry(record, events: numbers, dropped: dropped)) }
+            if let record { state.entries.append(JournalEntry(record, events: numbers, kept: isFull ? events : nil)) }
             if !events.isEmpty { state.batches.append(events) }
-            state.dropped += dropped
             state.count += events.count
             state.next = numbers.upperBound
             return (numbers, state.entries.count)
@@ -98,7 +117,7 @@ package final class EventQueue: Sendable {
     /// Whether the reader is behind, so producers should wait if they can.
     var isCrowded: Bool { state.withLock { $0.count } > EventQueue.crowdedMin }
 
-    /// Returns the waiting events in the order of their numbers, how many were dropped since the last call, and the
+    /// Returns the waiting events in the order of their numbers, how many were dropped without a notice, and the
     /// journal's entries for all these.
     package func take() -> (events: [Event], dropped: Int, entries: [JournalEntry]) {
         let taken = state.withLock { state in
@@ -106,12 +125,21 @@ package final class EventQueue: Sendable {
             swap(&taken, &state)
             return taken
         }
-        if taken.dropped > 0 { dropEpoch.add(1, ordering: .relaxed) }
+        if taken.dropped != nil { dropEpoch.add(1, ordering: .relaxed) }
         var events: [Event] = []
         events.reserveCapacity(taken.count)
         for batch in taken.batches { events += batch }
         let first = taken.next - UInt64(taken.count)
         for index in events.indices { events[index].sequence = first + UInt64(index) }
-        return (events, taken.dropped, taken.entries)
+        return (events, taken.dropped ?? 0, taken.entries)
+    }
+}
+
+extension Event.Kind {
+    fileprivate var describesWholeLog: Bool {
+        switch self {
+        case .began, .node(_, _, .started), .node(_, _, .state), .node(_, _, .raft(.snapshotInstalled)): true
+        default: false
+        }
     }
 }

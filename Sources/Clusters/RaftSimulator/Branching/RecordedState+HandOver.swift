@@ -21,7 +21,6 @@ extension RecordedState {
         let lastTurns = try addNodes(to: &world)
         let seen = Int(point.sequence + 1 - entry.events.lowerBound)
         for event in events(of: entry, lastTurns).dropFirst(seen) { world.emit(event) }
-        if dropped > 0 { world.emit(.dropped(count: dropped)) }
         transit.schedule(in: &world)
         for index in nodes.indices {
             let id = world.servers[index].id
@@ -30,7 +29,7 @@ extension RecordedState {
             }
             let isStarting = nodes[index].disk.isOpening || orders.contains(.node(id, .start))
             if clusterState[id]?.failure != nil, !isStarting { planner.noteFailure(of: id) }
-            if dropped + clusterState.droppedEvents > 0 { world.servers[index].replica.emitState() }
+            if entry.kept != nil || clusterState.droppedEvents > 0 { world.servers[index].replica.emitState() }
         }
         resume(&world, with: planner)
         let cluster = SimulatedCluster(world: world, planner: planner, hasStarted: true)
@@ -66,14 +65,14 @@ extension RecordedState {
 
     /// Returns the events of an entry that its reader has received.
     private func events(of entry: JournalEntry, _ lastTurns: [NodeID: [Event.Kind]]) -> [Event.Kind] {
-        let all: [Event.Kind] =
-            switch entry.record {
-            case .turn(let turn): lastTurns[turn.node] ?? []
-            case .client(let turn): turn.events
-            case .events(let events, _): events
-            case .created, .copy, .clientsBegan, .plan: []
-            }
-        return all.filter { entry.dropped == 0 || !Event(at: now, sequence: 0, kind: $0).isDroppable }
+        if let kept = entry.kept { return kept.map { $0.kind } }
+        return switch entry.record {
+        case .turn(let turn): lastTurns[turn.node] ?? []
+        case .client(let turn): turn.events
+        case .events(let events, _): events
+        case .created, .copy, .clientsBegan, .plan: []
+        }
+
     }
 
     private func resume(_ world: inout World, with planner: CommandPlanner) {

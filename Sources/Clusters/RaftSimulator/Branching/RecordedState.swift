@@ -36,8 +36,6 @@ struct RecordedState {
     private(set) var transit = Transit()
     private(set) var clients: [String: Client] = [:]
     private(set) var sessionSuffix = ""
-    /// The number of dropped events that no event has reported yet.
-    private(set) var dropped = 0
     private var httpCalls: Set<UInt64> = []
     /// The data on all disks.
     private var size = DataSize()
@@ -63,7 +61,6 @@ struct RecordedState {
 
     /// - Parameter plan: The contents of an entry `plan`.
     mutating func apply(_ entry: JournalEntry, plan: Plan?) {
-        dropped += entry.dropped
         switch entry.record {
         case .created(let replica):
             nodes.append(Node())
@@ -106,7 +103,6 @@ struct RecordedState {
         case .lost(let lost): transit.remove(lost)
         case .called(let call): httpCalls.insert(call.call)
         case .returned(let answer): httpCalls.remove(answer.call)
-        case .dropped(let count, _): dropped -= count
         default: break
         }
     }
