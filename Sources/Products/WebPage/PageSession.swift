@@ -117,8 +117,8 @@ final class PageSession: EffectRunner {
     }
 
     /// Returns the commands so far as a script.
-    func script(named name: String) -> String {
-        workbench?.draft.text ?? model.run.savedScript(for: name, savedAt: date)
+    func script(named name: String, isPinned: Bool = false) -> String {
+        workbench?.draft.text ?? model.run.savedScript(for: name, savedAt: date, isPinned: isPinned)
     }
 
     /// Carries out what is due. Returns the nanoseconds until more is due; `nil` if only the user can change anything.
@@ -182,7 +182,7 @@ final class PageSession: EffectRunner {
         case .openSeats, .freeSeat: throw CommandError("phones as nodes need raft-tui in a terminal")
         case .quit: update(.done("close the tab to quit; r r starts the cluster again"))
         case .save(let name):
-            download(script(named: name), as: name)
+            download(script(named: name, isPinned: true), as: name)
             if workbench == nil, let warning = model.run.chronicle.transcript.incompleteness {
                 update(.refused("\(name) is offered as a download, \(warning)"))
             }

@@ -183,7 +183,8 @@ extension CommandName {
                 "deliver LINK [COUNT] or deliver #17": "Deliver the oldest messages of a link, or one by its number.",
                 "deliver LINK last": "Deliver the newest message of a link, which overtakes the others.",
             ]
-        case .drop: ["drop LINK [COUNT] or drop #17": "Lose messages."]
+        case .drop:
+            ["drop LINK [COUNT] or drop #17": "Lose messages.", "drop LINK last": "Lose the newest message of a link."]
         case .duplicate: ["duplicate LINK [COUNT] or duplicate #17": "Deliver messages twice."]
         case .freeze: ["freeze": "Stop the cluster's clock."]
         case .thaw: ["thaw": "Start the clock again."]

@@ -61,3 +61,9 @@ print(
     "looking back: \(all.count) events, \(Int(Double(all.count) / (folding / .seconds(1)))) a second folded;",
     "a jump takes \(middle(jumps)) ms, \(most(jumps)) at most; drawing \(middle(drawing)) ms, \(most(drawing)) at most;",
     "why, \(milliseconds(why)) ms")
+
+// An idle dashboard has about 2,700 events in a minute.
+for (age, count) in [("one minute", 2_700 as UInt64), ("two hours", 324_000), ("ten hours", 1_620_000)] {
+    let times = try whatIfTimes(afterEvents: count)
+    print("a what-if after the events of \(age) starts in \(middle(times)) ms, \(most(times)) at most")
+}

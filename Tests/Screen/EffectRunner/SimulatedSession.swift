@@ -41,7 +41,7 @@ final class SimulatedSession: EffectRunner {
     /// - Parameter standsInForReal: False for a session as with `--simulated`.
     init(
         seed: UInt64 = 1, nodes: Int = 5, age: Int = 0, size: Size = Size(rows: 24, columns: 80), isPaced: Bool = false,
-        standsInForReal: Bool = true
+        standsInForReal: Bool = true, pastBytes: Int = PastLimit.nodeBytes
     ) {
         _ = setlocale(LC_CTYPE, "C.UTF-8")
         self.seed = seed
@@ -49,7 +49,7 @@ final class SimulatedSession: EffectRunner {
         let timing: ClusterTiming = isPaced ? .textbook : .standard
         let settings = timing.applied(to: Settings())
         let options = SimulatedCluster.Options(nodes: nodes, seed: seed, latency: timing.latency, settings: settings)
-        stage = Stage(SteppedCluster(options, standsInForReal: standsInForReal))
+        stage = Stage(SteppedCluster(options, standsInForReal: standsInForReal, pastBytes: pastBytes))
         model = Model(Setup(size: size, speed: 1))
         model.setup.limits = stage.cluster?.limits ?? [:]
         model.setup.hasAutomaticPace = isPaced

@@ -64,6 +64,7 @@ package struct Chronicle: Sendable {
             if timeline.endIndex == later.prologueEnd { endPrologue() }
         }
         transcript.origin = later.transcript.origin
+        transcript.noteBranch(after: moment.clusterState.sequence)
         return lines
     }
 

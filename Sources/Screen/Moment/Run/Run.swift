@@ -107,8 +107,9 @@ package struct Run: Sendable {
     }
 
     /// Returns the script that repeats this run.
-    package func savedScript(for path: String = "Your cluster", savedAt time: String) -> String {
-        chronicle.transcript.text(for: path, savedAt: time, endingIn: chronicle.auditedState)
+    package func savedScript(for path: String = "Your cluster", savedAt time: String, isPinned: Bool = false) -> String
+    {
+        chronicle.transcript.text(for: path, savedAt: time, endingIn: chronicle.auditedState, isPinned: isPinned)
     }
 
     /// Discards all events.

@@ -18,16 +18,23 @@ import Script
 //   behind. The timers are therefore released before anything waits for a leader, and then any leader will do. Only the
 //   first election can't fail, because all logs are the same. If the original commands held timers or transferred
 //   leadership, they decide who leads, and the script only leaves time for it.
+// - What-ifs and dropped messages: in a file, a ``Pin`` takes the place of their pause.
 
 extension Transcript {
     /// Returns the script for a file. It has the file's name as its title, and tolerates the audit's findings.
     ///
     /// `save`, `--resume`, links and reloads all use it.
-    package func text(for path: String, savedAt time: String, endingIn state: AuditedState) -> String {
+    ///
+    /// - Parameter isPinned: True for a script that fails unless a what-if ends in the same way. A script that restores
+    ///   a session must go on instead.
+    package func text(for path: String, savedAt time: String, endingIn state: AuditedState, isPinned: Bool) -> String {
         if let whole = origin.wholeScript { return "\(Script.savedMark), \(time).\n" + whole }
         let name = path.split { $0 == "/" }.last.map { String($0) } ?? path
         let broken = Set(state.audit.findings.map { $0.property }).sorted { $0.rawValue < $1.rawValue }
-        return text(titled: name.hasSuffix(".raft") ? String(name.dropLast(5)) : name, savedAt: time, breaking: broken)
+        let title = name.hasSuffix(".raft") ? String(name.dropLast(5)) : name
+        let fate = isPinned ? fate(in: state.clusterState) : []
+        return text(titled: title, savedAt: time, breaking: broken, isPinned: isPinned)
+            + fate.map { $0 + "\n" }.joined()
             + outcome(in: state.clusterState).map { Script.outcomeMark + $0 + "\n" }.joined()
             + (origin.look.map { $0.comment + "\n" } ?? "")
     }
@@ -38,8 +45,10 @@ extension Transcript {
     ///   - title: The script's title.
     ///   - time: The time of saving, for the first line.
     ///   - broken: The properties that were broken. The script tolerates them, because it may break them again.
-    package func text(titled title: String, savedAt time: String, breaking broken: [Property] = []) -> String {
-        var writer = TranscriptWriter(origin.prologue.map(dropping) ?? self)
+    package func text(
+        titled title: String, savedAt time: String, breaking broken: [Property] = [], isPinned: Bool = false
+    ) -> String {
+        var writer = TranscriptWriter(origin.prologue.map(dropping) ?? self, isPinned: isPinned)
         writer.write(titled: title, savedAt: time, breaking: broken)
         return writer.lines.map { $0 + "\n" }.joined()
     }
@@ -51,25 +60,20 @@ private struct TranscriptWriter {
     private var boots: [Boot] { transcript.hadDisks ? transcript.origin.boots : [] }
     private let transcript: Transcript
     private let steps: [Transcript.Step]
-    /// Elections that must have the same winner, by the index of the step before them; -1 for the beginning.
-    private var elections: [Int: Election] = [:]
+    private let elections: [Int: RepeatedElections.Election]
+    private let pins: [Pin]
+    /// The nodes whose timers the script holds for an election.
+    private var heldTimers: [NodeID] = []
     /// Time that has passed and that no `sleep` covers yet.
     private var owed = Interval.zero
     /// Number of the freeze that is being written; `nil` if the clock is running.
     private var freeze: Int?
 
-    /// An election that ended before step `end` of the transcript. To let `winner` win again, the script holds the
-    /// election timers of the nodes in `held`.
-    private struct Election {
-        var end: Int
-        var winner: NodeID
-        var held: [NodeID]
-    }
-
-    init(_ transcript: Transcript) {
+    init(_ transcript: Transcript, isPinned: Bool) {
         self.transcript = transcript
         steps = transcript.steps
-        elections = findElections()
+        pins = isPinned ? transcript.pins : []
+        elections = RepeatedElections(in: transcript, around: pins).elections
     }
 
     mutating func write(titled title: String, savedAt time: String, breaking broken: [Property]) {
@@ -88,8 +92,14 @@ private struct TranscriptWriter {
         if elections.values.contains(where: { !$0.held.isEmpty }) {
             lines.append("# Held timers make the same node win each election.")
         }
-        if let first = elections[-1], !first.held.isEmpty { write(.nodes(.holdTimer, first.held.references)) }
-        for index in steps.indices { write(steps[index], at: index) }
+        holdTimers(of: elections[-1]?.held ?? [])
+        var next = 0
+        for pin in pins {
+            for index in next..<pin.steps.lowerBound { write(steps[index], at: index) }
+            write(pin)
+            next = pin.steps.upperBound + 1
+        }
+        for index in next..<steps.count { write(steps[index], at: index) }
         writeGap(before: steps.count)
         if transcript.omitted > 0 { lines.append("# \(transcript.omitted) more commands were dropped.") }
     }
@@ -112,36 +122,42 @@ private struct TranscriptWriter {
 
     // MARK: - Elections
 
-    /// Finds the elections and the steps around them. No timers are held where the original commands decided who leads.
-    private func findElections() -> [Int: Election] {
-        var elections: [Int: Election] = [:]
-        // The step after which the leader may have been lost, and the leader then.
-        var (begin, former) = (-1, NodeID?.none)
-        for end in 0...steps.count {
-            guard let winner = end < steps.count ? steps[end].leader : transcript.leader else { continue }
-            let between = steps[max(0, begin)..<end]
-            // A leader that was lost and came back was elected, too.
-            if winner != former || between.contains(where: { $0.leader == nil }) {
-                let hasHeldTimers = end < steps.count ? steps[end].hasHeldTimers : transcript.hasHeldTimers
-                let isFree =
-                    transcript.began?.engine == nil && !hasHeldTimers
-                    && !between.contains { $0.hasHeldTimers || $0.command.name.traits.contains(.decidesLeader) }
-                let all = begin < 0 ? (transcript.began?.nodes ?? 0).nodes : steps[begin].running
-                let held = isFree ? all.filter { $0 != winner } : []
-                elections[begin] = Election(end: end, winner: winner, held: held)
-            }
-            (begin, former) = (end, winner)
-        }
-        return elections
+    /// Holds the timers of these nodes, and releases the others that the script has held.
+    private mutating func holdTimers(of nodes: [NodeID]) {
+        let added = nodes.filter { !heldTimers.contains($0) }
+        let removed = heldTimers.filter { !nodes.contains($0) }
+        if !added.isEmpty { write(.nodes(.holdTimer, added.references)) }
+        if !removed.isEmpty { write(.nodes(.freeTimer, removed.references)) }
+        heldTimers = nodes
     }
 
     // MARK: - Steps
 
+    private mutating func write(_ pin: Pin) {
+        let last = pin.steps.upperBound
+        writeGap(before: pin.steps.lowerBound, isPinned: pin.election != nil)
+        if pin.startsRound, freeze != nil {
+            write(.thaw)
+            freeze = nil
+        }
+        if pin.startsRound { lines.append("# Held links and waits repeat the moment that was on the screen.") }
+        // A held link must not start an election. A timer that has expired must stay held until after the action.
+        let later = elections[last]?.held ?? (pin.election == nil ? heldTimers : [])
+        holdTimers(of: heldTimers + later.filter { !heldTimers.contains($0) })
+        for line in pin.approach { write(line) }
+        var action = pin.action
+        let nextFreeze = last + 1 < steps.count ? steps[last + 1].freeze : transcript.frozen
+        if freeze == nil, nextFreeze != nil, nextFreeze == steps[last].freeze {
+            if action.last == .command(.thaw) { action.removeLast() } else { write(.freeze) }
+            freeze = nextFreeze
+        }
+        for line in action { write(line) }
+        holdTimers(of: later)
+    }
+
     private mutating func write(_ step: Transcript.Step, at index: Int) {
         writeGap(before: index)
-        if let election = elections[index], !election.held.isEmpty {
-            write(.nodes(.holdTimer, election.held.references))
-        }
+        if let election = elections[index] { holdTimers(of: election.held) }
         // The end of a lesson releases all timers at once. The winner of the next election gets a head start.
         if step.command == .nodes(.freeTimer, []), step.freeze == nil, step.leader == nil, step.areAllTimersHeld,
             let winner = elections.values.first(where: { $0.end == index + 1 })?.winner
@@ -161,13 +177,15 @@ private struct TranscriptWriter {
     }
 
     /// Writes the time that passed before a step, or before the end, and the election in that time.
-    private mutating func writeGap(before index: Int) {
+    ///
+    /// - Parameter isPinned: True if a pin will start the election of the step's leader.
+    private mutating func writeGap(before index: Int, isPinned: Bool = false) {
         let next = index < steps.count ? steps[index] : nil
-        let election = elections.values.first { $0.end == index }
+        let election = elections.values.first { $0.end == index && $0.winner != nil }
         if let freeze {
             // Nothing may wait while the clock is frozen.
             if (next == nil ? transcript.frozen : next?.freeze) == freeze {
-                if let election { release(election) }
+                if election != nil { holdTimers(of: []) }
                 return
             }
             write(.thaw)
@@ -180,9 +198,9 @@ private struct TranscriptWriter {
             since = max(since, waited ?? last.at)
         }
         let until = next?.at ?? transcript.now
-        if let election, elections[-1]?.end == index {
+        if election != nil, elections[-1]?.end == index {
             waitForLeader()
-            release(election)
+            holdTimers(of: [])
             sleep(until - max(since, transcript.firstElection ?? since))
         } else if let election {
             // Leave time for the intended winner's election. Leave less if no other timers are held, because one might
@@ -190,14 +208,14 @@ private struct TranscriptWriter {
             let timeout = index > 0 ? steps[index - 1].timeout : .zero
             let half = Interval(nanoseconds: timeout.nanoseconds / 2)
             sleep(until - since, atLeast: election.held.isEmpty ? half : timeout + timeout)
-            release(election)
+            holdTimers(of: [])
             if !election.held.isEmpty { waitForLeader() }
         } else {
             sleep(until - since)
         }
         // A new leader refuses a change of members until it has committed an entry.
         if election != nil, case .members = next?.command { sleep(.zero, atLeast: .milliseconds(200)) }
-        if next?.command.namesLeader == true { waitForLeader() }
+        if let next, next.command.namesLeader, !isPinned { waitForLeader() }
     }
 
     private mutating func waitForLeader() {
@@ -207,10 +225,6 @@ private struct TranscriptWriter {
 
     private func isWaitedFor(_ step: Transcript.Step) -> Bool {
         step.answered != nil && step.freeze == nil
-    }
-
-    private mutating func release(_ election: Election) {
-        if !election.held.isEmpty { write(.nodes(.freeTimer, election.held.references)) }
     }
 
     private static let grain: Int64 = 10_000_000
@@ -231,9 +245,4 @@ private struct TranscriptWriter {
 
 extension [NodeID] {
     fileprivate var references: [NodeReference] { map { .node($0) } }
-}
-
-extension Int {
-    /// The nodes from 1 to this number.
-    fileprivate var nodes: [NodeID] { self > 0 ? (1...self).map { NodeID($0) } : [] }
 }

@@ -13,6 +13,8 @@ package struct Transcript: Sendable {
     /// A command that was carried out.
     struct Step: Sendable {
         var command: Command
+        /// The number of its event.
+        var sequence: UInt64
         var at: Instant
         /// When its client got the response, if that was before the next command.
         var answered: Instant?
@@ -31,6 +33,15 @@ package struct Transcript: Sendable {
         var timeout: Interval
         /// For a command with a message's number: the message's position on its link, the oldest being 1.
         var index = 1
+        /// For such a command: the message's link, and whether it was a heartbeat or the answer to one.
+        var link: ClusterState.LinkID?
+        var isRoutine = false
+        /// True for a fault, and for a command about a message.
+        var interferes = false
+        /// The write or the election with which it has interfered.
+        var progress: RoundProgress?
+
+        var isDropByHand: Bool { link != nil && command.name == .drop }
     }
 
     /// A script that has played up to some point of a transcript. Its waits repeat that part more exactly than the
@@ -52,6 +63,8 @@ package struct Transcript: Sendable {
         package var prologue: Prologue?
         /// The text of a demonstration, which is saved as it is.
         package var wholeScript: String?
+        /// The numbers of the events after which the user has continued differently.
+        var branches: [UInt64] = []
 
         package init() {}
 
@@ -86,6 +99,7 @@ package struct Transcript: Sendable {
     private(set) var frozen: Int?
     private var freezes = 0
     private var starts = 0
+    private var rounds = RecentRounds()
 
     /// Maximum number of commands that are kept.
     static let stepsMax = 10_000
@@ -100,10 +114,22 @@ package struct Transcript: Sendable {
         origin.prologue = Prologue(script: script, steps: steps.count, end: now, freeze: frozen)
     }
 
+    /// Notes that a what-if begins after the event with this number.
+    package mutating func noteBranch(after sequence: UInt64) {
+        origin.branches = origin.branches.filter { $0 < sequence } + [sequence]
+    }
+
+    /// False if a replay's entries have other indices for certain.
+    var hasAllEntries: Bool {
+        !lacksDisks && foreignWrites == 0 && !steps.contains { $0.command.name == .load }
+    }
+
+    private var lacksDisks: Bool { hadDisks && origin.boots.isEmpty }
+
     /// The script's missing part, as the end of a sentence; `nil` if it is complete.
     package var incompleteness: String? {
         let gaps = [
-            hadDisks && origin.boots.isEmpty ? "the entries that were on the disks at the start" : nil,
+            lacksDisks ? "the entries that were on the disks at the start" : nil,
             omitted > 0 ? "the last \(omitted.of("command", "commands")), because it has 10,000 already" : nil,
             foreignWrites > 0 ? "\(foreignWrites.of("write", "writes")) of other clients" : nil,
         ].compactMap { $0 }
@@ -140,6 +166,11 @@ package struct Transcript: Sendable {
                 omitted == 0
             else { return }
             steps[last].answered = event.at
+        case .node(let node, _, .raft(.appended(let appended))): rounds.note(appended, by: node, given: clusterState)
+        case .node(let node, _, .raft(.voteCounted(let vote))): rounds.note(vote, at: node)
+        case .node(let node, let term, .raft(.roleChanged(let change))):
+            rounds.note(change.role, of: node, in: term, given: clusterState)
+            noteLeader(in: clusterState)
         case .node(_, _, let change): apply(change, given: clusterState)
         default: break
         }
@@ -167,20 +198,37 @@ package struct Transcript: Sendable {
         let running =
             start == nil ? clusterState.nodes.map { $0.id } : clusterState.nodes.filter { $0.isRunning }.map { $0.id }
         var step = Step(
-            command: command, at: now, freeze: frozen, leader: leader, running: running,
+            command: command, sequence: clusterState.sequence, at: now, freeze: frozen, leader: leader,
+            running: running,
             hasHeldTimers: hasHeldTimers, areAllTimersHeld: clusterState.nodes.allSatisfy { $0.isTimerHeld },
             timeout: clusterState.settings?.electionTimeout.last ?? .zero)
-        // Messages have other numbers when the script is played, so the link's oldest message is named instead.
+        step.interferes = done.isFault || command.capability == .messages
         if case .messages(let action, .numbered(let number)) = command {
-            guard let message = clusterState.inFlight[number]?.sent.message else { return }
-            let link = LinkReference(from: .node(message.from), to: .node(message.to), isBothWays: false)
-            step.command = .messages(action, .oldest(link, count: 1))
-            step.index = clusterState.inFlight.all.count {
-                $0.sent.message.from == message.from && $0.sent.message.to == message.to && $0.sent.number <= number
-            }
+            guard let sent = clusterState.inFlight[number]?.sent else { return }
+            describe(action, of: sent, in: &step, given: clusterState)
+        } else if step.interferes, let round = rounds.current(in: clusterState) {
+            step.progress = RoundProgress(of: round, about: nil, in: clusterState)
         }
-        if case .client = command { uncalled.append(steps.count) }
+        if case .client(let client) = command {
+            uncalled.append(steps.count)
+            rounds.expect(client.request, ofCommand: step.sequence)
+        }
         steps.append(step)
+    }
+
+    /// Messages have other numbers when the script is played, so the link's oldest message is named instead.
+    private func describe(_ action: MessageAction, of sent: MessageSent, in step: inout Step, given state: ClusterState)
+    {
+        let message = sent.message
+        let link = ClusterState.LinkID(from: message.from, to: message.to)
+        step.link = link
+        step.command = .messages(action, .oldest(link.reference, count: 1))
+        step.index = state.inFlight.all.count {
+            $0.sent.message.from == link.from && $0.sent.message.to == link.to && $0.sent.number <= sent.number
+        }
+        step.progress = rounds.round(of: message, in: state).map { RoundProgress(of: $0, about: message, in: state) }
+        let isOldNews = message.match.map { $0 == state[link.to]?.peers[link.from]?.match } ?? false
+        step.isRoutine = message.isHeartbeat || isOldNews
     }
 
     /// Adds a call's number to the command that made the call. Clients call in the order of their commands.
@@ -206,9 +254,13 @@ package struct Transcript: Sendable {
             if isFirst, !started.log.isEmpty || started.snapshot != nil || started.vote != nil { hadDisks = true }
             start = start ?? now
         case .timerHeld, .timerFreed: hasHeldTimers = clusterState.nodes.contains { $0.isTimerHeld }
-        case .raft(.roleChanged), .raft(.termChanged), .stopped, .failed, .state: break
+        case .raft(.termChanged), .stopped, .failed, .state: break
         default: return
         }
+        noteLeader(in: clusterState)
+    }
+
+    private mutating func noteLeader(in clusterState: ClusterState) {
         leader = clusterState.leader?.id
         if leader != nil, firstElection == nil { firstElection = now }
     }

@@ -1,0 +1,45 @@
+import Canvas
+import ClusterControl
+import Dashboard
+import KeyValue
+import LiveCluster
+import Moment
+import RaftCore
+import RaftEvents
+
+/// Returns the times from the key to the first frame of a what-if, at moments all over the timeline.
+///
+/// - Parameter count: The number of events that five real nodes have had before, under load.
+func whatIfTimes(afterEvents count: UInt64) throws -> [Duration] {
+    var options = LiveCluster.Options(nodes: 5)
+    options.pastBytes = PastLimit.nodeBytes
+    let cluster = try LiveCluster(options)
+    defer { cluster.close() }
+    var model = Model(Setup(size: Size(rows: 40, columns: 120), speed: 1))
+    func follow(until isDone: (ClusterState) -> Bool) {
+        cluster.run { events in
+            _ = model.update(.events(events, now: cluster.now))
+            return isDone(model.present) ? .finished(()) : .waiting(until: nil)
+        }
+    }
+    cluster.start()
+    follow { $0.leader != nil }
+    try cluster.perform(.load(Load(rate: 1_000)), given: model.present)
+    follow { $0.sequence >= count }
+    try cluster.perform(.freeze, given: model.present)
+    _ = model.update(.forgot(upTo: cluster.past?.forgotten ?? 0))
+    return try (20..<100).map { column in
+        var copy = model
+        _ = copy.update(.key(.mouse(Mouse(.press, row: 37, column: column))))
+        return try ContinuousClock().measure {
+            guard case .branch(let branch)? = copy.update(.key(.character("x"))).first else {
+                throw CommandError("no what-if begins in column \(column)")
+            }
+            let nodes = try cluster.branch(at: branch.point, given: copy.run.clusterState)
+            for command in branch.commands { try nodes.perform(command, given: copy.run.clusterState) }
+            _ = copy.update(.branched(limits: nodes.limits, isFrozen: false))
+            _ = copy.update(.events(nodes.takeEvents(), now: nodes.now))
+            _ = copy.view()
+        }
+    }
+}

@@ -1,0 +1,95 @@
+import Canvas
+import ClusterControl
+import KeyValue
+import RaftAudit
+import RaftCore
+import RaftEvents
+import Testing
+
+@testable import Dashboard
+@testable import EffectRunner
+@testable import Moment
+@testable import RaftSimulator
+
+/// Sessions whose past has rolled over, or has large values.
+struct LongPastTests {
+    private let session = SimulatedSession(nodes: 3, pastBytes: 3_000_000)
+
+    private var timeline: Timeline { session.model.run.chronicle.timeline }
+
+    /// Lets time pass without a look at each event.
+    private func skip(seconds: Int) {
+        for _ in 0..<seconds {
+            guard let cluster = session.cluster else { return }
+            cluster.advance(to: cluster.now + .seconds(1), steps: .max)
+            session.look()
+        }
+    }
+
+    private func startLoad() { session.command("option snapshot-every 200", "load 100/s") }
+
+    @Test("the first moment of an old timeline starts a what-if, whose audit knows the dropped events")
+    func oldest() throws {
+        startLoad()
+        skip(seconds: 25)
+        try #require(timeline.startIndex > 20_000 && session.present.leader?.snapshot != nil)
+        session.press(.home)
+        let then = session.model.moment.clusterState
+        session.type("X")
+        #expect(session.model.run.isWhatIf && session.present.now - then.now < .milliseconds(1))
+        skip(seconds: 2)
+        #expect(session.present.acknowledgedWrites > then.acknowledgedWrites + 50)
+        #expect(session.model.run.audit.findings.isEmpty && session.model.run.audit.safety.unchecked == 0)
+        #expect(session.model.run.audit.clients.checked > then.acknowledgedWrites)
+        #expect(zip(timeline, timeline.dropFirst()).allSatisfy { $0.sequence + 1 == $1.sequence })
+    }
+
+    @Test("the moment on the screen still starts a what-if after the timeline has dropped it, also a second one")
+    func held() throws {
+        startLoad()
+        session.press(.left)
+        let index = session.model.run.shownIndex
+        skip(seconds: 25)
+        try #require(timeline.startIndex > index + 10_000)
+        for _ in 1...2 {
+            session.type("X", every: 1)
+            #expect(session.model.run.whatIfStart?.index == index && session.model.run.audit.findings.isEmpty)
+            session.type("qq", every: 0.4)
+        }
+    }
+
+    @Test("a moment without a what-if offers no key for one, and the key leads to the nearest moment that has one")
+    func nearest() {
+        session.press(.home)
+        #expect(!session.screen.contains("x kill"))
+        session.type("x", every: 1)
+        #expect(session.screen.contains("no what-if while nodes start: now at 00:00.000, the nearest that works"))
+        session.type("i", every: 1)
+        #expect(session.model.run.isWhatIf, "\(session.screen)")
+    }
+
+    @Test("a story that is opened during a what-if doesn't count as simulated")
+    func story() {
+        session.type("(x", every: 1)
+        #expect(session.model.run.isWhatIf && session.model.moment.canBranch)
+        session.command("lesson majorityCommits")
+        session.awaitStep()
+        #expect(session.stage.suspended[.questioned] != nil && !session.model.moment.canBranch)
+    }
+
+    @Test("very long values take no room on the timeline, and the audit still follows them", arguments: ["a", "0"])
+    func longValues(letter: String) throws {
+        let session = SimulatedSession(nodes: 3)
+        let (key, value) = (Bytes("x".utf8), Bytes(String(repeating: letter, count: 100_000).utf8))
+        let before = session.model.run.chronicle.timeline.bytes
+        for request in [Request.write(.set(key: key, value: value)), .get(key: key, .readindex)] {
+            try session.perform(.client(ClientCommand(request)))
+            session.wait(0.3)
+        }
+        #expect(session.present.nodes.allSatisfy { $0.store[key] == value.abridged })
+        session.command("incr x")
+        // The command's own text has the value once.
+        #expect(session.model.run.chronicle.timeline.bytes - before < 2 * value.count)
+        #expect(session.model.run.audit.findings.isEmpty && session.model.run.audit.clients.checked == 3)
+    }
+}
