@@ -133,6 +133,9 @@ package final class ClientHost {
     /// The maximum number of open calls with a completion handler.
     private static let openCallsMax = 4_096
 
+    /// True while a dashboard has many events left to read.
+    package var isDashboardBehind: Bool { events.isRecording && events.isCrowded }
+
     /// Makes a request with a free client, and passes the result to `completion`.
     ///
     /// - Parameter key: An idempotency key. It has its own session, so that a write is applied once whichever client

@@ -28,12 +28,13 @@ func whatIfTimes(afterEvents count: UInt64) throws -> [Duration] {
     follow { $0.sequence >= count }
     try cluster.perform(.freeze, given: model.present)
     _ = model.update(.forgot(upTo: cluster.past?.forgotten ?? 0))
-    return try (20..<100).map { column in
+    let timeline = model.run.chronicle.timeline
+    return try (10..<100).map { percent in
         var copy = model
-        _ = copy.update(.key(.mouse(Mouse(.press, row: 37, column: column))))
+        _ = copy.update(.pointed(.event(timeline.startIndex + timeline.count * percent / 100)))
         return try ContinuousClock().measure {
             guard case .branch(let branch)? = copy.update(.key(.character("x"))).first else {
-                throw CommandError("no what-if begins in column \(column)")
+                throw CommandError("no what-if begins at \(percent) % of the timeline")
             }
             let nodes = try cluster.branch(at: branch.point, given: copy.run.clusterState)
             for command in branch.commands { try nodes.perform(command, given: copy.run.clusterState) }

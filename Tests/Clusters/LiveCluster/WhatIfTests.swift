@@ -233,6 +233,8 @@ struct WhatIfTests {
         let write = Request.write(.increment(key: Bytes("x".utf8), by: 5))
         let answer = live.clients.eventLoop.makePromise(of: Void.self)
         live.servedNode(of: NodeID(1))?.start([ServedCall(write, once: nil) { _ in answer.succeed() }])
+        let served = try #require(live.servedNodes[NodeID(1)]).clients
+        #expect(try served.eventLoop.submit { served.value.openCalls }.wait() == 0, "the call waits for the reader")
         try answer.futureResult.wait()
         try bench.follow { $0.acknowledgedWrites == 1 }
         let returned = try #require(bench.events.lastIndex { if case .returned = $0.kind { true } else { false } })

@@ -58,6 +58,15 @@ struct LongPastTests {
         }
     }
 
+    @Test("Left reaches the past of an idle cluster whose last line is no longer kept")
+    func idle() throws {
+        skip(seconds: 100)
+        try #require(timeline.startIndex > 1_000)
+        session.press(.left)
+        session.type("x")
+        #expect(session.model.run.isWhatIf)
+    }
+
     @Test("a moment without a what-if offers no key for one, and the key leads to the nearest moment that has one")
     func nearest() {
         session.press(.home)

@@ -41,6 +41,12 @@ extension Run {
         let stops = stops
         let here = past?.index ?? (viewport.filter.isEmpty ? stops.last ?? 0 : .max)
         let earlier = stops.prefix { $0 < here }
+        // A cluster that is idle or under load may have no line among all the events that are kept.
+        let isFirstStopGone = chronicle.timeline.startIndex > 0 && viewport.filter.isEmpty
+        if earlier.isEmpty, isFirstStopGone, shownIndex > chronicle.firstIndex {
+            showEvent(at: chronicle.firstIndex)
+            return nil
+        }
         guard !earlier.isEmpty else {
             return chronicle.log.lines.first?.index ?? 0 > chronicle.firstIndex || chronicle.timeline.startIndex > 0
                 ? "earlier events are no longer kept" : "this is the first event"
