@@ -29,26 +29,15 @@ package struct ServedHost: ServedNode {
         self.isAlone = isAlone
     }
 
-    private static let pause = TimeAmount.milliseconds(5)
-    private static let pausesMax = 200
-
     package func start(_ calls: [ServedCall]) {
-        clients.eventLoop.execute { [self] in start(calls, pausesLeft: ServedHost.pausesMax) }
-    }
-
-    /// Calls wait for a dashboard that is behind, because their events would pile up in memory. They wait at most a
-    /// second, because its terminal may be blocked.
-    private func start(_ calls: [ServedCall], pausesLeft: Int) {
-        if pausesLeft > 0, clients.value.isDashboardBehind {
-            clients.eventLoop.scheduleTask(in: ServedHost.pause) { [self] in start(calls, pausesLeft: pausesLeft - 1) }
-            return
-        }
-        for call in calls {
-            clients.value.request(call.request, once: call.key) { [host, completion = call.completion] result in
-                switch result {
-                case .notLeader, .error:
-                    host.execute { completion($0.replica.isRunning ? result : .error(.down($0.id))) }
-                default: completion(result)
+        clients.eventLoop.execute { [clients, host] in
+            for call in calls {
+                clients.value.request(call.request, once: call.key) { [completion = call.completion] result in
+                    switch result {
+                    case .notLeader, .error:
+                        host.execute { completion($0.replica.isRunning ? result : .error(.down($0.id))) }
+                    default: completion(result)
+                    }
                 }
             }
         }

@@ -44,6 +44,8 @@ package final class ClientHost {
     private static let loadPause = TimeAmount.milliseconds(1)
 
     private let callTimeout: Interval
+    /// `nil` without a dashboard.
+    private let gate: CallGate?
 
     private final class HostedClient {
         var client: Client
@@ -64,6 +66,7 @@ package final class ClientHost {
         callTimeout: Interval, onlyNode node: NodeID? = nil
     ) {
         knowsOnlyOne = node != nil
+        gate = events.isRecording ? CallGate(loop: loop, events: events) : nil
         namePrefix = node.map { "\($0)-" } ?? ""
         self.callTimeout = callTimeout
         self.loop = loop
@@ -100,6 +103,7 @@ package final class ClientHost {
     /// Ends all open calls with an unknown result, and accepts no more.
     package func end() {
         isOver = true
+        gate?.open()
         endCalls()
         load = nil
         wake?.task.cancel()
@@ -133,14 +137,16 @@ package final class ClientHost {
     /// The maximum number of open calls with a completion handler.
     private static let openCallsMax = 4_096
 
-    /// True while a dashboard has many events left to read.
-    package var isDashboardBehind: Bool { events.isRecording && events.isCrowded }
-
     /// Makes a request with a free client, and passes the result to `completion`.
     ///
     /// - Parameter key: An idempotency key. It has its own session, so that a write is applied once whichever client
     ///   sends it.
     package func request(_ request: Request, once key: String?, completion: @escaping (ClientResult) -> Void) {
+        guard let gate, !isOver else { return start(request, once: key, completion: completion) }
+        gate.admit { self.start(request, once: key, completion: completion) }
+    }
+
+    private func start(_ request: Request, once key: String?, completion: @escaping (ClientResult) -> Void) {
         guard !isOver, !isDraining else { return completion(.error("the node is stopping: ask another node")) }
         guard openCalls < ClientHost.openCallsMax else {
             return completion(.error("too many requests at a time: retry later"))

@@ -14,6 +14,8 @@ package final class EventQueue: Sendable {
         var batches: [[Event]] = []
         /// The number of waiting events.
         var count = 0
+        /// Their weight, if the queue records a journal.
+        var weight = 0
         /// The number of the next event.
         var next: UInt64
         /// The number of dropped events that no waiting event reports; `nil` if none was dropped.
@@ -54,6 +56,7 @@ package final class EventQueue: Sendable {
     private static let queuedMax = 50_000
     /// How many waiting events the reader can handle without a visible delay.
     private static let crowdedMin = 5_000
+    private static let weightPerFrame = 150_000
 
     /// The number of entries for which the reader is woken, even if they have no events.
     private static let silentEntriesMax = 1_000
@@ -81,6 +84,7 @@ package final class EventQueue: Sendable {
     package func emit(_ kinds: [Event.Kind], at moment: Instant, recording record: JournalEntry.Record?) -> UInt64 {
         guard !kinds.isEmpty || record != nil else { return 0 }
         let events = kinds.map { Event(at: moment, sequence: 0, kind: $0) }
+        let weight = isRecording ? kinds.reduce(0) { $0 + $1.weight } : 0
         let (numbers, entryCount) = state.withLock { state in
             let isFull = state.count > EventQueue.queuedMax
             let events = isFull ? state.thin(events) : events
@@ -88,6 +92,7 @@ package final class EventQueue: Sendable {
             if let record { state.entries.append(JournalEntry(record, events: numbers, kept: isFull ? events : nil)) }
             if !events.isEmpty { state.batches.append(events) }
             state.count += events.count
+            state.weight += weight
             state.next = numbers.upperBound
             return (numbers, state.entries.count)
         }
@@ -116,6 +121,9 @@ package final class EventQueue: Sendable {
 
     /// Whether the reader is behind, so producers should wait if they can.
     var isCrowded: Bool { state.withLock { $0.count } > EventQueue.crowdedMin }
+
+    /// Whether more is waiting for a dashboard than it can read between two frames.
+    var isDashboardBehind: Bool { state.withLock { $0.weight } > EventQueue.weightPerFrame }
 
     /// Returns the waiting events in the order of their numbers, how many were dropped without a notice, and the
     /// journal's entries for all these.
