@@ -37,7 +37,7 @@ package struct PastObstacle: Hashable, Sendable {
             switch self {
             case .starting: "no what-if while nodes start"
             case .httpCall: "no what-if during an HTTP call"
-            case .size: "no what-if with over \(PastLimit.dataBytes >> 20) MB of data"
+            case .size: "no what-if above \(PastLimit.dataBytes >> 20) MiB of data"
             case .forgotten: "that moment is no longer kept"
             }
         }
