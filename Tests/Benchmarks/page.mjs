@@ -1,5 +1,5 @@
-// Measures raft-tui.html in headless Chromium. With `memory`, it measures the memory of the page's program after an hour on
-// the page's clock instead, which takes a quarter of an hour.
+// Measures raft-tui.html in headless Chromium. With `memory`, it measures the memory of the page's program every six minutes of
+// an hour on the page's clock instead, which takes a quarter of an hour.
 //
 // usage: node Tests/Benchmarks/page.mjs [memory]
 import { setTimeout as pause } from 'node:timers/promises'
@@ -48,12 +48,14 @@ async function measureMemory() {
     const dashboard = await openDashboard('v1')
     dashboard.program.pass(1000)
     for (const line of setup) dashboard.command(line)
+    const sizes = []
     for (let turn = 0; turn < 360; turn++) {
       dashboard.command([`set x ${turn}`, 'kill leader', 'undo'][turn % 3])
       dashboard.program.pass(10_000)
       dashboard.look()
+      if (turn % 36 === 35) sizes.push(Math.round(dashboard.program.bytesInUse / 1e6))
     }
-    console.log(`${['an hour with a command every 10 s', ...setup].join(', ')}: ${Math.round(dashboard.program.bytesInUse / 1e6)} MB`)
+    console.log(`${['an hour with a command every 10 s', ...setup].join(', ')}: ${sizes.join(' ')} MB`)
   }
 }
 

@@ -42,7 +42,10 @@ package struct PastObstacle: Hashable, Sendable {
             }
         }
 
-        package var error: CommandError { CommandError(text + ": End returns to now") }
+        package var error: CommandError {
+            CommandError(
+                text + (self == .size ? ": in the present, del and snapshot all free some" : ": End returns to now"))
+        }
     }
 
     package let reason: Reason

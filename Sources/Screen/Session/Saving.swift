@@ -17,8 +17,9 @@ enum Saving {
         -> String
     {
         try write(to: path) { transcript.text(for: path, savedAt: $0, endingIn: state, isPinned: true) }
-        if let warning = transcript.incompleteness { return "saved to \(path), \(warning)" }
-        if transcript.hasUnpinnedDrop { return "saved to \(path), but a replay may drop another message of that link" }
+        if let warning = transcript.incompleteness ?? transcript.doubt(endingIn: state.clusterState) {
+            return "saved to \(path), \(warning)"
+        }
         let option = if case .program(let command) = engine { command.quoted } else { "\(engine)" }
         return "saved to \(path). Replay it with raft-tui run \(path)\(engine == .raft ? "" : " --on \(option)")"
     }

@@ -281,7 +281,8 @@ package struct Player {
         }
         guard let next else { return .finished(finish() ?? .passed(expectations: expectations)) }
         // Wait until the presenter lets the clock run again.
-        if isPresented, clusterState.rate == 0, next.kind.takesTime { return .waiting(until: nil) }
+        let takesTime = repeatsUser && hasFrozenClock ? needsClock(next.kind) : next.kind.takesTime
+        if isPresented, clusterState.rate == 0, takesTime { return .waiting(until: nil) }
         if clusterState.rate == 0, needsClock(next.kind), isFrozenByTypedLogs {
             begin(.thaw, on: cluster)
             return nil

@@ -116,13 +116,16 @@ final class WhatIf {
 
     /// Cuts the power of the nodes whose disks work. Returns those that then start with another term, vote or log.
     func nodesWithOtherDisks() -> [NodeID] {
-        func promises(of node: NodeID) -> String? {
-            cluster.world.servers[cluster.world.index(of: node)].replica.node.map {
-                "\($0.raft.currentTerm) \($0.raft.votedFor as Any) \($0.raft.snapshot?.last as Any) "
-                    + "\($0.raft.log.base) \($0.raft.log.entries(from: $0.raft.log.firstIndex))"
-            }
-        }
         comeToRest()
+        let paused = state.nodes.filter(\.isPaused).map(\.id)
+        func promises(of node: NodeID) -> String? {
+            let replica = cluster.world.servers[cluster.world.index(of: node)].replica
+            guard let raft = replica.node?.raft else { return nil }
+            // A paused node hasn't learned yet that its new snapshot is on the disk.
+            let snapshot = paused.contains(node) ? nil : raft.snapshot?.last
+            return "\(raft.currentTerm) \(raft.votedFor as Any) \(snapshot as Any) \(raft.log.base) "
+                + "\(raft.log.entries(from: raft.log.firstIndex))"
+        }
         return state.nodes.filter { $0.isRunning && $0.disk == .ok }.map(\.id).filter { node in
             let before = promises(of: node)
             let isSynced = state[node].map { $0.isPaused || $0.durable >= $0.log.last } ?? false

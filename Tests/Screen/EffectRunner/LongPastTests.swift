@@ -58,6 +58,18 @@ struct LongPastTests {
         }
     }
 
+    @Test("under load, Left goes back a little, and a user's write has its steps and its fate", arguments: [2, 3])
+    func loaded(stepsBack: Int) {
+        startLoad()
+        session.press(.left)
+        #expect(session.model.moment.isPast && session.present.now - session.model.run.now < .milliseconds(50))
+        session.press(.end)
+        session.type("=" + String(repeating: "(", count: stepsBack) + "X", every: 0.4)
+        skip(seconds: 2)
+        let fate = stepsBack == 3 ? /x←1 (was lost|could no longer commit)/ : /x←1 (survived)/
+        #expect(session.screen.contains(fate), "\(session.screen)")
+    }
+
     @Test("Left reaches the past of an idle cluster whose last line is no longer kept")
     func idle() throws {
         skip(seconds: 100)

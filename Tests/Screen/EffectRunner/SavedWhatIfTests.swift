@@ -109,13 +109,40 @@ struct SavedWhatIfTests {
         session.type(":drop #\(sent.number)\n")
         if session.model.moment.isFrozen { session.type(" ") }
         session.wait(10)
-        #expect(!session.model.run.chronicle.transcript.hasUnpinnedDrop)
+        #expect(session.model.run.chronicle.transcript.doubt(endingIn: session.present) == nil)
         let isThorough = isWhatIf ? victim == .vote : victim == .write
         for replay in try replays(seeds: isThorough ? 50 : 8, onRealNodes: isThorough) {
             try #require(replay.outcome == .passed(expectations: isWhatIf ? 1 : 0) && replay.refusals == [], "\(saved)")
             #expect(replay.dropped.map { [$0.from, $0.to] } == [[sent.message.from, sent.message.to]])
             #expect(replay.dropped.allSatisfy(victim.matches))
         }
+    }
+
+    @Test("a what-if at any event of a write or of an election repeats", arguments: ["X", ":transfer 2\n"], ["=", ""])
+    func anyEvent(fault: String, write: String) throws {
+        for seed in 1...3 as ClosedRange<UInt64> {
+            let session = SimulatedSession(seed: seed)
+            if !write.isEmpty { session.wait(0.3) }
+            let first = write.isEmpty ? 0 : session.model.run.shownIndex + 4
+            session.type(write, every: 0.04)
+            for index in stride(from: first, to: session.model.run.shownIndex, by: 3) {
+                session.send(.pointed(.event(index)))
+                guard let leader = session.model.moment.clusterState.leader, leader.id != NodeID(2) else { continue }
+                session.type(fault)
+                session.wait(1.5)
+                let text = session.model.run.savedScript(savedAt: "today", isPinned: true)
+                let replay = try Replay(of: text, on: SimulatedCluster(.init(seed: UInt64(index))))
+                #expect(replay.outcome == .passed(expectations: 1) && replay.refusals == [], "\(text)")
+                session.type("qq", every: 0.4)
+            }
+        }
+    }
+
+    @Test("a dashboard plays on if the script has frozen the clock before a wait that is over")
+    func frozenWait() throws {
+        let script = try Script(parsing: Script.savedMark + "\nwait leader\nfreeze\nwait leader\nthaw\n", nodes: nil)
+        let session = SimulatedSession(opening: script, seed: 1, isRestoring: false)
+        #expect(session.wait(atMost: 10) { session.presentation?.ending != nil })
     }
 
     @Test("a replay that ends differently fails, and names the line")

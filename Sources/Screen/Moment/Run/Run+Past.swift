@@ -28,8 +28,17 @@ extension Run {
     /// The timeline indices at which Left and Right stop, in ascending order.
     private var stops: [Int] {
         let lines = chronicle.log.lines(matching: viewport.filter, upTo: .max)
-        return lines.filter { !$0.isAside && $0.index >= chronicle.timeline.startIndex }
-            .reduce(into: []) { stops, line in if stops.last ?? -1 < line.index { stops.append(line.index) } }
+        let ofLines = lines.filter { !$0.isAside && $0.index >= chronicle.timeline.startIndex }.map { $0.index }
+        return Set(ofLines + stopsOfLoad).sorted()
+    }
+
+    /// A load's events have no lines, so Left and Right stop at the nearby events that add entries to a log.
+    private var stopsOfLoad: [Int] {
+        guard clusterState.load != nil, viewport.filter.isEmpty else { return [] }
+        let nearby = chronicle.timeline.indices.clamped(to: shownIndex - 1_000..<shownIndex + 1_000)
+        return nearby.filter {
+            if case .node(_, _, .raft(.appended)) = chronicle.timeline[$0].kind { true } else { false }
+        }
     }
 
     /// Goes back by `count` events. From the present, the first stop is the last event that matches
@@ -41,7 +50,7 @@ extension Run {
         let stops = stops
         let here = past?.index ?? (viewport.filter.isEmpty ? stops.last ?? 0 : .max)
         let earlier = stops.prefix { $0 < here }
-        // A cluster that is idle or under load may have no line among all the events that are kept.
+        // An idle cluster may have no line among all the events that are kept.
         let isFirstStopGone = chronicle.timeline.startIndex > 0 && viewport.filter.isEmpty
         if earlier.isEmpty, isFirstStopGone, shownIndex > chronicle.firstIndex {
             showEvent(at: chronicle.firstIndex)

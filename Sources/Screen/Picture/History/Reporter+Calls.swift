@@ -30,6 +30,18 @@ extension Reporter {
         }
     }
 
+    /// Returns the news that a user's write is among the entries of a load.
+    mutating func callNewsUnderLoad(
+        in event: NodeEvent, of node: NodeState, _ state: ClusterState, _ recent: RecentEvents
+    ) -> [News] {
+        guard node.role == .leader, case .raft(.appended(let appended)) = event,
+            let open = recent.calls.records.last(where: { $0.result == nil }),
+            let offset = appended.entries.firstIndex(where: { $0.contains(open.call.request) })
+        else { return [] }
+        let own = Appended(first: appended.first.advanced(by: offset), entries: [appended.entries[offset]])
+        return news(in: own, of: node, state, recent)
+    }
+
     mutating func callNews(in message: RecordedMessage, _ state: ClusterState, _ calls: RecentCalls) -> [News] {
         if message.kind == .readIndexRequest, let read = calls.openRead(at: [message.from], in: state) {
             return isNew(.forwarding(call: read.call, leader: message.to), in: state)

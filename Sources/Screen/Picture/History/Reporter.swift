@@ -116,6 +116,7 @@ struct Reporter: Sendable {
             let message = sent.message
             return callNews(in: message, state, calls) + repairNews(in: message, state)
                 + snapshotNews(in: message, state)
+        case .sent(let sent) where unconfirmed != nil: return callNews(in: sent.message, state, calls)
         case .node(let id, let term, let event):
             guard let node = state[id] else { break }
             if winner == nil, state.began?.running == nil { inherited = max(inherited, node.log.last) }
@@ -124,7 +125,10 @@ struct Reporter: Sendable {
             if let change = changeOfVoters(in: event, of: node, state, recent) {
                 return late + [change]
             }
-            guard !isLoaded else { return news + snapshotNews(in: event, of: node, state, calls) }
+            guard !isLoaded else {
+                return news + callNewsUnderLoad(in: event, of: node, state, recent)
+                    + snapshotNews(in: event, of: node, state, calls)
+            }
             return news + callNews(in: event, of: node, state, recent) + repairNews(in: event, of: node, state, calls)
                 + snapshotNews(in: event, of: node, state, calls)
         default: break

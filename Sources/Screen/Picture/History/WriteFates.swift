@@ -68,8 +68,9 @@ struct WriteFates: Sendable {
         case .command(let command) where command.changesCluster || command.name == .drop:
             watches.removeAll { $0.fate != nil || $0.wasCommitted && state.leader != nil || calls[$0.call] == nil }
             let isThreat = command.isFault || command.has(.decidesLeader) || command.name == .drop
-            if isThreat, !state.isForeign, state.load == nil { watch(recent, at: event.at, state) }
-        case .called: watches.removeAll { $0.fate != nil || $0.wasCommitted }
+            if isThreat, !state.isForeign { watch(recent, at: event.at, state) }
+        case .called(let call) where Load.number(of: call.client) == nil:
+            watches.removeAll { $0.fate != nil || $0.wasCommitted }
         case .node(let id, _, .raft(.committed(let committed))) where !watches.isEmpty:
             // Without a rule, a commit proves nothing.
             guard let leader = state[id], leader.role == .leader, state.settings?.rulesOff.isEmpty == true else {

@@ -65,7 +65,10 @@ package struct TimelineBar: View {
             let (sign, style) = symbols.sign(of: mark.kind)
             return (at: mark.at, rank: mark.kind.rawValue, text: sign, style: style)
         }
-        items += moment.run.chronicle.bar.bands.filter { $0.term > .zero }.map { band in
+        // Of the terms that began before the first event that is kept, only the last one reaches into the bar.
+        let bands = moment.run.chronicle.bar.bands
+        let oldest = timeline[timeline.startIndex].at
+        items += bands.dropFirst(bands.lastIndex { $0.at < oldest } ?? 0).filter { $0.term > .zero }.map { band in
             (at: band.at, rank: Int.max, text: "\(band.term)", style: Style(Ink(band.term), isBold: true))
         }
         items.sort { ($0.at, $1.rank) < ($1.at, $0.rank) }

@@ -30,13 +30,14 @@ extension Pin {
             }
             return
         }
-        let unreached = interruption.untouched(progress.unreached)
-        let unheard = interruption.untouched(progress.answering) + silenced
+        let unreached = interruption.untouched(interruption.unreached)
+        let unheard = interruption.untouched(interruption.answering) + silenced
         let held = unreached.map(interruption.link(to:)) + unheard.map(interruption.link(from:))
         approach += Pin.links(.hold, held)
         approach += silenced.map { .newest(.deliver, on: interruption.link(to: $0)) }
         approach.append(.command(.thaw))
-        approach += Pin.wait(forAll: interruption.untouched(progress.answering + progress.counted).map(write.isStored))
+        approach += Pin.wait(
+            forAll: interruption.untouched(interruption.answering + progress.counted).map(write.isStored))
         approach += Pin.wait(forAll: silenced.map { .message(interruption.link(from: $0)) })
         if progress.isDecided { approach.append(.wait(for: write.isCommitted)) }
         action += interruption.answers.map { .oldest($0.action, on: interruption.link(from: $0.peer)) }
@@ -50,8 +51,8 @@ extension Pin {
         let candidate = progress.round.node
         self.init(steps: steps, startsRound: true, election: progress.round, holdsTimers: holdsTimers)
         let asked = interruption.requests.map { interruption.link(to: $0.peer) }
-        let unreached = asked + interruption.untouched(progress.unreached).map(interruption.link(to:))
-        let unheard = (interruption.answers.map { $0.peer } + interruption.untouched(progress.answering))
+        let unreached = asked + interruption.untouched(interruption.unreached).map(interruption.link(to:))
+        let unheard = (interruption.answers.map { $0.peer } + interruption.untouched(interruption.answering))
             .map(interruption.link(from:))
         let heard = interruption.untouched(progress.counted).map(interruption.link(from:))
         approach += Pin.links(.hold, unreached + unheard + heard)

@@ -41,8 +41,15 @@ extension Transcript {
         return pins
     }
 
+    /// The way in which a saved script may miss what was seen, as the end of a sentence; `nil` if none is known.
+    package func doubt(endingIn state: ClusterState) -> String? {
+        if hasUnpinnedDrop { return "but a replay may drop another message, or none" }
+        return firstFaults.isEmpty || fate(in: state) != nil
+            ? nil : "but with no ending: save again after a leader commits"
+    }
+
     /// True if a replay may drop another message in the place of one that was dropped by hand, and was no heartbeat.
-    package var hasUnpinnedDrop: Bool {
+    private var hasUnpinnedDrop: Bool {
         let exact = pins.filter { $0.startsRound }
         return steps.indices.contains { index in
             steps[index].isDropByHand && !steps[index].isRoutine && !exact.contains { $0.steps.contains(index) }
@@ -61,9 +68,18 @@ extension Transcript {
             guard let before, steps[before].sequence == command, steps[before].leader == steps[last].leader,
                 let write = PinnedWrite(round, in: self)
             else { return nil }
-            return Pin(before...last, of: write, by: steps[before], interruption)
+            var pin = Pin(before...last, of: write, by: steps[before], interruption)
+            if steps[before].leader == round.node { pin?.approach.insert(.wait(for: .leads(round.node)), at: 0) }
+            // An earlier call must reach the leader first.
+            if before > 0, steps[before - 1].call != nil, steps[before - 1].answered == nil {
+                pin?.approach.insert(.sleep(.milliseconds(2)), at: 0)
+            }
+            return pin
         case .election:
-            guard interruption.progress.isFresh else { return nil }
+            // Without its rival, a node that has lost would win the replay.
+            let winner = steps[last...].first { $0.leader != nil }?.leader ?? leader
+            let hasLost = interruption.progress.hasRival && winner != round.node
+            guard interruption.progress.isFresh, !hasLost else { return nil }
             if let before, steps[before].command == .nodes(.timeout, [.node(round.node)]) {
                 return Pin(before...last, ofElection: interruption, holdsTimers: false)
             }
@@ -88,8 +104,11 @@ extension Transcript {
     /// Returns a pin that keeps the step's pause, and then waits until the cluster has got at least as far.
     private func loosePin(at index: Int) -> Pin? {
         let step = steps[index]
+        // Only a leader's messages are sure to come, and the pin of a later step may need a `timeout`.
+        guard let leader = step.leader, step.command.name != .timeout else { return nil }
         var pin = Pin(steps: index...index, action: [.command(step.command)])
         if let link = step.link {
+            guard link.from == leader || link.to == leader else { return nil }
             let continuesFreeze = index > 0 && step.freeze != nil && steps[index - 1].freeze == step.freeze
             guard !continuesFreeze, step.freeze == nil || step.freeze != origin.prologue?.freeze else { return nil }
             pin.approach = [.when(.message(link), .freeze), .wait(for: .message(link))]
@@ -98,43 +117,9 @@ extension Transcript {
             pin.approach = [
                 .wait(for: progress.isDecided ? write.isCommitted : write.isStored(on: progress.round.node))
             ]
-        } else if let leader = step.leader {
+        } else {
             pin.approach = [.wait(for: .leads(leader))]
         }
         return pin
     }
-}
-
-/// The commands that have interrupted one round.
-struct Interruption {
-    /// The progress at the last of them, and its time.
-    let progress: RoundProgress
-    let at: Instant
-    /// The action on each message, by the node at its other end.
-    private(set) var requests: [(peer: NodeID, action: MessageAction)] = []
-    private(set) var answers: [(peer: NodeID, action: MessageAction)] = []
-    private(set) var announcements: [(peer: NodeID, action: MessageAction)] = []
-    private(set) var faults: [Statement.Kind] = []
-
-    init?(_ steps: ArraySlice<Transcript.Step>) {
-        guard let last = steps.last, let progress = last.progress else { return nil }
-        self.progress = progress
-        at = last.at
-        for step in steps where step.command.name != .step {
-            switch (step.command, step.progress?.part) {
-            case (.messages(let action, _), .request(let peer)?): requests.append((peer, action))
-            case (.messages(let action, _), .answer(let peer)?): answers.append((peer, action))
-            case (.messages(let action, _), .announcement(let peer)?): announcements.append((peer, action))
-            default: faults.append(.command(step.command))
-            }
-        }
-    }
-
-    /// Returns those of the nodes whose request and answer the commands have left alone.
-    func untouched(_ nodes: [NodeID]) -> [NodeID] {
-        nodes.filter { node in !(requests + answers).contains { $0.peer == node } }
-    }
-
-    func link(to peer: NodeID) -> ClusterState.LinkID { ClusterState.LinkID(from: progress.round.node, to: peer) }
-    func link(from peer: NodeID) -> ClusterState.LinkID { ClusterState.LinkID(from: peer, to: progress.round.node) }
 }

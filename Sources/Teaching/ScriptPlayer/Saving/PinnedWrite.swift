@@ -54,13 +54,18 @@ struct PinnedWrite {
 }
 
 extension Transcript {
-    /// Returns the lines that check the fate of the write or the election that the last what-if has interrupted.
-    func fate(in state: ClusterState) -> [String] {
-        guard let fault = firstFaults.last, omitted == 0 else { return [] }
-        let write = steps[fault].progress.flatMap { PinnedWrite($0.round, in: self) }
-        guard let leader = state.leader, let fate = write == nil ? .leads(leader.id) : write?.fate(at: leader) else {
-            return ["# The what-if was saved before its write or its election was decided."]
+    /// Returns the fate of the write or the election that the last what-if has interrupted; `nil` if it is open.
+    func fate(in state: ClusterState) -> Condition? {
+        guard let fault = firstFaults.last, let leader = state.leader, omitted == 0 else { return nil }
+        guard let round = steps[fault].progress?.round, let write = PinnedWrite(round, in: self) else {
+            return .leads(leader.id)
         }
+        return write.fate(at: leader)
+    }
+
+    /// Returns the lines that check that fate.
+    func ending(in state: ClusterState) -> [String] {
+        guard let fate = fate(in: state) else { return [] }
         // A client's retry or the new leader's first commit may come later than in the original.
         let waits: [Statement.Kind] =
             frozen == nil ? [.wait(for: state.isConverged ? .and(fate, .converged) : fate)] : []

@@ -103,6 +103,8 @@ struct RecentRounds: Sendable {
     /// Returns the round that a fault interrupts, or else the last one of the leader.
     func current(in state: ClusterState) -> Round? {
         let running = all.filter { state[$0.node]?.isRunning ?? false }
-        return running.first { $0.isFresh(in: state) } ?? running.first { $0.node == state.leader?.id }
+        let fresh = running.filter { $0.isFresh(in: state) }
+        let leader = state.leader?.id
+        return fresh.first { $0.node == leader } ?? fresh.first ?? running.first { $0.node == leader }
     }
 }

@@ -9,6 +9,10 @@ final class RoundProgress: Sendable {
     let isFresh: Bool
     /// True if the write was committed, or the election won.
     let isDecided: Bool
+    /// True if another node was asking for votes or pre-votes, or had won the same term.
+    let hasRival: Bool
+    /// The requests whose latency was over, by their numbers. They may have left their link, and then survive a fault.
+    let dueRequests: [UInt64]
     /// The nodes that didn't have the request yet.
     let unreached: [NodeID]
     /// The nodes whose answer hadn't arrived yet.
@@ -29,6 +33,12 @@ final class RoundProgress: Sendable {
         switch round.subject {
         case .write(_, let index, _, _): isDecided = index <= state[round.node]?.commit ?? .zero
         case .election: isDecided = state[round.node]?.role == .leader
+        }
+        let others = state.nodes.filter { $0.isRunning && $0.id != round.node }
+        hasRival = others.contains { $0.role == .leader ? $0.term >= round.term : $0.role != .follower }
+        let due = state.inFlight.all.map { $0.sent }.filter { $0.due ?? .zero <= state.now }
+        dueRequests = due.filter { round.part(of: $0.message, in: state) == .request(to: $0.message.to) }.map {
+            $0.number
         }
         let peers = state.nodes.filter { peer in
             let links = [state.link(from: round.node, to: peer.id), state.link(from: peer.id, to: round.node)]

@@ -32,9 +32,9 @@ extension Transcript {
         let name = path.split { $0 == "/" }.last.map { String($0) } ?? path
         let broken = Set(state.audit.findings.map { $0.property }).sorted { $0.rawValue < $1.rawValue }
         let title = name.hasSuffix(".raft") ? String(name.dropLast(5)) : name
-        let fate = isPinned ? fate(in: state.clusterState) : []
+        let ending = isPinned ? ending(in: state.clusterState) : []
         return text(titled: title, savedAt: time, breaking: broken, isPinned: isPinned)
-            + fate.map { $0 + "\n" }.joined()
+            + ending.map { $0 + "\n" }.joined()
             + outcome(in: state.clusterState).map { Script.outcomeMark + $0 + "\n" }.joined()
             + (origin.look.map { $0.comment + "\n" } ?? "")
     }

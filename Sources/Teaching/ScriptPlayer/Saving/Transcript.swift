@@ -36,10 +36,12 @@ package struct Transcript: Sendable {
         /// For such a command: the message's link, and whether it was a heartbeat or the answer to one.
         var link: ClusterState.LinkID?
         var isRoutine = false
-        /// True for a fault, and for a command about a message.
+        /// True for a fault, for a change of leader or members, and for a command about a message.
         var interferes = false
         /// The write or the election with which it has interfered.
         var progress: RoundProgress?
+        /// The nodes that got the request of that round in the same instant.
+        var lateArrivals: [NodeID] = []
 
         var isDropByHand: Bool { link != nil && command.name == .drop }
     }
@@ -103,6 +105,9 @@ package struct Transcript: Sendable {
 
     /// Maximum number of commands that are kept.
     static let stepsMax = 10_000
+    private static let otherInterferences: [CommandName] = [
+        .deliver, .drop, .duplicate, .timeout, .transfer, .add, .remove,
+    ]
 
     package init() {}
 
@@ -161,6 +166,7 @@ package struct Transcript: Sendable {
         case .command(let done): apply(done, given: clusterState)
         case .link(let state) where steps.isEmpty: latency = state.latencyMin...state.latencyMax
         case .called(let call): note(call)
+        case .delivered(let delivered): if steps.last?.progress != nil { note(delivered) }
         case .returned(let answer):
             guard let last = steps.indices.last, steps[last].call == answer.call, answer.result != .unknown,
                 omitted == 0
@@ -202,7 +208,7 @@ package struct Transcript: Sendable {
             running: running,
             hasHeldTimers: hasHeldTimers, areAllTimersHeld: clusterState.nodes.allSatisfy { $0.isTimerHeld },
             timeout: clusterState.settings?.electionTimeout.last ?? .zero)
-        step.interferes = done.isFault || command.capability == .messages
+        step.interferes = done.isFault || Transcript.otherInterferences.contains(command.name)
         if case .messages(let action, .numbered(let number)) = command {
             guard let sent = clusterState.inFlight[number]?.sent else { return }
             describe(action, of: sent, in: &step, given: clusterState)
@@ -229,6 +235,11 @@ package struct Transcript: Sendable {
         step.progress = rounds.round(of: message, in: state).map { RoundProgress(of: $0, about: message, in: state) }
         let isOldNews = message.match.map { $0 == state[link.to]?.peers[link.from]?.match } ?? false
         step.isRoutine = message.isHeartbeat || isOldNews
+    }
+
+    private mutating func note(_ delivered: MessageDelivered) {
+        guard let step = steps.last, let progress = step.progress, now - step.at < .milliseconds(1) else { return }
+        if progress.dueRequests.contains(delivered.number) { steps[steps.count - 1].lateArrivals.append(delivered.to) }
     }
 
     /// Adds a call's number to the command that made the call. Clients call in the order of their commands.
