@@ -47,6 +47,6 @@ package struct Effects: Sendable {
         draft = nil
         snapshotTasks.removeAll(keepingCapacity: true)
         replaced = nil
-        events.removeAll(keepingCapacity: true)
+        events.removeAllKeepingLittle()
     }
 }

@@ -94,7 +94,7 @@ extension Replica {
 
         /// Removes all actions, but keeps the allocated memory.
         mutating func clear() {
-            events.removeAll(keepingCapacity: true)
+            events.removeAllKeepingLittle()
             messages.removeAll(keepingCapacity: true)
             if !notices.isEmpty { notices = [] }
             writes.removeAll(keepingCapacity: true)

@@ -196,7 +196,7 @@ package struct Replica: Sendable {
             effects.write = nil
         }
         for event in effects.events { emit(event) }
-        effects.events.removeAll(keepingCapacity: true)
+        effects.events.removeAllKeepingLittle()
         for reply in effects.replies { send(reply) }
         effects.replies.removeAll(keepingCapacity: true)
         if let draft = effects.draft { self.draft = draft }

@@ -56,8 +56,8 @@ package struct WriteAheadLog<D: Disk> {
     private static var statementSize: Int { RecordFrame.size(payload: SegmentFormat.marked.storedMax(11)) }
     /// The largest batch that counts as small, in bytes. A batch is everything that one sync makes durable.
     private static var smallBatchMax: Int { 16 << 10 }
-    /// The maximum memory that is kept for the next frame, in bytes.
-    private static var frameKeptMax: Int { 4 << 20 }
+    /// The maximum memory that is kept for the next frame, in bytes. It is small for simulated disks, which are copied.
+    private var frameKeptMax: Int { segmentBytesMax / 16 }
     /// The size at which the next file is started, in bytes.
     package static var segmentBytesMax: Int { 64 << 20 }
 
@@ -321,7 +321,7 @@ package struct WriteAheadLog<D: Disk> {
         nextFrame += 1
         length += writer.bytes.count
         statedLength = certainLength
-        if writer.bytes.count <= WriteAheadLog.frameKeptMax { swap(&frame, &writer.bytes) }
+        if writer.bytes.count <= frameKeptMax { swap(&frame, &writer.bytes) }
     }
 }
 
