@@ -47,15 +47,17 @@ struct PageTests {
     @Test("an event's cause can't be shown once it has been removed from the timeline")
     func longAgo() {
         var stage = stage()
-        let clock = Event(at: stage.model.run.now, sequence: 1, kind: .clock(rate: 0.1))
-        stage.update(.events(Array(repeating: clock, count: 120_000), now: stage.model.run.now))
+        let clock = Event(at: stage.model.run.now, sequence: 100_000, kind: .clock(rate: 0.1))
+        stage.update(.events([clock], now: stage.model.run.now))
+        stage.update(.forgot(upTo: clock.sequence - 1))
         stage.type("!")
         for _ in 0..<40 {
             stage.press(.down, .enter)
             #expect(stage.page == .rules)
         }
         stage.press(.up)
-        while !stage.screen.contains("no longer kept") { stage.press(.up, .enter) }
+        for _ in 0..<40 where !stage.screen.contains("no longer kept") { stage.press(.up, .enter) }
+        #expect(stage.screen.contains("no longer kept"))
     }
 
     @Test("at an earlier moment a message's page shows that it isn't sent yet")
