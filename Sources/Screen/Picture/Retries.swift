@@ -15,7 +15,7 @@ struct Retries: Sendable {
 
     /// Applies an event that `state` doesn't include yet.
     mutating func apply(_ event: Event, before state: ClusterState) {
-        guard state.load == nil, case .node(let id, _, let change) = event.kind, let node = state[id] else { return }
+        guard case .node(let id, _, let change) = event.kind, let node = state[id] else { return }
         switch change {
         case .raft(.appended(let appended)) where node.role == .leader:
             if Retries.areSkipped(in: state) { addRetries(among: appended.entries, from: appended.first, to: node.log) }
