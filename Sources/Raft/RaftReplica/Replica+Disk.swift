@@ -41,7 +41,7 @@ extension Replica {
         if let last { handle(.raft(.durable(last)), at: now) }
     }
 
-    /// Tells the node that the snapshot for its followers is another file now, because another driver has taken over.
+    /// Replaces the snapshot that the node sends to its followers. A new driver has its own file.
     package mutating func replaceOpenSnapshot(by image: SnapshotImage, at now: Instant) {
         handle(.raft(.snapshot(.opened(image))), at: now)
     }

@@ -20,7 +20,7 @@ package final class EventQueue: Sendable {
         var next: UInt64
         /// The number of dropped events that no waiting event reports; `nil` if none was dropped.
         var dropped: Int?
-        /// True if the waiting events tell the reader that it doesn't know any node's log.
+        /// True if a notice of dropped events is waiting, and no later event describes a whole log.
         var hasWarned = false
         var entries: [JournalEntry] = []
 

@@ -43,7 +43,7 @@ extension EffectRunner {
         update(.forgot(upTo: forgotten))
     }
 
-    /// Tells the cluster which moment the screen shows, and the screen whether a branch can begin there.
+    /// Keeps the shown moment in the cluster's past, and passes its obstacle to the dashboard.
     func reportObstacle() {
         guard let past = stage.cluster?.past, let run = dashboard?.run else { return }
         past.shown = run.past?.clusterState.sequence

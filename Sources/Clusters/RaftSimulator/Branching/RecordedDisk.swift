@@ -95,7 +95,10 @@ struct RecordedDisk {
         // The disk's thread finishes a write before it closes the files, unless the power is cut.
         if how != .power { finishSync() }
         isOpen = false
-        (sync, draft, task, sent) = (nil, nil, nil, nil)
+        sync = nil
+        draft = nil
+        task = nil
+        sent = nil
         guard how == .wipe else { return }
         wiped = contents.take()
         parts = []

@@ -48,7 +48,7 @@ extension Transcript {
             ? nil : "but with no ending: save again after a leader commits"
     }
 
-    /// True if a replay may drop another message in the place of one that was dropped by hand, and was no heartbeat.
+    /// True if a replay may miss a message that was dropped by hand. Heartbeats don't count.
     private var hasUnpinnedDrop: Bool {
         let exact = pins.filter { $0.startsRound }
         return steps.indices.contains { index in

@@ -19,7 +19,10 @@ struct PinnedWrite {
     /// Returns `nil` for an election, and if no condition can identify the write.
     init?(_ round: Round, in transcript: Transcript) {
         guard case .write(let operation, let index, _, let old) = round.subject else { return nil }
-        (self.round, self.operation, self.index, self.old) = (round, operation, index, old)
+        self.round = round
+        self.operation = operation
+        self.index = index
+        self.old = old
         let count = transcript.steps.count { step in
             if case .client(let client) = step.command { client.request == .write(operation) } else { false }
         }
