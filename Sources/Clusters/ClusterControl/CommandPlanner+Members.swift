@@ -93,3 +93,13 @@ extension CommandPlanner {
         }
     }
 }
+
+extension Configuration {
+    /// Returns a sentence that names the removals that are cancelled by removing these nodes; `nil` if there are none.
+    package func cancellation(byRemoving removed: NodeSet) -> String? {
+        let kept = votersKept(byRemoving: removed)
+        guard !kept.isEmpty else { return nil }
+        let outcome = kept.count == 1 ? "stays a voter" : "stay voters"
+        return "removing \(removed.intersection(learners)) cancels the removal of \(kept), which \(outcome)"
+    }
+}

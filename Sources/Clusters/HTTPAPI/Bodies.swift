@@ -19,6 +19,12 @@ package struct WriteBody: Codable {
     package var value: Int64?
 }
 
+/// The response to a command that has had a further effect.
+struct NoteBody: Encodable {
+    let ok = true
+    let note: String
+}
+
 /// The response to `GET /kv`.
 package struct KeysBody: Codable {
     private var keys: [String]

@@ -43,10 +43,12 @@ package struct NodeStatus: Codable, Hashable, Sendable {
     package var answeringVoters: [NodeID]?
     /// `nil` unless the disk hangs.
     package var diskHangSeconds: Int?
+    /// The members that wait to become voters; `nil` if there are none, and from versions before 0.6.0.
+    package var learners: [NodeID]?
 
     private enum CodingKeys: String, CodingKey {
         case node, role, halted, excluded, term, leader, commit, applied, last, snapshot, members, keys,
-            faults, undo, problems
+            faults, undo, problems, learners
         case clusterID = "founding"
         case answeringVoters = "answering_voters"
         case diskHangSeconds = "disk_hang_seconds"

@@ -28,6 +28,8 @@ package protocol ServedNode: Sendable {
 /// The result of a command to a ``ServedNode``.
 package enum OrderResult: Hashable, Sendable {
     case done
+    /// The command has taken effect, and has had this further effect.
+    case doneWithNote(String)
     /// The command has had no effect, for this reason.
     case failed(String)
     /// The command has had no effect so far, for this reason, but may still have one.

@@ -89,9 +89,10 @@ final class NodeCommands: Sendable {
             if reason == nil, let refusal = host.refusalOfChange(adding: added, removing: removed) {
                 throw CommandError(refusal)
             }
+            let note = host.replica.node?.raft.configuration.cancellation(byRemoving: removed)
             host.handle(.intervention(.changeMembers(adding: added, removing: removed)))
             if let reason { throw CommandError("\(host.id) rejects the membership change: \(reason.sentence)") }
-            return .commit(host.replica.node?.raft.log.last ?? .zero)
+            return .commit(host.replica.node?.raft.log.last ?? .zero, note: note)
         }
     }
 

@@ -14,8 +14,8 @@ enum OrderEffect: Sendable {
     /// The node has a snapshot up to this index.
     case snapshot(LogIndex)
     case leader(NodeID)
-    /// This entry, which changes the members, is committed.
-    case commit(LogPosition)
+    /// This entry, which changes the members, is committed. `note` describes a further effect of the change.
+    case commit(LogPosition, note: String?)
 
     /// The effect of `orders`, which `host` has yet to carry out.
     init(of orders: [Order], on host: NodeHost) {
@@ -72,13 +72,15 @@ enum OrderEffect: Sendable {
                 return .failed("\(target) didn't take over in time: check that it runs, and that \(id) reaches it")
             }
             return .undecided("\(id) hasn't heard that \(target) leads: check the result with raft-tui status")
-        case .commit(let entry):
+        case .commit(let entry, let note):
             guard raft.commitIndex >= entry.index else {
                 return .undecided("no majority has stored the change yet: check the result with raft-tui status")
             }
             let term = raft.log.term(at: entry.index) ?? raft.currentTerm
-            return term == entry.term
-                ? .done : .failed("\(id) lost its leadership before the change was committed: retry")
+            guard term == entry.term else {
+                return .failed("\(id) lost its leadership before the change was committed: retry")
+            }
+            return note.map { .doneWithNote($0) } ?? .done
         }
     }
 }

@@ -56,9 +56,15 @@ public struct Configuration: Hashable, Sendable {
     /// Whether no change is in progress.
     public var isSettled: Bool { !isJoint && target == voters }
 
-    /// The value of ``target`` after a change that adds `added` and removes `removed`.
+    /// The value of ``target`` after a change that adds `added` and removes `removed`. Removing a learner cancels the
+    /// removals that wait for it.
     public func target(adding added: NodeSet, removing removed: NodeSet) -> NodeSet {
-        target.union(added).subtracting(removed)
+        target.union(added).union(votersKept(byRemoving: removed)).subtracting(removed)
+    }
+
+    /// The voters whose removal is cancelled, because a learner of their change is among `removed`.
+    package func votersKept(byRemoving removed: NodeSet) -> NodeSet {
+        removed.intersection(learners).isEmpty ? [] : voters.subtracting(target).subtracting(removed)
     }
 
     /// Whether the change only removes learners. It is then allowed during another change, because that one would never

@@ -339,7 +339,7 @@ extension ServedNode {
     /// Returns why a command hasn't taken effect; `nil` if it has.
     func perform(line: String) async -> String? {
         switch await perform(line: line, awaitsEffect: true) {
-        case .done: nil
+        case .done, .doneWithNote: nil
         case .failed(let reason), .undecided(let reason): reason
         }
     }

@@ -151,7 +151,7 @@ struct MembershipTests {
         #expect(bench[n1].commitIndex == LogIndex(1))
     }
 
-    @Test("removing a learner cancels its promotion, and a change that waits for it continues")
+    @Test("removing a learner cancels the removals of its change, and the other learners continue")
     func givesUp() {
         var bench = Workbench.led(3)
         bench.settleChange(adding: [n4])
@@ -162,15 +162,15 @@ struct MembershipTests {
         bench.settleChange(adding: [n4, n5], removing: [n3])
         #expect(bench[n1].changes.last == "n1,n2,n3 +n4 +n5")
         bench.settleChange(removing: [n4])
-        #expect(bench[n1].changes.suffix(3) == ["n1,n2,n3 +n5", "n1,n2,n5 with n1,n2,n3", "n1,n2,n5"])
+        #expect(bench[n1].changes.suffix(2) == ["n1,n2,n3 +n5", "n1,n2,n3,n5"])
     }
 
-    @Test("if a change's only learner is removed, the voters that it removes still go")
+    @Test("if a change's only learner is removed, all voters stay")
     func givesUpTheLast() {
         var bench = Workbench.led(3)
         bench.settleChange(adding: [n4], removing: [n3])
         bench.settleChange(removing: [n4])
-        #expect(bench[n1].changes == ["n1,n2,n3 +n4", "n1,n2"])
+        #expect(bench[n1].changes == ["n1,n2,n3 +n4", "n1,n2,n3"])
     }
 
     @Test("the last voter can't be removed, and a change without effect appends nothing")

@@ -38,6 +38,7 @@ extension HTTPHandler {
             return Response(json: body, hasLines: true, status: .serviceUnavailable, headers: ["Retry-After": "1"])
         }
         let state = status.state
+        let learners = Array(state.members?.learners ?? [])
         let body = NodeStatus(
             node: node.id, role: state.standing, isVoter: status.isVoter, halted: state.halted,
             excluded: state.excluded?.sentence(of: node.id), clusterID: status.clusterID.boundID,
@@ -47,7 +48,7 @@ extension HTTPHandler {
             faults: commands, undo: undo,
             firstMembers: status.firstMembers.areInForce ? Array(status.firstMembers.nodes) : nil,
             problems: status.problems.isEmpty ? nil : status.problems, answeringVoters: status.answeringVoters,
-            diskHangSeconds: status.diskHangSeconds)
+            diskHangSeconds: status.diskHangSeconds, learners: learners.isEmpty ? nil : learners)
         return Response(json: body, hasLines: true)
     }
 
@@ -129,6 +130,7 @@ extension HTTPHandler {
         }
         switch await node.perform(line: command, awaitsEffect: awaitsEffect) {
         case .done: return awaitsEffect ? .done : Response(json: ["ok": true], status: .accepted)
+        case .doneWithNote(let note): return Response(json: NoteBody(note: note))
         case .failed(let reason): throw HTTPError(.badRequest, reason)
         case .undecided(let reason): throw HTTPError(.gatewayTimeout, reason)
         }
