@@ -31,16 +31,30 @@ package struct StatusTable: Hashable, Sendable {
     /// The statuses of the nodes that take part in a cluster.
     private var statuses: [NodeStatus] { rows.compactMap(\.finding.status).filter { $0.excluded == nil } }
 
-    /// The members according to the leader or, without a leader, to the first node that answers.
-    private var members: Set<NodeID> {
-        let statuses = statuses
-        return Set((NodeStatus.leader(of: statuses) ?? statuses.first)?.members ?? [])
+    /// The leader or, without a leader, the first node with the longest log. An empty node can only guess the members.
+    private var bestInformed: NodeStatus? { NodeStatus.leader(of: statuses) ?? statuses.max { $0.last < $1.last } }
+
+    private var hasUnnamedRow: Bool { rows.contains { $0.node == nil } }
+
+    private var members: Set<NodeID> { Set(bestInformed?.members ?? []) }
+
+    /// The members among which majorities are counted.
+    private var voters: Set<NodeID> { members.subtracting(bestInformed?.learners ?? []) }
+
+    /// The voters that are at none of the addresses.
+    private var unlisted: Set<NodeID> { voters.subtracting(rows.compactMap(\.node)) }
+
+    /// The unlisted voters that keep up with the leader.
+    private var unlistedButAnswering: Set<NodeID> {
+        // An address that doesn't answer may be theirs, and the leader notices a failure only after a second.
+        guard !hasUnnamedRow else { return [] }
+        return unlisted.intersection(NodeStatus.leader(of: statuses)?.answeringVoters ?? [])
     }
 
-    /// Why the cluster may be unavailable, as a sentence; `nil` if a majority of the members answers and there is a
-    /// leader.
+    /// Why the cluster may be unavailable, as a sentence; `nil` if a majority of the voters answers and there is a leader.
     package var trouble: String? {
-        let count = members.intersection(statuses.filter { $0.role != .halted }.map(\.node)).count
+        let count = voters.intersection(statuses.filter { $0.role != .halted }.map(\.node)).union(unlistedButAnswering)
+            .count
         if let split = NodeStatus.split(among: statuses) {
             return "\(split). Copy the keys that you need from one of them. Then, for each node of that one, "
                 + Violation.diskAdvice
@@ -48,25 +62,30 @@ package struct StatusTable: Hashable, Sendable {
         if count == 0, let reason = rows.lazy.compactMap(\.finding.status?.excluded).first { return reason }
         if count == 0 { return "no node answers: start the nodes, or check their addresses" }
         let healing = hasFaults ? "undo the faults with raft-tui heal" : nil
-        if 2 * count <= members.count {
+        let withoutVote = voters.intersection(statuses.filter { !$0.isVoter && $0.role != .halted }.map(\.node))
+        let hasLeader = NodeStatus.leader(of: statuses) != nil || hasUnlistedLeader
+        if !hasLeader, 2 * withoutVote.count >= voters.count, statuses.contains(where: { $0.last > .zero }) {
+            return "there is no leader, because most members have lost their disks: see raft-tui salvage --help"
+        }
+        if 2 * count <= voters.count {
+            if healing == nil, let address = addressOfUnlistedLeader {
+                return "only the leader knows whether a majority answers: add its address, \(address)"
+            }
             let advice =
                 healing
                 ?? "start the others, or add their addresses; if their disks are lost, see raft-tui salvage --help"
-            return "\(count) of \(members.count) members answer: \(advice)"
+            return "\(count) of \(voters.count) members answer: \(advice)"
         }
-        let hanging = members.intersection(statuses.filter { $0.diskHangSeconds != nil }.map(\.node))
-        if 2 * (count - hanging.count) <= members.count {
+        let hanging = voters.intersection(statuses.filter { $0.diskHangSeconds != nil }.map(\.node))
+        if 2 * (count - hanging.count) <= voters.count {
             return "no majority can store a write: repair the disk of \(NodeSet(hanging))"
         }
-        if NodeStatus.leader(of: statuses) != nil || hasUnlistedLeader { return nil }
-        if 2 * statuses.count(where: \.isVoter) <= members.count {
-            if statuses.count < members.count {
+        if hasLeader { return nil }
+        if 2 * statuses.count(where: \.isVoter) <= voters.count {
+            if count < voters.count {
                 return "there is no leader, because too few of the members that answer have a vote: start the others"
             }
-            if statuses.allSatisfy({ $0.term.rawValue == 0 }) {
-                return "no cluster was founded: start the nodes with empty directories, and without --replaces"
-            }
-            return "there is no leader, because most members have lost their disks: see raft-tui salvage --help"
+            return "no cluster was founded: start the nodes with empty directories, and without --replaces"
         }
         return "there is no leader: "
             + (healing ?? (problems.isEmpty ? "retry in a moment" : "solve the problems above"))
@@ -80,9 +99,10 @@ package struct StatusTable: Hashable, Sendable {
         let working = statuses.filter { $0.isVoter && $0.leader == leader.node && $0.diskHangSeconds == nil }.map(
             \.node)
         let failing = Set(rows.compactMap(\.node)).subtracting(working)
-        // A leader before 0.3.0 doesn't say which voters answer. A learner only makes this count more cautious.
-        let voters = members.intersection(leader.answeringVoters ?? working).subtracting(failing)
-        let spare = voters.count - (members.count / 2 + 1)
+        // A leader before 0.3.0 doesn't say which voters answer.
+        let majority = self.voters.count / 2 + 1
+        let voters = voters.intersection(leader.answeringVoters ?? working).subtracting(failing)
+        let spare = voters.count - majority
         // The leader can't see whether its followers would reach each other.
         let isInDoubt = statuses.contains { status in
             voters.contains(status.node)
@@ -98,7 +118,6 @@ package struct StatusTable: Hashable, Sendable {
 
     /// The problems that nodes have with their peers, each once, without those that the table shows already.
     package var problems: [String] {
-        let hasUnnamedRow = rows.contains { $0.node == nil }
         let all = statuses.flatMap { $0.problems ?? [] }.filter { problem in
             let isShown = hasUnnamedRow || rows.contains { $0.node == problem.peer }
             return !problem.isExpectedWhileDown || !isShown || statuses.contains { $0.node == problem.peer }
@@ -112,7 +131,18 @@ package struct StatusTable: Hashable, Sendable {
             guard let status = row.finding.status else { return true }
             return !status.isVoter || status.leader == nil || !status.faults.isEmpty || status.diskHangSeconds != nil
                 || status.problems?.contains { problems.contains($0.text) } == true
-        }.map { row in row.node.map { "\($0)" } ?? row.address.authority }
+        }.map { row in row.node.map { "\($0)" } ?? row.address.authority } + silentUnlisted.map { "\($0)" }
+    }
+
+    /// The unlisted voters that don't keep up with the leader.
+    private var silentUnlisted: NodeSet {
+        let isKnown = NodeStatus.leader(of: statuses)?.answeringVoters != nil && !hasUnnamedRow
+        return isKnown ? NodeSet(unlisted.subtracting(unlistedButAnswering)) : []
+    }
+
+    private var addressOfUnlistedLeader: String? {
+        guard hasUnlistedLeader, !hasUnnamedRow else { return nil }
+        return statuses.max { $0.term < $1.term }?.leaderAddress
     }
 
     /// Whether the nodes with the latest term follow a leader whose address isn't in the table.

@@ -8,7 +8,7 @@ struct Status: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Print the state of nodes that run as processes.",
         discussion: """
-            Exit status: 0 if a majority of the members answers and there is a leader, 1 if not or if there are two clusters, 64 usage. \
+            Exit status: 0 if a majority of the voters answers and there is a leader, 1 if not or if there are two clusters, 64 usage. \
             With --strict, any other problem gives 1, too.
             """)
 
