@@ -18,6 +18,15 @@ package struct NodeProblem: Codable, Hashable, Sendable {
         NodeProblem(with: node, "the disk of \(node) hangs: check its device before you stop another node")
     }
 
+    /// The commands that make a member with a new disk a voter again.
+    package static func remedy(for node: NodeID) -> String {
+        "type remove \(node.rawValue) and then add \(node.rawValue) in raft-tui watch"
+    }
+
+    package static func remedyWithoutLeader(for node: NodeID) -> String {
+        "once there is a leader, \(remedy(for: node)); if too few voters have their disks, see raft-tui salvage --help"
+    }
+
     private enum CodingKeys: String, CodingKey {
         case peer, text
         case isExpectedWhileDown = "expected_while_down"

@@ -3,6 +3,12 @@ import RaftEvents
 import RaftReplica
 
 extension Operator {
+    /// Empties a node's disk at any moment, if its peers can notice that. The supervisor starts it as before.
+    mutating func emptyDiskIfKnown(of index: Int) {
+        guard isKnownToAll(index) else { return }
+        emptyDisk(of: index)
+    }
+
     /// Empties a follower's disk at the worst moment: the last write needed it for its majority. The supervisor starts it
     /// without `--replaces`. Later it meets only the nodes that lack the write, so its vote would lose that write.
     mutating func loseDisk() throws(Verdict) {
@@ -18,24 +24,88 @@ extension Operator {
         else { return }
 
         let index = world.index(of: victim)
-        diary.append("empty the disk of \(victim)")
-        order(.stop(.wipe), on: index)
-        emptied.insert(victim)
-        confined = (victim, nil)
-        restart(index, with: lists[index])
-        if random.chance(0.5) { meet(leader, in: raft.currentTerm, index) }
-        try pass(.milliseconds(500))
-        if world.servers[index].replica.standing != .halted {
-            diary.append("add --replaces to \(victim)")
-            replacements.insert(victim)
+        if isKnownToAll(index) {
+            loseKnownDisk(of: index)
+        } else {
+            try loseUnknownDisk(of: index, ledBy: leader)
         }
-
         order(.stop(.power), on: index)
         confined = nil
         side.insert(victim)
         diary.append("restart \(victim), and cut off \(side)")
         restart(index, with: lists[index])
         try pass(.seconds(2))
+    }
+
+    /// The operator does nothing about the loss. The node may begin to catch up, and its peers may restart.
+    private mutating func loseKnownDisk(of index: Int) {
+        let victim = world.servers[index].id
+        confined = (victim, nil)
+        emptyDisk(of: index)
+        for peer in side.map(world.index(of:)) where random.chance(0.7) { restart(peer, with: lists[peer]) }
+        guard random.chance(0.6) else { return }
+        confined = nil
+        beginCatchingUp([index])
+    }
+
+    /// Makes the leader the only member, and adds the others again with empty disks, but without `--replaces`. The leader
+    /// is cut off while their logs have only the old entries in which they were voters.
+    mutating func rejoinEmpty() throws(Verdict) {
+        guard let leader = servingLeader, world.servers.indices.allSatisfy(isKnownToAll) else { return }
+        let others = world.servers.indices.filter { $0 != leader }
+        let nodes = NodeSet(others.map { world.servers[$0].id })
+        if random.chance(0.5) { salvage(leader, from: nil) } else { change(adding: [], removing: nodes, at: leader) }
+        try pass(.seconds(1))
+        side = []
+        for index in others { order(.stop(.kill), on: index) }
+        for index in others { emptyDisk(of: index) }
+        change(adding: nodes, removing: [], at: leader)
+        beginCatchingUp(others)
+        side = nodes
+        diary.append("cut off \(side)")
+        connect()
+        try pass(.seconds(2))
+    }
+
+    /// Lets time pass until each of these nodes has an entry on disk, for at most two seconds.
+    private mutating func beginCatchingUp(_ indices: [Int]) {
+        diary.append("begin the catch-up")
+        connect()
+        let end = world.now + .seconds(2)
+        for index in indices {
+            while world.servers[index].replica.node?.raft.durableIndex == .zero, world.now < end { world.step() }
+        }
+    }
+
+    /// The operator adds `--replaces` before the node meets its peers, unless the leader has made it halt.
+    private mutating func loseUnknownDisk(of index: Int, ledBy leader: Int) throws(Verdict) {
+        let victim = world.servers[index].id
+        let term = world.servers[leader].replica.term
+        confined = (victim, nil)
+        mayHalt.insert(victim)
+        emptyDisk(of: index)
+        if random.chance(0.5) { meet(leader, in: term, index) }
+        try pass(.milliseconds(500))
+        if world.servers[index].replica.standing != .halted {
+            diary.append("add --replaces to \(victim)")
+            replacements.insert(victim)
+        }
+    }
+
+    private mutating func emptyDisk(of index: Int) {
+        diary.append("empty the disk of \(world.servers[index].id)")
+        order(.stop(.wipe), on: index)
+        restart(index, with: lists[index])
+    }
+
+    /// Whether each other node that has a log has stored that this node has had one.
+    private func isKnownToAll(_ index: Int) -> Bool {
+        let node = world.servers[index].id
+        return world.olderNodes.isEmpty
+            && world.servers.allSatisfy { server in
+                if server.id == node || server.replica.node?.raft.log.last == .zero { return true }
+                return server.replica.knowsLog(of: node)
+            }
     }
 
     /// Connects the emptied node to the only leader that can notice the loss, until the node halts or that term ends.

@@ -9,7 +9,7 @@ import RaftStorage
 ///
 /// The nodes may form several clusters. Those with one cluster ID accept each other's messages, so they must commit the
 /// same entries. A supervisor restarts nodes at any moment. The operator avoids what the manual lists as undetectable:
-/// no emptied disk votes or catches up unnoticed, and a backup is salvaged.
+/// an emptied node meets no voter that has never known it, and a backup is salvaged.
 struct Operator {
     var world: World
     var random: Generator
@@ -18,8 +18,8 @@ struct Operator {
     /// The nodes that have `--replaces` on their command lines.
     var replacements = NodeSet()
     private var lastIncarnation = Incarnation.first
-    /// The nodes whose disks were emptied by accident. They may halt.
-    var emptied = NodeSet()
+    /// The nodes whose disks were emptied before all their peers knew them.
+    var mayHalt = NodeSet()
     /// A node that can reach at most one peer.
     var confined: (node: NodeID, peer: NodeID?)?
     /// The nodes on one side of a partition.
@@ -45,6 +45,7 @@ struct Operator {
             isControlled: true, after: previous)
         world.isAudited = false
         lists = Operator.all.map { _ in Operator.all }
+        if random.chance(0.3) { world.olderNodes = someNodes() }
     }
 
     mutating func run() -> SimulationRun.Verdict {
@@ -70,7 +71,7 @@ struct Operator {
     // MARK: - Mistakes
 
     private mutating func act(on index: Int) throws(Verdict) {
-        switch pick(13) {
+        switch pick(16) {
         case 0: restart(index, with: someNodes().with(world.servers[index].id))
         case 1: restart(index, with: Operator.all)
         case 2: try replaceDisk(of: index)
@@ -82,7 +83,9 @@ struct Operator {
         case 6, 7:
             let (nodes, adds) = (someNodes(), random.chance(0.7))
             for leader in leaders { change(adding: adds ? nodes : [], removing: adds ? [] : nodes, at: leader) }
-        case 8: try loseDisk()
+        case 8, 9: try loseDisk()
+        case 10: try rejoinEmpty()
+        case 11: emptyDiskIfKnown(of: index)
         default:
             side = side.isEmpty ? NodeSet((leaders.prefix(1) + [index]).map { world.servers[$0].id }) : []
             diary.append(side.isEmpty ? "heal" : "cut off \(side)")
@@ -172,6 +175,7 @@ struct Operator {
         identity.incarnation = replacements.contains(identity.node) ? lastIncarnation : .first
         identity.isReplacement = replacements.contains(identity.node) && !world.sabotage.contains(.ignoredReplaces)
         world.servers[index].replica.begin(anew: identity)
+        world.servers[index].replica.spareIncarnation = lastIncarnation
         if list != lists[index] { diary.append("start \(identity.node) as one of \(list)") }
         lists[index] = list
         connect()
@@ -204,7 +208,7 @@ struct Operator {
         replacements.insert(world.servers[index].id)
         try supervise(index, chance: 0.3)
         order(.stop(.wipe), on: index)
-        emptied.remove(world.servers[index].id)
+        mayHalt.remove(world.servers[index].id)
         try supervise(index, chance: 0.3)
         restart(index, with: lists[index])
     }
@@ -216,7 +220,7 @@ struct Operator {
         order(.start, on: index)
     }
 
-    private mutating func salvage(_ index: Int, from backup: SimulatedDisk?) {
+    mutating func salvage(_ index: Int, from backup: SimulatedDisk?) {
         order(.stop(.kill), on: index)
         let disk = backup ?? world.servers[index].disk
         if let found = try? Salvage(reading: disk), found.recovered.log.lastIndex > .zero {
@@ -227,7 +231,7 @@ struct Operator {
         order(.start, on: index)
     }
 
-    private mutating func change(adding added: NodeSet, removing removed: NodeSet, at leader: Int) {
+    mutating func change(adding added: NodeSet, removing removed: NodeSet, at leader: Int) {
         diary.append("\(removed.isEmpty ? "add \(added)" : "remove \(removed)") at \(world.servers[leader].id)")
         world.carryOut(.changeMembers(adding: added.intersection(lists[leader]), removing: removed), on: leader)
     }
@@ -244,7 +248,7 @@ struct Operator {
         if let reason = world.startFailure { throw .unreadable(reason) }
         for server in world.servers {
             guard let raft = server.replica.node?.raft else { continue }
-            if case .diskLost = raft.violation, emptied.contains(server.id) { continue }
+            if case .diskLost = raft.violation, mayHalt.contains(server.id) { continue }
             if let violation = raft.violation { throw failure("\(server.id) has halted: \(violation)") }
             var index = raft.log.firstIndex
             while index <= raft.commitIndex {

@@ -39,6 +39,8 @@ package struct World: Sendable {
     var auditsItself = true
     /// A node with the disk of another cluster. Its events are not part of this cluster's history.
     var stranger: NodeID?
+    /// The nodes that neither send nor receive ``KnownLogs``, like those before 0.6.0.
+    var olderNodes = NodeSet()
     /// The number of nodes at the start.
     let firstCount: Int
     var clients: [SimulatedClient] = []
@@ -103,6 +105,14 @@ package struct World: Sendable {
         case ignoredReplaces = "ignored-replaces"
         /// A node doesn't store that it has lost its disk.
         case forgottenHalt = "forgotten-halt"
+        /// An empty node doesn't check whether it has had a log.
+        case unnoticedEmptyDisk = "unnoticed-empty-disk"
+        /// An empty node checks whether it has had a log only before it votes.
+        case onlyVotesGuarded = "only-votes-guarded"
+        /// A node doesn't store which nodes have had a log.
+        case forgottenLogs = "forgotten-logs"
+        /// The log of a node that was removed, or left behind by a salvage, is forgotten.
+        case forgottenFormerVoters = "forgotten-former-voters"
     }
 
     /// Creates the world of `seed`. Its nodes and clients start by themselves, unless `isControlled` is true.
@@ -354,11 +364,24 @@ package struct World: Sendable {
         let index = index(of: message.to)
         if cuts[ClusterState.LinkID(from: message.from, to: message.to)] { return emitLost(number, message, .cut) }
         guard servers[index].replica.isRunning else { return emitLost(number, message, .unreachable) }
+        var message = message
+        if let stamp = message.knownLogs, !passes(stamp, of: message) { message.knownLogs = nil }
         step(.message(message, number: number), on: index)
         guard profile.reading > .zero else { return endTurn(of: index) }
         guard !servers[index].isReading else { return }
         servers[index].isReading = true
         schedule(.read(server: index, run: servers[index].replica.runCount), after: profile.reading)
+    }
+
+    /// Whether the receiver of `message` gets to see its stamp.
+    private func passes(_ stamp: KnownLogs.Stamp, of message: Message) -> Bool {
+        if olderNodes.contains(message.from) || olderNodes.contains(message.to) { return false }
+        guard !sabotage.isEmpty, servers[index(of: message.to)].replica.node?.raft.log.last == .zero else {
+            return true
+        }
+        if sabotage.contains(.forgottenFormerVoters) { return stamp.voters.contains(message.to) }
+        if case .voteRequest = message.body { return !sabotage.contains(.unnoticedEmptyDisk) }
+        return sabotage.isDisjoint(with: [.unnoticedEmptyDisk, .onlyVotesGuarded])
     }
 
     /// Ends a node's turn after it has read all messages that arrived together.
@@ -379,6 +402,7 @@ package struct World: Sendable {
             let writes = writes.map(sabotaged)
             if var identity, var disk = servers[index].files?.log.disk {
                 if sabotage.contains(.forgottenHalt) { identity.loss = nil }
+                if sabotage.contains(.forgottenLogs) { identity.knownLogs = KnownLogs() }
                 try identity.write(to: &disk)
                 servers[index].files?.log.disk = disk
             }

@@ -2,6 +2,7 @@ import ClusterTime
 import NodeForHTTP
 import RaftCore
 import RaftReplica
+import RaftStorage
 import RaftTransport
 import RealNode
 
@@ -17,14 +18,14 @@ extension NodeHost {
         let strangers = replica.exclusion == nil && isInformed ? replica.strangers : NodeSet()
         let connections = (endpoint?.problems ?? [:]).sorted { $0.key < $1.key }
         let disk = replica.diskHang(at: clock.now) == nil ? [] : [NodeProblem.hangingDisk(of: id)]
-        return disk + (objection.map { [problem(with: $0.peer, $0.objection)] } ?? [])
+        return disk + voteProblems(raft) + (objection.map { [problem(with: $0.peer, $0.objection)] } ?? [])
             + strangers.map {
                 let text = "\($0) has the disk of another cluster: if its keys aren't needed, "
                 return NodeProblem(with: $0, text + Violation.diskAdvice, isExpectedWhileDown: true)
             }
             + connections.filter {
                 raft.commitIndex == .zero || $0.value.isRejection || raft.configuration.contains($0.key)
-            }.map(problem) + memberProblems(raft) + voteProblems(raft)
+            }.map(problem) + memberProblems(raft) + changeProblems(raft)
     }
 
     private func problem(with peer: NodeID, _ objection: Bootstrap.Objection) -> NodeProblem {
@@ -52,6 +53,8 @@ extension NodeHost {
                 "\(id) can't reach \(place) (\(reason)): if \(peer) runs, compare its --raft with --peers, and check the firewall"
             case .unanswered:
                 "\(place) closes connections without an answer: upgrade it if its version is older, or correct --peers"
+            case .http:
+                "\(place) answers in HTTP: in --peers, use the --raft address of \(peer), not its --http address"
             case .unlisted: "\(peer) rejects \(id): \(listingAdvice(for: peer))"
             case .otherSecret:
                 "\(min(id, peer)) and \(max(id, peer)) have different secrets"
@@ -73,9 +76,28 @@ extension NodeHost {
     }
 
     private func voteProblems(_ raft: Raft) -> [NodeProblem] {
-        guard raft.commitIndex > .zero, !raft.isVoter, raft.configuration.voters.contains(id) else { return [] }
-        let remedy = "type remove \(id.rawValue) and then add \(id.rawValue) in raft-tui watch"
-        return [NodeProblem(with: id, "\(id) has a new disk and no vote: \(remedy)")]
+        let isListed =
+            raft.log.last == .zero ? !replica.witnessesOfLoss.isEmpty : raft.configuration.voters.contains(id)
+        guard isListed, replica.standing == .nonVoter else { return [] }
+        let cause = replica.identity.isReplacement ? "has" : "came back empty, so it has"
+        let remedy = raft.leader == nil ? NodeProblem.remedyWithoutLeader(for: id) : NodeProblem.remedy(for: id)
+        return [NodeProblem(with: id, "\(id) \(cause) a new disk and no vote: \(remedy)")]
+    }
+
+    /// Reports a change of members that this leader can't complete yet.
+    private func changeProblems(_ raft: Raft) -> [NodeProblem] {
+        let members = raft.configuration
+        guard let learner = members.learners.min(), let working = replica.workingMembers(at: clock.now) else {
+            return []
+        }
+        let silent = members.target.subtracting(NodeSet(working))
+        let lagging = NodeSet(members.learners.filter { !raft.hasCaughtUp($0) })
+        let awaited = lagging.isEmpty ? silent : lagging
+        guard !awaited.isEmpty else { return [] }
+        let removed = members.voters.subtracting(members.target)
+        let change = "add \(members.learners.numbers)" + (removed.isEmpty ? "" : " remove \(removed.numbers)")
+        let ending = "to give it up, type remove \(members.learners.numbers) in raft-tui watch"
+        return [NodeProblem(with: learner, "the change '\(change)' waits for \(awaited) to catch up: \(ending)")]
     }
 
     /// Compares `--peers` with the members. Only the leader is sure to know the latest ones.
@@ -93,4 +115,9 @@ extension NodeHost {
                     with: $0, "\(id) has no address for the member \($0): add \($0) to its --peers, and restart it")
             }
     }
+}
+
+extension NodeSet {
+    /// The nodes as a command names them, such as `4 5`.
+    fileprivate var numbers: String { map { "\($0.rawValue)" }.joined(separator: " ") }
 }

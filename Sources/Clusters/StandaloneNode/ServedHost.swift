@@ -30,6 +30,14 @@ package struct ServedHost: ServedNode {
     }
 
     package func start(_ calls: [ServedCall]) {
+        guard calls.contains(where: \.isLocalRead) else { return submit(calls) }
+        // Check before the reads, because the store may recover right after them.
+        host.execute { host in
+            submit(host.replica.isStoreRecovered ? calls : calls.map { $0.duringRecovery(of: id) })
+        }
+    }
+
+    private func submit(_ calls: [ServedCall]) {
         clients.eventLoop.execute { [clients, host] in
             for call in calls {
                 clients.value.request(call.request, once: call.key) { [completion = call.completion] result in
@@ -65,6 +73,22 @@ package struct ServedHost: ServedNode {
 
     /// Sets the node's HTTP address. While the node leads, its peers redirect clients there.
     package func setHTTPAddress(_ address: String) { host.execute { $0.httpAddress = address } }
+}
+
+extension ServedCall {
+    fileprivate var isLocalRead: Bool { request.readMode == .local }
+
+    /// Returns the call for a store that may still lack keys. A local read then fails instead of reporting them absent.
+    fileprivate func duringRecovery(of node: NodeID) -> ServedCall {
+        guard isLocalRead else { return self }
+        return ServedCall(request, once: key) { result in
+            switch result {
+            case .notFound, .keys:
+                completion(.error("\(node) hasn't caught up since it started: retry later, or ask another node"))
+            default: completion(result)
+            }
+        }
+    }
 }
 
 extension NodeHost {

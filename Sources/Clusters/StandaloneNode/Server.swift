@@ -106,6 +106,7 @@ package final class Server: Sendable {
             host.change { replica in
                 replica.drawsClusterID = true
                 replica.checksFirstMembers = true
+                replica.spareIncarnation = .anew
             }
         }
         // Emit events only while there are subscribers.

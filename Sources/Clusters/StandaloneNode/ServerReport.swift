@@ -10,6 +10,8 @@ import RealNode
 package enum ServerReport: Sendable {
     /// The node has started. `isVoter` is whether its vote counts.
     case started(NodeStarted, isVoter: Bool)
+    /// The node has learned that it was a voter with a log before its disk was emptied, and has given up its vote.
+    case lostLog
     /// The node has carried out this command, which came over HTTP.
     case ordered(String)
     /// The node's term, role or leader has changed.
@@ -36,6 +38,8 @@ package struct ServerState: Hashable, Sendable {
 final class Reporter {
     private let report: (ServerReport) -> Void
     private var lastState: ServerState?
+    /// The run whose start was reported last. A second start within one run is that of a new incarnation.
+    private var startedRun: UInt64?
 
     /// The present problems, each with the number of checks that have found it.
     private var ages: [NodeProblem: Int] = [:]
@@ -60,7 +64,11 @@ final class Reporter {
             switch event {
             case .failed(let reason): report(.failed(reason))
             case .hungUp(let reason): report(.hungUp(reason))
-            case .started(let started): report(.started(started, isVoter: host.replica.standing != .nonVoter))
+            case .started where startedRun == host.replica.runCount:
+                if !host.replica.witnessesOfLoss.isEmpty { report(.lostLog) }
+            case .started(let started):
+                startedRun = host.replica.runCount
+                report(.started(started, isVoter: host.replica.standing != .nonVoter))
             default:
                 guard event.isForOperator else { continue }
                 report(.noticed(Event(at: host.clock.now, sequence: 0, kind: .node(node, term, event))))

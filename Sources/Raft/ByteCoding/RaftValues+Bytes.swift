@@ -219,3 +219,14 @@ extension RemovalNotice: ByteCodable {
         self.init(index: try reader.read(), clusterID: try reader.read())
     }
 }
+
+extension KnownLogs: ByteCodable {
+    package func write<Output>(to writer: inout ByteWriter<Output>) { writer.write(owners) }
+
+    package init<Input>(from reader: inout ByteReader<Input>) throws(ByteReadingError) {
+        let owners: [Configuration.Member] = try reader.read()
+        // A node that has lost its log needs a higher incarnation.
+        guard owners.allSatisfy({ $0.incarnation.rawValue < .max }) else { throw .invalid("invalid incarnation") }
+        self.init(owners)
+    }
+}

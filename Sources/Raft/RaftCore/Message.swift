@@ -13,6 +13,8 @@ public struct Message: Hashable, Sendable {
     /// The cluster ID of the sender's log.
     package var clusterID = ClusterID()
     package var firstMembers: FirstMembers = FirstMembers()
+    /// `nil` unless the sender is a standalone node of 0.6.0 or later.
+    package var knownLogs: KnownLogs.Stamp?
 
     public init(from: NodeID, incarnation: Incarnation, to: NodeID, term: Term, body: Body) {
         self.from = from

@@ -30,6 +30,13 @@ extension Raft {
         configurations = ConfigurationHistory(base: first, log: log, after: .zero)
     }
 
+    /// Continues as a follower with a new incarnation, because the old one has lost its log (thesis §3.8).
+    package mutating func replaceIncarnation(by new: Incarnation) {
+        precondition(new > incarnation, "\(id) can't return from incarnation \(incarnation) to \(new)")
+        incarnation = new
+        role = .follower(FollowerState())
+    }
+
     // MARK: - Changes
 
     /// Starts a change that adds the members `added` and removes the members `removed`. If it can't start now, emits
@@ -98,7 +105,7 @@ extension Raft {
             append(Configuration(present.members.filter { present.voters.contains($0.id) }, voters: present.voters))
         } else if !present.isSettled {
             let learning = present.target.subtracting(present.voters)
-            guard learning.allSatisfy(hasCaughtUp) else { return }
+            guard learning.allSatisfy(hasCaughtUp), wouldWork(present.target, leadership) else { return }
             // Their answers as learners didn't count, and the next check of the quorum may come before their next ones.
             leaderState?.recentlyActive = leadership.recentlyActive.union(learning)
             append(step(from: present))
@@ -107,9 +114,17 @@ extension Raft {
         }
     }
 
+    /// Whether a majority of `voters` can store entries. Nodes may have failed since the change was accepted, and it takes
+    /// effect before it is committed (thesis §4.1), so no later change could undo it.
+    private func wouldWork(_ voters: NodeSet, _ leadership: LeaderState) -> Bool {
+        guard let workingMembers else { return true }
+        let working = workingMembers.intersection(voters).subtracting(votersWithLostDisks(leadership))
+        return working.count >= Configuration.majority(of: voters)
+    }
+
     /// Whether a learner has all entries up to the latest configuration's, and lacks at most ``Limits/learnerLagMax``
     /// entries of the whole log.
-    private func hasCaughtUp(_ learner: NodeID) -> Bool {
+    package func hasCaughtUp(_ learner: NodeID) -> Bool {
         // The leader has every entry. It is among the learners if its own removal is reverted.
         if learner == id { return true }
         guard let progress = progress(of: learner), !progress.isProbing, progress.installing == nil else {

@@ -22,7 +22,7 @@
 public struct Raft: Sendable {
     public let id: NodeID
     /// The incarnation of this node's disk.
-    public let incarnation: Incarnation
+    public internal(set) var incarnation: Incarnation
     public internal(set) var settings: Settings
     /// The cluster's configurations: the one at the start of the log, and those in its entries.
     package internal(set) var configurations: ConfigurationHistory
@@ -55,6 +55,9 @@ public struct Raft: Sendable {
     var tail = Tail()
     /// The log's entries before the last compaction. Their memory is freed in small batches.
     var discarded: [Entry] = []
+    /// The members that can store entries now, if the host keeps track of them. A change of members then waits until they
+    /// are a majority of the new voters.
+    package var workingMembers: NodeSet?
     /// The broken invariant that halted this node. A halted node ignores all inputs.
     public internal(set) var violation: Violation?
 

@@ -3,7 +3,7 @@ import RaftCore
 /// An empty node's question to its peers before it helps to bootstrap a cluster, and their answers.
 ///
 /// The question is a request for a pre-vote in term 0. Nodes of every version reject it without any other effect, and
-/// their response is stamped with their cluster ID and first members.
+/// their response is stamped with their cluster ID, their first members and their ``KnownLogs``.
 ///
 /// The node starts no cluster if a peer belongs to one already, was started with other members, or rejects the connection.
 /// It goes ahead without a silent peer after one second or one election timeout, whichever is longer.
@@ -49,15 +49,15 @@ package struct Bootstrap: Sendable {
 
     /// Returns the peers to ask now.
     ///
-    /// - Parameter mayFound: False for a node without a vote, for which one answer of each peer is enough.
-    mutating func peersToAsk(at now: Instant, hasVote: Bool) -> NodeSet {
+    /// - Parameter asksAgain: False if one answer of each peer is enough.
+    mutating func peersToAsk(at now: Instant, asksAgain: Bool) -> NodeSet {
         // A proposal ends with its process. A cluster is still on its disks, and a peer that rejects this node may have one.
         objections = objections.filter {
             if case .proposes = $0.value.objection { now - $0.value.at < patience * 3 } else { true }
         }
         deadline = now + (now < patienceEnd ? heartbeat : patience)
         let silent = peers.subtracting(answered)
-        return now < patienceEnd || !hasVote ? silent : silent.union(NodeSet(objections.keys))
+        return now < patienceEnd || !asksAgain ? silent : silent.union(NodeSet(objections.keys))
     }
 }
 

@@ -37,6 +37,7 @@ package struct Node: Sendable {
     /// The last entry of a snapshot that was too large to keep. Entries are counted from there until the next attempt,
     /// as if it had been kept.
     var tooLarge: LogIndex?
+    var recovery = StoreRecovery()
 
     /// Creates a node that has just started and has applied nothing.
     package init(raft: Raft) { self.raft = raft }
@@ -59,15 +60,22 @@ package struct Node: Sendable {
         let isLeader, isVoter, isHalted, hasUnapplied, hasFailed: Bool
         /// The index of the latest configuration if it is committed, and zero otherwise.
         let committedChange: LogIndex
+        let incarnation: Incarnation
+        let electorate: NodeSet
+        let isChangingMembers, isEmpty, hasEntriesOnDisk, isStoreRecovered: Bool
     }
 
     /// This is `mutating`, so that an optional node is read in place.
     mutating func glance() -> Glance {
         let change = raft.configurations.latestIndex
+        let members = raft.configuration
         return Glance(
             term: raft.currentTerm, deadline: deadline, commit: raft.commitIndex, isLeader: raft.isLeader,
             isVoter: raft.isVoter, isHalted: raft.violation != nil, hasUnapplied: hasUnapplied,
-            hasFailed: diskFailure != nil, committedChange: change <= raft.commitIndex ? change : .zero)
+            hasFailed: diskFailure != nil, committedChange: change <= raft.commitIndex ? change : .zero,
+            incarnation: raft.incarnation, electorate: members.electorate, isChangingMembers: !members.isSettled,
+            isEmpty: raft.log.lastIndex == .zero, hasEntriesOnDisk: raft.durableIndex > .zero,
+            isStoreRecovered: recovery.isComplete)
     }
 
     /// Handles one input at the time `now`, and adds the resulting work to `effects`.
@@ -90,6 +98,10 @@ package struct Node: Sendable {
 
     mutating func replaceFirstMembers(by first: Configuration) { raft.replaceFirstMembers(by: first) }
 
+    mutating func replaceIncarnation(by new: Incarnation) { raft.replaceIncarnation(by: new) }
+
+    mutating func setWorkingMembers(_ members: NodeSet?) { raft.workingMembers = members }
+
     // MARK: - Steps
 
     mutating func step(_ input: Input, at now: Instant, _ effects: inout Effects) {
@@ -97,6 +109,7 @@ package struct Node: Sendable {
         output.clear()
         output.isObserved = effects.isObserved
         raft.handle(input, at: now, into: &output)
+        if !recovery.isComplete { recovery.note(input, applied: applied, raft) }
         for observation in output.observations { effects.events.append(.raft(observation)) }
         if let write = output.write {
             // One input causes at most one write: a second would overwrite the first.
@@ -134,6 +147,7 @@ package struct Node: Sendable {
 
     private mutating func finishStep(_ effects: inout Effects) {
         applyCommitted(&effects)
+        if !recovery.isComplete { recovery.note(applied: applied, raft) }
         answerConfirmedReads(&effects)
         takeSnapshotIfDue(&effects)
     }

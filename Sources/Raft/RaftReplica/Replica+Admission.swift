@@ -9,6 +9,7 @@ extension Replica {
 
     /// Returns whether Raft may handle `message`.
     mutating func admit(_ message: Message, at now: Instant) -> Bool {
+        if checksFirstMembers, !admitUnlessLogIsLost(message) { return false }
         let isOther = checksFirstMembers && hasOtherFirstMembers(message)
         if isOther || message.clusterID.number != idCheck.clusterID.number, let raft = node?.raft,
             isOther || idCheck.isForeign(message, raft)

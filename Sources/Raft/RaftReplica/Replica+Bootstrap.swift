@@ -83,7 +83,8 @@ extension Replica {
         if bootstrap.deadline <= now {
             let incarnation = diskIdentity?.incarnation ?? .first
             let question = Message.Body.voteRequest(VoteRequest(poll: .preVote, last: .zero, ignoresLeader: false))
-            for peer in bootstrap.peersToAsk(at: now, hasVote: incarnation == .first) {
+            let needsNews = incarnation == .first || !witnessesOfLoss.isEmpty
+            for peer in bootstrap.peersToAsk(at: now, asksAgain: needsNews) {
                 var message = Message(from: id, incarnation: incarnation, to: peer, term: .zero, body: question)
                 message.firstMembers = statedMembers
                 effects.messages.append(message)

@@ -6,10 +6,11 @@ import RaftEvents
 
 extension Replica {
     private var canWrite: Bool { (!writes.isEmpty || idCheck.unsaved != nil || isIdentityUnsaved) && writing == nil }
-    private var canDraft: Bool { draft != nil && !isDrafting && isClusterIDSaved }
-    private var canDoTask: Bool { !tasks.isEmpty && !isAtTask && isClusterIDSaved }
-    /// Snapshots wait for this, because after a crash they would be left with the cluster ID of an earlier log.
-    private var isClusterIDSaved: Bool { idCheck.unsaved == nil && !isIdentityUnsaved && writing?.hasClusterID != true }
+    private var canDraft: Bool { draft != nil && !isDrafting && isIdentitySaved }
+    private var canDoTask: Bool { !tasks.isEmpty && !isAtTask && isIdentitySaved }
+    /// True if the identity and the cluster ID are on disk. Snapshots wait for this, because after a crash they would be left
+    /// with the cluster ID of an earlier log.
+    var isIdentitySaved: Bool { idCheck.unsaved == nil && !isIdentityUnsaved && writing?.hasIdentity != true }
 
     /// Whether the disk can start some work now.
     var hasWorkForDisk: Bool { disk != .stall && !hasFailed && (canWrite || canDraft || canDoTask) }
@@ -22,7 +23,7 @@ extension Replica {
             swap(&actions.clusterID, &idCheck.unsaved)
             if isIdentityUnsaved { actions.identity = diskIdentity }
             writing = Writing(
-                last: actions.writes.last?.number, hasClusterID: actions.clusterID != nil || isIdentityUnsaved)
+                last: actions.writes.last?.number, hasIdentity: actions.clusterID != nil || isIdentityUnsaved)
             isIdentityUnsaved = false
         }
         if canDraft {

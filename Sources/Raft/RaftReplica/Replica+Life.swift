@@ -51,21 +51,32 @@ extension Replica {
         runCount += 1
         var node = Node(raft: raft, machine: opened.machine)
         node.appliesLater = appliesLater
+        // In one process, a wiped disk gets a new incarnation at once. A standalone node can't know whether it is new.
+        let isNew = recovered.hasNoEntries && found.incarnation == .first
+        node.recovery.isComplete = isNew && !checksFirstMembers
         (glance, self.node) = (node.glance(), node)
         idCheck = ClusterIDCheck(recovered.clusterID, raft)
-        let repairs = recovered.repairs.map { $0.sentence }
-        var started = NodeStarted(
-            incarnation: found.incarnation, vote: recovered.hardState.vote, log: TermRun.runs(of: raft.log),
-            base: raft.log.reportedBase, snapshot: raft.snapshot?.last, members: raft.configuration,
-            repairs: repairs, port: port)
-        if isObserved { started.entries = raft.log.reportedEntries }
-        emit(.started(started))
+        lostLogCheck = LostLogCheck(known: found.knownLogs)
+        emitStart(repairs: recovered.repairs.map { $0.sentence }, port: port)
         updateStanding(after: raft.violation == nil ? .vote : .halt)
         if let violation = raft.violation { emit(.raft(.halted(violation))) }
         // The store's contents come from the snapshot, and are in no earlier event of this run.
         if raft.snapshot != nil { emitState() }
         if isObserved, let timer = raft.electionTimer { emit(.raft(.timerSet(timer))) }
     }
+
+    mutating func emitStart(repairs: [String], port: Int?) {
+        guard let raft = node?.raft else { return }
+        var started = NodeStarted(
+            incarnation: raft.incarnation, vote: raft.votedFor, log: TermRun.runs(of: raft.log),
+            base: raft.log.reportedBase, snapshot: raft.snapshot?.last, members: raft.configuration,
+            repairs: repairs, port: port)
+        if isObserved { started.entries = raft.log.reportedEntries }
+        emit(.started(started))
+    }
+
+    /// True once the store has all that was committed before the node started.
+    package var isStoreRecovered: Bool { glance?.isStoreRecovered ?? false }
 
     /// The node's complete state; `nil` while it is down.
     package var state: NodeKeyframe? {

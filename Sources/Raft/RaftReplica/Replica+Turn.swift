@@ -21,6 +21,7 @@ extension Replica {
         }
         wasSeen = false
         putMessagesOnLinks(at: now)
+        if checksFirstMembers { stampKnownLogs() }
         swap(&actions, &turn)
         startDiskWork(&actions)
     }
@@ -62,6 +63,7 @@ extension Replica {
     private mutating func continueWork(at now: Instant) {
         if mustStop, turn.isEmpty { return end(.kill) }
         guard isAwake else { return }
+        finishChangeOfIncarnation()
         if !deferred.isEmpty {
             let inputs = deferred
             deferred = []

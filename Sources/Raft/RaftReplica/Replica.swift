@@ -46,13 +46,16 @@ package struct Replica: Sendable {
     /// a random number of its own.
     package var drawsClusterID = false
     var idCheck = ClusterIDCheck()
-    /// Whether the node states and checks its cluster's first members. Clusters in one process get them from one list.
+    /// Whether the node checks its cluster's first members, and looks for lost logs. Clusters in one process need neither.
     package var checksFirstMembers: Bool = false
     /// The identity of the open disk, and whether it has yet to be written.
     @Rare var diskIdentity: Identity?
     var isIdentityUnsaved = false
     /// `nil` unless the node is empty and checks first members.
     @Rare package internal(set) var bootstrap: Bootstrap?
+    var lostLogCheck = LostLogCheck()
+    /// An incarnation that no earlier disk of this node has had, in case the node finds that it has lost its log.
+    package var spareIncarnation: Incarnation = .first
     /// The peers whose last message came from another cluster.
     package internal(set) var strangers: NodeSet = NodeSet()
     /// Whether the node has ignored a message in this run because it came from another cluster.
@@ -97,9 +100,9 @@ package struct Replica: Sendable {
 
     /// The contents of one sync.
     struct Writing: Sendable {
-        /// The last of Raft's writes; `nil` if only the cluster ID has changed.
+        /// The last of Raft's writes; `nil` if only the identity or the cluster ID has changed.
         let last: WriteNumber?
-        let hasClusterID: Bool
+        let hasIdentity: Bool
     }
 
     /// Creates a node that has not started yet.
@@ -176,11 +179,17 @@ package struct Replica: Sendable {
         }
         if case .raft(.message(let message)) = input, !admit(message, at: now) { return }
         let before = glance
+        if checksFirstMembers, let before, before.isChangingMembers {
+            let working = workingMembers(at: now).map { NodeSet($0) }
+            node?.setWorkingMembers(working)
+        }
         let first = effects.messages.count
         node?.handle(input, at: now, into: &effects)
         stampMessages(from: first, after: input)
         takeEffects()
+        if checksFirstMembers, case .raft(.message(let message)) = input { learnLogs(from: message) }
         guard let before, let glance else { return }
+        if before.isChangingMembers { node?.setWorkingMembers(nil) }
         updateStanding(from: before, to: glance)
         if before.isLeader, glance.committedChange > before.committedChange {
             notifyRemoved(by: glance.committedChange)

@@ -17,6 +17,8 @@ package struct Identity: Hashable, Sendable {
     var hasLog = false
     /// Set once a leader has found that this disk lacks acknowledged entries. The node then halts at every start.
     package var loss: Loss?
+    /// It is stored in a second frame of the file, which programs before 0.6.0 ignore. So a downgrade stays possible.
+    package var knownLogs: KnownLogs = KnownLogs()
     /// True for `--replaces`: a first disk that is still empty gets this incarnation, too. It isn't stored.
     package var isReplacement: Bool = false
 
@@ -58,11 +60,20 @@ extension Identity {
 
     static func read(_ name: String, from disk: some Disk) throws(StorageError) -> Identity {
         let file = disk.path + "/" + name
-        guard case .frame(let payload, _, _) = RecordFrame.read(try disk.contents(of: name), at: 0, segment: 0) else {
+        let contents = try disk.contents(of: name)
+        guard case .frame(let payload, _, let next) = RecordFrame.read(contents, at: 0, segment: 0) else {
             throw .damaged(file: file, offset: 0, reason: "it contains no node identity")
         }
+        var logs: ArraySlice<UInt8>?
+        switch RecordFrame.read(contents, at: next, segment: 0) {
+        case .frame(let payload, _, _): logs = payload
+        case .end: break
+        case .torn(let reason), .damaged(let reason): throw .damaged(file: file, offset: next, reason: reason)
+        }
         do {
-            return try Identity(decoding: payload)
+            var identity = try Identity(decoding: payload)
+            if let logs { identity.knownLogs = try KnownLogs(decoding: logs) }
+            return identity
         } catch .unknownVersion(let version) {
             throw .unknownVersion(file: file, version: version)
         } catch {
@@ -74,7 +85,11 @@ extension Identity {
     package func write(to disk: inout some Disk) throws(StorageError) {
         if try disk.names().contains(Identity.draft) { try disk.remove(Identity.draft) }
         try disk.create(Identity.draft)
-        try disk.write(RecordFrame.encoded(encoded(), number: 0, segment: 0, offset: 0), to: Identity.draft, at: 0)
+        var contents = RecordFrame.encoded(encoded(), number: 0, segment: 0, offset: 0)
+        if !knownLogs.owners.isEmpty {
+            contents += RecordFrame.encoded(knownLogs.encoded(), number: 1, segment: 0, offset: contents.count)
+        }
+        try disk.write(contents, to: Identity.draft, at: 0)
         try disk.sync(Identity.draft)
         try disk.rename(Identity.draft, to: Identity.name)
         try disk.syncNames()

@@ -8,6 +8,8 @@ package enum ConnectionProblem: Hashable, Sendable {
     case unreachable(String)
     /// The other end has closed the connection without an answer, as nodes before wire version 7 do.
     case unanswered
+    /// An HTTP server answers at the address.
+    case http
     /// The peer's list of nodes lacks this one.
     case unlisted
     case otherSecret
@@ -17,7 +19,7 @@ package enum ConnectionProblem: Hashable, Sendable {
     /// True if a node runs at the peer's address, and refuses to work with this one.
     package var isRejection: Bool {
         switch self {
-        case .unreachable, .unanswered: false
+        case .unreachable, .unanswered, .http: false
         case .unlisted, .otherSecret, .rejected: true
         }
     }

@@ -24,7 +24,7 @@ package final class Endpoint {
     package let cluster: UInt64
     package let node: NodeID
     /// The incarnation of this node's disk: a number that increases when the disk is replaced.
-    package let incarnation: Incarnation
+    package private(set) var incarnation: Incarnation
     /// The nodes that may connect: all of the cluster, even if their addresses are still unknown.
     package var members: Set<NodeID>
     /// The secret that both ends of a connection must know; `nil` if connections need no proof.
@@ -113,6 +113,15 @@ package final class Endpoint {
         }
         outbound[peer]?.connectSoon()
         return (address.isName ? nil : outbound[peer]?.attempt) ?? loop.makeSucceededVoidFuture()
+    }
+
+    /// Continues with a new incarnation. Only the hello states it, so all connections to peers are opened again.
+    package func replaceIncarnation(by new: Incarnation) {
+        incarnation = new
+        for connection in outbound.values {
+            connection.disconnect()
+            connection.connectSoon()
+        }
     }
 
     /// The peers that have accepted this node's present connection.

@@ -29,6 +29,8 @@ enum Frame {
     case version(UInt8)
     /// The first members for all following messages on the connection, from version 8 on.
     case firstMembers(FirstMembers)
+    /// The known logs for all following messages on the connection, from version 10 on.
+    case knownLogs(KnownLogs.Stamp)
     /// Asks for ``handled(frame:)``.
     case fence
     /// All message frames up to this one have been handled.
@@ -92,11 +94,14 @@ struct Welcome: Hashable {
 enum FrameError: Error, Equatable, CustomStringConvertible {
     case oversized(Int)
     case unreadable(String)
+    /// The other end speaks HTTP.
+    case http
 
     var description: String {
         switch self {
         case .oversized(let size): "a frame of \(size) bytes (limit \(Frame.sizeMax))"
         case .unreadable(let what): "an invalid frame: \(what)"
+        case .http: "HTTP: --peers takes the nodes' --raft addresses, and clients use their --http addresses"
         }
     }
 }
@@ -108,13 +113,19 @@ final class FrameDecoder: NIOSingleStepByteToMessageDecoder {
     /// The current maximum size of a frame.
     var sizeMax: Int
 
+    /// The first four bytes of an HTTP response, and of the usual requests.
+    private static let httpStarts: Set<String> = ["HTTP", "GET ", "HEAD", "PUT ", "POST", "DELE"]
+
     init(sizeMax: Int) { self.sizeMax = sizeMax }
 
     func decode(buffer: inout ByteBuffer) throws -> ByteBuffer? {
         guard let size = buffer.getInteger(at: buffer.readerIndex, endianness: .little, as: UInt32.self) else {
             return nil
         }
-        guard size >= 1, Int(size) <= sizeMax else { throw FrameError.oversized(Int(size)) }
+        guard size >= 1, Int(size) <= sizeMax else {
+            let start = buffer.getString(at: buffer.readerIndex, length: 4) ?? ""
+            throw FrameDecoder.httpStarts.contains(start) ? FrameError.http : .oversized(Int(size))
+        }
         guard buffer.readableBytes >= 4 + Int(size) else { return nil }
         buffer.moveReaderIndex(forwardBy: 4)
         return buffer.readSlice(length: Int(size))

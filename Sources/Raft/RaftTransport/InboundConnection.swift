@@ -18,6 +18,7 @@ final class InboundConnection: ChannelInboundHandler {
     private var claimant: (hello: Hello, nonce: [UInt8])?
     private var clusterID = ClusterID()
     private var firstMembers = FirstMembers()
+    private var knownLogs: KnownLogs.Stamp?
     private var needsFlush = false
     private var handled: UInt64 = 0
     private var owesHandled = false
@@ -98,11 +99,13 @@ final class InboundConnection: ChannelInboundHandler {
                 from: caller.from, incarnation: caller.incarnation, to: endpoint.node, term: form.term,
                 body: form.body)
             (message.clusterID, message.firstMembers) = (clusterID, firstMembers)
+            message.knownLogs = knownLogs
             endpoint.delegate?.endpoint(endpoint, received: message, number: shown)
             handled = number
             owesHandled = owesHandled || wantsHandled
         case .clusterID(let clusterID): self.clusterID = clusterID
         case .firstMembers(let members): firstMembers = members
+        case .knownLogs(let stamp): knownLogs = stamp
         case .notice(let notice): endpoint.delegate?.endpoint(endpoint, received: notice)
         case .fence: owesHandled = true
         case .request(let request, let bytes):

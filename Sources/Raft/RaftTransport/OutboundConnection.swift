@@ -37,8 +37,11 @@ final class OutboundConnection {
     private var calls: UInt64 = 0
     /// The cluster ID of the last message on this connection.
     private var clusterID = ClusterID()
-    /// The first members of the last message; `nil` if the peer's version doesn't know them.
-    private var firstMembers: FirstMembers?
+    /// The first members and the known logs of the last message.
+    private var firstMembers = FirstMembers()
+    private var knownLogs: KnownLogs.Stamp?
+    /// The highest version that both ends speak.
+    private var version = Frame.helloVersion
     /// The reason why the last attempt has failed; `nil` once the peer has accepted a connection.
     private(set) var problem: ConnectionProblem?
     private var isRejected = false
@@ -69,6 +72,11 @@ final class OutboundConnection {
     func move(to address: Address, since: NIODeadline?) {
         guard address != self.address || since.map({ triedAt < $0 }) == true else { return }
         self.address = address
+        disconnect()
+    }
+
+    /// Closes the present connection, or abandons the present attempt.
+    func disconnect() {
         switch state {
         case .idle, .closed: break
         case .connecting: hasMoved = true
@@ -139,7 +147,9 @@ final class OutboundConnection {
         case (.success(let channel), .connecting):
             state = .open(channel)
             isHeardUp = false
-            (clusterID, firstMembers) = (ClusterID(), nil)
+            (clusterID, firstMembers) = (ClusterID(), FirstMembers())
+            knownLogs = nil
+            version = Frame.helloVersion
             isRejected = false
             framesSent = 0
             framesHandled = 0
@@ -205,10 +215,15 @@ final class OutboundConnection {
             connect()
             return .unreachable
         }
-        // Before the welcome, the peer's version is unknown, and the message would arrive without its first members.
-        guard mayTalk, isWelcome || message.firstMembers == FirstMembers() else { return .unreachable }
+        // Before the welcome, the peer's version is unknown, and the message would arrive without its stamps.
+        let hasStamps = message.firstMembers != FirstMembers() || message.knownLogs != nil
+        guard mayTalk, isWelcome || !hasStamps else { return .unreachable }
         guard channel.isWritable else { return .full }
-        if firstMembers != nil, message.firstMembers != firstMembers {
+        if version >= Frame.knownLogsVersion, let stamp = message.knownLogs, stamp != knownLogs {
+            knownLogs = stamp
+            write(.knownLogs(stamp), to: channel)
+        }
+        if version >= Frame.firstMembersVersion, message.firstMembers != firstMembers {
             firstMembers = message.firstMembers
             write(.firstMembers(message.firstMembers), to: channel)
         }
@@ -304,7 +319,7 @@ final class OutboundConnection {
             framesHandled = max(framesHandled, min(number, framesSent))
             return true
         case .version(let version):
-            if version >= Frame.firstMembersVersion { firstMembers = FirstMembers() }
+            self.version = version
             return true
         case .refusal(let reason):
             isRejected = true
@@ -316,7 +331,7 @@ final class OutboundConnection {
         case .reply(let number, let bytes):
             asked.removeValue(forKey: number)?.answer(.success(bytes))
             return true
-        case .hello, .proof, .message, .fence, .request, .clusterID, .notice, .firstMembers: return false
+        case .hello, .proof, .message, .fence, .request, .clusterID, .notice, .firstMembers, .knownLogs: return false
         }
     }
 
@@ -340,10 +355,14 @@ final class OutboundConnection {
         return true
     }
 
-    func complain(_ reason: String) {
+    func complain(of error: any Error) {
         // The rejection was reported with its reason.
         guard !isRejected else { return }
-        endpoint.delegate?.endpoint(endpoint, closedConnectionBecause: "\(peer) sent \(reason)")
+        if case FrameError.http = error {
+            (isRejected, problem) = (true, .http)
+            pause = OutboundConnection.pauseMax
+        }
+        endpoint.delegate?.endpoint(endpoint, closedConnectionBecause: "\(peer) sent \(error)")
     }
 
     func complainOfSilence() {
@@ -374,7 +393,7 @@ private final class OutboundHandler: ChannelInboundHandler {
                 if connection.isWelcome { decoder.sizeMax = Frame.sizeMax }
             }
         } catch {
-            connection.complain("\(error)")
+            connection.complain(of: error)
             context.close(promise: nil)
         }
     }

@@ -40,6 +40,9 @@ extension NodeHost {
 
     /// Sends a message over the socket.
     func transmit(_ message: Message, number: UInt64) {
+        if let endpoint, message.incarnation > endpoint.incarnation {
+            endpoint.replaceIncarnation(by: message.incarnation)
+        }
         // The command `step` must know which messages were handled. It needs a stopped clock. So while the clock is slow
         // or stopped, each message asks its receiver for a confirmation. For earlier ones, ``activity()`` asks.
         switch resources?.endpoint.send(message, number: number, wantsHandled: clock.rate < 1) ?? .unreachable {

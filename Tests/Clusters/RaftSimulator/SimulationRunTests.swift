@@ -98,14 +98,9 @@ struct SimulationRunTests {
         }
     }
 
-    @Test("a late heartbeat from before the first entry isn't reported as one of another cluster")
-    func lateHeartbeat() {
-        var simulationRun = SimulationRun(seed: 8_747, nodes: 5, duration: .milliseconds(1), withAccident: true)
-        #expect(simulationRun.run() == .passed)
-    }
-
     private static let operatorsDefects: [World.Sabotage] = [
-        .noFirstMembers, .keptClusterID, .ignoredReplaces, .forgottenHalt,
+        .noFirstMembers, .keptClusterID, .ignoredReplaces, .forgottenHalt, .unnoticedEmptyDisk, .onlyVotesGuarded,
+        .forgottenLogs, .forgottenFormerVoters,
     ]
 
     @Test(

@@ -1,4 +1,6 @@
 import Foundation
+import RaftCore
+import RaftStorage
 import Testing
 
 /// Accidents with nodes' disks. Each test follows the program's advice literally, and must lose no acknowledged write.
@@ -66,23 +68,60 @@ struct AdviceTests {
         #expect(try nodes.get("x", at: 3) == "this year")
     }
 
-    @Test("a node that has started on an empty disk by mistake is replaced")
-    func lostDisk() throws {
-        try nodes.start(1, 2)
-        try nodes.set("x", "1", at: 1)
-        try nodes.start(3)
-        #expect(try nodes.get("x", at: 3) == "1")
-        nodes.kill(3)
-        try FileManager.default.removeItem(atPath: nodes.path("n3"))
-        try nodes.start(3)
-        // Only the leader that has received its acknowledgement can notice the loss. Another one sends it the log.
-        try nodes.wait("the advice") {
-            try nodes.log(of: 3).contains(Self.advice) || nodes.ask(3, "GET /get?key=x").status == 200
+    /// Starts all nodes, and waits until each has stored that the others have a log.
+    private func startAndMeet() throws {
+        try nodes.start(1, 2, 3)
+        for node in 1...3 {
+            let disk = try DirectoryDisk(readingOnly: nodes.path("n\(node)"))
+            try nodes.wait("n\(node) to know its peers") {
+                let owners = try Identity.read(from: disk)?.knownLogs.owners ?? []
+                return owners.count { $0.id != NodeID(node) } == 2
+            }
         }
-        try replaceDisk(of: 3)
+    }
+
+    private func restartEmpty(_ node: Int) throws {
+        nodes.kill(node)
+        try FileManager.default.removeItem(atPath: nodes.path("n\(node)"))
+        try nodes.start(node)
+    }
+
+    @Test("a node that comes back empty gives up its vote, while the only other holder of a write is down")
+    func lostDisk() throws {
+        try startAndMeet()
+        nodes.kill(2)
+        try nodes.set("x", "precious", at: 1)
+        nodes.kill(1, 3)
+        try nodes.start(2)
+        try restartEmpty(3)
+        try nodes.wait(forStatusOf: 3, toContain: "n3 came back empty")
+        try nodes.wait("the advice") { try nodes.log(of: 3).contains("type remove 3 and then add 3") }
+        try nodes.start(1)
         try removeAndAdd(3)
         nodes.kill(1)
-        #expect(try nodes.get("x", at: 3) == "1")
+        #expect(try nodes.get("x", at: 3) == "precious")
+    }
+
+    @Test("after two of three nodes have come back empty, the third is salvaged, and they join without an option")
+    func twoLostDisks() throws {
+        try startAndMeet()
+        nodes.kill(3)
+        try nodes.set("x", "precious", at: 1)
+        nodes.kill(2)
+        for node in 2...3 {
+            try restartEmpty(node)
+            try nodes.wait(forStatusOf: node, toContain: "came back empty")
+        }
+        try nodes.wait("the advice") {
+            try Program.run(["status", nodes.addresses], status: nil).errors.contains("have lost their disks")
+        }
+        nodes.kill(1, 2, 3)
+        try Program.run(["salvage", nodes.path("n1"), "--force"])
+        try nodes.start(1)
+        for node in 2...3 { try restartEmpty(node) }
+        try nodes.order("add 2 3")
+        for node in 2...3 { try nodes.wait(forStatusOf: node, toContain: #""voter": true"#) }
+        #expect(try nodes.get("x", at: 3) == "precious")
     }
 
     @Test("a second process with a copied disk is reported, and stopping it loses nothing")

@@ -215,6 +215,67 @@ struct OperatorTests {
         try nodes.set("x", "2", at: 2)
     }
 
+    @Test("status names a change that waits, and giving it up keeps the old voters")
+    func givenUpChange() throws {
+        let nowhere = ",4=127.0.0.1:\(FreePort.any())"
+        try nodes.start(1, 2)
+        try nodes.set("x", "1", at: 1)
+        for node in 1...2 {
+            nodes.kill(node)
+            try nodes.start(
+                node,
+                options: [
+                    "--peers", try #require(nodes.arguments(of: node).last) + nowhere, "--election-timeout", "1s",
+                ])
+        }
+        try nodes.order("add 4 remove 2")
+        try awaitDiagnosis("the change 'add 4 remove 2' waits for n4 to catch up: to give it up, type remove 4")
+        try nodes.wait("two of three voters to count") {
+            try Program.run(["status", nodes.addresses], status: nil).status == 0
+        }
+        try nodes.wait("the answer") {
+            (1...2).contains { nodes.ask($0, "POST /fault", "remove 4").body.contains("cancels the removal of n2") }
+        }
+        try nodes.set("x", "2", at: 2)
+    }
+
+    @Test("a restarted node answers a local read with the keys that it has, and reports no others as absent")
+    func localRead() throws {
+        try nodes.start(1, 2)
+        try nodes.set("early", "1", at: 2)
+        #expect(try nodes.get("early", at: 2) == "1")
+        #expect(nodes.ask(2, "POST /fault", "snapshot 2").status == 200)
+        try nodes.set("late", "1", at: 2)
+        nodes.kill(1, 2)
+        try nodes.start(2)
+        func statuses() -> [Int] {
+            ["/kv/early", "/kv/late", "/kv/absent", "/kv"].map { nodes.ask(2, "GET \($0)?read=local").status }
+        }
+        #expect(statuses() == [200, 503, 503, 503])
+        try nodes.start(1)
+        try nodes.wait("the whole store") { statuses() == [200, 200, 404, 200] }
+    }
+
+    @Test("with only the leader's address, status judges the other nodes by the leader's word")
+    func oneAddress() throws {
+        try nodes.start(1, 2, 3)
+        func passes(_ options: String...) throws -> Bool {
+            try nodes.addresses.split(separator: ",").contains {
+                try Program.run(["status", String($0)] + options, status: nil).status == 0
+            }
+        }
+        try nodes.wait("a healthy cluster") { try passes("--strict") }
+        nodes.kill(3)
+        try nodes.wait("a cluster that serves without n3") { try !passes("--strict") && passes() }
+    }
+
+    @Test("status names an HTTP port in --peers")
+    func httpPortAsPeer() throws {
+        try nodes.start(2)
+        try nodes.start(1, options: ["--peers", "2=127.0.0.1:\(nodes.httpPort(of: 2))"], isAlone: true)
+        try awaitDiagnosis("use the --raft address of n2, not its --http address")
+    }
+
     @Test("a leader refuses a transfer to a node that isn't a member")
     func transferToStranger() throws {
         try nodes.start(1, isAlone: true)

@@ -99,6 +99,15 @@ struct BootstrapTests {
         #expect(driver.replica.standing == .voter && driver.replica.node?.raft.leader == n2)
     }
 
+    @Test("a late heartbeat from before the first entry isn't reported as one of another cluster")
+    func lateHeartbeat() {
+        var driver = driver()
+        let append = AppendEntries(
+            previous: .zero, entries: [Entry(term: Term(1), payload: .noop)], commit: LogIndex(1), round: .zero)
+        driver.happen(input(.append(append), of: 3, Self.bound), input(heartbeat, of: 3, ClusterID()))
+        #expect(driver.replica.clusterID == Self.bound && !driver.replica.hasMetStrangers)
+    }
+
     @Test("a removal ends when an empty node joins another cluster", arguments: [43, 45] as [UInt64])
     func removal(caller: UInt64) {
         var driver = driver()

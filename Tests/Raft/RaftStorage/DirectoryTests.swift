@@ -111,6 +111,22 @@ struct IdentityTests {
         #expect(cluster?.description.contains("another cluster") == true)
     }
 
+    @Test("the known logs follow the identity as earlier versions wrote it, and damage to them is reported")
+    func knownLogs() throws {
+        let directory = try TemporaryDirectory()
+        var disk = try DirectoryDisk(path: directory.path)
+        var own = identity(1)
+        try own.write(to: &disk)
+        let earlier = try disk.contents(of: "identity")
+        own.knownLogs = KnownLogs([.init(id: NodeID(2), incarnation: Incarnation(9))])
+        try own.write(to: &disk)
+        #expect(try Identity.read(from: disk) == own)
+        let contents = try disk.contents(of: "identity")
+        #expect(contents.starts(with: earlier))
+        try disk.write([0], to: "identity", at: contents.count - 1)
+        #expect(throws: StorageError.self) { try Identity.read(from: disk) }
+    }
+
     @Test("a log without an identity is rejected, because it could belong to any node")
     func missing() throws {
         var (log, _) = try WriteAheadLog.open(on: MemoryDisk())

@@ -44,6 +44,7 @@ struct FrameTests {
             .challenge(nonce: Array(1...16), proof: Array(1...32)), .proof(Array(1...32)),
             .welcome(Welcome(cluster: 5, node: NodeID(3))),
             .welcome(Welcome(cluster: 5, node: NodeID(3), httpAddress: "[::1]:9003")), .refusal("no"), .fence,
+            .knownLogs(KnownLogs.Stamp(KnownLogs(Configuration(count: 3).members), voters: [NodeID(2)])),
             .handled(frame: 8), .request(number: 5, [1, 2, 3]), .reply(number: 5, []),
         ]
     }

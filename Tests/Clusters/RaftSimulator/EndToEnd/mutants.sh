@@ -47,7 +47,7 @@ for rule in $rules; do row "$rule" --without "$rule"; done
 for fault in lying-sync forgotten-vote; do row "$fault" --sabotage "$fault"; done
 # These need only the accident at the end of a seed.
 for fault in no-founding unmarked-sectors restored-copy lost-notices no-first-members kept-founding \
-    ignored-replaces forgotten-halt; do
+    ignored-replaces forgotten-halt unnoticed-empty-disk; do
     row "$fault" --sabotage "$fault" --duration 1s
 done
 cat <&3
