@@ -9,6 +9,10 @@ extension Configured {
             return Explanation(
                 "joint consensus: needs majorities of both \(members.voters) and \(members.outgoing)", "§6", .important)
         }
+        if let kept {
+            return Explanation(
+                "cancels the removal of \(kept): the voters are \(members.voters)", "thesis §4.2.1", .important)
+        }
         guard !members.learners.isEmpty else {
             return Explanation(
                 "uses new voters \(members.voters): a majority is \(members.majority)", "thesis §4.1", .important)

@@ -15,6 +15,10 @@ extension CommandPlanner {
         let present = clusterState.members ?? Configuration(count: firstCount)
         var removed = NodeSet()
         for reference in references { removed.insert(try member(reference, of: present, names)) }
+        let forgetful = NodeSet(names.clusterState.nodes.filter { $0.hasForgottenVotes }.map { $0.id })
+        if let node = added.first(where: forgetful.intersection(present.voters).contains) {
+            throw CommandError("\(node) has a new disk, but is still a member: type remove \(node.rawValue) first")
+        }
         var orders: [Order] = []
         for node in added { orders += try join(node, present, removed) }
         try checkChange(of: present, adding: NodeSet(added), removing: removed, on: clusterState)
@@ -91,15 +95,5 @@ extension CommandPlanner {
         if settings.rules[.configurationAfterOwnCommit], leader.commitTerm != leader.term {
             throw CommandError("\(leader.id) has not committed an entry of its own term yet: retry later")
         }
-    }
-}
-
-extension Configuration {
-    /// Returns a sentence that names the removals that are cancelled by removing these nodes; `nil` if there are none.
-    package func cancellation(byRemoving removed: NodeSet) -> String? {
-        let kept = votersKept(byRemoving: removed)
-        guard !kept.isEmpty else { return nil }
-        let outcome = kept.count == 1 ? "stays a voter" : "stay voters"
-        return "removing \(removed.intersection(learners)) cancels the removal of \(kept), which \(outcome)"
     }
 }

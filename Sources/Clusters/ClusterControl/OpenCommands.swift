@@ -24,6 +24,8 @@ package struct OpenCommands: Sendable {
         var aim: Aim
         /// The leader when the command was given.
         let leader: NodeState?
+        /// The configuration that has cancelled a removal since then.
+        var cancellation: Configured?
     }
 
     private typealias Ending = (text: String, isFailure: Bool)
@@ -85,7 +87,15 @@ package struct OpenCommands: Sendable {
         case (.members(let added, let removed), .node(let node, _, .raft(.changeRejected(let rejected))))
         where rejected.added == added && rejected.removed == removed:
             return ("\(node) refused: \(rejected.reason.sentence)", true)
+        // A follower may be catching up through an earlier cancellation.
+        case (.members, .node(state.leader?.id, _, .raft(.configured(let configured)))) where configured.kept != nil:
+            open.cancellation = configured
+            return nil
         case (.members(let added, let removed), _):
+            if let kept = open.cancellation?.committedKept(in: state) {
+                let isGivenUp = !removed.intersection(kept).isEmpty
+                return ("\(isGivenUp ? "not done" : "done"): the removal of \(kept) is cancelled", isGivenUp)
+            }
             return ending(ofAdding: added, removing: removed, open.leader, state)
         }
     }
@@ -116,5 +126,13 @@ package struct OpenCommands: Sendable {
             return nil
         }
         return ("not done: the voters are \(members.voters)", true)
+    }
+}
+
+extension Configured {
+    /// Returns ``kept`` once the leader has committed this configuration.
+    fileprivate func committedKept(in state: ClusterState) -> NodeSet? {
+        guard let leader = state.leader, leader.commit >= index else { return nil }
+        return leader.members?.target == members.target ? kept : nil
     }
 }

@@ -45,6 +45,8 @@ package struct NodeStatus: Codable, Hashable, Sendable {
     package var diskHangSeconds: Int?
     /// The members that wait to become voters; `nil` if there are none, and from versions before 0.6.0.
     package var learners: [NodeID]?
+    /// The old and the new voters during joint consensus; otherwise `nil`.
+    package var jointVoters: [[NodeID]]?
 
     private enum CodingKeys: String, CodingKey {
         case node, role, halted, excluded, term, leader, commit, applied, last, snapshot, members, keys,
@@ -52,6 +54,7 @@ package struct NodeStatus: Codable, Hashable, Sendable {
         case clusterID = "founding"
         case answeringVoters = "answering_voters"
         case diskHangSeconds = "disk_hang_seconds"
+        case jointVoters = "joint_voters"
         case firstMembers = "first_members"
         case isVoter = "voter"
         case leaderAddress = "leader_address"

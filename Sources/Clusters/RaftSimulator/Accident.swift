@@ -76,6 +76,8 @@ struct Accident {
     }
 
     private mutating func bringDisk(of index: Int, expecting exclusion: Exclusion) throws(Verdict) {
+        // Until the disk records that entry 1 is committed, another cluster may replace that entry.
+        try wait(for: "the last sync") { $0.servers[index].replica.isAtRest }
         try stop(index, .kill)
         let disk = world.servers[index].disk
         startCluster(nodes: count)

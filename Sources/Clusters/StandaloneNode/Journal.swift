@@ -82,10 +82,10 @@ package final class Journal: Sendable {
                 warn("only member of its cluster, although --peers names others: run raft-tui status for what to do")
             }
             if !isVoter { log("not a voter: run `add` for this node; to replace a member, `remove` it first") }
-        case .lostLog:
+        case .lostLog(let witnesses):
             warn(
                 "no vote, because the node came back empty after it had a log",
-                ["remedy": NodeProblem.remedyWithoutLeader(for: id)])
+                ["according_to": "\(witnesses)", "remedy": NodeProblem.remedyWithoutLeader(for: id)])
         // Not logged, because a node without a leader asks for pre-votes again and again.
         case .state(let new) where new.role == .precandidate: break
         case .state(let new):

@@ -178,3 +178,13 @@ final class NodeCommands: Sendable {
         }
     }
 }
+
+extension Configuration {
+    /// Returns a sentence that names the removals that are cancelled by removing these nodes; `nil` if there are none.
+    fileprivate func cancellation(byRemoving removed: NodeSet) -> String? {
+        let kept = votersKept(byRemoving: removed)
+        guard !kept.isEmpty else { return nil }
+        let outcome = kept.count == 1 ? "stays a voter" : "stay voters"
+        return "removing \(removed.intersection(learners)) cancels the removal of \(kept), which \(outcome)"
+    }
+}

@@ -54,7 +54,7 @@ extension NodeHost {
             case .unanswered:
                 "\(place) closes connections without an answer: upgrade it if its version is older, or correct --peers"
             case .http:
-                "\(place) answers in HTTP: in --peers, use the --raft address of \(peer), not its --http address"
+                "\(place) answers in HTTP: in the --peers of \(id), use the --raft address of \(peer), not its --http address"
             case .unlisted: "\(peer) rejects \(id): \(listingAdvice(for: peer))"
             case .otherSecret:
                 "\(min(id, peer)) and \(max(id, peer)) have different secrets"
@@ -76,9 +76,10 @@ extension NodeHost {
     }
 
     private func voteProblems(_ raft: Raft) -> [NodeProblem] {
-        let isListed =
-            raft.log.last == .zero ? !replica.witnessesOfLoss.isEmpty : raft.configuration.voters.contains(id)
-        guard isListed, replica.standing == .nonVoter else { return [] }
+        // While the node catches up, the members in its own log may be outdated.
+        let isConfirmed = !replica.witnessesOfLoss.isEmpty || replica.isStoreRecovered
+        let isListed = raft.log.last == .zero || raft.configuration.voters.contains(id)
+        guard isConfirmed, isListed, replica.standing == .nonVoter else { return [] }
         let cause = replica.identity.isReplacement ? "has" : "came back empty, so it has"
         let remedy = raft.leader == nil ? NodeProblem.remedyWithoutLeader(for: id) : NodeProblem.remedy(for: id)
         return [NodeProblem(with: id, "\(id) \(cause) a new disk and no vote: \(remedy)")]
@@ -87,17 +88,12 @@ extension NodeHost {
     /// Reports a change of members that this leader can't complete yet.
     private func changeProblems(_ raft: Raft) -> [NodeProblem] {
         let members = raft.configuration
-        guard let learner = members.learners.min(), let working = replica.workingMembers(at: clock.now) else {
-            return []
-        }
-        let silent = members.target.subtracting(NodeSet(working))
-        let lagging = NodeSet(members.learners.filter { !raft.hasCaughtUp($0) })
-        let awaited = lagging.isEmpty ? silent : lagging
-        guard !awaited.isEmpty else { return [] }
+        let awaited = raft.membersAwaitedByChange
+        guard raft.leader == id, let learner = members.learners.min(), !awaited.isEmpty else { return [] }
         let removed = members.voters.subtracting(members.target)
         let change = "add \(members.learners.numbers)" + (removed.isEmpty ? "" : " remove \(removed.numbers)")
         let ending = "to give it up, type remove \(members.learners.numbers) in raft-tui watch"
-        return [NodeProblem(with: learner, "the change '\(change)' waits for \(awaited) to catch up: \(ending)")]
+        return [NodeProblem(with: learner, "the change '\(change)' waits for \(awaited): \(ending)")]
     }
 
     /// Compares `--peers` with the members. Only the leader is sure to know the latest ones.

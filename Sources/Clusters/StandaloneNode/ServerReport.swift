@@ -10,8 +10,8 @@ import RealNode
 package enum ServerReport: Sendable {
     /// The node has started. `isVoter` is whether its vote counts.
     case started(NodeStarted, isVoter: Bool)
-    /// The node has learned that it was a voter with a log before its disk was emptied, and has given up its vote.
-    case lostLog
+    /// The node has learned from these peers that it was a voter with a log before its disk was emptied, and has given up its vote.
+    case lostLog(witnesses: NodeSet)
     /// The node has carried out this command, which came over HTTP.
     case ordered(String)
     /// The node's term, role or leader has changed.
@@ -65,7 +65,8 @@ final class Reporter {
             case .failed(let reason): report(.failed(reason))
             case .hungUp(let reason): report(.hungUp(reason))
             case .started where startedRun == host.replica.runCount:
-                if !host.replica.witnessesOfLoss.isEmpty { report(.lostLog) }
+                let witnesses = host.replica.witnessesOfLoss
+                if !witnesses.isEmpty { report(.lostLog(witnesses: witnesses)) }
             case .started(let started):
                 startedRun = host.replica.runCount
                 report(.started(started, isVoter: host.replica.standing != .nonVoter))

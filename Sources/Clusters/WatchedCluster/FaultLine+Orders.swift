@@ -26,7 +26,7 @@ extension FaultLine {
                     FaultLine(node: node, text: try FaultLine.command(for: intervention, on: node).description))
             case .create(let node):
                 throw CommandError(
-                    "watch has no address for \(node): start \(node) if it isn't running, and restart watch with its address, too"
+                    "watch hasn't found \(node): start \(node), and if its address is missing, restart watch with that, too"
                 )
             case .clock, .step, .load, .call, .restart: throw impossible
             }

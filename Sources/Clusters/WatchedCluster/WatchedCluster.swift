@@ -97,7 +97,11 @@ package final class WatchedCluster: RunningCluster {
             throw CommandError(
                 "no node answers at \(places): start the nodes with raft-tui node, or check their addresses")
         }
-        let members = Set(latest.members).union(statuses.map(\.node)).sorted()
+        let answering = Set(statuses.map(\.node))
+        var members = answering.union(latest.members).sorted()
+        // A learner that never started has no address, and the user may have come to remove it.
+        let absentLearners = Set(latest.learners ?? []).subtracting(answering)
+        if members.count > addresses.count { members.removeAll(where: absentLearners.contains) }
         guard members.count <= addresses.count else {
             let named = members.map(\.description).joined(separator: ", ")
             throw CommandError(

@@ -3,6 +3,8 @@ package struct Configured: Hashable, Sendable, Codable {
     /// The index of the configuration's entry; zero for the initial one or one from a snapshot.
     package var index: LogIndex
     package var members: Configuration
+    /// The voters whose removal this configuration cancels; `nil` if there are none.
+    package var kept: NodeSet?
 
     /// Used by observers of other Raft implementations.
     package init(index: LogIndex, members: Configuration) {

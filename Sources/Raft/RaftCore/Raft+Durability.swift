@@ -158,7 +158,10 @@ extension Raft {
         while let message = durability.released() { output.messages.append(message) }
         if let awaited, awaited <= number { handleDurableHardState() }
         switch role {
-        case .leader: maybeCommit()
+        case .leader:
+            maybeCommit()
+            // The followers may have committed the probe before it reached this disk.
+            if probesNewVoters { continueMembershipChange() }
         case .follower: acknowledgeDurable()
         case .candidate, .preCandidate: break
         }

@@ -105,7 +105,7 @@ extension Raft {
             append(Configuration(present.members.filter { present.voters.contains($0.id) }, voters: present.voters))
         } else if !present.isSettled {
             let learning = present.target.subtracting(present.voters)
-            guard learning.allSatisfy(hasCaughtUp), wouldWork(present.target, leadership) else { return }
+            guard learning.allSatisfy(hasCaughtUp), confirmNewVoters() else { return }
             // Their answers as learners didn't count, and the next check of the quorum may come before their next ones.
             leaderState?.recentlyActive = leadership.recentlyActive.union(learning)
             append(step(from: present))
@@ -114,17 +114,9 @@ extension Raft {
         }
     }
 
-    /// Whether a majority of `voters` can store entries. Nodes may have failed since the change was accepted, and it takes
-    /// effect before it is committed (thesis §4.1), so no later change could undo it.
-    private func wouldWork(_ voters: NodeSet, _ leadership: LeaderState) -> Bool {
-        guard let workingMembers else { return true }
-        let working = workingMembers.intersection(voters).subtracting(votersWithLostDisks(leadership))
-        return working.count >= Configuration.majority(of: voters)
-    }
-
     /// Whether a learner has all entries up to the latest configuration's, and lacks at most ``Limits/learnerLagMax``
     /// entries of the whole log.
-    package func hasCaughtUp(_ learner: NodeID) -> Bool {
+    func hasCaughtUp(_ learner: NodeID) -> Bool {
         // The leader has every entry. It is among the learners if its own removal is reverted.
         if learner == id { return true }
         guard let progress = progress(of: learner), !progress.isProbing, progress.installing == nil else {
@@ -143,6 +135,7 @@ extension Raft {
     }
 
     private mutating func append(_ configuration: Configuration) {
+        leaderState?.voterProbe = nil
         append([Entry(term: currentTerm, payload: .configuration(configuration))])
         // The answers to a round of read confirmation that have already arrived may be a majority of the new voters.
         // They aren't sent again.
@@ -157,8 +150,12 @@ extension Raft {
         var index = first
         for entry in entries {
             if case .configuration(let configuration) = entry.payload {
+                let before = configurations.latest
                 configurations.append(configuration, at: index)
-                emitConfiguration()
+                let kept = before.voters.subtracting(before.target).intersection(configuration.target)
+                var configured = observedConfiguration()
+                configured.kept = kept.isEmpty ? nil : kept
+                emit(.configured(configured))
             }
             index = index.next
         }
@@ -169,12 +166,10 @@ extension Raft {
     mutating func revertConfigurations(from first: LogIndex) {
         guard configurations.latestIndex >= first else { return }
         configurations.truncate(from: first)
-        emitConfiguration()
+        emit(.configured(observedConfiguration()))
     }
 
     func observedConfiguration() -> Configured { Configured(index: configurations.latestIndex, members: configuration) }
-
-    private mutating func emitConfiguration() { emit(.configured(observedConfiguration())) }
 
     /// Updates the leader's list of followers to the current members.
     mutating func updatePeers() {

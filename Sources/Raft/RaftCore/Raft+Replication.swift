@@ -156,9 +156,10 @@ extension Raft {
         if match >= max(log.base.index, snapshot?.last.index ?? .zero) { progress.installing = nil }
         leaderState?.peers[index] = progress
         if isNews || wasProbing != progress.isProbing { emitProgress(at: index) }
-        if isNews { maybeCommit() }
-        // A change may have waited for this follower to work again.
-        if isNews || workingMembers != nil { continueMembershipChange() }
+        if isNews {
+            maybeCommit()
+            continueMembershipChange()
+        }
     }
 
     /// Handles the report of a follower that has lost its disk. Its acknowledgements no longer count until the disk is

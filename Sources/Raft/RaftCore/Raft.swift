@@ -55,9 +55,8 @@ public struct Raft: Sendable {
     var tail = Tail()
     /// The log's entries before the last compaction. Their memory is freed in small batches.
     var discarded: [Entry] = []
-    /// The members that can store entries now, if the host keeps track of them. A change of members then waits until they
-    /// are a majority of the new voters.
-    package var workingMembers: NodeSet?
+    /// True if a leader checks that the new voters work before they take over (``VoterProbe``).
+    package var probesNewVoters: Bool = false
     /// The broken invariant that halted this node. A halted node ignores all inputs.
     public internal(set) var violation: Violation?
 

@@ -66,6 +66,7 @@ package struct LeaderState: Hashable, Sendable {
     package var lease = Lease()
     /// The last entry for which a ``HeldBack`` event was emitted. It prevents a second event.
     package var heldBack = LogIndex.zero
+    var voterProbe: VoterProbe?
 
     /// Removes entries from ``unfinished`` that are committed and on the leader's own disk.
     mutating func finish(upTo index: LogIndex) {

@@ -62,18 +62,17 @@ package struct Node: Sendable {
         let committedChange: LogIndex
         let incarnation: Incarnation
         let electorate: NodeSet
-        let isChangingMembers, isEmpty, hasEntriesOnDisk, isStoreRecovered: Bool
+        let isEmpty, hasEntriesOnDisk, isStoreRecovered: Bool
     }
 
     /// This is `mutating`, so that an optional node is read in place.
     mutating func glance() -> Glance {
         let change = raft.configurations.latestIndex
-        let members = raft.configuration
         return Glance(
             term: raft.currentTerm, deadline: deadline, commit: raft.commitIndex, isLeader: raft.isLeader,
             isVoter: raft.isVoter, isHalted: raft.violation != nil, hasUnapplied: hasUnapplied,
             hasFailed: diskFailure != nil, committedChange: change <= raft.commitIndex ? change : .zero,
-            incarnation: raft.incarnation, electorate: members.electorate, isChangingMembers: !members.isSettled,
+            incarnation: raft.incarnation, electorate: raft.configuration.electorate,
             isEmpty: raft.log.lastIndex == .zero, hasEntriesOnDisk: raft.durableIndex > .zero,
             isStoreRecovered: recovery.isComplete)
     }
@@ -99,8 +98,6 @@ package struct Node: Sendable {
     mutating func replaceFirstMembers(by first: Configuration) { raft.replaceFirstMembers(by: first) }
 
     mutating func replaceIncarnation(by new: Incarnation) { raft.replaceIncarnation(by: new) }
-
-    mutating func setWorkingMembers(_ members: NodeSet?) { raft.workingMembers = members }
 
     // MARK: - Steps
 

@@ -12,24 +12,18 @@ extension Replica {
         return now - since > stallLimit ? now - since : nil
     }
 
-    /// Returns the voters among ``workingMembers(at:)``.
-    package func answeringVoters(at now: Instant) -> [NodeID]? {
-        guard let voters = glance?.electorate else { return nil }
-        return workingMembers(at: now)?.filter(voters.contains)
-    }
-
-    /// Returns the members that can store an entry now, in the order of their last answers, the latest first. This leader
+    /// Returns the voters that can commit an entry now, in the order of their last answers, the latest first. This leader
     /// is the last. Returns `nil` unless the node is a standalone leader.
-    package func workingMembers(at now: Instant) -> [NodeID]? {
+    package func answeringVoters(at now: Instant) -> [NodeID]? {
         guard checksFirstMembers, glance?.isLeader == true, let configuration = node?.raft.configuration else {
             return nil
         }
-        let followers = contacts.followers(within: stallLimit, before: now).filter { follower in
-            let isMember = configuration.members.contains(follower) || configuration.learners.contains(follower.id)
-            return isMember && canReach(follower.id)
+        let followers = contacts.followers(within: stallLimit, before: now).filter {
+            configuration.members.contains($0) && canReach($0.id)
         }
         let isWorking = diskHang(at: now) == nil && node?.raft.durableIndex ?? .zero >= contacts.leastIndex
-        return followers.map { $0.id } + (isWorking ? [id] : [])
+        return (followers.map { $0.id } + (isWorking ? [id] : [])).filter(
+            configuration.electorate.contains)
     }
 
     /// Appends an empty entry, which a voter must store before it counts as answering again. In an idle cluster, nothing

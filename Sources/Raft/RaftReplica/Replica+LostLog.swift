@@ -28,17 +28,19 @@ extension Replica {
         isIdentitySaved && lostLogCheck.known.incarnation(of: peer) != nil
     }
 
-    /// The peers that know of a log that this empty node has lost, and still list the node as a voter.
+    /// The peers that know of a log of this node and list it as a voter, although it is empty or has no vote.
     package var witnessesOfLoss: NodeSet { lostLogCheck.witnesses }
 
     /// Returns false if the node must drop `message`, because its present incarnation has lost its log.
     mutating func admitUnlessLogIsLost(_ message: Message) -> Bool {
         guard lostLogCheck.pendingIncarnation == nil else { return false }
-        guard let glance, glance.isEmpty, !glance.isHalted else { return true }
-        lostLogCheck.witnesses.remove(message.from)
+        guard let glance, !glance.isHalted else { return true }
+        // A leader knows the voters better than other peers do.
+        lostLogCheck.witnesses = message.body.isFromLeader ? [] : witnessesOfLoss.without(message.from)
+        guard glance.isEmpty || !glance.isVoter else { return true }
         guard let stamp = message.knownLogs, let lost = stamp.logs.incarnation(of: id) else { return true }
         if stamp.voters.contains(id) { lostLogCheck.witnesses.insert(message.from) }
-        guard lost >= glance.incarnation else { return true }
+        guard glance.isEmpty, lost >= glance.incarnation else { return true }
         // This peer may have missed later incarnations, and the clock may be wrong. Each covers for the other.
         let incarnation = max(lost.next, spareIncarnation)
         lostLogCheck.pendingIncarnation = incarnation
@@ -61,7 +63,6 @@ extension Replica {
     /// Remembers the logs that a peer of the same cluster knows of.
     mutating func learnLogs(from message: Message) {
         guard let glance, !glance.isEmpty, message.clusterID.number == clusterID.number else { return }
-        lostLogCheck.witnesses = []
         if let stamp = message.knownLogs {
             for owner in stamp.logs.owners { remember(owner) }
         } else if message.body.provesLog {

@@ -179,17 +179,12 @@ package struct Replica: Sendable {
         }
         if case .raft(.message(let message)) = input, !admit(message, at: now) { return }
         let before = glance
-        if checksFirstMembers, let before, before.isChangingMembers {
-            let working = workingMembers(at: now).map { NodeSet($0) }
-            node?.setWorkingMembers(working)
-        }
         let first = effects.messages.count
         node?.handle(input, at: now, into: &effects)
         stampMessages(from: first, after: input)
         takeEffects()
         if checksFirstMembers, case .raft(.message(let message)) = input { learnLogs(from: message) }
         guard let before, let glance else { return }
-        if before.isChangingMembers { node?.setWorkingMembers(nil) }
         updateStanding(from: before, to: glance)
         if before.isLeader, glance.committedChange > before.committedChange {
             notifyRemoved(by: glance.committedChange)

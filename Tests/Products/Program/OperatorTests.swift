@@ -229,7 +229,8 @@ struct OperatorTests {
                 ])
         }
         try nodes.order("add 4 remove 2")
-        try awaitDiagnosis("the change 'add 4 remove 2' waits for n4 to catch up: to give it up, type remove 4")
+        try awaitDiagnosis("the change 'add 4 remove 2' waits for n4: to give it up, type remove 4")
+        try Program.run(["watch", "--plain", nodes.addresses], input: "")
         try nodes.wait("two of three voters to count") {
             try Program.run(["status", nodes.addresses], status: nil).status == 0
         }

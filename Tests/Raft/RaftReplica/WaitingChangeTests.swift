@@ -22,10 +22,14 @@ struct WaitingChangeTests {
         driver.happen(.intervention(.changeMembers(adding: [NodeID(6)], removing: [NodeID(4), NodeID(5)])))
         acknowledge(by: 2, 3, 4, 5)
 
+        for _ in 1...3 { acknowledge(by: 4, 5, 6) }
+        #expect(driver.replica.node?.raft.membersAwaitedByChange == [n2, n3])
+
+        // When n2 returns, n6 may have failed.
         driver.now = driver.now + .seconds(5)
-        acknowledge(by: 4, 5, 6)
+        for _ in 1...3 { acknowledge(by: 2) }
         #expect(driver.replica.node?.raft.configuration.description == "n1,n2,n3,n4,n5 +n6")
-        acknowledge(by: 2)
+        acknowledge(by: 6)
         #expect(driver.replica.node?.raft.configuration.description == "n1,n2,n3,n6 with n1,n2,n3,n4,n5")
     }
 }

@@ -48,7 +48,8 @@ extension HTTPHandler {
             faults: commands, undo: undo,
             firstMembers: status.firstMembers.areInForce ? Array(status.firstMembers.nodes) : nil,
             problems: status.problems.isEmpty ? nil : status.problems, answeringVoters: status.answeringVoters,
-            diskHangSeconds: status.diskHangSeconds, learners: learners.isEmpty ? nil : learners)
+            diskHangSeconds: status.diskHangSeconds, learners: learners.isEmpty ? nil : learners,
+            jointVoters: state.members.flatMap { $0.isJoint ? [Array($0.outgoing), Array($0.voters)] : nil })
         return Response(json: body, hasLines: true)
     }
 

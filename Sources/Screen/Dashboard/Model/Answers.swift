@@ -37,9 +37,8 @@ extension Command {
         case .freeze: return "the clock stands still"
         case .thaw: return "the clock runs"
         case .members([], let removed):
-            let nodes = NodeSet(removed.compactMap { state.node($0) })
-            return state.members.cancellation(byRemoving: nodes)
-                ?? "the leader begins to remove \(nodes.inWords); that doesn't stop a node"
+            let nodes = NodeSet(removed.compactMap { state.node($0) }).inWords
+            return "the leader begins to remove \(nodes); that doesn't stop a node"
         case .members: return "the leader begins to change the members"
         case .transfer(let target): return state.node(target).map { "the leader begins to hand over to \($0)" }
         case .speed(let rate) where state.rate == 0:
@@ -57,8 +56,6 @@ extension Command {
     func needsRemark(in state: ClusterState) -> Bool {
         switch self {
         case .align, .timer, .nodes(.wipe, _), .reset, .speed: true
-        case .members(_, let removed):
-            !state.members.votersKept(byRemoving: NodeSet(removed.compactMap { state.node($0) })).isEmpty
         case .nodes(let action, let references):
             references.compactMap { state.node($0).flatMap { state[$0] } }.contains { node in
                 node.halted != nil && action != .kill || action == .timeout && node.standing == .leader
