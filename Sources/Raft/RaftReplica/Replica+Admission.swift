@@ -67,6 +67,7 @@ extension Replica {
             self.idCheck = idCheck
             if raft.log.last != .zero || idCheck.clusterID.isBound { bootstrap = nil }
         }
+        guard first < effects.messages.count else { return }
         let members = checksFirstMembers ? statedMembers : FirstMembers()
         for index in first..<effects.messages.count {
             effects.messages[index].clusterID = idCheck.clusterID

@@ -39,6 +39,7 @@ extension Replica {
 
     /// Returns true if the first members prove that a message comes from another cluster.
     func hasOtherFirstMembers(_ message: Message) -> Bool {
+        guard message.firstMembers.nodes != firstMembers else { return false }
         let own = statedMembers
         guard bootstrap == nil, own.contradicts(message.firstMembers) else { return false }
         // A node of 0.1.0 kept its own guess when it was added. That is harmless after the change that added it.
