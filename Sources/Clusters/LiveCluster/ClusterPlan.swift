@@ -30,14 +30,14 @@ struct ClusterPlan {
         }
         // A node whose directory is gone has forgotten its votes and entries, so that its new disk needs a new
         // incarnation, higher than all earlier ones. The time of day is.
-        let anew = Incarnation.anew
+        let incarnation = Incarnation.fromClock
         // The initial configuration lacks the nodes that were added to the cluster since.
         let last = (members.map(\.id) + found.map(\.node)).max() ?? first.node
         identities = (1...Int(last.rawValue)).map { number in
             let node = NodeID(number)
             return found.first { $0.node == node }
                 ?? Identity(
-                    cluster: first.cluster, node: node, incarnation: anew, configuration: first.configuration)
+                    cluster: first.cluster, node: node, incarnation: incarnation, configuration: first.configuration)
         }
         // The clients of this run need new session names: otherwise their writes would be taken for duplicates of
         // earlier ones.

@@ -189,7 +189,7 @@ package final class LiveCluster: RunningCluster {
         // An earlier run may have had a node of this number, whose disk is lost. The new incarnation distinguishes
         // them.
         let identity = Identity(
-            cluster: first.cluster, node: node, incarnation: isNew ? .first : .anew,
+            cluster: first.cluster, node: node, incarnation: isNew ? .first : .fromClock,
             configuration: first.configuration)
         let (loop, diskLoop) = (group.next(), group.next())
         let host = try? dependencies.host(

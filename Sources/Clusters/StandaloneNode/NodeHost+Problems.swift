@@ -90,7 +90,7 @@ extension NodeHost {
         let members = raft.configuration
         let awaited = raft.membersAwaitedByChange
         guard raft.leader == id, let learner = members.learners.min(), !awaited.isEmpty else { return [] }
-        let removed = members.voters.subtracting(members.target)
+        let removed = members.leavingVoters
         let change = "add \(members.learners.numbers)" + (removed.isEmpty ? "" : " remove \(removed.numbers)")
         let ending = "to give it up, type remove \(members.learners.numbers) in raft-tui watch"
         return [NodeProblem(with: learner, "the change '\(change)' waits for \(awaited): \(ending)")]

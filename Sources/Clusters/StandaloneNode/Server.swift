@@ -106,7 +106,7 @@ package final class Server: Sendable {
             host.change { replica in
                 replica.drawsClusterID = true
                 replica.checksFirstMembers = true
-                replica.spareIncarnation = .anew
+                replica.spareIncarnation = .fromClock
             }
         }
         // Emit events only while there are subscribers.
@@ -203,7 +203,7 @@ extension Server.Options {
         let members = ([id] + peers.keys).sorted().map { Configuration.Member(id: $0) }
         var identity = Identity(
             cluster: Server.number(ofCluster: cluster), node: id,
-            incarnation: isReplacement ? .anew : .first,
+            incarnation: isReplacement ? .fromClock : .first,
             configuration: Configuration(members))
         identity.isReplacement = isReplacement
         return identity

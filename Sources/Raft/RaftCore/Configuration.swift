@@ -50,6 +50,9 @@ public struct Configuration: Hashable, Sendable {
     /// The members that don't vote yet.
     public var learners: NodeSet { NodeSet(members.lazy.map { $0.id }).subtracting(electorate) }
 
+    /// The voters that the change in progress will remove once its learners have caught up.
+    package var leavingVoters: NodeSet { voters.subtracting(target) }
+
     /// Whether this is a joint configuration, in which two majorities are needed.
     public var isJoint: Bool { !outgoing.isEmpty }
 
@@ -64,7 +67,7 @@ public struct Configuration: Hashable, Sendable {
 
     /// The voters whose removal is cancelled, because a learner of their change is among `removed`.
     package func votersKept(byRemoving removed: NodeSet) -> NodeSet {
-        removed.intersection(learners).isEmpty ? [] : voters.subtracting(target).subtracting(removed)
+        removed.intersection(learners).isEmpty ? [] : leavingVoters.subtracting(removed)
     }
 
     /// Whether the change only removes learners. It is then allowed during another change, because that one would never

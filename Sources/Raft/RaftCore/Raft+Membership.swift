@@ -152,7 +152,7 @@ extension Raft {
             if case .configuration(let configuration) = entry.payload {
                 let before = configurations.latest
                 configurations.append(configuration, at: index)
-                let kept = before.voters.subtracting(before.target).intersection(configuration.target)
+                let kept = before.leavingVoters.intersection(configuration.target)
                 var configured = observedConfiguration()
                 configured.kept = kept.isEmpty ? nil : kept
                 emit(.configured(configured))

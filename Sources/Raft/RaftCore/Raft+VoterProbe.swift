@@ -24,7 +24,7 @@ extension Raft {
     mutating func confirmNewVoters() -> Bool {
         let present = configuration
         // A single new voter raises the majority by at most one, and has just caught up.
-        let onlyAddsOne = present.learners.count == 1 && present.voters.subtracting(present.target).isEmpty
+        let onlyAddsOne = present.learners.count == 1 && present.leavingVoters.isEmpty
         guard probesNewVoters, !onlyAddsOne else { return true }
         var timeout = settings.timing.heartbeat
         if let probe = leaderState?.voterProbe {

@@ -46,5 +46,5 @@ package struct NodeDependencies {
 
 extension Incarnation {
     /// An incarnation that is higher than all earlier ones, if the machine's clock is right: the seconds since 1970.
-    package static var anew: Incarnation { Incarnation(UInt32(truncatingIfNeeded: time(nil))) }
+    package static var fromClock: Incarnation { Incarnation(UInt32(truncatingIfNeeded: time(nil))) }
 }
