@@ -52,6 +52,11 @@ package enum RuleLine: String, Hashable, Sendable, CaseIterable {
     /// The setting that disables the rule; `nil` if it can't be disabled.
     package var rule: Rule? { text.rule }
 
+    /// Returns the sentence of the rule that has this name in commands; the name itself if it is unknown.
+    package static func sentence(ofRule name: String) -> String {
+        allCases.first { $0.rule?.name == name }?.sentence ?? name
+    }
+
     private var text: (sentence: String, section: String, rule: Rule?) {
         switch self {
         case .laterTerm:

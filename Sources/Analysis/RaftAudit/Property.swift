@@ -20,6 +20,20 @@ package enum Property: String, Hashable, Sendable, Codable, CaseIterable {
     /// A node doesn't forget what it sent to others: its vote, its term and the entries that it acknowledged (paper
     /// Figure 2, persistent state).
     case promise
+
+    /// The name in a sentence.
+    package var title: String {
+        switch self {
+        case .electionSafety: "Election Safety"
+        case .leaderAppendOnly: "Leader Append-Only"
+        case .logMatching: "Log Matching"
+        case .leaderCompleteness: "Leader Completeness"
+        case .stateMachineSafety: "State Machine Safety"
+        case .monotone: "the order of terms and commits"
+        case .linearizability: "linearizability"
+        case .promise: "a node's promise"
+        }
+    }
 }
 
 /// A violation of a property, with its evidence.

@@ -59,6 +59,9 @@
 {"two-crashes.raft", (const char[]){
 #embed "../../Teaching/Exam/Mistakes/two-crashes.raft"
 , 0}},
+{"add-twice.raft", (const char[]){
+#embed "../../Teaching/Homework/Exercises/add-twice.raft"
+, 0}},
 {"blind-read.raft", (const char[]){
 #embed "../../Teaching/Homework/Exercises/blind-read.raft"
 , 0}},
@@ -76,6 +79,9 @@
 , 0}},
 {"new-leader.raft", (const char[]){
 #embed "../../Teaching/Homework/Exercises/new-leader.raft"
+, 0}},
+{"no-winner.raft", (const char[]){
+#embed "../../Teaching/Homework/Exercises/no-winner.raft"
 , 0}},
 {"old-log-wins.raft", (const char[]){
 #embed "../../Teaching/Homework/Exercises/old-log-wins.raft"
@@ -281,6 +287,9 @@
 {"leases.raft", (const char[]){
 #embed "../../Teaching/Lessons/Scripts/leases.raft"
 , 0}},
+{"membership.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/membership.raft"
+, 0}},
 {"minority.etcd.raft", (const char[]){
 #embed "../../Teaching/Lessons/Scripts/minority.etcd.raft"
 , 0}},
@@ -316,6 +325,21 @@
 , 0}},
 {"stale-read.raft", (const char[]){
 #embed "../../Teaching/Lessons/Scripts/stale-read.raft"
+, 0}},
+{"test-clients.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/test-clients.raft"
+, 0}},
+{"test-elections.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/test-elections.raft"
+, 0}},
+{"test-members.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/test-members.raft"
+, 0}},
+{"test-replication.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/test-replication.raft"
+, 0}},
+{"test-safety.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/test-safety.raft"
 , 0}},
 {"timing.raft", (const char[]){
 #embed "../../Teaching/Lessons/Scripts/timing.raft"

@@ -30,58 +30,66 @@ package enum Course {
 
     private struct Chapter {
         let title: String
-        let lessons: [String]
-        let rules: [Rule]
-        let tasks: [String]
+        let contents: [(kind: Kind, name: String)]
+        /// The lesson with which the chapter ends.
+        let test: String
 
         var items: [Item] {
-            func item(_ kind: Kind, _ name: String) -> Item { Item(kind: kind, shortName: name, chapter: title) }
-            let taught = lessons.flatMap { lesson in
-                [item(.lesson, lesson)] + exercises[lesson, default: []].map { item(.exercise, $0) }
-            }
-            return taught + rules.map { item(.story, $0.name) } + tasks.map { item(.task, $0) }
+            (contents + [(kind: .lesson, name: test)]).map { Item(kind: $0.kind, shortName: $0.name, chapter: title) }
         }
     }
 
+    /// An exercise follows the lesson that prepares it. A story with the same events comes much later, as a review.
     private static let chapters = [
         Chapter(
-            title: "Elections", lessons: ["basics", "election", "leader-crash", "split-vote"],
-            rules: [.majorityElects, .voteOncePerTerm, .stepDownOnLaterTerm],
-            tasks: ["first-write", "two-down", "two-leaders"]),
+            title: "Elections",
+            contents: [
+                (.lesson, "copies"), (.lesson, "basics"), (.exercise, "new-leader"), (.lesson, "election"),
+                (.exercise, "vote-twice"), (.task, "first-write"), (.lesson, "leader-crash"), (.task, "two-down"),
+                (.lesson, "split-vote"), (.exercise, "no-winner"), (.story, "stepDownOnLaterTerm"),
+                (.task, "two-leaders"), (.exercise, "half-enough"),
+            ], test: "test-elections"),
         Chapter(
-            title: "Replication", lessons: ["copies", "commit", "figure-7", "minority", "split-brain", "snapshot"],
-            rules: [
-                .majorityCommits, .logMatching, .truncateWholeTail, .truncateOnlyOnConflict, .commitOnlyProven,
-                .refuseEarlierTerm, .keepMatchingSuffix,
-            ], tasks: ["lost-entry"]),
+            title: "Replication",
+            contents: [
+                (.lesson, "commit"), (.exercise, "lone-commit"), (.lesson, "minority"), (.exercise, "overwrite"),
+                (.story, "refuseEarlierTerm"), (.lesson, "figure-7"), (.story, "logMatching"),
+                (.story, "truncateWholeTail"), (.story, "truncateOnlyOnConflict"), (.story, "commitOnlyProven"),
+                (.task, "lost-entry"), (.lesson, "snapshot"), (.story, "keepMatchingSuffix"),
+            ], test: "test-replication"),
         Chapter(
-            title: "Safety", lessons: ["who-may-lead", "figure-8", "vote-on-disk", "break-it"],
-            rules: [.electionRestriction, .commitOnlyOwnTerm, .persistBeforeReply],
-            tasks: ["last-copy", "longer-log", "figure-8c"]),
+            title: "Safety",
+            contents: [
+                (.lesson, "who-may-lead"), (.exercise, "old-log-wins"), (.task, "longer-log"), (.task, "last-copy"),
+                (.lesson, "figure-8"), (.exercise, "rival-logs"), (.exercise, "count-copies"),
+                (.lesson, "vote-on-disk"), (.story, "persistBeforeReply"), (.task, "figure-8c"), (.lesson, "break-it"),
+                (.story, "majorityElects"), (.story, "majorityCommits"), (.story, "voteOncePerTerm"),
+                (.story, "electionRestriction"), (.story, "commitOnlyOwnTerm"),
+            ], test: "test-safety"),
         Chapter(
             title: "Clients",
-            lessons: ["stale-read", "leases", "zombie-leader", "exactly-once", "false-acknowledgement"],
-            rules: [
-                .readIndexNeedsMajority, .readIndexNeedsOwnTermCommit, .leaseExpires, .exactlyOnce,
-                .snapshotHoldsSessions,
-                .answerByIndexAndTerm,
-            ], tasks: ["old-answer", "no-answer"]),
+            contents: [
+                (.lesson, "split-brain"), (.task, "no-answer"), (.lesson, "exactly-once"), (.exercise, "add-twice"),
+                (.story, "snapshotHoldsSessions"), (.lesson, "stale-read"), (.exercise, "blind-read"),
+                (.story, "readIndexNeedsOwnTermCommit"), (.lesson, "leases"), (.lesson, "false-acknowledgement"),
+                (.lesson, "zombie-leader"), (.story, "exactlyOnce"), (.story, "leaseExpires"), (.task, "old-answer"),
+                (.story, "answerByIndexAndTerm"), (.story, "readIndexNeedsMajority"),
+            ], test: "test-clients"),
         Chapter(
             title: "Members and outages",
-            lessons: ["timing", "disruptive-rejoin", "deaf-leader", "cloudflare", "nats", "phones"],
-            rules: [.oneChangeAtATime, .jointNeedsBothMajorities, .configurationAfterOwnCommit, .rememberIdentity],
-            tasks: []),
+            contents: [
+                (.lesson, "membership"), (.story, "oneChangeAtATime"), (.story, "jointNeedsBothMajorities"),
+                (.story, "configurationAfterOwnCommit"), (.story, "rememberIdentity"), (.lesson, "timing"),
+                (.lesson, "disruptive-rejoin"), (.lesson, "deaf-leader"), (.lesson, "cloudflare"), (.lesson, "nats"),
+                (.exercise, "lost-disk"), (.lesson, "phones"),
+            ], test: "test-members"),
     ]
 
-    /// The exercises, by the lesson that prepares them.
-    private static let exercises = [
-        "basics": ["new-leader"], "election": ["vote-twice"], "split-vote": ["half-enough"], "commit": ["lone-commit"],
-        "minority": ["overwrite"], "who-may-lead": ["old-log-wins"], "figure-8": ["rival-logs", "count-copies"],
-        "stale-read": ["blind-read"], "nats": ["lost-disk"],
-    ]
+    /// The lessons that assume nothing.
+    package static let firstLessons: [String] = ["copies", "basics"]
 
-    /// The lesson that assumes nothing.
-    package static let firstLesson: String = "basics"
+    /// The names of the chapters' tests.
+    package static let tests: [String] = chapters.map { $0.test }
 
     /// All items in their order.
     package static let items: [Item] = chapters.flatMap { $0.items }

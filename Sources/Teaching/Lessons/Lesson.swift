@@ -47,13 +47,9 @@ package struct Lesson: BuiltInScript {
     }
 
     /// The lessons, in the order in which they build on each other.
-    package static let all = [
-        "basics", "copies", "election", "leader-crash", "commit", "minority", "stale-read", "leases", "split-vote",
-        "figure-7", "figure-8",
-        "disruptive-rejoin", "deaf-leader", "vote-on-disk", "zombie-leader", "snapshot", "exactly-once",
-        "false-acknowledgement", "timing", "who-may-lead", "split-brain", "break-it", "cloudflare", "nats",
-        "phones",
-    ].map { Lesson($0, file: "\($0).raft") }
+    package static let all: [Lesson] = Course.items.filter { $0.kind == .lesson }.map {
+        Lesson($0.name, file: "\($0.name).raft")
+    }
 
     /// The names of the lessons of `raft-tui lecture`, and of those for students who stay.
     package static let plan = [

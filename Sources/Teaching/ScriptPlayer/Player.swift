@@ -127,6 +127,7 @@ package struct Player {
     package var work: String? {
         switch state {
         case .presenting: nil
+        case .waiting(.violation(let property), _, _): "until \(property.title) is broken"
         case .waiting(let condition, _, _): "until \(condition.sentence)"
         case .awaiting: "until the client is answered"
         case .ready, .starting, .settling, .sleeping: index > 0 ? "" : nil

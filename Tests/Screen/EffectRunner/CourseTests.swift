@@ -40,11 +40,12 @@ struct CourseTests {
         session.update(
             .planned(
                 LecturePlan(finished: [
-                    "basics", "exercise new-leader", "election", "exercise vote-twice", "split-vote", "no such item",
+                    "copies", "task first-write", "basics", "exercise new-leader", "election", "exercise vote-twice",
+                    "split-vote", "no such item",
                 ])))
         session.type("s")
         #expect(session.model.screen.chosenLine?.hasPrefix("leader-crash") == true)
-        #expect(session.screen.contains("Elections  5 of 13 finished"))
+        #expect(session.screen.contains("Elections  7 of 14 finished"))
     }
 
     @Test("a lesson ends with its score, and with the next item")
@@ -60,7 +61,7 @@ struct CourseTests {
             session.press(.pageDown, andWait: 0.1)
         }
         #expect(session.screen.contains("You answered 1 of \(answers.count) question"), "\(session.screen)")
-        #expect(session.screen.contains("n: next exercise, \"Break Raft: half"))
+        #expect(session.screen.contains("n: next exercise, \"Split the vote"))
     }
 
     @Test("full-width characters are keys and syntax, but stay in keys and values")

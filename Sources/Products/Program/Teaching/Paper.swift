@@ -28,7 +28,9 @@ struct Paper: ParsableArguments {
         let cluster = SimulatedCluster(.init(nodes: script.nodes ?? LiveCluster.defaultSize))
         let link = try? PageLink(lesson.map { .lesson($0) } ?? .script(script.description))
         let address = link.map(page.address)
-        try Console.print(page: answers ? script.answers(on: cluster) : script.worksheet(on: cluster, link: address))
+        let isTest = lesson.map(Course.tests.contains) ?? false
+        try Console.print(
+            page: answers ? script.answers(on: cluster) : script.worksheet(on: cluster, link: address, isTest: isTest))
         return true
     }
 }

@@ -21,7 +21,7 @@ package struct LessonStep: Hashable, Sendable {
     package var remark: String = ""
     /// True if the lesson has stopped early.
     package var isTrouble: Bool = false
-    /// The parts of the picture that the first lesson hasn't explained yet; `nil` in other lessons.
+    /// The parts of the picture that one of the first lessons hasn't explained yet; `nil` in other lessons.
     package var unexplained: [String]?
 
     /// The words that introduce parts of the picture.
@@ -40,7 +40,7 @@ package struct LessonStep: Hashable, Sendable {
         (name, title) = (presentation.name, presentation.title)
         hasGivenLogs = presentation.typed != nil
         (number, count) = presentation.place
-        if presentation.name == Course.firstLesson {
+        if Course.firstLessons.contains(presentation.name) {
             unexplained = LessonStep.parts.filter { !presentation.hasSaid($0) }
         }
         if presentation.isPreparing {

@@ -50,7 +50,7 @@ package struct LecturePlan: Sendable {
         self.encores = encores
         self.finished = []
         finishedEarlier = chosen.isEmpty ? finished : []
-        guard lessons.contains(where: { $0.name == Course.firstLesson }) else {
+        guard lessons.contains(where: { Course.firstLessons.contains($0.name) }) else {
             self.lessons = lessons.map { Part(name: $0.name, title: $0.title) }
             return
         }
@@ -72,7 +72,7 @@ package struct LecturePlan: Sendable {
     }
 
     /// True if the cluster can play the answers to frequent questions, which need raft-tui's own nodes.
-    package var hasAnswers: Bool { lessons.contains { $0.name == Course.firstLesson } }
+    package var hasAnswers: Bool { lessons.contains { Course.firstLessons.contains($0.name) } }
 
     private var order: [Part] { chosen.isEmpty ? lessons : chosen }
 

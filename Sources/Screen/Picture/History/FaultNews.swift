@@ -1,3 +1,4 @@
+import Explanations
 import RaftCore
 import RaftEvents
 
@@ -93,7 +94,8 @@ package enum FaultNews: Hashable, Sendable {
         case .timers(let nodes, let areHeld):
             let timers = nodes.count == 1 ? "timer of \(nodes.inWords) was" : "timers of \(nodes.inWords) were"
             return "The election \(timers) \(areHeld ? "stopped" : "released")."
-        case .rule(let name, let isOn): return "The rule \(name) was switched \(isOn ? "on" : "off")."
+        case .rule(let name, let isOn):
+            return "A rule was switched \(isOn ? "on" : "off"): \"\(RuleLine.sentence(ofRule: name))\"."
         case .options(let on, let off): return FaultNews.text(on: on, off: off)
         case .split(let groups):
             return "The network was split: \(groups.map { $0.description }.joined(separator: " | "))."

@@ -1,3 +1,4 @@
+import Explanations
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -16,7 +17,7 @@ extension News {
                 ? "\(nodes)'s messages died with it." : "The messages of \(nodes.inWords) died with them.")
                 + " On a real network, they might have arrived."
         case .duplicated(let noun, let sender, let receiver): "\(sender)'s \(noun) to \(receiver) was duplicated."
-        case .skipped(let node, let rule): "\(node) skipped the rule \(rule)."
+        case .skipped(let node, let rule): "\(node) skipped the rule \"\(RuleLine.sentence(ofRule: rule))\"."
         case .load(let rate?): "A load of \(rate.of("write", "writes")) a second began."
         case .load(nil): "The load ended."
         case .step(let step): step.text
@@ -99,7 +100,7 @@ extension News {
 
 extension News.Answer {
     /// The request. Its line stays in the history, and so gets more of it than a step does.
-    fileprivate var line: String { request.line.brief(36) }
+    fileprivate var line: String { request.words.brief(36) }
     fileprivate var value: String { result.words.brief }
 
     fileprivate var text: String {
@@ -126,7 +127,13 @@ extension ClientResult {
 }
 
 extension Request {
-    var brief: String { abridged.line.brief }
+    var brief: String { abridged.words.brief }
+
+    /// The request within a sentence, where "get x leader at n1" would be hard to read.
+    fileprivate var words: String {
+        guard case .get(let key, .leader) = self else { return line }
+        return "get \(Word.quoted(key)) (no check)"
+    }
 }
 
 extension String {

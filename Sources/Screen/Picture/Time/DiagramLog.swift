@@ -51,7 +51,7 @@ package struct DiagramLog: Sendable {
             let moment = TimeDiagram.Moment(index: endIndex, at: event.at)
             apply(event, at: moment)
             if let property = broken[event.sequence], !event.isClock {
-                mark(["BROKEN: \(property.rawValue)", "BROKEN"], isFault: true, at: moment)
+                mark(["BROKEN: \(property.title)", "BROKEN"], isFault: true, at: moment)
             }
             endIndex += 1
         }
@@ -146,7 +146,7 @@ package struct DiagramLog: Sendable {
             mark(words, on: node, isFault: false, at: moment)
         case .skipped(let skipped):
             guard skippedRules.insert(skipped.rule).inserted else { break }
-            mark(["SKIPS \(skipped.rule)", "SKIPS a rule"], on: node, isFault: true, at: moment)
+            mark(["SKIPS a rule"], on: node, isFault: true, at: moment)
         case .appended where state[node]?.role != .leader, .voteCast, .voteCounted, .appendRejected: break
         case .termChanged(let change) where change.peer != nil: break
         default: return

@@ -198,20 +198,28 @@ package struct StatusLine: View {
         return ("needs " + shares.joined(separator: " and "), members.isJoint && !isScript ? 2 : 5, .faint)
     }
 
+    private var isInCourse: Bool { isScript || moment.activity.isTask }
+
+    /// Returns false until a lesson's or a task's own text has used the word.
+    private func mayUse(_ word: String) -> Bool {
+        guard let task = moment.activity.task else { return presentation?.hasSaid(word) ?? true }
+        return task.paragraphs.contains { $0.split(separator: " ").contains { $0.hasPrefix(word) } }
+    }
+
     /// Whether Raft runs as in the paper. Only a wide terminal names the extensions that are on by default.
     private var modeText: [(text: String, rank: Int)] {
         guard !clusterState.isDerived, let mode = clusterState.settings?.mode else { return [] }
         if mode == .paper {
-            return isScript ? [("as in the paper", 3)] : [("paper mode", moment.size.columns >= 80 ? 0 : 3)]
+            return isInCourse ? [("as in the paper", 3)] : [("paper mode", moment.size.columns >= 80 ? 0 : 3)]
         }
-        return moment.size.columns >= 100 ? [("CheckQuorum on", 4)] : []
+        return moment.size.columns >= 100 && mayUse("CheckQuorum") ? [("CheckQuorum on", 4)] : []
     }
 
     /// The rules that are switched off. They are shown because Raft isn't safe without them.
     private var switches: [String] {
         let off = clusterState.settings?.rulesOff ?? []
         if off.isEmpty { return [] }
-        if off.count == 1, moment.size.columns >= 100 { return ["WITHOUT \(off[0])"] }
+        if off.count == 1, moment.size.columns >= 100, !isInCourse { return ["WITHOUT \(off[0])"] }
         return ["\(off.count) RULE\(off.count == 1 ? "" : "S") OFF"]
     }
 
@@ -230,8 +238,7 @@ package struct StatusLine: View {
         case (false, true): return "\(safe) NOT LINEARIZABLE"
         case (false, false) where isStale: return "\(safe) STALE READ"
         case (false, false) where wasStale: return "\(safe) had stale read"
-        // A lesson shows a word from the step on that needs it.
-        case (false, false) where presentation?.hasSaid("linearizab") != false: return "\(safe) \(linearizable)"
+        case (false, false) where mayUse("linearizab"): return "\(safe) \(linearizable)"
         case (false, false): return presentation?.hasSaid("promis", "safe", "rule", "commit") != false ? safe : ""
         }
     }

@@ -1,4 +1,5 @@
 import ClusterControl
+import Explanations
 import RaftCore
 import Script
 import ScriptPlayer
@@ -8,6 +9,9 @@ import ScriptPlayer
 // The sheet must not give an answer away. Everything that the script says or shows after a question follows from the
 // answer. From the first question on, the sheet therefore has only the questions, with room for notes. The logs are
 // drawn again when the script starts a new cluster.
+//
+// A chapter's test is taken without a screen. Its questions name all events since the first logs, so the sheet has
+// nothing to follow along, and no link to the answers.
 
 extension Script {
     /// Returns a sheet for students, in Markdown: the story and the logs up to the first question, and all questions
@@ -17,13 +21,15 @@ extension Script {
     ///   - cluster: A simulated cluster, on which the script is played.
     ///   - link: The address at which a browser plays it.
     /// - Throws: ``CommandError`` if the script has no sentences, or doesn't reach its end.
-    package func worksheet(on cluster: some Cluster, link: String? = nil) throws(CommandError) -> String {
+    package func worksheet(on cluster: some Cluster, link: String? = nil, isTest: Bool = false) throws(CommandError)
+        -> String
+    {
         let slides = try slides(on: cluster)
-        var sheet = Worksheet(slides)
+        var sheet = Worksheet(slides, isTest: isTest)
         sheet.page.addHeading(topic ?? "A lesson")
         if let source { sheet.page.add(source, after: "Source: ") }
         sheet.page.add("Name:")
-        if let link {
+        if let link, !isTest {
             sheet.page.add("Answer on paper first. Then see what happens, step by step, in a browser:")
             sheet.page.add("<\(link)>")
         }
@@ -119,7 +125,9 @@ extension Script {
 extension LogTable {
     /// A sentence about the rules that are off, without which a question has another answer.
     fileprivate var warning: String? {
-        rulesOff.isEmpty ? nil : "In the next question, this rule is switched off: \(rulesOff.joined(separator: ", "))."
+        let rules = rulesOff.map { "\"\(RuleLine.sentence(ofRule: $0))\"" }
+        return rules.isEmpty
+            ? nil : "In the next question, this rule is switched off: \(rules.joined(separator: ", "))."
     }
 }
 
@@ -140,6 +148,7 @@ private struct PaperSlide {
 private struct Worksheet {
     var page = MarkdownPage()
     private let slides: [PaperSlide]
+    private let isTest: Bool
     private var sentences = 0
     private var questions = 0
     private var drawn: LogTable?
@@ -152,7 +161,10 @@ private struct Worksheet {
         "An entry is its term and what it writes. In parentheses: the node doesn't know it to be committed."
     private static let notes = String(repeating: ".", count: 70)
 
-    init(_ slides: [PaperSlide]) { self.slides = slides }
+    init(_ slides: [PaperSlide], isTest: Bool) {
+        self.slides = slides
+        self.isTest = isTest
+    }
 
     mutating func add(at index: Int) {
         let slide = slides[index]
@@ -176,7 +188,7 @@ private struct Worksheet {
         page.add(question.sentence, after: "**Question \(questions).** ", indent: 0)
         page.addList(question.choices, after: "- [ ] ")
         page.add("Why? " + Worksheet.notes)
-        page.add("What happened? " + Worksheet.notes.dropFirst(10))
+        if !isTest { page.add("What happened? " + Worksheet.notes.dropFirst(10)) }
     }
 
     /// Draws the logs if they have changed. After a question, adds an empty table for the students instead.
@@ -185,7 +197,7 @@ private struct Worksheet {
         // Roles can give an answer away, too.
         guard questions == 0 || table.hasEntries else { return }
         if isAfterQuestion {
-            guard drawn.map(table.hasSameLogs) != true else { return }
+            guard !isTest, drawn.map(table.hasSameLogs) != true else { return }
             page.add("Follow the lesson up to the next question, and draw the logs as they are there:")
             page.addTable(LogTable.empty(after: drawn, nodes: table))
         } else {
