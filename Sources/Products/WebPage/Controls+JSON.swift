@@ -70,7 +70,7 @@ extension JSON {
             "verdict": moment.verdictOnTask.map { JSON($0) }, "sequel": moment.sequelOfTask.map { JSON($0) },
             "isSolved": JSON(task.isSolved), "hasTrouble": JSON(task.hasTrouble),
             "hints": JSON(strings: moment.hintsOfTask),
-            "newHint": (moment.stepOfTask ?? task.hints.newIdea).map { JSON($0) },
+            "newHint": moment.latestHint.map { JSON($0) },
             "hintLabel": task.hintLabel.map { JSON($0) }, "offersSolution": JSON(task.offersSolution),
         ])
     }

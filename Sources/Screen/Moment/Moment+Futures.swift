@@ -30,8 +30,9 @@ extension Moment {
         if let task = activity.task {
             // The advice to elect or to write could lead away from the goals.
             let hasLeader = !clusterState.leaders.isEmpty
-            if task.isSolved || task.showing != nil || task.isDeadEnd { return hasLeader ? nil : .unwanted }
-            if hasLeader, !run.shownRecent.hasOpenCampaign { return nil }
+            if task.isSolved || task.showing != nil || task.hasTrouble { return hasLeader ? nil : .unwanted }
+            if run.shownRecent.hasOpenCampaign { return .unwanted }
+            if hasLeader { return nil }
         }
         return hasConsole ? .console : display.hasButtons ? .tap : .key(selected: selected)
     }

@@ -89,6 +89,9 @@ package struct Attempt {
         return guide?.hint(alert, for: rehearsal.auditedState, milestones: milestones.areMet)
     }
 
+    /// The dead end or the warning at the script's end.
+    package var alert: Hint? { hint(.deadEnd) ?? hint(.warning) }
+
     /// Returns a guide's step for the script's end.
     func step(by guide: Guide) -> Hint? { guide.hint(nil, for: rehearsal.auditedState, milestones: milestones.areMet) }
 

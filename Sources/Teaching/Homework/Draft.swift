@@ -73,6 +73,37 @@ package struct Draft: Sendable {
         return "an earlier script of yours is back"
     }
 
+    /// Returns the scripts to which undo leads, the latest first, as long as each is the beginning of the one before.
+    func earlierScripts(atMost count: Int) -> [Script] {
+        var draft = self
+        var scripts: [Script] = []
+        while draft.hasMoves, scripts.count < count {
+            let later = draft.text
+            _ = try? draft.undo()
+            guard later.hasPrefix(draft.text), let script = try? draft.script() else { break }
+            scripts.append(script)
+        }
+        return scripts
+    }
+
+    // MARK: - Held keys
+
+    /// The comment after the lines of a held key, with their number. It keeps them one move in later sessions.
+    private static let heldMark = "# Lines from one held key: "
+    private static let heldChange = "all repeats of the held key"
+
+    /// Makes one move of all those since the script was `start`.
+    package mutating func joinMoves(since start: String) {
+        guard let first = earlier.lastIndex(where: { $0.text == start }), first + 1 < earlier.count,
+            text.hasPrefix(start)
+        else { return }
+        let lines = text.dropFirst(start.count).split(omittingEmptySubsequences: false) { $0.isNewline }
+            .filter { !$0.hasPrefix(Draft.heldMark) }
+        let marked = start + lines.joined(separator: "\n") + "\(Draft.heldMark)\(lines.count { !$0.isEmpty })\n"
+        if marked.utf8.count <= Draft.sizeMax { text = marked }
+        earlier = earlier[..<first] + [(start, Draft.heldChange)]
+    }
+
     // MARK: - Earlier scripts
 
     /// The earlier scripts as one text, which is kept for later sessions; `nil` if there are none.
@@ -105,6 +136,11 @@ package struct Draft: Sendable {
     private mutating func removeLastMove() -> String {
         var lines = text.split(omittingEmptySubsequences: false) { $0.isNewline }.map { String($0) }
         while lines.last?.isEmpty == true { lines.removeLast() }
+        if let last = lines.last, last.hasPrefix(Draft.heldMark), let count = Int(last.dropFirst(Draft.heldMark.count))
+        {
+            text = lines.dropLast().dropLast(max(0, count)).map { $0 + "\n" }.joined()
+            return Draft.heldChange
+        }
         let places = lines.indices.filter { !Draft.pauses.contains(lines[$0]) }
         let count = Draft.modeLines.first { $0 == places.suffix($0.count).map { lines[$0] } }?.count ?? 1
         let start = places.suffix(count).first ?? 0

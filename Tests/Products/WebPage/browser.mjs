@@ -456,6 +456,8 @@ await on(phone, '#v1&lesson=lone-commit', 'buttons solve an exercise, whose move
   await tab.tapButton('Write')
   await tab.sees(/1 of 2 goals/)
   await tab.tapButton('Hint')
+  await tab.sees(/Which nodes lack the write/)
+  await tab.tapButton('Hint')
   await tab.sees(/Tap n2, then "Start an election"/)
   await tab.press('2')
   await tab.tapButton('Elect n2')

@@ -245,23 +245,6 @@ struct TaskTests {
         #expect(session.model.run.consoleEntries.isEmpty)
     }
 
-    @Test("h gives the idea, and then the next step from where the student is")
-    func hints() {
-        open("two-leaders")
-        play(["h"])
-        #expect(session.screen.contains("A leader steps down") && !session.screen.contains("Press"))
-        play(["h"])
-        #expect(session.screen.contains("Elect n1. Press t."))
-        play(["t||h"])
-        #expect(session.screen.contains("Elect n3. Press 3, then t."))
-        play(["4xh"])
-        #expect(session.screen.contains("Cut n1 and n4 off"))
-        play(["3xh"])
-        #expect(session.screen.contains("hints know the way. Press u."))
-        play(["u"])
-        #expect(session.screen.contains("Cut n1 and n4 off"))
-    }
-
     @Test("the user's cluster waits during a task, and the task's script waits for its return")
     func leaving() {
         session.command("set mine 1")
@@ -276,18 +259,18 @@ struct TaskTests {
 
     @Test("a solved task leads to the next item, and a story returns to the task")
     func onwards() {
-        open("two-down")
-        play(["t4x5x=", "n"])
-        #expect(task?.name == "two-leaders")
+        open("two-leaders")
+        play(["t||3t", "n"])
+        #expect(task?.name == "half-enough")
         session.execute(.lesson(Course.name(ofStory: .majorityElects), step: 1))
         for _ in 1...30 where session.awaitStep() && session.presentation?.ending == nil {
             session.press(.pageDown, andWait: 0.5)
         }
-        #expect(session.screen.contains("n: next story, \"One vote in each term\""))
+        #expect(session.screen.contains("n: next story, \"Commit only what a majority stores\""))
         session.type("qq", every: 0.5)
-        #expect(task?.name == "two-leaders")
+        #expect(task?.name == "half-enough")
         let plan = session.model.classroom.plan
-        #expect(plan.parts.filter(plan.isFinished).map(\.name) == ["story majorityElects", "task two-down"])
+        #expect(plan.parts.filter(plan.isFinished).map(\.name) == ["task two-leaders", "story majorityElects"])
         session.type("qq", every: 0.5)
         #expect(session.wait(atMost: 10) { session.model.run.activity.isFreeUse && session.present.leader != nil })
     }

@@ -15,8 +15,8 @@ function showGoals() {
   const { goals, score, verdict, sequel, isSolved, hasTrouble, hints, newHint, hintLabel } = state.task
   $('goals').replaceChildren(...goals.map(goalOf))
   $('hints').replaceChildren(...hints.map(hint => make('p', hint)))
-  $('showHint').hidden = !hintLabel
-  $('showHint').textContent = state.task.offersSolution ? 'Play a solution' : 'Show a hint'
+  $('showHint').disabled = !hintLabel
+  $('playSolution').hidden = !state.task.offersSolution
   // A phone has room for the next goal, and for the wanted logs.
   const next = goals.find(goal => !goal.isMet), near = goals.filter(goal => goal === next || goal.log.length)
   $('standing').className = classesOf('', { solved: isSolved, trouble: hasTrouble })
@@ -25,7 +25,9 @@ function showGoals() {
     sequel ? ` ${sequel}` : '', newHint ? make('p', `Hint: ${newHint}`) : '')
 }
 
-$('showHint').onclick = () => {
-  if (state.task.offersSolution) $('task').close()
-  trigger('hint')
+$('showHint').onclick = () => trigger('hint')
+
+$('playSolution').onclick = () => {
+  $('task').close()
+  trigger('solution')
 }

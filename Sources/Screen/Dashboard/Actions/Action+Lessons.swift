@@ -48,11 +48,18 @@ extension Action {
         .label(.help) { $0.presentation?.isWorking == true ? "Hurry to the end of this step" : "Go to the next step" }
         .button(.lesson) { $0.wayOn == .step ? Button($0.effectOfNext, name: "Page Down", isPrimary: true) : nil },
         Action(
-            "hint", keys: "h", does: "In a task: show its text, with the next hint.", while: { $0.activity.isTask }
+            "hint", keys: "h", does: "In a task: show its text, with a guiding question. Again: the keys to press.",
+            while: { $0.activity.isTask }
         ) { $0.showHint() }
         .label(.bar) { $0.activity.task?.hintLabel ?? "text" }
         .button(.task) { Button($0.activity.task?.hintLabel ?? "hint", isEnabled: $0.activity.task?.hintLabel != nil) }
         .label(.help, text: "Show the task, with its next hint"),
+        Action(
+            "solution", keys: "G", does: "In an exercise: give up, and watch a solution.", while: { $0.activity.isTask }
+        ) {
+            $0.playSolution()
+        }
+        .label(.help) { $0.activity.task?.solutionLabel.map { _ in "Give up, and watch a solution" } },
         Action("answer") { _ in }.button(.bar) { moment in
             guard case .question(let question, isAnswered: false)? = moment.presentation?.slide, question.isPrediction,
                 moment.plan.chosen.isEmpty
@@ -188,5 +195,6 @@ extension Moment {
 
 extension TaskState {
     /// `nil` if no hint is left.
-    package var hintLabel: String? { hasHint ? "hint" : offersSolution ? "play a solution" : nil }
+    package var hintLabel: String? { hasHint ? "hint" : nil }
+    var solutionLabel: String? { offersSolution ? "play a solution" : nil }
 }

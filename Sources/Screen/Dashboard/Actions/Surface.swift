@@ -105,6 +105,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
                 "heal", "freeze",
                 "undo", "reset",
             ]
+            ifRoom = ["solution"]
         } else if moment.activity.isTrace {
             ids += ["freeze", "later", "earlier", "now", "reset"]
         } else {

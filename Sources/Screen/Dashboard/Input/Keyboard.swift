@@ -33,11 +33,11 @@ struct Keyboard: Sendable {
     }
 
     /// The longest pause within a word, and between the repeats of a held key.
-    fileprivate static let pause: Int64 = 300_000_000
+    static let pause: Int64 = 300_000_000
     /// The longest pause before a letter that would do nothing as a key, and between a command's first three letters.
     fileprivate static let longPause: Int64 = 2_000_000_000
     /// No keyboard repeats a key this fast, so a program has sent it.
-    fileprivate static let programGap: Int64 = 5_000_000
+    static let programGap: Int64 = 5_000_000
     /// The time that the cluster gets to report the effect of a key, before another key depends on that.
     fileprivate static let reportDelay: Int64 = 60_000_000
     fileprivate static let doubleClickGap: Int64 = 400_000_000

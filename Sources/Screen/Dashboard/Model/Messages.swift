@@ -113,7 +113,11 @@ package enum TaskOrder: Hashable, Sendable {
     case move([Command])
     /// Replace the script.
     case edit(String)
+    /// Make one move of all those since the script had this text, because a key is held.
+    case join(since: String)
     case hint
+    /// Play an exercise's solution.
+    case playSolution
     /// Finish the move that is playing.
     case hurry
     /// Play an exercise's moves again, with its rule on.

@@ -1,3 +1,4 @@
+import Canvas
 import Lessons
 import Moment
 import Picture
@@ -43,9 +44,25 @@ extension Model {
         run.returnToPresent()
         effects.append(.task(.hint))
         overlays.closeAll()
-        guard !task.offersSolution else { return }
         if !setup.display.hasButtons { overlays.show(TaskSheet(top: .max)) }
         if !task.hasHint { say("there is no further hint here") }
+    }
+
+    mutating func playSolution() {
+        guard let task = run.activity.task, task.kind == .exercise else {
+            return reject("only an exercise can play its solution: h gives a hint")
+        }
+        run.returnToPresent()
+        overlays.closeAll()
+        effects.append(.task(.playSolution))
+    }
+
+    /// Joins the repeats of a held key into one move. A held `u` takes back one move after the other.
+    mutating func joinMoves(ofHeld key: Key, at time: Int64) {
+        guard let task = run.activity.task else { return }
+        heldKey.note(key, at: time, script: task.script)
+        guard let start = heldKey.scriptBefore, start != task.script, key.narrowed != .character("u") else { return }
+        effects.append(.task(.join(since: start)))
     }
 
     /// Leads on from a solved task.

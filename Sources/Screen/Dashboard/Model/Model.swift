@@ -17,6 +17,7 @@ package struct Model: Sendable {
     package internal(set) var run: Run = Run()
     var overlays: OverlayStack = OverlayStack()
     var keyboard: Keyboard = Keyboard()
+    var heldKey: HeldKey = HeldKey()
     /// The view to restore when the cluster that a letter has replaced is back.
     @Indirect var viewBeforeLetters: RecentLetters.Snapshot?
     /// The effects that the current ``update(_:)`` requests.
@@ -66,7 +67,9 @@ package struct Model: Sendable {
         case .action(let id): actAfterWaitingKeys { $0.trigger(id) }
         case .pointed(let input): actAfterWaitingKeys { $0.handle(input) }
         case .typed(.escaped(let key), let time): for key in keys(forEscaped: key) { receive(key, at: time) }
-        case .typed(let key, let time): receive(isAtPrompt ? key : key.narrowed, at: time)
+        case .typed(let key, let time):
+            receive(isAtPrompt ? key : key.narrowed, at: time)
+            joinMoves(ofHeld: key, at: time)
         case .silence: handleSilence()
         case .forgot(let sequence): run.chronicle.forget(upTo: sequence)
         case .obstacle(let obstacle): run.past?.obstacle = obstacle

@@ -15,7 +15,7 @@ final class TaskSheet: Overlay {
 
     private static let manual = """
         Time passes only during your moves, and no election starts by itself. A digit selects a node, and t starts its \
-        election. The other keys are listed below the nodes. A key first finishes the move that is playing.
+        election. The other keys are listed below the nodes. You needn't wait for a move's animation.
         """
 
     private func lines(at moment: Moment) -> [StyledText] {
@@ -37,6 +37,7 @@ final class TaskSheet: Overlay {
         [
             Action("accept", keys: "Enter") { $0.overlays.pop() }.label(.bar, text: "go to the nodes"),
             Action("hint", keys: "h") { $0.showHint() }.label(.bar, .browser, text: moment.activity.task?.hintLabel),
+            Action("solution", keys: "G") { $0.playSolution() }.label(.bar, text: moment.activity.task?.solutionLabel),
             Action("up", keys: "Up") { self.scroll(by: -1, in: &$0) }.label(
                 .bar, text: firstLine(at: moment) > 0 ? "more" : nil),
             Action("down", keys: "Down") { self.scroll(by: 1, in: &$0) },

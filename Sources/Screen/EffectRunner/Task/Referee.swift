@@ -65,7 +65,7 @@ struct Referee {
                 return .mistake(error.description)
             }
         }
-        alert = attempt.hint(.deadEnd) ?? attempt.hint(.warning)
+        alert = attempt.alert
         return alert.map { $0.alert == .deadEnd ? .deadEnd($0.text) : .warning($0.text) } ?? .open
     }
 

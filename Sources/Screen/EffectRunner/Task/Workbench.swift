@@ -21,6 +21,8 @@ package final class Workbench {
     /// The states before the last orders, which may turn out to be the first letters of a command.
     private var recent: [(draft: Draft, state: TaskState)] = []
     private var messages: [DashboardMessage] = []
+    /// The last search for a way back, with the script that it is for.
+    private var lastSearch: (script: String, wayBack: Assignment.WayBack?)?
 
     init(_ assignment: Assignment) {
         self.assignment = assignment
@@ -75,6 +77,8 @@ package final class Workbench {
         state.script = draft.text
         state.canUndo = draft.canUndo || state.showing != nil
         state.progress = playback.progress(in: assignment.guide.goals, after: state.progress, shown: shown)
+        let needsWayBack = playback.referee.alert != nil || state.hints.step?.move == .undo
+        if needsWayBack, state.showing == nil { state.progress.movesBack = wayBack()?.moves }
         if let syntaxError { state.progress.verdict = .mistake(syntaxError) }
         if !draft.hasMoves || syntaxError != nil { state.progress.ticks = state.progress.ticks.map { _ in false } }
         return state
@@ -105,7 +109,9 @@ package final class Workbench {
             draft.edit(to: text)
             replay()
         case .hurry: catchUp()
+        case .join(let start): draft.joinMoves(since: start)
         case .hint: try hint()
+        case .playSolution: showSolution()
         case .playWithRule: show(.withRule, try draft.script().statements)
         case .revert(let revision):
             guard let before = recent.first(where: { $0.state.revision == revision }) else { return }
@@ -121,10 +127,12 @@ package final class Workbench {
         if state.isSolved { draft.addToArchive() }
         messages.append(.done(state.showing == nil ? try draft.undo() : "back to your own moves"))
         replay()
-        // The student must learn how far to go back.
+        // The advice counts down, and ends with the question for the position that it has led to.
         guard isAdvised else { return }
         catchUp()
-        if playback.phase == .resting, !state.isSolved { state.hints.step = nextStep }
+        guard playback.phase == .resting, !state.isSolved else { return }
+        let step = nextStep
+        if step.move == .undo { state.hints.step = step } else { state.hints.nudge = step.nudge }
     }
 
     private func replay() {
@@ -174,30 +182,47 @@ package final class Workbench {
 
     private func forgetStep() {
         state.hints.step = nil
-        state.hints.newIdea = nil
+        state.hints.nudge = nil
     }
 
+    /// Gives a nudge, which is one of the task's ideas or else the next step's question. After that, gives the step.
     private func hint() throws(CommandError) {
         try requireEnd()
-        if state.offersSolution { return showSolution() }
         guard state.hasHint else { return }
-        state.hints.newIdea = assignment.guide.ideas.dropFirst(state.hints.ideaCount).first
-        if state.hints.newIdea != nil { state.hints.ideaCount += 1 }
-        // A student who hasn't tried anything gets the idea alone.
-        if draft.hasMoves || state.hints.newIdea == nil, !assignment.guide.steps.isEmpty { state.hints.step = nextStep }
+        if let idea = assignment.guide.ideas.dropFirst(state.hints.ideaCount).first {
+            state.hints.ideaCount += 1
+            state.hints.nudge = idea
+        } else if state.hints.nudge == nil {
+            state.hints.nudge = nextStep.nudge
+        } else {
+            state.hints.step = nextStep
+        }
     }
 
     /// The task's hint for this situation, or else the advice to go back.
     private var nextStep: Hint {
-        var step = Hint("Go back to a position from which the hints know the way.")
-        step.move = draft.hasMoves ? .undo : .reset
-        guard problem == nil, playback.referee.alert == nil else { return step }
-        if attempt.isPassed {
-            step.text = "The nodes may need more time."
-            step.move = .thaw
-            return step
+        guard problem == nil, playback.referee.alert == nil else { return stepBack }
+        guard attempt.isPassed else { return assignment.step(from: attempt) ?? stepBack }
+        var step = Hint("Have all messages arrived? The nodes may need more time.")
+        step.move = .thaw
+        return step
+    }
+
+    private var stepBack: Hint {
+        var step = Hint("Which of your moves didn't bring you closer to the goals?")
+        if let way = wayBack(), let question = way.step?.nudge {
+            let time = way.moves == 1 ? "before your last move" : "\(way.moves) moves ago"
+            step.text = "Think back to the position \(time). \(question)"
         }
-        return assignment.step(from: attempt) ?? step
+        step.move = .undo
+        return step
+    }
+
+    private func wayBack() -> Assignment.WayBack? {
+        if lastSearch?.script != draft.text {
+            lastSearch = (draft.text, assignment.wayBack(from: draft, played: attempt))
+        }
+        return lastSearch?.wayBack
     }
 
     private func showSolution() {

@@ -86,7 +86,7 @@ package struct ConsoleLog: Sendable {
     /// Prepares for a new version of a task's script. Its unchanged beginning makes the same calls with the same results.
     /// The calls and results after that no longer count.
     package mutating func follow(script text: String) {
-        let (old, new) = (script ?? [], text.split { $0.isNewline })
+        let (old, new) = (script ?? [], text.split { $0.isNewline }.filter { !$0.hasPrefix("#") })
         script = new
         let kept = zip(old, new).prefix { $0 == $1 }.count
         guard kept < old.count else { return }

@@ -39,19 +39,27 @@ extension Moment {
         case .solved: return (["Solved!"] + task.guide.conclusions.prefix(1)).joined(separator: " ")
         case .luck:
             return "That was luck: it fails with other timing. Let a second pass, here or before your last move."
-        case .warning(let text): return "\(text) \(wayToUndo) take a move back."
-        case .deadEnd(let text): return "Dead end: \(text) \(wayToUndo) take a move back."
+        case .warning(let text): return "\(text) \(directionsBack)"
+        case .deadEnd(let text): return "Dead end: \(text) \(directionsBack)"
         case .mistake(let text): return text
         }
     }
 
-    private var wayToUndo: String { display.hasButtons ? "Tap Undo to" : hasConsole ? "Enter undo to" : "Press u to" }
+    private var wayToUndo: String { display.hasButtons ? "Tap Undo" : hasConsole ? "Enter undo" : "Press u" }
+
+    private var directionsBack: String {
+        switch activity.task?.progress.movesBack {
+        case nil: "Start again. " + directions(for: .reset)
+        case 1?: "\(wayToUndo) to take back 1 move."
+        case let count?: "\(wayToUndo) \(count) times to take back \(count) moves."
+        }
+    }
 
     private func words(for showing: TaskState.Showing, of task: TaskState) -> String {
         let conclusions = task.guide.conclusions
         switch (showing, task.progress.phase) {
         case (.solution, .resting):
-            return "That was a solution. \(conclusions.first ?? "") \(wayToUndo) try it yourself."
+            return "That was a solution. \(conclusions.first ?? "") \(wayToUndo) to try it yourself."
         case (.solution, _): return "A solution is playing. It earns no tick."
         case (.withRule, .resting):
             guard run.audit.findingsSoFar.isEmpty, run.chronicle.recent.peaks.lostCommit(in: run.present) == nil else {
@@ -79,15 +87,20 @@ extension Moment {
 
     // MARK: - Hints
 
-    /// The step that the student has asked for, with the way to take it.
-    package var stepOfTask: String? {
-        activity.task?.hints.step.map { $0.text + ($0.move.map { " " + directions(for: $0) } ?? "") }
+    /// The hint that the student has asked for in this position: the nudge, or the step with the way to take it.
+    package var latestHint: String? {
+        guard let hints = activity.task?.hints else { return nil }
+        guard let step = hints.step else { return hints.nudge }
+        guard let move = step.move else { return step.text }
+        return step.text + " " + (move == .undo ? directionsBack : directions(for: move))
     }
 
-    /// The hints that the student has asked for, the step last.
+    /// The hints that the student has asked for, the latest last.
     package var hintsOfTask: [String] {
         guard let task = activity.task else { return [] }
-        return task.guide.ideas.prefix(task.hints.ideaCount) + (stepOfTask.map { [$0] } ?? [])
+        let ideas = Array(task.guide.ideas.prefix(task.hints.ideaCount))
+        guard let latest = latestHint, !ideas.contains(latest) else { return ideas }
+        return ideas + [latest]
     }
 
     private func directions(for move: Command) -> String {

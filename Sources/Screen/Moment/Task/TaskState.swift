@@ -32,6 +32,8 @@ package struct TaskState: Sendable {
         /// For each of the guide's goals, whether it has its tick.
         package var ticks: [Bool] = []
         package var verdict: Verdict = .open
+        /// The number of moves to take back, after a warning, a dead end or such a hint; `nil` if it is unknown.
+        package var movesBack: Int?
 
         package init() {}
     }
@@ -49,8 +51,8 @@ package struct TaskState: Sendable {
         package var ideaCount: Int = 0
         /// The next step. It ends with the next move.
         package var step: Hint?
-        /// The idea that was shown last, until the next move.
-        package var newIdea: String?
+        /// The guiding question or the idea that was shown last, until the next move.
+        package var nudge: String?
 
         package init() {}
     }
@@ -96,12 +98,11 @@ package struct TaskState: Sendable {
         goals.isEmpty ? nil : "\(goals.count { $0.isMet }) of \(goals.count) goals"
     }
 
-    /// True if the next request gives another idea, or a step.
+    /// True if the next request gives a nudge, or a step.
     package var hasHint: Bool {
         guard showing == nil, !isSolved else { return false }
         return hints.ideaCount < guide.ideas.count || hints.step == nil && !guide.steps.isEmpty
     }
 
-    /// True if the next request for a hint plays a solution.
-    package var offersSolution: Bool { kind == .exercise && showing == nil && !isSolved && !hasHint }
+    package var offersSolution: Bool { kind == .exercise && showing == nil && !isSolved }
 }

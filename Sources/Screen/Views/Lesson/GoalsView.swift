@@ -22,7 +22,7 @@ struct GoalsView: View {
         guard let task = moment.activity.task, !moment.display.hasButtons else { return [] }
         let words =
             wrapped(moment.verdictOnTask, style(of: task)) + wrapped(moment.sequelOfTask, .plain)
-            + wrapped(moment.stepOfTask.map { "Hint: " + $0 }, .plain.bold)
+            + wrapped(moment.latestHint.map { "Hint: " + $0 }, .plain.bold)
         // In a low window, the picture needs the rows more than a list in which all is ticked.
         return task.isSolved && moment.size.rows < 30 ? words : words + goalLines(of: task)
     }

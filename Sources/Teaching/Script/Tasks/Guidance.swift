@@ -29,6 +29,9 @@ package struct Hint: Hashable, Sendable {
     package var move: Command?
 
     package init(_ text: String) { self.text = text }
+
+    /// The text up to its first question mark, or all of it. A student gets this part first.
+    package var nudge: String { text.firstIndex(of: "?").map { String(text[...$0]) } ?? text }
 }
 
 extension Guidance: CustomStringConvertible {
