@@ -3,7 +3,7 @@ import Lessons
 import Script
 import Testing
 
-/// Every lesson in a real terminal, presented by remote control from its first step to its end.
+/// Lessons in a real terminal, presented by remote control from their first step to their end.
 ///
 /// Where election timers run, the nodes are simulated: a machine that stalls would depose a real leader, and the lesson
 /// would rightly stop.
@@ -54,7 +54,12 @@ struct LessonsInTmux {
         var screen: String
     }
 
-    @Test("a lesson can be played from start to end", arguments: Lesson.all)
+    /// `DerailingTests` and `LessonScreenTests` play every lesson without a terminal.
+    static let sample: [Lesson] = Lesson.all.filter {
+        getenv("THOROUGH") != nil || (Lesson.plan + Lesson.encores + ["test-members"]).contains($0.name)
+    }
+
+    @Test("a lesson can be played from start to end", arguments: sample)
     func whole(lesson: Lesson) throws {
         let tmux = try Tmux(columns: 100, rows: 32)
         try tmux.shell("\(Program.path) lesson \(lesson.name) --speed 1 --simulated")
