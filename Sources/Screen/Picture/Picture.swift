@@ -35,6 +35,8 @@ package struct Picture: Sendable {
         package var isStill = false
         /// True if the picture must not give away what happens next, because the audience is asked about it.
         package var keepsSecrets = false
+        /// True if the student is to compare the logs, so the picture must not mark where they differ.
+        package var hidesComparisons: Bool = false
         /// The broken properties so far.
         package var findings: [Finding] = []
         /// The numbers of the latest reads that have returned old values.

@@ -40,7 +40,7 @@ struct HelpTests {
         for letter in (UInt8(ascii: "!")...UInt8(ascii: "~")).map({ Character(Unicode.Scalar($0)) }) {
             guard !letter.isNumber else { continue }
             var stage = Stage(3)
-            if letter == "h" || letter == "<" { stage.start(.task(TaskState())) }
+            if "hG<".contains(letter) { stage.start(.task(TaskState())) }
             stage.type("\(letter)")
             let isUnknown =
                 stage.screen.contains("unknown key '\(letter)'") || stage.model.screen.typedLine?.text == "\(letter)"

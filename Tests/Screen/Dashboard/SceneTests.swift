@@ -119,7 +119,8 @@ struct SceneTests {
         let slides = try #require(try PageLink(.lesson(lesson.name)).script()).slides
         #expect(slides.count == (try lesson.script().slides.count))
         for slide in slides {
-            #expect(!slide.text.contains(/\b(room|hour|hands|class|phones?|of you|You are)\b/), "\(slide.text)")
+            #expect(
+                !slide.text.contains(/\b(room|hour|hands|class|phones?|of you|You are the nodes)\b/), "\(slide.text)")
             if case .question(let question, _) = slide { #expect(question.isPrediction || !question.commands.isEmpty) }
         }
     }

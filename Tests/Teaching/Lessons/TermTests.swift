@@ -32,7 +32,8 @@ struct TermTests {
         "InstallSnapshot": "sent its snapshot", "state machine": "apply the same entries", "held": "We stop",
         "no-op": "an empty entry", "lineariz": "single server", "snapshot": "a copy of its store",
         "heartbeat": "small messages", "CheckQuorum": "hears no majority", "ReadIndex": "asks a majority",
-        " lease": "promise to elect no other", "configuration": "list of members", "joint consensus": "one of the old",
+        " lease": "promise to elect no other", "configuration": "list of members",
+        "joint consensus": "a majority of the old",
         "2f+1": "survive two failures",
     ]
 

@@ -65,7 +65,7 @@ extension ClusterView {
             (context.isStepping ? compared.last : nil) ?? delivery?.previous?.index
             ?? (progress.isProbing ? nil : compared.first) ?? progress.next.previous
         // The outcome would answer a lesson's question.
-        let isSecret = context.keepsSecrets
+        let isSecret = context.keepsSecrets || context.hidesComparisons
         return Picture.Repair(
             leader: leader.id, next: progress.next, match: progress.match,
             check: isSecret ? nil : check(at: previous, of: node, by: leader),
