@@ -17,6 +17,8 @@ extension Assignment {
     /// The search blocks the screen, so it has limits: in moves, and in the cluster's time for the whole script.
     private static let movesBackMax = 30
     private static let scriptTimeMax = Interval.seconds(180)
+    /// The number of positions at which it also tries repairs, and other roles for the nodes.
+    private static let thoroughPositions = 2
 
     /// Returns the latest earlier position that has no warning, and from which the hints don't fail; `nil` if none is
     /// within the limits.
@@ -24,11 +26,14 @@ extension Assignment {
     /// - Parameter present: The draft's script, played to its end.
     package func wayBack(from draft: Draft, played present: Attempt) -> WayBack? {
         guard present.cluster.now - .zero <= Assignment.scriptTimeMax else { return nil }
-        for (index, position) in earlierPositions(of: draft).enumerated() {
-            guard position.failure == nil, position.alert == nil else { continue }
-            let step = step(from: position)
-            if step == nil, case .fails = way(from: position) { continue }
-            return WayBack(moves: index + 1, step: step)
+        let candidates = earlierPositions(of: draft).enumerated().filter { $1.failure == nil && $1.alert == nil }
+        for (rank, (index, position)) in candidates.enumerated() {
+            guard case .fails = way(from: position) else {
+                return WayBack(moves: index + 1, step: position.step(by: guide))
+            }
+            if rank < Assignment.thoroughPositions, let step = step(from: position) {
+                return WayBack(moves: index + 1, step: step)
+            }
         }
         return nil
     }

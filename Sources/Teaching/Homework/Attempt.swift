@@ -115,6 +115,12 @@ package struct Attempt {
     /// True if the script has been played to its end, and fulfils the task.
     package var isPassed: Bool { !milestones.areMet.contains(false) && (try? grade())?.isPassed == true }
 
+    /// False if the task's first check fails. This is much quicker than ``isPassed``, which may simulate seconds.
+    var meetsFirstCheck: Bool {
+        guard case .expect(let condition)? = task.checks.statements.first?.kind else { return true }
+        return condition.holds(for: rehearsal.auditedState)
+    }
+
     /// Plays the task's checks on a copy of the cluster. The script must have been played.
     ///
     /// - Throws: ``CommandError`` if the task itself can't be played.

@@ -113,13 +113,13 @@ await on(laptop, '', 'a mouse alone begins, writes, kills, revives, partitions, 
 
 await on(laptop, '', 'Learn Raft leads through a lesson by clicks, and the browser keeps the progress', async tab => {
   await tab.tapButton('Learn Raft')
-  await tab.sees(/1\/13 Elections[^]*three servers/)
+  await tab.sees(/1\/14 Elections[^]*rely on Raft/)
   assert.doesNotMatch(await tab.evaluate('document.querySelector("main").innerText'), /term|log|follower|heartbeat|commit/)
   for (let step = { text: '' }; !step.text.startsWith('The end.');) {
     const before = JSON.stringify(step)
     step = await tab.until(`JSON.stringify(scene.parts.step) !== ${JSON.stringify(before)} && scene.parts.step`)
     if (step.takesGuess) {
-      await tab.tapButton('1')
+      await tab.tapButton('2')
       await tab.sees(/Not quite/)
     } else if (!step.text.startsWith('The end.')) await tab.tap(await tab.placeOf("$('buttons').lastChild"))
   }
@@ -127,9 +127,9 @@ await on(laptop, '', 'Learn Raft leads through a lesson by clicks, and the brows
   await tab.call('Page.navigate', { url: pageAddress })
   await tab.until('!window.isOld')
   await tab.tapButton('Learn Raft')
-  await tab.sees(/1 of 13 finished/)
+  await tab.sees(/1 of 14 finished/)
   await tab.tapButton('Start')
-  await tab.sees(/2\/13 Elections/)
+  await tab.sees(/2\/14 Elections/)
   await tab.evaluate('localStorage.clear()')
 })
 
@@ -467,6 +467,14 @@ await on(phone, '#v1&lesson=lone-commit', 'buttons solve an exercise, whose move
   await tab.press('1')
   await tab.sees(/the same moves break nothing/)
   await tab.evaluate('localStorage.clear()')
+})
+
+await on(laptop, '#v1&lesson=no-winner', 'the hint button ends with the keys, and another button plays the solution', async tab => {
+  await tab.tapButton('Show a hint')
+  await tab.tapButton('Show a hint')
+  await tab.until("$('showHint').disabled && $('hints').textContent.includes('Tap n5')")
+  await tab.tapButton('Play a solution')
+  await tab.sees(/A solution is playing/)
 })
 
 await on(laptop, '#v1&task=no-answer', "a tab shows another tab's script, and undo restores it after a reset and a reload", async tab => {

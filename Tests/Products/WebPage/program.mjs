@@ -123,7 +123,7 @@ await test('a command that is typed slowly in the past keeps the later writes', 
   assert(isStored())
 })
 
-await test('the last steps of the first lesson are prepared at full speed', async () => {
+await test('the last steps of the lesson basics are prepared at full speed', async () => {
   const { program } = await openDashboard('v1&lesson=basics&step=18')
   assert(program.ask('isRushing'))
   program.pass(2000)

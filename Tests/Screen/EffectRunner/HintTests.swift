@@ -58,17 +58,29 @@ struct HintTests {
 
     @Test("the advice to go back says how far, counts down, and ends with a question")
     func wayBack() {
+        open("task two-down")
+        play("t= h")
+        #expect(
+            session.model.moment.latestHint
+                == "Think back to the position 2 moves ago. What must happen before the write?")
+        play("h")
+        #expect(words.contains("write? Press u 2 times"))
+        play("u")
+        #expect(words.contains("write? Press u to take back 1 move."))
+        play("u")
+        #expect(words.contains("Hint: What must happen") && !words.contains("Press"))
+        play("h")
+        #expect(words.contains("Kill n4."))
+    }
+
+    @Test("a student's own fault leads to other roles for the nodes, or to its repair")
+    func ownFaults() {
         open("task two-leaders")
-        play("t||4x3x5xh")
-        #expect(words.contains("2 moves ago") && !words.contains("Press u"))
-        play("h")
-        #expect(words.contains("Press u 2 times"))
-        play("u")
-        #expect(words.contains("Press u to take back 1 move."))
-        play("u")
-        #expect(words.contains("Hint: A leader steps down") && !words.contains("Press"))
-        play("h")
+        play("t||4xhh")
         #expect(words.contains("Cut n1 and n4 off"))
+        open("exercise new-leader")
+        play("x3x2thh")
+        #expect(words.contains("Revive n3."))
     }
 
     @Test("only G plays a solution, and only in an exercise")

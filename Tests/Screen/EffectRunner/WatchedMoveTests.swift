@@ -56,9 +56,9 @@ struct WatchedMoveTests {
             "\(session.screen)")
     }
 
-    @Test("the last hint plays a solution, which earns no tick")
+    @Test("G plays a solution, which earns no tick")
     func solution() {
-        open("exercise vote-twice", keys: "hhh")
+        open("exercise vote-twice", keys: "G")
         #expect(session.screen.contains("That was a solution") && session.present.leaders.count == 2)
         #expect(finished.isEmpty && session.keptScripts.isEmpty)
         session.type("u", every: 0.5)
@@ -72,6 +72,6 @@ struct WatchedMoveTests {
         session.type("nn", every: 0.5)
         #expect(session.screen.contains("the same moves break nothing") && session.present.leaders.count == 1)
         session.type("n")
-        #expect(session.model.moment.courseItem == "leader-crash")
+        #expect(session.model.moment.courseItem == "task first-write")
     }
 }

@@ -22,8 +22,7 @@ struct HeldKey: Sendable {
 
     mutating func note(_ key: Key, at time: Int64, script: String) {
         defer { presses = presses.suffix(1) + [Press(key: key, time: time, script: script)] }
-        let pauseMax = scriptBefore == nil ? HeldKey.firstDelayMax : Keyboard.pause
-        guard let last = presses.last, last.key == key, time - last.time <= pauseMax else {
+        guard let last = presses.last, last.key == key, time - last.time <= HeldKey.firstDelayMax else {
             self = HeldKey()
             return
         }

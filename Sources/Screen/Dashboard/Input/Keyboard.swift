@@ -33,7 +33,7 @@ struct Keyboard: Sendable {
     }
 
     /// The longest pause within a word, and between the repeats of a held key.
-    static let pause: Int64 = 300_000_000
+    fileprivate static let pause: Int64 = 300_000_000
     /// The longest pause before a letter that would do nothing as a key, and between a command's first three letters.
     fileprivate static let longPause: Int64 = 2_000_000_000
     /// No keyboard repeats a key this fast, so a program has sent it.

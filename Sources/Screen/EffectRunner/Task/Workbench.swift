@@ -60,6 +60,9 @@ package final class Workbench {
 
     func advance(to time: Int64, rate: Double, maySkip: Bool) {
         messages += playback.advance(to: time, rate: rate, maySkip: maySkip)
+        // The search waits for the move's end, so that it doesn't run for each repeat of a held key.
+        let isStuck = playback.referee.alert != nil && state.showing == nil
+        if isStuck, playback.phase == .resting { _ = wayBack() }
     }
 
     func catchUp() {
@@ -77,8 +80,11 @@ package final class Workbench {
         state.script = draft.text
         state.canUndo = draft.canUndo || state.showing != nil
         state.progress = playback.progress(in: assignment.guide.goals, after: state.progress, shown: shown)
-        let needsWayBack = playback.referee.alert != nil || state.hints.step?.move == .undo
-        if needsWayBack, state.showing == nil { state.progress.movesBack = wayBack()?.moves }
+        if let lastSearch, lastSearch.script == draft.text {
+            state.progress.retreat = lastSearch.wayBack.map { .undo(moves: $0.moves) } ?? .reset
+        } else {
+            state.progress.retreat = nil
+        }
         if let syntaxError { state.progress.verdict = .mistake(syntaxError) }
         if !draft.hasMoves || syntaxError != nil { state.progress.ticks = state.progress.ticks.map { _ in false } }
         return state
@@ -203,19 +209,15 @@ package final class Workbench {
     private var nextStep: Hint {
         guard problem == nil, playback.referee.alert == nil else { return stepBack }
         guard attempt.isPassed else { return assignment.step(from: attempt) ?? stepBack }
-        var step = Hint("Have all messages arrived? The nodes may need more time.")
-        step.move = .thaw
-        return step
+        return Hint("Have all messages arrived? The nodes may need more time.", move: .thaw)
     }
 
     private var stepBack: Hint {
-        var step = Hint("Which of your moves didn't bring you closer to the goals?")
-        if let way = wayBack(), let question = way.step?.nudge {
-            let time = way.moves == 1 ? "before your last move" : "\(way.moves) moves ago"
-            step.text = "Think back to the position \(time). \(question)"
+        guard let way = wayBack(), let question = way.step?.nudge else {
+            return Hint("Which of your moves didn't bring you closer to the goals?", move: .undo)
         }
-        step.move = .undo
-        return step
+        let time = way.moves == 1 ? "before your last move" : "\(way.moves) moves ago"
+        return Hint("Think back to the position \(time). \(question)", move: .undo)
     }
 
     private func wayBack() -> Assignment.WayBack? {

@@ -48,10 +48,11 @@ extension Moment {
     private var wayToUndo: String { display.hasButtons ? "Tap Undo" : hasConsole ? "Enter undo" : "Press u" }
 
     private var directionsBack: String {
-        switch activity.task?.progress.movesBack {
-        case nil: "Start again. " + directions(for: .reset)
-        case 1?: "\(wayToUndo) to take back 1 move."
-        case let count?: "\(wayToUndo) \(count) times to take back \(count) moves."
+        switch activity.task?.progress.retreat {
+        case nil: "\(wayToUndo) to go back."
+        case .reset?: "Start again. " + directions(for: .reset)
+        case .undo(1)?: "\(wayToUndo) to take back 1 move."
+        case .undo(let count)?: "\(wayToUndo) \(count) times to take back \(count) moves."
         }
     }
 

@@ -26,14 +26,19 @@ package struct TaskState: Sendable {
         case mistake(String)
     }
 
+    package enum Retreat: Hashable, Sendable {
+        case undo(moves: Int)
+        case reset
+    }
+
     /// The part of the state that changes while time passes.
     package struct Progress: Hashable, Sendable {
         package var phase: Phase = .resting
         /// For each of the guide's goals, whether it has its tick.
         package var ticks: [Bool] = []
         package var verdict: Verdict = .open
-        /// The number of moves to take back, after a warning, a dead end or such a hint; `nil` if it is unknown.
-        package var movesBack: Int?
+        /// The way out of a warning or a dead end; `nil` until it has been searched for.
+        package var retreat: Retreat?
 
         package init() {}
     }

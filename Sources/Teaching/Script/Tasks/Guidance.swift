@@ -28,7 +28,10 @@ package struct Hint: Hashable, Sendable {
     /// The move that it advises. `thaw` lets a second pass.
     package var move: Command?
 
-    package init(_ text: String) { self.text = text }
+    package init(_ text: String, move: Command? = nil) {
+        self.text = text
+        self.move = move
+    }
 
     /// The text up to its first question mark, or all of it. A student gets this part first.
     package var nudge: String { text.firstIndex(of: "?").map { String(text[...$0]) } ?? text }
