@@ -21,8 +21,8 @@ struct SlipsInTmux {
         try tmux.shell(
             "mkdir -p ~/state/raft-tui; printf '\\377\\0x\\nbasics ' > ~/state/raft-tui/progress; \(Program.path)",
             until: "leader n")
-        try tmux.type("s", until: "1 of 13 finished")
-        try tmux.press("Tab", "Up", "Up", "Enter", until: "kill n4 and n5")
+        try tmux.type("s", until: "1 of 14 finished")
+        try tmux.press("Tab", "Up", "Up", "Up", "Up", "Up", "Up", "Up", "Enter", until: "kill n4 and n5")
         try tmux.press("Enter", until: "of 4 goals")
         try tmux.type(":timeout 1\n:kill 4 5\n=", until: "Solved!")
         try tmux.type(":save ~/mine.raft\n", until: "saved to")
@@ -30,7 +30,7 @@ struct SlipsInTmux {
         try Program.run(["grade", "two-down", tmux.homePath + "/mine.raft"])
         try tmux.shell("clear; \(Program.path) --resume", until: "Task: A commit")
         try tmux.press("Enter", until: "Solved!")
-        try tmux.press("s", "Home", until: "2 of 13 finished")
+        try tmux.press("s", "Home", until: "2 of 14 finished")
     }
 
     @Test("a task opens from the shell, and Ctrl-C ends it between two keys")
@@ -163,7 +163,7 @@ struct SlipsInTmux {
         try Program.run(["grade", "first-write", state + "/task-first-write.raft"])
         try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path) course")
         try tmux.wait { screen in ["✓ task first-write", "✓ commit"].allSatisfy(screen.contains) }
-        try tmux.press("Tab", "Up", "Up", "Enter", until: "kill n4 and n5")
+        try tmux.press("Tab", "Up", "Up", "Up", "Up", "Up", "Up", "Up", "Enter", until: "kill n4 and n5")
         try tmux.press("Enter", until: "n5 ✕")
         try tmux.type(":kill 4\n=", until: "Solved!")
     }
