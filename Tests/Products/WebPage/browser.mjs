@@ -432,6 +432,8 @@ await on(phone, '#v1', 'the course leads to a task, ticks its goals, and leads o
   assert.equal(await tab.evaluate("document.querySelectorAll('#goals .met').length"), 4)
   assert.match(await tab.evaluate("localStorage.getItem('raft-tui lessons')"), /task two-down/)
   await tab.tapButton('Next')
+  await tab.sees(/Split vote: a term without a leader/)
+  await tab.evaluate("engine.send('lesson', 'task two-leaders')")
   await tab.until("$('task').open && $('taskTitle').textContent.startsWith('Two leaders') && !$('workText').value.includes('kill')")
   await tab.evaluate('localStorage.clear()')
 })
