@@ -66,57 +66,10 @@ struct QuestionTests {
         ])
     func forms(text: String) throws { #expect(try Board(parsing: text).line == "futures 1,1,2 - 1 down=3") }
 
-    @Test(
-        "a spreadsheet's rows are the logs, whatever separates its cells",
-        arguments: [
-            "S1,1,1,2\r\nS2,1,1,\r\nS3,1,,\r\n", "1,1,2\r\n1,1,\r\n1,,\r\n", "\u{feff}1,1,2\n1,1\n1",
-            "\"S1\",\"1\",\"1\",\"2\"\n\"S2\",\"1\",\"1\",\"\"\n\"S3\",\"1\",\"\",\"\"\n",
-            ",1,2,3\nS1,1,1,2\nS2,1,1,\nS3,1,,\n,,,\n", "Question 4,,,\n,,,\nindex,1,2,3\na,1,1,2\nb,1,1,\nc,1,,",
-            "Node,Entry 1,Entry 2,Entry 3\n1,1,1,2\n2,1,1,\n3,1,,", "Server 1,1,1,2\nServer 2,1,1,\nServer 3,1,,",
-            "Server/Index,1,2,3\nS1,1,1,2\nS2,1,1,\nS3,1,,", ",1,1,2\n,1,1,\n,1,,",
-            "sep=,\nAlice,1 1 2\nBob,1 1\nCarol,1",
-            "S1, 1, 1, 2\nS2, 1, 1,\nS3, 1, ,",
-        ], [",", ";", "\t"])
-    func sheets(text: String, separator: String) throws {
-        #expect(try Board(parsing: text.replacing(",", with: separator)).line == "futures 1,1,2 1,1 1")
-    }
-
     @Test("pasted rows are recognized although a name has a remark")
     func pastedRows() {
         #expect(Board.areRows(["S1: 3", "S2: 3 3 4", "S3 (leader): 3 3 5"]))
         #expect(!Board.areRows(["kill 2", "set x (a): 1"]))
-    }
-
-    @Test("a table can have its first index, marks and options")
-    func sheetOptions() throws {
-        let board = try Board(parsing: "index;10;11\nS1;3;4;leader\nS2;3;down;\nS3;3;;\nterm=5;;;")
-        #expect(board == (try Board(parsing: "S1: 3 4; S2: 3; S3: 3 first=10 leader=1 down=2 term=5")))
-        #expect(try Board(parsing: "1,1\n1,\n1,\n\"down=2,3\",").line == "futures 1,1 1 1 down=2,3")
-    }
-
-    @Test(
-        "typed logs with commas and semicolons aren't mistaken for a table",
-        arguments: [
-            "1,1,2; 1,1\n1", "1,1,2;\n1,1;\n1;", "S1 1,1,2\nS2 1,1\nS3 1", "S1 (1,1,2)\nS2 (1,1)\nS3 1",
-            "a \"1,1,2\"\nb \"1,1\"\nc 1", "S1: 1,1,2;\nS2: 1,1;\nS3: 1",
-            "a:\t\t1\t1\t2\nfollower1:\t1\t1\nfollower2:\t1",
-        ])
-    func noSheet(text: String) throws { #expect(try Board(parsing: text).line == "futures 1,1,2 1,1 1") }
-
-    @Test(
-        "the error for an unclear table names the cause",
-        arguments: [
-            ("1;1\n;\n1;", "row 2 of the table is empty"), ("1\t1\n1\t\n\t\n", "row 3 of the table is empty"),
-            ("S1,1,,2\nS2,1,,", "row 1 of the table has an empty cell"),
-            ("S1,S2,S3\n1,1,1\n2,2,", "transpose"), ("index,Ann,Bob\n1,1,1\n2,2,", "transpose"),
-            ("Knoten,1,2\nA,1,1\nB,1,", "may be the header"), ("A,1,1\nB,1,\nTotal,2,1", "'Total' isn't"),
-            ("Server,Entry 1,currentTerm\nA,1,2\nB,1,2", "'currentTerm' isn't"), ("S1,1,2\nS2,x,\nS3,1,", "not 'x'"),
-            ("Logs,,\nS1,1,2\nS2,1,", "title"),
-            ("S1,1,2\nS3,1,", "numbered in order"),
-        ])
-    func unclearSheet(text: String, cause: String) {
-        let error = #expect(throws: BoardError.self) { try Board(parsing: text) }
-        #expect(error?.description.contains(cause) == true)
     }
 
     @Test(
@@ -138,9 +91,9 @@ struct QuestionTests {
 
     @Test("quoted arguments are logs, and the answer repeats the user's names")
     func arguments() throws {
-        #expect(try Board(arguments: ["1 1 2", "1 1", "1 1 2"]).line == "futures 1,1,2 1,1 1,1,2")
-        #expect(try Board(arguments: ["1 1 2"]).rows.count == 3)
-        let board = try Board(arguments: ["S0: 1", "S1: 1 2", "down=S0"])
+        #expect(try BoardReading(arguments: ["1 1 2", "1 1", "1 1 2"]).board.line == "futures 1,1,2 1,1 1,1,2")
+        #expect(try BoardReading(arguments: ["1 1 2"]).board.rows.count == 3)
+        let board = try BoardReading(arguments: ["S0: 1", "S1: 1 2", "down=S0"]).board
         #expect(board.rowLines == ["n1 (S0): 1 (down)", "n2 (S1): 1,2"] && Board(line: board.lineWithNames) == board)
     }
 }

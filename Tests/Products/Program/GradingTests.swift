@@ -44,6 +44,11 @@ struct GradingTests {
         return (Dictionary(results) { $0 + $1 }, ending.output)
     }
 
+    @Test(
+        "the fence around a class list from Markdown isn't a student",
+        arguments: ["```\nAnn Ash\nBob Birch\n```\n", "~~~csv\r\nName;Section\r\nAnn Ash;a\r\nBob Birch;b\r\n~~~"])
+    func fence(list: String) { #expect(Roster(list).students.map(\.name) == ["Ann Ash", "Bob Birch"]) }
+
     @Test("a script that misses its task's story keeps its points, but isn't imported, and a guessed encoding is named")
     func toCheck() throws {
         try write(texts: ["in/Ann Ash.raft": Self.wrong, "in/Bob Birch.raft": Self.right])

@@ -31,6 +31,22 @@ struct PasteTests {
         #expect(stage.type("2x") == [.perform(.nodes(.kill, [.node(NodeID(2))]))], "the prompt is closed")
     }
 
+    @Test("a pasted table becomes one command, with the note on a guess")
+    func table() {
+        var stage = stage()
+        stage.press(.paste("Server ID\t1\t2\nMachine 1\t1\t2\nMachine 2\t1\t\n"))
+        #expect(line(stage) == "futures 1,2 1 names=Machine1,Machine2")
+        #expect(stage.screen.contains("'Server ID' is read as the header"))
+    }
+
+    @Test("pasted commands with commas aren't a table")
+    func commandsWithCommas() {
+        var stage = stage()
+        stage.type(":")
+        stage.press(.paste("# a demo\npartition 1,2\nkill 3\nhael"))
+        #expect(line(stage) == "partition 1,2")
+    }
+
     @Test("a pasted line with a mistake stays, with those after it")
     func pastingMistakes() {
         var stage = stage()

@@ -44,8 +44,10 @@ struct ShowFutures: DashboardCommand {
         let isPiped = isatty(STDIN_FILENO) == 0
         let hasOnlyOptions = logs.allSatisfy { $0.prefix { $0 != " " }.contains("=") }
         let input = hasOnlyOptions && isPiped ? [([try Files.read("-")] + logs).joined(separator: "\n")] : logs
-        let board: Board
-        do { board = try Board(arguments: input) } catch { throw Failure(error.description) }
+        let reading: BoardReading
+        do { reading = try BoardReading(arguments: input) } catch { throw Failure(error.description) }
+        reading.notes.forEach(Console.report)
+        let board = reading.board
         let hasScreen = dashboard.screen.plain || !isPiped && isatty(STDOUT_FILENO) == 1
         if hasScreen, !text, !json, board.rows.count > 1, board.brokenRule == nil {
             return try dashboard.open([(board.lineWithNames, Script(startingWith: board, after: dashboard.boardSetup))])

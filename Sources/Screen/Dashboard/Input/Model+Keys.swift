@@ -92,12 +92,8 @@ extension Model {
 
     /// Handles pasted text: it is typed where text can be typed, and never acts as keys.
     private mutating func paste(_ text: String) {
-        var pasted = text.split(whereSeparator: { $0.isNewline })
-        if text.utf8.count <= LineEditor.lengthMax, let sheet = BoardSheet(text),
-            !pasted.allSatisfy({ Catalogue.entry(for: String($0.prefix { $0.isLetter })) != nil })
-        {
-            do { pasted = try sheet.typed().split(separator: ";") } catch { return reject(error.description) }
-        }
+        let pasted = text.split(whereSeparator: { $0.isNewline })
+        if BoardReading.isTable(text), !Model.areCommands(pasted) { return paste(table: text) }
         if let long = pasted.first(where: { $0.count > LineEditor.lengthMax }) {
             return reject("a pasted line has \(long.count) letters: the limit is \(LineEditor.lengthMax)")
         }
@@ -112,14 +108,33 @@ extension Model {
         }.filter { !$0.isEmpty && !$0.hasPrefix("#") }
         // The rows of a board make one command.
         let isAfterCommand = overlays.top?.traits.prompt?.line.line == "futures"
-        let isBoard = isAfterCommand || Board.areRows(lines)
-        if isBoard, overlays.top == nil { openPrompt() }
-        let command = isBoard && overlays.top?.traits.prompt?.line.text.isEmpty == true ? "futures " : ""
-        if lines.isEmpty
-            || overlays.top?.handle(.paste(command + lines.joined(separator: isBoard ? "; " : "\n")), in: &self) == true
-        {
-            return
-        }
+        if lines.isEmpty { return }
+        if isAfterCommand || Board.areRows(lines) { return paste(logs: lines.joined(separator: "; ")) }
+        insert(pasted: lines.joined(separator: "\n"))
+    }
+
+    /// Returns true if most lines are commands, such as `partition 1,2`, which may look like a table's rows.
+    private static func areCommands(_ lines: [Substring]) -> Bool {
+        let starts = lines.map { $0.drop { $0.isWhitespace || $0 == ">" } }.filter { $0.first != "#" }
+        return 2 * starts.count { Catalogue.entry(for: String($0.prefix { $0.isLetter })) != nil } > starts.count
+    }
+
+    private mutating func paste(table: String) {
+        do {
+            let reading = try BoardReading(table)
+            paste(logs: String(reading.board.lineWithNames.drop { $0 != " " }.dropFirst()))
+            // Below an open prompt, only a rejection replaces the hints.
+            if let note = reading.notes.first, overlays.top?.traits.prompt != nil { reject(note) }
+        } catch { reject(error.description) }
+    }
+
+    private mutating func paste(logs: String) {
+        if overlays.top == nil { openPrompt() }
+        insert(pasted: (overlays.top?.traits.prompt?.line.text.isEmpty == true ? "futures " : "") + logs)
+    }
+
+    private mutating func insert(pasted text: String) {
+        if overlays.top?.handle(.paste(text), in: &self) == true { return }
         reject("pasted text does nothing here: press : first, then paste it")
     }
 }

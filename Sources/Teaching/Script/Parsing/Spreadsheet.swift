@@ -14,9 +14,9 @@ package enum Spreadsheet {
         return "\u{feff}" + rows.map { $0.map(cell).joined(separator: String(divider)) + "\r\n" }.joined()
     }
 
-    /// Returns the comma, the semicolon or the tab, whichever the first line has most.
+    /// Returns the comma, the semicolon or the tab, whichever the first row has most.
     package static func divider(in text: String) -> Character {
-        let first = text.prefix { !$0.isNewline }
+        let first = text.split { $0.isNewline }.first { !isFence([String($0)]) } ?? ""
         return [",", ";", "\t"].max { one, other in first.count { $0 == one } < first.count { $0 == other } } ?? ","
     }
 
@@ -26,9 +26,20 @@ package enum Spreadsheet {
     /// Returns the rows that aren't empty, with trimmed cells.
     package static func rows(in text: String) -> [[String]] { verbatimRows(in: text).map { $0.map(trimmed) } }
 
-    /// Returns the rows that aren't empty, with their cells as they are.
+    /// Returns the rows that aren't empty or a fence, with their cells as they are.
     package static func verbatimRows(in text: String) -> [[String]] {
-        allRows(in: text, divider: divider(in: text)).filter { $0.contains { !$0.allSatisfy { $0.isWhitespace } } }
+        allRows(in: text, divider: divider(in: text)).filter { row in
+            row.contains { !$0.allSatisfy { $0.isWhitespace } } && !isFence(row)
+        }
+    }
+
+    /// Returns true for the first or last line of a code block in Markdown, which is often copied with the block.
+    static func isFence(_ row: [String]) -> Bool {
+        guard row.count == 1 else { return false }
+        let line = row[0].drop { $0.isWhitespace || $0 == "\u{feff}" }
+        guard let mark = line.first, "`~".contains(mark) else { return false }
+        let language = line.drop { $0 == mark }
+        return line.count - language.count >= 3 && !language.contains(mark)
     }
 
     /// Returns all rows, even empty ones, with their cells as they are.

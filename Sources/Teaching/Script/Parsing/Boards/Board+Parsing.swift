@@ -4,32 +4,33 @@ import RaftCore
 // Reads logs as a line, `1,2 1,2 - down=3 terms=2,2,1`, or as rows, `S1: 1 2 S2: 1 2 S3: (down)`.
 
 extension Board {
-    package init(parsing text: String) throws(BoardError) {
-        guard text.utf8.count <= 4_096 else { throw BoardError("the logs are longer than 4096 bytes: shorten them") }
+    static let unknownRemark = BoardError(
+        "a row's name has a remark in parentheses: leave it out, and end with terms=3,3,2 or down=2")
+    static let someNamesMissing = BoardError("only some rows have names: give a name to each row, or to none")
+
+    /// Reads a table or typed logs, without the notes of ``BoardReading``.
+    package init(parsing text: String) throws(BoardError) { self = try BoardReading(text).board }
+
+    init(typed text: String) throws(BoardError) {
         self.init([])
-        // In Chinese and Japanese, this comma separates the items of a list.
-        let plain = Typography.narrowed(text.replacing("、", with: ","))
-        let texts = (try BoardSheet(plain)?.typed() ?? plain).split { $0.isNewline || $0 == ";" }.filter {
-            !$0.allSatisfy { $0.isWhitespace }
+        let texts = text.split { $0.isNewline || $0 == ";" }.filter { line in
+            !line.allSatisfy { $0.isWhitespace } && !Spreadsheet.isFence([String(line)])
         }
         let lines = texts.map { BoardWords(in: $0, isRow: texts.count > 1).all }.filter { !$0.isEmpty }
-        guard !lines.contains(where: { BoardWords.hasRemark($0) }) else {
-            throw BoardError(
-                "a row's name has a remark in parentheses: leave it out, and end with terms=3,3,2 or down=2")
-        }
+        guard !lines.contains(where: { BoardWords.hasRemark($0) }) else { throw Board.unknownRemark }
         let words = Array(lines.joined())
         let logs = words.prefix { !$0.contains("=") }
         let labels = logs.filter { BoardWords.isLabel($0) }
-        let names = labels.map { String($0.filter { !"():.".contains($0) }.prefix(Board.nameMax)) }
-        let numbers = labels.compactMap { UInt8($0.filter { $0.isNumber }) }
-        guard zip(numbers, numbers.dropFirst()).allSatisfy({ Int($0) + 1 == $1 }) else {
-            throw BoardError("the rows aren't numbered in order: give each node one row, even if its log is empty")
+        if let row = labels.first(where: { $0.contains(",") }) {
+            throw BoardError(
+                "can't read the row '\(row.dropLast().prefix(20))': write a name and terms, as in S1: 1 1 2")
         }
+        try Board.checkOrder(of: labels)
         guard
             labels.isEmpty
                 || !lines.dropFirst().contains(where: { $0[0].first?.isNumber == true && !BoardWords.isLabel($0[0]) })
                 || lines.contains(where: { $0.count == 1 && BoardWords.isLabel($0[0]) })
-        else { throw BoardError("only some rows have names: give a name to each row, or to none") }
+        else { throw Board.someNamesMissing }
 
         var groups = lines.map { $0.prefix { !$0.contains("=") } }.filter { !$0.isEmpty }
         if !labels.isEmpty {
@@ -44,25 +45,35 @@ extension Board {
             }
             groups = logs.map { [$0] }
         }
-        guard (1...Board.nodesMax).contains(groups.count) else {
-            throw BoardError("give 1 to \(Board.nodesMax) logs, as in futures 1,2 1,2 1 -")
-        }
+        try Board.check(nodes: groups.count)
         for group in groups { try addRow(group) }
-        let areOurs = names.enumerated().allSatisfy { ["n\($0 + 1)", "\($0 + 1)"].contains($1.lowercased()) }
-        for (node, name) in names.enumerated() where !areOurs { rows[node].name = name }
-        if leader == nil { leader = names.firstIndex { $0.lowercased() == "leader" } }
-        for word in words.dropFirst(logs.count) { try set(word) }
-        guard leaderTerm == nil || leader != nil else {
-            throw BoardError("term= is the leader's term: add leader=1, or give all nodes' terms with terms=")
+        try finish(
+            names: labels.map { $0.filter { !"():.".contains($0) } }, options: Array(words.dropFirst(logs.count)))
+    }
+
+    static func check(nodes: Int) throws(BoardError) {
+        guard (1...Board.nodesMax).contains(nodes) else {
+            throw BoardError("give 1 to \(Board.nodesMax) logs, as in futures 1,2 1,2 1 -")
         }
     }
 
-    /// Reads the arguments of a command line. Among several, one that has spaces is a log, as in `'1 1 2' '1 1'`.
-    package init(arguments: [String]) throws(BoardError) {
-        let logs = arguments.prefix { !$0.contains("=") }
-        let areRows = logs.count > 1 && logs.contains { $0.isEmpty || $0.contains(" ") }
-        try self.init(
-            parsing: arguments.map { $0.isEmpty && areRows ? "-" : $0 }.joined(separator: areRows ? "\n" : " "))
+    /// Throws if the numbers in the rows' names skip a node.
+    static func checkOrder(of names: [String]) throws(BoardError) {
+        let numbers = names.compactMap { UInt8($0.filter { $0.isNumber }) }
+        guard zip(numbers, numbers.dropFirst()).allSatisfy({ Int($0) + 1 == $1 }) else {
+            throw BoardError("the rows aren't numbered in order: give each node one row, even if its log is empty")
+        }
+    }
+
+    /// Names the rows, and applies options such as `down=2`.
+    mutating func finish(names: [String], options: [String]) throws(BoardError) {
+        let areOurs = names.enumerated().allSatisfy { ["n\($0 + 1)", "\($0 + 1)"].contains($1.lowercased()) }
+        for (node, name) in names.enumerated() where !areOurs { rows[node].name = String(name.prefix(Board.nameMax)) }
+        if leader == nil { leader = names.firstIndex { $0.lowercased() == "leader" } }
+        for option in options { try set(option) }
+        guard leaderTerm == nil || leader != nil else {
+            throw BoardError("term= is the leader's term: add leader=1, or give all nodes' terms with terms=")
+        }
     }
 
     /// Reads ``line``; `nil` for any other text.
@@ -91,17 +102,19 @@ extension Board {
     /// Returns true for a row such as `S1 (leader): 1 1 2`.
     private static func hasRemarkedName(_ line: String) -> Bool { line.drop { $0 != ")" }.hasPrefix("):") }
 
-    private mutating func addRow(_ words: ArraySlice<String>) throws(BoardError) {
+    /// Adds a row from its terms, which the marks `down` and `leader` may follow.
+    mutating func addRow(_ words: ArraySlice<String>) throws(BoardError) {
         var (row, words) = (Row(log: []), words)
         let isMarked = words.last.map { BoardWords.isLeaderMark($0) } ?? false
         if isMarked { words.removeLast() }
         row.isDown = words.last.map { BoardWords.isDownMark($0) } ?? false
         let parts = words.dropLast(row.isDown ? 1 : 0).map { $0.last == "," ? String($0.dropLast()) : $0 }
         guard parts.count < 2 || !parts.contains(where: { $0.contains(",") }) else {
-            throw BoardError("row \(rows.count + 1) has several lists: give each log a row, or put all into one line")
+            throw BoardError(
+                "log \(rows.count + 1) has several lists: give each log its own row, and each entry only as its term")
         }
         let list = parts.joined(separator: ",")
-        if !["", "-", "–", "—", "empty", "(empty)"].contains(list.lowercased()) {
+        if !list.isEmpty, !BoardWords.isEmptyMark(list) {
             row.log = try Board.numbers(list, "an entry's term", in: 1...Board.termMax).map { Term($0) }
         }
         guard row.log.count <= Board.entriesMax else {

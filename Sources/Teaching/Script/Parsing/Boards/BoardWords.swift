@@ -5,7 +5,7 @@ struct BoardWords {
     private(set) var all: [String] = []
 
     /// The first words of rows that aren't a node's log.
-    private static let headings = ["index", "idx", "logindex", "term", "terms", "down", "empty", "first"]
+    static let headings = ["index", "idx", "logindex", "term", "terms", "down", "empty", "first"]
     private static let quotes = "\"'`“”‘’"
 
     /// - Parameter isRow: True if the line is one of several. It may then begin with a bullet, or a name without a colon.
@@ -31,23 +31,28 @@ struct BoardWords {
         }
     }
 
-    /// Rewrites `A = 1 2` as `A: 1 2`, and `A (down): 1 2` as `A: 1 2 down`. Of the roles, only the leader's matters.
+    /// Rewrites `A = 1 2` as `A: 1 2`, and `A (down): 1 2` as `A: 1 2 down`.
     private static func withPlainName(_ row: Substring) -> Substring {
         let name = row.prefix { $0.isLetter || $0.isNumber || $0 == " " }
         let (label, rest) = (name.filter { $0 != " " } + ":", row.dropFirst(name.count))
         guard name.first?.isLetter == true, isLabel(label) else { return row }
         if name.last == " ", rest.hasPrefix("= ") { return label + rest.dropFirst() }
-        let marks = [
-            (["follower", "candidate"], ""), (["leader"], " leader"), (["down", "crashed", "dead"], " down"),
-        ]
-        for (remarks, mark) in marks {
-            guard let remark = remarks.first(where: { rest.lowercased().hasPrefix("(\($0)):") }) else { continue }
-            // Options may follow the last row's log.
-            let words = rest.dropFirst(remark.count + 3).split(separator: " ")
-            let log = words.prefix { !$0.contains("=") }
-            return "\(label) \(log.joined(separator: " "))\(mark) \(words.dropFirst(log.count).joined(separator: " "))"
+        let remark = rest.dropFirst().prefix { $0 != ")" }
+        guard rest.hasPrefix("(\(remark)):"), let marks = marks(forRemark: String(remark)) else { return row }
+        // Options may follow the last row's log.
+        let words = rest.dropFirst(remark.count + 3).split(separator: " ").map { String($0) }
+        let log = words.prefix { !$0.contains("=") }
+        return ([label] + log + marks + words.dropFirst(log.count)).joined(separator: " ")[...]
+    }
+
+    /// Returns the marks for a remark after a name; `nil` if it is unknown. Of the roles, only the leader's matters.
+    static func marks(forRemark remark: String) -> [String]? {
+        switch remark.lowercased() {
+        case "follower", "candidate": []
+        case "leader": ["leader"]
+        case "down", "crashed", "dead": ["down"]
+        default: nil
         }
-        return row
     }
 
     /// True if a name has a remark in parentheses, which would be read as the name of another node.
@@ -65,7 +70,7 @@ struct BoardWords {
             word = ""
         }
         for (index, letter) in zip(line.indices, line) {
-            let isTuple = letter == "(" && BoardWords.isList(line[index...].dropFirst().prefix { $0 != ")" })
+            let isTuple = letter == "(" && isList(line[index...].dropFirst().prefix { $0 != ")" })
             let opens = "[{".contains(letter) || isTuple || !isInList && BoardWords.quotes.contains(letter)
             if opens || "]}".contains(letter) || isInList && (letter == ")" || BoardWords.quotes.contains(letter)) {
                 if isInList, !opens { word = BoardWords.list(word) } else if isInList { word = "" }
@@ -84,9 +89,10 @@ struct BoardWords {
         endWord()
     }
 
-    /// Returns true for the inside of `(1, 2)`. A single number in parentheses names a row.
-    private static func isList(_ text: Substring) -> Bool {
-        text.first?.isNumber == true && text.contains { $0 == "," || $0 == " " }
+    /// Returns true for the inside of `(1, 2)`. A single number in parentheses names a row, unless the row has a name.
+    private func isList(_ text: Substring) -> Bool {
+        let followsName = all.count == 1 && all[0].hasSuffix(":")
+        return text.first?.isNumber == true && (followsName || text.contains { $0 == "," || $0 == " " })
     }
 
     /// Returns the inside of brackets as in `1,1,2`.
@@ -104,6 +110,8 @@ struct BoardWords {
     }
 
     static func isLeaderMark(_ word: String) -> Bool { ["leader", "(leader)", "★"].contains(word.lowercased()) }
+
+    static func isEmptyMark(_ word: String) -> Bool { ["-", "–", "—", "empty", "(empty)"].contains(word.lowercased()) }
 
     static func isDownMark(_ word: String) -> Bool { ["down", "(down)"].contains(word.lowercased()) }
 }
