@@ -1,8 +1,9 @@
-import Shell
 import Essentials
+import OutsideView
 import Platform
 import ProgramCluster
 import Scratch
+import Shell
 
 /// Where an exam keeps its results, with the runs that prove them: the user's folder, or a temporary one that exists
 /// only if something was found.
@@ -29,18 +30,17 @@ package final class ExamFolder {
 
     private var journal: ResultJournal<ExamResult>? { chosen.map { ResultJournal(path: "\($0)/results.jsonl") } }
 
-    /// The last result of a scenario with this seed in an earlier call. The program may have changed since.
-    func result(of question: ExamQuestion, for command: ProgramCommand, seed: UInt64? = nil) -> ExamResult? {
-        earlier.last { $0.program == command.text && $0.name == question.name && $0.seed == seed }
+    /// Returns a scenario's last result in an earlier call, if that had the same seed and the same corrections of the
+    /// dialect. The program may have changed since.
+    package func result(of question: ExamQuestion, for program: String, seed: UInt64?, _ given: GivenDialect)
+        -> ExamResult?
+    {
+        let last = earlier.last { $0.program == program && $0.name == question.name && $0.seed == seed }
+        return last?.dialect == given.text ? last : nil
     }
 
-    /// Returns the present version of a program.
-    ///
-    /// - Parameter others: The other programs of the exam, whose folders don't belong to this one.
-    package func version(of command: ProgramCommand, among others: [ProgramCommand]) -> ProgramVersion {
-        guard let chosen else { return .unknown(because: "the exam keeps no results") }
-        return ProgramVersion(of: command, besides: others, resultsAt: chosen)
-    }
+    /// True for the user's folder, whose results a later call can reuse.
+    var keepsResults: Bool { chosen != nil }
 
     /// Adds a result to the user's folder.
     package func add(_ result: ExamResult) throws { try journal?.append(result) }

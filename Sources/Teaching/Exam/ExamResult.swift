@@ -15,7 +15,7 @@ package struct ExamResult: Codable {
     var reason: String?
     /// The rules of which the node has broken one; empty without a proof.
     var rules: [String] = []
-    /// The digest of the program's files; `nil` if they are unknown.
+    /// The digest of the files that the command names; `nil` without a folder of results.
     var version: String?
     /// The seed of an exam in simulated time.
     var seed: UInt64?

@@ -14,7 +14,7 @@ import TraceFiles
 package struct Examination {
     private let command: ProgramCommand
     /// The program's version before the first scenario.
-    private let version: ProgramVersion
+    private let version: String?
     private let signals: SignalPipe
     private let folder: ExamFolder
     private let given: GivenDialect
@@ -31,28 +31,14 @@ package struct Examination {
 
     /// - Parameter seed: The seed of simulated time; `nil` for real time.
     package init(
-        _ command: ProgramCommand, besides others: [ProgramCommand] = [], _ signals: SignalPipe, _ folder: ExamFolder,
-        seed: UInt64?, _ given: GivenDialect
+        _ command: ProgramCommand, _ signals: SignalPipe, _ folder: ExamFolder, seed: UInt64?, _ given: GivenDialect
     ) {
         self.command = command
-        version = folder.version(of: command, among: others)
+        version = folder.keepsResults ? command.version : nil
         self.signals = signals
         self.folder = folder
         self.given = given
         pace = ExamPace(seed: seed, given.corrections)
-    }
-
-    /// Returns the result that the folder has for the same command, seed and corrections.
-    package func earlierResult(of question: ExamQuestion) -> ExamResult? {
-        folder.result(of: question, for: command, seed: pace.seed).flatMap { $0.dialect == given.text ? $0 : nil }
-    }
-
-    /// Returns why an earlier result may not hold any more; `nil` if the program is known to be unchanged.
-    package func doubt(about result: ExamResult) -> String? {
-        switch version {
-        case .known(let digest): digest == result.version ? nil : "its files or its environment variables have changed"
-        case .unknown(let reason): "it may have changed (\(reason))"
-        }
     }
 
     /// Plays a cluster without faults, which isn't judged. It shows the program's dialect and its timeouts. Whatever
@@ -118,7 +104,7 @@ package struct Examination {
     private func result(of question: ExamQuestion, _ outcome: ExamOutcome, _ run: ExamRun) throws -> ExamResult {
         var result = ExamResult(
             program: command.text, name: question.name, title: run.player.script.title ?? question.name,
-            verdict: outcome.verdict, reason: outcome.reason, version: version.digest, seed: pace.seed,
+            verdict: outcome.verdict, reason: outcome.reason, version: version, seed: pace.seed,
             dialect: given.text)
         if case .broken(let finding) = outcome { result.rules = finding.ruleSentences }
         guard outcome.verdict != .held else { return result }

@@ -1,6 +1,7 @@
 import Shell
 import TestSupport
 import Essentials
+import OutsideView
 import ProgramCluster
 import Script
 import Testing
@@ -22,7 +23,7 @@ struct ExamTests {
         try Files.write("one", to: program)
         let (command, other) = (try ProgramCommand(program), try ProgramCommand("other"))
         let first = try ExamFolder(path, programs: 1)
-        #expect(first.result(of: question, for: command) == nil)
+        #expect(first.result(of: question, for: command.text, seed: nil, GivenDialect()) == nil)
         try first.add(result(of: command, .broken))
         // The call was interrupted while it wrote a line.
         let list = path + "/results.jsonl"
@@ -30,9 +31,9 @@ struct ExamTests {
         try ExamFolder(path, programs: 1).add(result(of: other, .held))
 
         let second = try ExamFolder(path, programs: 2)
-        #expect(second.result(of: question, for: command)?.verdict == .broken)
-        #expect(second.result(of: question, for: other)?.verdict == .held)
-        #expect(second.result(of: question, for: command, seed: 2) == nil)
+        #expect(second.result(of: question, for: command.text, seed: nil, GivenDialect())?.verdict == .broken)
+        #expect(second.result(of: question, for: other.text, seed: nil, GivenDialect())?.verdict == .held)
+        #expect(second.result(of: question, for: command.text, seed: 2, GivenDialect()) == nil)
     }
 
     @Test("a folder exists only if something was found, and no two programs share one")

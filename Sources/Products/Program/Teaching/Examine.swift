@@ -28,13 +28,10 @@ struct Examine: ParsableCommand {
     @Option(help: "How many runs with random faults follow.")
     var random = 3
 
-    @Option(
-        help:
-            "Keep the results and the runs that prove them in this folder. Repeat the command to resume an interrupted exam.",
-        completion: .directory)
+    @Option(help: "Keep the results and the runs that prove them in this folder.", completion: .directory)
     var to: String?
 
-    @Flag(help: "Reuse the results in --to, even if a program may have changed.")
+    @Flag(help: "Reuse the results in --to, because no program has changed. This resumes an interrupted exam.")
     var unchanged = false
 
     @Option(
@@ -87,30 +84,59 @@ struct Examine: ParsableCommand {
         if dialect.printDialect { return try printDialect(given, signals) }
         let folder = try ExamFolder(to, programs: programs.count)
         var sheets: [ExamSheet] = []
-        for program in programs {
-            if programs.count > 1, !json { Console.print("\(program):") }
-            var sheet = ExamSheet(program: program)
-            do {
-                try examine(try ProgramCommand(program), given, folder, signals) { result in
-                    Console.print(json ? [result.json] : result.lines)
-                    sheet.results.append(result)
-                    try Console.flush()
-                }
-            } catch let error as Unstartable {
-                try signals.check()
-                Console.report("\(program) can't be examined: \(error.reason)")
-                sheet.failure = error.reason
-            } catch let error as ProgramFailure {
-                // The others of a class are examined all the same.
-                if programs.count == 1 { throw Failure("\(error)") }
-                Console.report("\(error)")
-                sheet.failure = "\(error)"
-            }
-            sheets.append(sheet)
+        do {
+            for program in programs { try addSheet(for: program, to: &sheets, given, folder, signals) }
+        } catch let interruption as Interruption where interruption.signal != SIGPIPE && to != nil {
+            Console.report(wayToResume(after: sheets, given, folder))
+            throw interruption
         }
         if sheets.count > 1, !json { Console.print([""] + ExamSheet.table(of: sheets)) }
         if sheets.contains(where: { $0.failure != nil }) { throw ExitCode(2) }
         if sheets.contains(where: { $0.results.contains { $0.verdict == .broken } }) { throw ExitCode(1) }
+    }
+
+    /// Examines a program. Its sheet has the results so far even if the exam is interrupted.
+    private func addSheet(
+        for program: String, to sheets: inout [ExamSheet], _ given: GivenDialect, _ folder: ExamFolder,
+        _ signals: SignalPipe
+    ) throws {
+        if programs.count > 1, !json { Console.print("\(program):") }
+        var sheet = ExamSheet(program: program)
+        defer { sheets.append(sheet) }
+        do {
+            try examine(try ProgramCommand(program), given, folder, signals) { result in
+                Console.print(json ? [result.json] : result.lines)
+                sheet.results.append(result)
+                try Console.flush()
+            }
+        } catch let error as Unstartable {
+            try signals.check()
+            Console.report("\(program) can't be examined: \(error.reason)")
+            sheet.failure = error.reason
+        } catch let error as ProgramFailure {
+            // The others of a class are examined all the same.
+            if programs.count == 1 { throw Failure("\(error)") }
+            Console.report("\(error)")
+            sheet.failure = "\(error)"
+        }
+    }
+
+    /// Warns if `--unchanged` would also reuse results that the interrupted exam was about to replace.
+    private func wayToResume(after sheets: [ExamSheet], _ given: GivenDialect, _ folder: ExamFolder) -> String {
+        let older = programs.enumerated().flatMap { index, program in
+            let replaced = sheets.dropFirst(index).first?.results.map(\.name) ?? []
+            return earlierResults(of: program, given, folder).filter { !replaced.contains($0.name) }
+        }
+        guard unchanged || older.isEmpty else {
+            return "the exam was interrupted before it had replaced all results of an earlier exam: "
+                + "resume with --unchanged only if no program has changed since that exam"
+        }
+        return "the exam was interrupted: to resume it, repeat the command with --unchanged"
+    }
+
+    /// Returns the results that the folder had before this call, for the same seed and corrections.
+    private func earlierResults(of program: String, _ given: GivenDialect, _ folder: ExamFolder) -> [ExamResult] {
+        questions.compactMap { folder.result(of: $0, for: program, seed: timeSeed, given) }
     }
 
     private func printDialect(_ given: GivenDialect, _ signals: SignalPipe) throws {
@@ -126,21 +152,17 @@ struct Examine: ParsableCommand {
         _ command: ProgramCommand, _ given: GivenDialect, _ folder: ExamFolder, _ signals: SignalPipe,
         _ handle: (ExamResult) throws -> Void
     ) throws {
-        let others = programs.filter { $0 != command.text }.compactMap { try? ProgramCommand($0) }
-        var examination = Examination(command, besides: others, signals, folder, seed: timeSeed, given)
-        let earlier = questions.compactMap(examination.earlierResult)
-        let reused = earlier.filter { unchanged || examination.doubt(about: $0) == nil }
+        let earlier = earlierResults(of: command.text, given, folder)
+        let reused = unchanged ? earlier : []
         if let container, reused.count < questions.count {
             try ExamContainer(container).examine(command, options, count: questions.count, handle)
             return try signals.check()
         }
         if container == nil { try command.check() }
-        if !unchanged, let doubt = earlier.lazy.compactMap({ [examination] in examination.doubt(about: $0) }).first {
-            Console.report("\(command.text) is examined again, because \(doubt): --unchanged reuses its results")
+        if reused.count < earlier.count {
+            Console.report("\(command.text) is examined again: if it hasn't changed, --unchanged reuses its results")
         }
-        if !unchanged, !reused.isEmpty {
-            Console.report("\(command.text) keeps its earlier results, because no file in its folders has changed")
-        }
+        var examination = Examination(command, signals, folder, seed: timeSeed, given)
         for question in questions {
             if let result = reused.first(where: { $0.name == question.name }) {
                 try handle(result)

@@ -62,6 +62,23 @@ lacks_ticks() {
     grep -q 'has refused a tick' "$TMPDIR/refusal"
 }
 
+# A verdict is reused only with --unchanged. The program changes here without a change to any of its files.
+reuses() {
+    local exam=("$binary" exam "$python" --only second-vote --to "$TMPDIR/results" --json "${simulated[@]}")
+    "${exam[@]}" | grep '"verdict":"held","version":"[0-9a-f]' &&
+        MISTAKE=second-vote "${exam[@]}" --unchanged | grep '"verdict":"held"' &&
+        grep '"verdict":"broken"' <(MISTAKE=second-vote "${exam[@]}")
+}
+
+# An interrupted exam names --unchanged, and warns if that would reuse the verdicts of an exam before it.
+interrupted() {
+    # shellcheck disable=SC2016 # The node's shell expands the variable.
+    echo 'kill -TERM $PPID; cat >/dev/null' >"$TMPDIR/stopper"
+    local exam=("$binary" exam "sh $TMPDIR/stopper" "$python" --only second-vote "${simulated[@]}" --to)
+    grep 'repeat the command with --unchanged' <("${exam[@]}" "$TMPDIR/fresh" 2>&1) &&
+        grep 'only if no program has changed since' <("${exam[@]}" "$TMPDIR/results" 2>&1)
+}
+
 # The clock library in a program that waits as neither Python nor JavaScript does.
 waits() {
     local sources=../../../../Sources/System/CNodeClock
@@ -103,6 +120,8 @@ for lesson in ../../../../Sources/Teaching/Lessons/Scripts/*.nodes.raft; do
     report "${lesson##*/}" "$binary" run --on "$python" "${simulated[@]}" "$lesson"
 done
 FORM=unpaired report flood.raft "$binary" run --on "$python" "${simulated[@]}" flood.raft
+report "verdicts are reused only with --unchanged" reuses
+report "an interrupted exam says how to resume" interrupted
 report "a seed repeats a run" repeats
 report "a failover in real time" "$binary" run --on "$python" failover.raft
 [ "$(uname)" != Linux ] || report "waits follow the clock" waits
