@@ -1,6 +1,6 @@
-import Shell
 import Canvas
 import Platform
+import Shell
 import Terminal
 
 /// Records the screen in a file for asciinema.
@@ -15,21 +15,26 @@ final class Recorder {
     /// Starts a recording.
     ///
     /// - Throws: ``Failure`` if the file can't be written, or exists and isn't a recording.
-    init(path: String, size: Size) throws {
+    init(path: String, size: Size, theme: Theme) throws {
         try Files.requireReplaceable(path, beginningWith: Cast.mark, "a recording")
         file = try LineFile(path)
         let terminal = getenv("TERM").map { String(cString: $0) } ?? ""
-        cast = Cast(size: size, timestamp: time(nil), terminal: terminal)
+        cast = Cast(size: size, timestamp: time(nil), terminal: terminal, theme: theme)
         try write(cast.header)
     }
 
     /// Writes the changes since the last canvas.
     func record(_ canvas: Canvas, _ theme: Theme) throws {
-        try write(cast.record(canvas, theme, at: (RealTime.now - beginning) / 1_000))
+        try write(cast.record(canvas, theme, at: microseconds))
     }
 
     /// Ends the recording.
-    func close() throws { try file.close() }
+    func close() throws {
+        try write(cast.ending(at: microseconds))
+        try file.close()
+    }
+
+    private var microseconds: Int64 { (RealTime.now - beginning) / 1_000 }
 
     private func write(_ text: String) throws {
         try file.write(Array(text.utf8))

@@ -254,7 +254,7 @@ final class ScreenInterface: UserInterface {
     private func record(to path: String?) throws {
         let former = recorder
         if let path {
-            recorder = try Recorder(path: path, size: model.setup.size)
+            recorder = try Recorder(path: path, size: model.setup.size, theme: model.setup.display.theme)
             try former?.close()
             let ended = former.map { "recording saved to \($0.path); " } ?? ""
             show(.done("\(ended)recording to \(path): record off stops it"))

@@ -17,27 +17,37 @@ extension Canvas {
         return lines.joined(separator: "\n")
     }
 
-    /// Returns the elements for a row, run by run of equal style: a box if the style is reversed, and the text unless
-    /// it is blank.
+    /// Returns the elements for a row, run by run of equal style.
     private func svg(row: Int, _ theme: Theme) -> [String] {
         var lines: [String] = []
+        let top = 12 + row * SVG.cellHeight
         for run in runs(ofRow: row) {
             let style = theme.appearance(of: run.style)
-            let (x, y) = (SVG.number(12 + Double(run.columns.lowerBound) * SVG.cellWidth), 12 + row * SVG.cellHeight)
-            let length = SVG.number(Double(run.columns.count) * SVG.cellWidth)
             let ink = theme.color(of: style.ink).hex
-            if style.isReversed {
-                lines.append(
-                    "<rect x=\"\(x)\" y=\"\(y)\" width=\"\(length)\" height=\"\(SVG.cellHeight)\" fill=\"\(ink)\"/>")
+            let fill = style.isReversed ? theme.background : ink
+            if style.isReversed { lines.append(SVG.box(run.columns, top: top, height: SVG.cellHeight, fill: ink)) }
+            if style.isUnderlined {
+                lines.append(SVG.box(run.columns, top: top + SVG.baseline + 2, height: 1, fill: fill))
             }
-            guard run.text.contains(where: { $0 != " " }) else { continue }
+            let texts = pieces(of: run.columns, inRow: row).map { $0.element(baseline: top + SVG.baseline) }
+            guard !texts.isEmpty else { continue }
             lines.append(
-                "<text x=\"\(x)\" y=\"\(y + SVG.baseline)\" textLength=\"\(length)\" lengthAdjust=\"spacingAndGlyphs\""
-                    + " fill=\"\(style.isReversed ? theme.background : ink)\""
-                    + (style.isBold ? " font-weight=\"bold\"" : "")
-                    + (style.isUnderlined ? " text-decoration=\"underline\"" : "") + ">\(SVG.escaped(run.text))</text>")
+                "<g fill=\"\(fill)\"" + (style.isBold ? " font-weight=\"bold\">" : ">") + texts.joined() + "</g>")
         }
         return lines
+    }
+
+    /// Splits a run into pieces that each get a position, so that no renderer can move a letter out of its column.
+    ///
+    /// Renderers differ in how they treat several spaces, and librsvg ignores `textLength`. So a piece has only single
+    /// spaces between words, and a symbol that may come from a font with other widths is a piece of its own.
+    private func pieces(of columns: Range<Int>, inRow row: Int) -> [SVG.Piece] {
+        var pieces: [SVG.Piece] = []
+        for column in columns where self[row, column].text != " " {
+            let piece = SVG.Piece(columns: column..<column + 1, text: self[row, column].text)
+            if pieces.isEmpty || !pieces[pieces.count - 1].append(piece) { pieces.append(piece) }
+        }
+        return pieces
     }
 }
 
@@ -47,14 +57,49 @@ private enum SVG {
     static let cellHeight = 18
     static let baseline = 14
 
+    struct Piece {
+        var columns: Range<Int>
+        var text: String
+
+        /// True for Latin letters, lines and blocks, which monospaced fonts have.
+        private var hasCellWidth: Bool {
+            text.unicodeScalars.allSatisfy { $0.value < 0x100 || (0x2500...0x259f).contains($0.value) }
+        }
+
+        /// Adds the next cell that isn't a space, and returns true, if that cell belongs to this piece.
+        mutating func append(_ next: Piece) -> Bool {
+            let spaces = next.columns.lowerBound - columns.upperBound
+            // The second half of a wide letter has no text.
+            guard next.text.isEmpty || spaces <= 1 && hasCellWidth && next.hasCellWidth else { return false }
+            text += String(repeating: " ", count: spaces) + next.text
+            columns = columns.lowerBound..<next.columns.upperBound
+            return true
+        }
+
+        func element(baseline: Int) -> String {
+            let width = Double(columns.count) * cellWidth
+            let place =
+                hasCellWidth
+                ? "x=\"\(number(left(of: columns)))\" textLength=\"\(number(width))\" lengthAdjust=\"spacingAndGlyphs\""
+                : "x=\"\(number(left(of: columns) + width / 2))\" text-anchor=\"middle\""
+            return "<text y=\"\(baseline)\" \(place)>\(escaped(text))</text>"
+        }
+    }
+
+    static func left(of columns: Range<Int>) -> Double { 12 + Double(columns.lowerBound) * cellWidth }
+
+    static func box(_ columns: Range<Int>, top: Int, height: Int, fill: String) -> String {
+        let (x, width) = (number(left(of: columns)), number(Double(columns.count) * cellWidth))
+        return "<rect x=\"\(x)\" y=\"\(top)\" width=\"\(width)\" height=\"\(height)\" fill=\"\(fill)\"/>"
+    }
+
     static func number(_ value: Double) -> String {
         let hundredths = Int((value * 100).rounded())
         return "\(hundredths / 100).\(hundredths % 100 < 10 ? "0" : "")\(hundredths % 100)"
     }
 
     static func escaped(_ text: String) -> String {
-        // Browsers would merge several blanks into one, and stretch the rest of the text.
-        let escapes: [Unicode.Scalar: String] = [" ": "\u{a0}", "&": "&amp;", "<": "&lt;", ">": "&gt;"]
+        let escapes: [Unicode.Scalar: String] = ["&": "&amp;", "<": "&lt;", ">": "&gt;"]
         return text.unicodeScalars.map { escapes[$0] ?? String($0) }.joined()
     }
 }

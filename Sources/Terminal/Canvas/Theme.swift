@@ -39,6 +39,9 @@ package enum Theme: String, Hashable, Sendable, CaseIterable {
         }
     }
 
+    /// True if ``background`` is light.
+    package var isLight: Bool { self == .light || self == .mono }
+
     /// Returns the colour of an ink. No colour is readable on both black and white, so `contrast` has a set for each.
     package func color(of ink: Ink, isOnLight: Bool = false) -> Color {
         let colors: [Ink: Color] =

@@ -8,8 +8,9 @@ import Essentials
 package struct Cast: Sendable {
     /// The first line.
     package let header: String
+    private let isLight: Bool
     private var shown: Canvas?
-    private var theme = Theme.dark
+    private var theme: Theme
 
     /// The beginning of every header. A new recording replaces an existing file only if it is empty or begins with
     /// this.
@@ -18,16 +19,22 @@ package struct Cast: Sendable {
     /// - Parameters:
     ///   - timestamp: The start of the recording, in seconds since 1970.
     ///   - terminal: The terminal's type, from `TERM`.
-    package init(size: Size, timestamp: Int, terminal: String) {
+    ///   - theme: The theme whose background a player is to use.
+    package init(size: Size, timestamp: Int, terminal: String, theme: Theme) {
+        self.theme = theme
+        isLight = theme.isLight
         header =
             "\(Cast.mark)\"width\":\(size.columns),\"height\":\(size.rows),\"timestamp\":\(timestamp),"
-            + "\"env\":{\"TERM\":\(Cast.quoted(terminal))}}\n"
+            + "\"env\":{\"TERM\":\(Cast.quoted(terminal))},\"theme\":\(Cast.colors(of: theme))}\n"
     }
 
     /// Returns the lines for what changed on the screen; empty if nothing did.
     ///
-    /// - Parameter time: Microseconds since the start of the recording.
-    package mutating func record(_ canvas: Canvas, _ theme: Theme = .dark, at time: Int64) -> String {
+    /// - Parameters:
+    ///   - wanted: The screen's theme. The recording follows it only if it is readable on the header's background.
+    ///   - time: Microseconds since the start of the recording.
+    package mutating func record(_ canvas: Canvas, _ wanted: Theme = .dark, at time: Int64) -> String {
+        let theme = wanted == .mono || wanted.isLight == isLight ? wanted : self.theme
         let isResized = shown.map { $0.size != canvas.size } ?? false
         let lines = isResized ? Cast.line(time, "r", "\(canvas.size.columns)x\(canvas.size.rows)") : ""
         // After a change of theme, write the whole screen again.
@@ -38,6 +45,19 @@ package struct Cast: Sendable {
         }
         (shown, self.theme) = (canvas, theme)
         return text.isEmpty ? lines : lines + Cast.line(time, "o", text)
+    }
+
+    /// Returns the last line. A player resets nothing, so this line gives the viewer's shell its colours, its cursor and
+    /// an empty row. That row is below the picture, or the last one if the terminal has no more.
+    package func ending(at time: Int64) -> String {
+        Cast.line(time, "o", "\u{1b}[0m\u{1b}[\((shown?.size.rows ?? 0) + 1);1H\u{1b}[K\u{1b}[?25h")
+    }
+
+    /// Returns the header's field `theme`. The format requires the eight basic colours, although no frame uses them.
+    private static func colors(of theme: Theme) -> String {
+        let inks: [Ink] = [.shade, .red, .green, .yellow, .sky, .purple, .teal, .plain]
+        let palette = inks.map { theme.color(of: $0).hex }.joined(separator: ":")
+        return "{\"fg\":\"\(theme.color(of: .plain).hex)\",\"bg\":\"\(theme.background)\",\"palette\":\"\(palette)\"}"
     }
 
     private static func line(_ time: Int64, _ kind: String, _ text: String) -> String {

@@ -119,10 +119,9 @@ struct ANSITests {
 
     @Test("a recording has a header, and a line for each change")
     func recording() throws {
-        var cast = Cast(size: Size(rows: 2, columns: 9), timestamp: 1_700_000_000, terminal: "xterm\"")
-        #expect(
-            cast.header
-                == #"{"version":2,"width":9,"height":2,"timestamp":1700000000,"env":{"TERM":"xterm\""}}"# + "\n")
+        var cast = Cast(size: Size(rows: 2, columns: 9), timestamp: 1_700_000_000, terminal: "xterm\"", theme: .dark)
+        let start = #"{"version":2,"width":9,"height":2,"timestamp":1700000000,"env":{"TERM":"xterm\""},"theme":{"#
+        #expect(cast.header.hasPrefix(start) && cast.header.hasSuffix("}}\n"))
         #expect(cast.header.hasPrefix(Cast.mark))
         var canvas = Canvas(Size(rows: 2, columns: 9))
         canvas.write("a\\", row: 0, column: 0)
@@ -138,19 +137,31 @@ struct ANSITests {
         #expect(
             larger
                 == #"[4.000000,"r","9x3"]"# + "\n" + #"[4.000000,"o","\u001b[0m\u001b[2J\u001b[?25l"]"# + "\n")
-        for line in (cast.header + first + larger).split(separator: "\n") {
+        let ending = cast.ending(at: 5_000_000)
+        #expect(ending == #"[5.000000,"o","\u001b[0m\u001b[4;1H\u001b[K\u001b[?25h"]"# + "\n")
+        for line in (cast.header + first + larger + ending).split(separator: "\n") {
             #expect(throws: Never.self) { try JSONSerialization.jsonObject(with: Data(line.utf8)) }
         }
     }
 
-    @Test("after a change of theme everything is drawn again in the new colours")
+    @Test("a recording's header has the colours of its theme", arguments: Theme.allCases)
+    func themeInHeader(theme: Theme) throws {
+        let cast = Cast(size: Size(rows: 1, columns: 9), timestamp: 0, terminal: "xterm", theme: theme)
+        let header = try JSONSerialization.jsonObject(with: Data(cast.header.utf8)) as? [String: Any]
+        let colors = try #require(header?["theme"] as? [String: String])
+        #expect(colors["bg"] == theme.background && colors["fg"] == theme.color(of: .plain).hex)
+        #expect(colors["palette"]?.split(separator: ":").count == 8)
+    }
+
+    @Test("a recording follows a change of theme, unless the new colours are for another background")
     func themes() {
         var canvas = Canvas(Size(rows: 1, columns: 9))
         canvas.write("n3", row: 0, column: 0, style: Style(.green))
-        var cast = Cast(size: canvas.size, timestamp: 0, terminal: "xterm")
+        var cast = Cast(size: canvas.size, timestamp: 0, terminal: "xterm", theme: .dark)
         #expect(cast.record(canvas, .dark, at: 0).contains("[0;38;5;42mn3"))
         #expect(cast.record(canvas, .dark, at: 1).isEmpty)
-        #expect(cast.record(canvas, .light, at: 2).contains("[2J\\u001b[1;1H\\u001b[0;38;5;29mn3"))
+        #expect(cast.record(canvas, .light, at: 2).isEmpty)
+        #expect(cast.record(canvas, .contrast, at: 2).contains("[2J\\u001b[1;1H\\u001b[0;1;38;5;46mn3"))
         #expect(cast.record(canvas, .mono, at: 3).contains("[0mn3"))
         #expect(cast.record(canvas, .mono, at: 4).isEmpty)
     }

@@ -58,8 +58,17 @@ struct ThemeTableTests {
         canvas.write("faint", row: 1, column: 0, style: .faint)
         let svg = canvas.svg(theme)
         #expect(svg.contains("fill=\"\(theme.background)\"/>"))
-        #expect(svg.contains("fill=\"\(theme.color(of: .green).hex)\" font-weight=\"bold\">leader"))
+        let leader = svg.split(separator: "\n").first { $0.contains(">leader<") }
+        #expect(leader?.contains("fill=\"\(theme.color(of: .green).hex)\" font-weight=\"bold\"") == true)
         #expect(Set(Theme.allCases.map { canvas.svg($0) }).count == Theme.allCases.count)
+    }
+
+    @Test("an image positions the text after several spaces, and centres each symbol in its cells")
+    func positions() {
+        var canvas = Canvas(Size(rows: 1, columns: 20))
+        canvas.write("  a <  c⠁★日d", row: 0, column: 0)
+        let texts = canvas.svg().matches(of: /x="([0-9.]+)"[^>]*>([^<]+)<\/text>/).map { "\($0.2) at \($0.1)" }
+        #expect(texts == ["a &lt; at 30.06", "c at 75.21", "⠁ at 88.76", "★ at 97.79", "日 at 111.33", "d at 120.36"])
     }
 
     @Test("a theme without faint text shows it plainly")
