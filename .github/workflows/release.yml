@@ -41,6 +41,7 @@ jobs:
           init-shell: none
       - run: make test-release
       - run: make dist
+      - run: apt-get install -y --no-install-recommends lintian && lintian --fail-on error .build/dist/*.deb
       - run: mv .build/dist packages
       - uses: actions/upload-artifact@v7
         with:

@@ -53,7 +53,7 @@ long=(
     "package=nice -n 10 Tests/Raft/RaftCore/EndToEnd/run.sh ${swift[*]}"
     "worlds=nice -n 10 Tests/Clusters/RaftSimulator/EndToEnd/small-worlds.sh $binary largest"
 )
-if is_linux; then long+=("$mac"); fi
+if is_linux; then long+=("$mac" "notices=Tests/Tools/check-notices.sh"); fi
 web=Tests/Products/WebPage
 page=(
     "page=nice -n 10 node $web/program.mjs $binary"

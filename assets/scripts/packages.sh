@@ -38,10 +38,24 @@ needs_sudo() { [ "$(id -u)" != 0 ] && [ "${installer[0]}" != brew ]; }
 
 as_root() { if needs_sudo; then "$sudo" "$@"; else "$@"; fi; }
 
-# Prints the command that installs the named packages.
+# command_for PREFIX PACKAGE...: prints the command that installs the packages, with the prefix before each call.
 command_for() {
-    if has apt-get; then printf 'apt-get update; '; fi
-    echo "${installer[*]} $*"
+    if has apt-get; then printf '%sapt-get update; ' "$1"; fi
+    echo "$1${installer[*]} ${*:2}"
+}
+
+# patiently COMMAND...: repeats a command while another program has locked the package manager, as automatic updates do
+# on a fresh machine. apt's own option for that doesn't cover all its locks. dnf waits by itself.
+patiently() {
+    local errors status
+    while errors=$(LC_ALL=C "$@" 2>&1 >/dev/null); status=$?; [ $status != 0 ]; do
+        [[ $errors =~ Could\ not\ get\ lock|unable\ to\ lock\ database ]] && [ "${waited:=0}" -lt 900 ] || break
+        [ "$waited" != 0 ] || echo "another program is using the package manager: waiting up to 15 minutes for it ..." >&2
+        sleep 3
+        waited=$((waited + 3))
+    done
+    [ -z "$errors" ] || echo "$errors" >&2
+    return $status
 }
 
 # Installs with a single call of sudo, so that a refusal comes only once.
@@ -50,16 +64,16 @@ call_installer() {
     ! needs_sudo || has "$sudo" || return 1
     local all=("${missing[@]}" "${wanted[@]}") command
     echo "installing ${all[*]} with $(needs_sudo && echo "$sudo ")${installer[0]} ..."
-    command=$(command_for "${all[@]}")
+    command=$(command_for 'patiently ' "${all[@]}")
     # The system may not offer the optional package.
-    if [ -n "${wanted[*]}" ] && [ -n "${missing[*]}" ]; then command+=" || ${installer[*]} ${missing[*]}"; fi
-    as_root env DEBIAN_FRONTEND=noninteractive sh -c "$command" >/dev/null
+    if [ -n "${wanted[*]}" ] && [ -n "${missing[*]}" ]; then command+=" || patiently ${installer[*]} ${missing[*]}"; fi
+    as_root env DEBIAN_FRONTEND=noninteractive bash -c "$(declare -f patiently); $command"
 }
 
 install_packages() {
     if [ -n "${missing[*]}" ]; then
         [ -n "${installer[*]}" ] || fail "found no known package manager: install what Debian calls ${missing[*]}"
-        call_installer || fail "can't install ${missing[*]}; ask an administrator to run: $(command_for "${missing[@]}")"
+        call_installer || fail "can't install ${missing[*]}; ask an administrator to run: $(command_for '' "${missing[@]}")"
     elif [ -n "${wanted[*]}" ] && ! needs_sudo; then
         call_installer || true
     fi

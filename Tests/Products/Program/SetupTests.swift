@@ -80,6 +80,31 @@ struct SetupTests {
         #expect(try setUp("page-tests").ending.status == 0)
     }
 
+    @Test("the setup waits for a busy package manager, and says so once")
+    func busy() throws {
+        try pretend("id", "echo 0")
+        try pretend("sleep", "echo sleep >>calls")
+        try pretend(
+            "apt-get",
+            #"""
+            [ "$(grep -c sleep calls)" -ge "$([ "$1" = update ] && echo 1 || echo 3)" ] && echo "$1" >>calls && exit
+            echo 'E: Could not get lock /var/lib/dpkg/lock-frontend' >&2; exit 100
+            """#)
+        let (ending, calls) = try setUp("secrets")
+        #expect(ending.status == 0 && calls == ["sleep", "update", "sleep", "sleep", "install"])
+        #expect(ending.errors == "another program is using the package manager: waiting up to 15 minutes for it ...\n")
+    }
+
+    @Test("the setup gives up with the package manager's error", arguments: ["Could not get lock", "No space left"])
+    func stuck(error: String) throws {
+        try pretend("id", "echo 0")
+        try pretend("sleep", "echo sleep >>calls")
+        try pretend("apt-get", "echo 'E: \(error)' >&2; exit 100")
+        let (ending, calls) = try setUp("secrets")
+        #expect(ending.status == 1 && ending.errors.contains(error))
+        #expect(calls.count == (error.hasSuffix("lock") ? 300 : 0))
+    }
+
     @Test("an optional package that can't be installed is no failure", arguments: ["program", "demo"])
     func optional(purpose: String) throws {
         try pretend("id", "echo 0")
