@@ -1,5 +1,5 @@
-/// An optional that is seldom set, and whose value is large. The value lies on the heap, so that a type with such a
-/// property stays small and is cheap to move.
+/// An optional that is seldom set, and whose value is large. The value is stored on the heap, so that a type with
+/// such a property stays small and is cheap to move.
 @propertyWrapper
 package enum Rare<Value: Sendable>: Sendable {
     case none

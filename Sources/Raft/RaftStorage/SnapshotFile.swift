@@ -160,7 +160,7 @@ package struct SnapshotReader: Sendable {
 
     /// Reads all blocks, and verifies the checksum of the file.
     ///
-    /// - Throws: ``StorageError/damaged(file:offset:reason:)`` if the file is damaged, or its blocks are no valid
+    /// - Throws: ``StorageError/damaged(file:offset:reason:)`` if the file is damaged, or its blocks aren't a valid
     ///   `Value`.
     package mutating func contents<Value: BlockReadable>(as: Value.Type = Value.self) throws(StorageError) -> Value {
         var value = Value()

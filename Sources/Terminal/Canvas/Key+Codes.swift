@@ -152,7 +152,7 @@ extension Key {
         1: .home, 7: .home, 4: .end, 8: .end, 3: .delete, 5: .pageUp, 6: .pageDown,
     ]
 
-    /// The keypad's keys that are no characters, in kitty's numbers.
+    /// The keypad's keys that aren't characters, in kitty's numbers.
     private static let keypad: [Int: Key] = [
         57_414: .enter, 57_417: .left, 57_418: .right, 57_419: .up, 57_420: .down, 57_421: .pageUp, 57_422: .pageDown,
         57_423: .home, 57_424: .end, 57_426: .delete,

@@ -15,7 +15,7 @@ package struct Scene: Sendable {
     package let history: ShownHistory?
     /// The broken properties, and the rules that are off.
     package let alarms: [String]
-    /// Unusual states that are no faults, such as two leaders.
+    /// Unusual states that aren't faults, such as two leaders.
     package let notes: [String]
     /// The counter of promised writes, a lesson's last answer, or the rate of a load.
     package let note: String

@@ -60,7 +60,7 @@ extension Moment {
     /// Whether the cluster itself returns to an earlier moment, because its nodes are simulated.
     package var canBranch: Bool { setup.limits[.goingBack] == nil && !activity.isTask }
 
-    /// True if simulated nodes can have the state of these nodes, which are no other programs.
+    /// True if simulated nodes can have the state of these nodes. That is impossible for another program's nodes.
     package var hasCopyableNodes: Bool {
         canBranch || hasOwnNodes && hasLessons && !setup.hasPhones && !activity.isTask
     }

@@ -5,7 +5,7 @@ import Essentials
 struct ClassFiles {
     let format: ArchiveFormat
     private(set) var submissions: [Submission] = []
-    /// Sentences about files that are no student's.
+    /// Sentences about files that belong to no student.
     private(set) var notes: [String] = []
     /// The number of folders that enclose all students, such as `assignment_7_export`.
     private let depth: Int
@@ -76,7 +76,7 @@ struct ClassFiles {
 
     /// Adds the files whose names don't fit the format.
     ///
-    /// - Parameter placed: The other files. The folders that enclose any of them are no students.
+    /// - Parameter placed: The other files. The folders that enclose any of them aren't students.
     private mutating func addUnplaced(_ files: [HandedFile], besides placed: [HandedFile], doubt: String) {
         let shared = Set(placed.flatMap { file in file.path.indices.map { file.path[..<$0] } })
         for file in files {
