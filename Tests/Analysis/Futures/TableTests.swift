@@ -46,7 +46,8 @@ struct TableTests {
             "a \"1,1,2\"\nb \"1,1\"\nc 1", "S1: 1,1,2;\nS2: 1,1;\nS3: 1",
             "a:\t\t1\t1\t2\nfollower1:\t1\t1\nfollower2:\t1", "Alice 1,1,2\nBob 1,1\nCarol 1",
             "Alexandra\t1\t1\t2\nBob\t\t1\t1\nCarol\t\t1", "a:\n1,1,2\nb:\n1,1\nc:\n1", "•\t1 1 2\n•\t1 1\n•\t1",
-            "Primary 1,1,2\nBackup 1,1\nBackup 1", "a: (1,1,2)\nb: (1,1)\nc: (1)", "a\t1\t1\t2;\nb\t1\t1;\nc\t1;",
+            "Primary 1,1,2\nBackup 1,1\nBackup 1", "Alexandra 1\t1\t2\nBob\t1\t1\nCarol\t1",
+            "a: (1,1,2)\nb: (1,1)\nc: (1)", "a\t1\t1\t2;\nb\t1\t1;\nc\t1;",
             "```\nS1: 1 1 2\nS2: 1 1\nS3: 1\n```",
         ])
     func noSheet(text: String) throws { #expect(try Board(parsing: text).line == "futures 1,1,2 1,1 1") }
@@ -61,6 +62,7 @@ struct TableTests {
             ("Server,Entry 1,currentTerm\nA,1,2\nB,1,2", "'currentTerm' isn't"), ("S1,1,2\nS2,x,\nS3,1,", "not 'x'"),
             ("Logs,,\nS1,1,2\nS2,1,", "title"),
             ("S1,1,2\nS3,1,", "numbered in order"), ("S1,1\nS2 (old),1", "remark"),
+            ("Ann,1\nBob,1\ncommit index,2", "isn't a node's log"),
             ("Server,Index 5,Index 7\nS1,1,2\nS2,1,", "each entry in order"),
             ("index,1,2,3\nS1,1 1,2,\nS2,1,1,2", "several terms in one cell"),
             ("S1,t1,t2\nS2,t1,", "a name and terms"), ("S1: <1,1,a> <2,2,b>\nS2: <1,1,a>", "only as its term"),
@@ -78,7 +80,8 @@ struct TableTests {
     }
 
     @Test(
-        "a header's numbers are the indices", arguments: ["Server,5,6", "Host,5,6", "Host,Index 5,Index 6"], dividers)
+        "a header's numbers are the indices",
+        arguments: ["Server,5,6", "Host,5,6", "Host,Index 5,Index 6", "Index 5,Index 6"], dividers)
     func indices(header: String, divider: String) throws {
         #expect(try read(header + "\nS1,1,2\nS2,1,", divider).board.line == "futures 1,2 1 first=5")
     }
@@ -87,11 +90,18 @@ struct TableTests {
         "an empty cell before an entry is refused",
         arguments: [
             "S1,1,1,2,3\nS2,,,2,3\nS3,1,1,,", "S1,1,1,2,3\nS2,,,2,3\nS3,1,1", "Alice,1,1,2\nBob,,1,2",
-            "1,1,2\n,,2", "index,1,2\nS1,,2\nS2,,2", "S1,1,1,2\nS2,1,-,2", "S1:,1,1,2\nS2:,,1,2\nS3:,1,,",
+            "1,1,2\n,,2", "index,1,2\nS1,,2\nS2,,2", "Leader,1,1,2,3\nS2,,,2,3\nS3,,,2", "S1,1,1,2\nS2,1,-,2",
+            "S1:,1,1,2\nS2:,,1,2\nS3:,1,,",
         ], dividers)
     func gap(table: String, divider: String) {
         let error = #expect(throws: BoardError.self) { try read(table, divider) }
         #expect(error?.description.contains("has an empty cell") == true)
+    }
+
+    @Test("a mark may follow a name, and an option may have a long name")
+    func marks() throws {
+        #expect(try Board(parsing: "index,1,2\nS1 leader,1,2\nS2 down,1,").line == "futures 1,2 1 down=2 leader=1")
+        #expect(try Board(parsing: "raft-server-1,1\nraft-server-2,1\ndown=raft-server-2").line == "futures 1 1 down=2")
     }
 
     @Test("a table in Markdown is read, with its marks in a column of their own")
@@ -107,6 +117,9 @@ struct TableTests {
             ("Primary,1,2\nS1,1,2\nS2,1,", "1,2 1", "with a colon", ("Primary", "Primary:"), "1,2 1,2 1"),
             ("S1,1,2\nS2,1,\nSumme,2,2", "1,2 1 2,2", "delete its row", ("Summe,2,2", ""), "1,2 1"),
             ("1,2,3\n1,2,\n1,,", "1,2,3 1,2 1", "delete it", ("1,2,3", ""), "1,2 1"),
+            ("Ann 1,1,3\nBob 1,1,", "1,1,3 1,1", "with a colon", (" 1,", " 1:,"), "1,3 1"),
+            ("Old leader,1,2\nS2,1,2\nS3,1,", "1,2 1,2 1", "rename it to index", ("Old leader", "index"), "1,2 1"),
+            ("i,1,2\nA,1,2\nB,1,", "1,2 1,2 1", "rename it to index", ("i,", "index,"), "1,2 1"),
             ("Rack 1,3\nHost 2,3", "1,3 2,3", "with a colon", (",3", ":,3"), "3 3"),
         ], dividers)
     func guess(example: (String, String, String, (String, String), String), divider: String) throws {

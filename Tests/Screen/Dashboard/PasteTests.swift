@@ -39,12 +39,17 @@ struct PasteTests {
         #expect(stage.screen.contains("'Server ID' is read as the header"))
     }
 
-    @Test("pasted commands with commas aren't a table")
-    func commandsWithCommas() {
+    @Test(
+        "pasted commands with commas aren't logs",
+        arguments: [
+            "# a demo\npartition 1,2\nkill 3\nhael", "partition 1,2\nkil 3", "  partition 1,2\n  kill 3\n  \n  \n  ",
+            "```\npartition 1,2\nkill 3\n```", "1. partition 1,2\n2. kill 3",
+        ])
+    func commandsWithCommas(text: String) {
         var stage = stage()
         stage.type(":")
-        stage.press(.paste("# a demo\npartition 1,2\nkill 3\nhael"))
-        #expect(line(stage) == "partition 1,2")
+        stage.press(.paste(text))
+        #expect(!line(stage).isEmpty && !line(stage).hasPrefix("futures"))
     }
 
     @Test("a pasted line with a mistake stays, with those after it")

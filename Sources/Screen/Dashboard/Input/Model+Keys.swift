@@ -93,7 +93,8 @@ extension Model {
     /// Handles pasted text: it is typed where text can be typed, and never acts as keys.
     private mutating func paste(_ text: String) {
         let pasted = text.split(whereSeparator: { $0.isNewline })
-        if BoardReading.isTable(text), !Model.areCommands(pasted) { return paste(table: text) }
+        let areCommands = Model.areCommands(pasted)
+        if !areCommands, BoardReading.isTable(text) { return paste(table: text) }
         if let long = pasted.first(where: { $0.count > LineEditor.lengthMax }) {
             return reject("a pasted line has \(long.count) letters: the limit is \(LineEditor.lengthMax)")
         }
@@ -109,14 +110,23 @@ extension Model {
         // The rows of a board make one command.
         let isAfterCommand = overlays.top?.traits.prompt?.line.line == "futures"
         if lines.isEmpty { return }
-        if isAfterCommand || Board.areRows(lines) { return paste(logs: lines.joined(separator: "; ")) }
+        if isAfterCommand || !areCommands && Board.areRows(lines) { return paste(logs: lines.joined(separator: "; ")) }
         insert(pasted: lines.joined(separator: "\n"))
     }
 
-    /// Returns true if most lines are commands, such as `partition 1,2`, which may look like a table's rows.
+    /// Returns true if at least half of the lines are commands. Those such as `partition 1,2` look like rows of logs.
     private static func areCommands(_ lines: [Substring]) -> Bool {
-        let starts = lines.map { $0.drop { $0.isWhitespace || $0 == ">" } }.filter { $0.first != "#" }
-        return 2 * starts.count { Catalogue.entry(for: String($0.prefix { $0.isLetter })) != nil } > starts.count
+        let texts = lines.filter { line in
+            let start = line.drop { $0.isWhitespace }
+            return !start.isEmpty && !start.hasPrefix("#") && !Spreadsheet.isFence([String(line)])
+        }
+        let commands = texts.count { line in
+            // A command from notes may follow a bullet, a number or a prompt's sign.
+            let words = line.drop { !$0.isLetter }
+            let isRow = words.contains("\t") || Board.isRow(String(line))
+            return !isRow && Catalogue.entry(for: String(words.prefix { $0.isLetter })) != nil
+        }
+        return 2 * commands >= texts.count
     }
 
     private mutating func paste(table: String) {

@@ -34,9 +34,9 @@ package enum Spreadsheet {
     }
 
     /// Returns true for the first or last line of a code block in Markdown, which is often copied with the block.
-    static func isFence(_ row: [String]) -> Bool {
-        guard row.count == 1 else { return false }
-        let line = row[0].drop { $0.isWhitespace || $0 == "\u{feff}" }
+    package static func isFence(_ row: [String]) -> Bool {
+        guard let first = row.first, row.dropFirst().allSatisfy({ $0.isEmpty }) else { return false }
+        let line = first.drop { $0.isWhitespace || $0 == "\u{feff}" }
         guard let mark = line.first, "`~".contains(mark) else { return false }
         let language = line.drop { $0 == mark }
         return line.count - language.count >= 3 && !language.contains(mark)

@@ -68,9 +68,10 @@ extension Board {
     /// Names the rows, and applies options such as `down=2`.
     mutating func finish(names: [String], options: [String]) throws(BoardError) {
         let areOurs = names.enumerated().allSatisfy { ["n\($0 + 1)", "\($0 + 1)"].contains($1.lowercased()) }
-        for (node, name) in names.enumerated() where !areOurs { rows[node].name = String(name.prefix(Board.nameMax)) }
+        for (node, name) in names.enumerated() where !areOurs { rows[node].name = name }
         if leader == nil { leader = names.firstIndex { $0.lowercased() == "leader" } }
         for option in options { try set(option) }
+        for (node, row) in rows.enumerated() { rows[node].name = row.name.map { String($0.prefix(Board.nameMax)) } }
         guard leaderTerm == nil || leader != nil else {
             throw BoardError("term= is the leader's term: add leader=1, or give all nodes' terms with terms=")
         }
@@ -137,7 +138,9 @@ extension Board {
 
     /// Returns the node that has this name, or else this number.
     private func node(named name: String, in option: String) throws(BoardError) -> Int {
-        if let node = rows.firstIndex(where: { $0.name?.lowercased() == name }) { return node }
+        let names = rows.map { $0.name?.lowercased() }
+        let shortened = names.map { $0.map { String($0.prefix(Board.nameMax)) } }
+        if let node = names.firstIndex(of: name) ?? shortened.firstIndex(of: name) { return node }
         for (node, row) in rows.enumerated() {
             guard let own = row.name, let number = Int(own.filter { $0.isNumber }), number != node + 1 else { continue }
             throw BoardError("the nodes count from 1, and these rows don't: use their names, as in \(option)=\(own)")

@@ -43,9 +43,8 @@ package struct BoardReading {
         guard names.count == logs.count, logs.count > 1 else { return [] }
         let namesakes = logs.indices.filter { names[$0].text == names.last?.text }
         if namesakes.count > 1, BoardSheet.counts(namesakes.map { logs[$0].first }) { return [numbersAreEntries] }
-        guard logs[0].count > 1, BoardSheet.counts(logs[0]), names[0].standsOut(from: Array(names.dropFirst())) else {
-            return []
-        }
+        let counts = logs[0].count > 1 && BoardSheet.counts(logs[0].map { Optional($0) })
+        guard counts, names[0].standsOut(from: Array(names.dropFirst())) else { return [] }
         return ["'\(names[0].text)' is read as a node: if it is the header, delete its row"]
     }
 

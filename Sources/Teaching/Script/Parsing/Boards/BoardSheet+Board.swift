@@ -43,10 +43,13 @@ extension BoardSheet {
         guard let name = log.name else {
             return mayBeHeader ? "row \(log.number) is read as a log: if it is the header, delete it" : nil
         }
-        guard !name.isNode, !others.contains(where: { $0.pattern == name.pattern }) else { return nil }
+        let isNode = name.isNode && BoardSheet.isUnknown(corner: name.text)
+        guard !isNode, !others.contains(where: { $0.pattern == name.pattern }) else { return nil }
         let reading = "'\(name.text.prefix(20))' is read as a node"
         if mayBeHeader { return "\(reading): if it is the header, rename it to index" }
-        let isOdd = others.count > 1 && name.standsOut(from: others) || isTop && index == 0 && log.cells.isEmpty
+        let isOdd =
+            others.count > 1 && !name.hasRole && name.standsOut(from: others)
+            || isTop && index == 0 && log.cells.isEmpty
         return isOdd ? "\(reading): if it isn't one, delete its row" : nil
     }
 
@@ -74,7 +77,7 @@ extension BoardSheet {
         if let first = Int(header[1]) { return first }
         let hasNames = logs.allSatisfy { $0.name?.isWord == true }
         guard hasNames || BoardSheet.nodeWords.contains(header[0].lowercased()) else {
-            throw BoardError("the table has a column for each node: transpose it, so that each node has a row")
+            throw BoardError("the table's rows have no names: name them, or transpose it if each column is a node")
         }
         if titles.count == 1, ["log", "entries", "terms"].contains(header[1].lowercased()) { return nil }
         if let other = titles.first(where: { $0.last?.isNumber != true }) {
@@ -94,7 +97,7 @@ extension BoardSheet {
         guard log.name != nil || !log.cells.isEmpty else {
             throw BoardError("\(place) is empty: delete it, or write - for an empty log")
         }
-        if let name = log.name?.text.lowercased(), (BoardSheet.otherRows + BoardWords.headings).contains(name) {
+        if let name = log.name?.word.lowercased(), (BoardSheet.otherRows + BoardWords.headings).contains(name) {
             throw BoardError("the row '\(log.name?.text ?? name)' isn't a node's log: delete it")
         }
         let entries = log.cells.prefix((log.cells.lastIndex { !$0.isEmpty && !BoardSheet.isMark($0) } ?? -1) + 1)

@@ -1,3 +1,5 @@
+import RaftCore
+
 // Decides whether a text is a table of logs, and finds the table's header and names.
 //
 // Typed logs have commas, semicolons and tabs, too. A text is a table only if, with one of these dividers, each row
@@ -44,12 +46,12 @@ struct BoardSheet {
         var table = table
         options = table.options
         if divider == "\t", BoardSheet.header(in: table.rows) == nil, table.removeAlignment() {
-            guesses.append("several tabs count as one: if the logs begin after index 1, add first=N")
+            guesses.append("several tabs in a row count as one: if they are empty cells, fill them in")
         }
         var rows = table.rows[...]
         let hasLaterTerms = rows.contains { $0.cells.dropFirst().contains { BoardSheet.beginsWithTerm($0) } }
         if let index = BoardSheet.header(in: table.rows) {
-            header = rows[index].cells
+            header = BoardSheet.withCorner(rows[index].cells)
             rows = rows[(index + 1)...]
         }
         guard table.rows.count + min(options.count, 1) > 1, hasLaterTerms else { return nil }
@@ -58,7 +60,11 @@ struct BoardSheet {
             logs.append(log)
         }
         if logs.contains(where: { $0.name != nil }) { logs.removeAll { $0.name == nil && $0.cells.isEmpty } }
-        guard header != nil || !hasNamesAboveLogs && settleNumbers(isPadded: table.isPadded) else { return nil }
+        if header == nil {
+            guard !hasNamesAboveLogs, settleNumbers(isPadded: table.isPadded, hasTabs: divider == "\t") else {
+                return nil
+            }
+        }
         if let corner = header?[0], BoardSheet.isUnknown(corner: corner), header?[1].first?.isNumber == true {
             guesses.append("'\(corner.prefix(20))' is read as the header: for a node, end its name with a colon")
         }
@@ -87,18 +93,21 @@ struct BoardSheet {
 
     /// Decides whether the number in a first cell such as `Machine 1` belongs to the name.
     ///
+    /// - Parameter hasTabs: True if tabs divide the cells. People who type mix them with spaces.
     /// - Returns: False if the rows are typed, as in `Alice 1,1,2`.
-    private mutating func settleNumbers(isPadded: Bool) -> Bool {
+    private mutating func settleNumbers(isPadded: Bool, hasTabs: Bool) -> Bool {
         let parts = logs.compactMap { $0.name?.parts }
         let (stems, terms) = (Set(parts.map { $0.stem.lowercased() }), Set(parts.map { $0.term }))
         let isSeries = stems.count == 1 && parts.count > 1 && terms.count == parts.count
         if isSeries || stems.isSubset(of: BoardSheet.nodeWords) { return true }
         if stems.contains(where: { $0.count == 1 }) { return false }
-        // In a typed row, a space follows the name.
-        let hasDividerAfterName = logs.contains { $0.name != nil && $0.name?.parts == nil && !$0.cells.isEmpty }
-        if isPadded || hasDividerAfterName { return true }
-        // Most logs begin with the same term.
-        guard terms.count > 1 else { return false }
+        let hasPlainRow = logs.contains { $0.name != nil && $0.name?.parts == nil && !$0.cells.isEmpty }
+        // Most logs begin with the same term, whereas names have different numbers.
+        if terms.count == 1, !hasPlainRow {
+            guard isPadded else { return false }
+        } else if isPadded || hasPlainRow && !hasTabs {
+            return true
+        }
         guesses.append(BoardReading.numbersAreEntries)
         for (index, log) in logs.enumerated() {
             guard let name = log.name, let (stem, term) = name.parts else { continue }
@@ -120,6 +129,12 @@ struct BoardSheet {
         }
     }
 
+    /// Adds the cell above the names to a header that has only titles, such as `Index 5,Index 6`.
+    private static func withCorner(_ header: [String]) -> [String] {
+        let patterns = Set(header.map { RowName($0)?.pattern ?? "" })
+        return patterns.count == 1 && patterns.first?.hasSuffix("#") == true ? [""] + header : header
+    }
+
     private static func isHeader(_ row: [String], above others: [[String]]) -> Bool {
         guard row.count > 1, !others.isEmpty else { return false }
         let (name, titles) = (RowName(row[0]), row.dropFirst())
@@ -129,15 +144,15 @@ struct BoardSheet {
         guard counts(titles.map { Int($0) }) else { return false }
         guard isUnknown(corner: row[0]) else { return true }
         // A single number says little: the row may be a short log, or a title with a year.
-        let isWideEnough = titles.count > 1 || others.allSatisfy { $0.count <= row.count }
+        let isWideEnough = titles.count > 1 || others.allSatisfy { $0.count <= 2 && $0.dropFirst().joined().count <= 2 }
         let names = others.compactMap { $0.first.flatMap { RowName($0) } }
-        guard let name, isWideEnough, !name.isShort, Int(name.text) == nil else { return false }
+        guard let name, isWideEnough, !name.isShort, !name.hasRole, Int(name.text) == nil else { return false }
         // In `Primary 1,1,2` above `Backup 1,1`, the numbers may be entries.
         let isLikeOthers = name.parts != nil && names.allSatisfy { $0.parts != nil }
         return !isLikeOthers && name.standsOut(from: names)
     }
 
-    private static func isUnknown(corner: String) -> Bool {
+    static func isUnknown(corner: String) -> Bool {
         !corners.contains(corner.lowercased()) && !corner.lowercased().contains("index")
     }
 

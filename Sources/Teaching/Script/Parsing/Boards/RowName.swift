@@ -19,9 +19,15 @@ struct RowName {
             guard inside.first?.isLetter == true else { return nil }
             remark = String(inside)
             text = Spreadsheet.trimmed(String(text[..<start]))
+        } else if let space = text.lastIndex(of: " ") {
+            let (name, last) = (String(text[..<space]), String(text[space...].dropFirst()))
+            // In `Old leader`, the last word is part of the name.
+            if BoardWords.isDownMark(last) || BoardWords.isLeaderMark(last) && BoardWords.isLabel(name) {
+                (text, remark) = (name, BoardWords.isDownMark(last) ? "down" : "leader")
+            }
         }
         let words = text.split { $0 == " " || RowName.openers.contains($0) }
-        let endsLikeLog = words.dropFirst().last.map { ["-", "]", "}", "down", "empty"].contains($0) } ?? false
+        let endsLikeLog = words.dropFirst().last.map { ["-", "]", "}", "empty"].contains($0) } ?? false
         let hasList = zip(text, text.dropFirst()).contains { RowName.openers.contains($0) && $1.isNumber }
         let hasTwoNumbers = zip(words, words.dropFirst()).contains { RowName.endsWithNumber($0) && Int($1) != nil }
         // The port in `localhost:8001` is too large for a term.
@@ -54,16 +60,24 @@ struct RowName {
         return (String(text[..<space]), term)
     }
 
-    /// The form that a name shares with others of its series: `s#` for `S1` and `S2`, and `?` for `A` and `(b)`.
+    /// The form that a name shares with others of its series: `s#` for `S1`, `?` for `(a)`, and `?!` for `A`.
     var pattern: String {
         let letters = word.lowercased()
-        if letters.count == 1, letters.first?.isLetter == true { return "?" }
+        if isLetter { return word == letters ? "?" : "?!" }
         return letters.split(omittingEmptySubsequences: false) { $0.isNumber }.filter { !$0.isEmpty }.joined()
             + (letters.contains { $0.isNumber } ? "#" : "")
     }
 
     /// True for a name such as `S1` or `A`.
-    var isShort: Bool { pattern == "?" || BoardWords.isLabel(word) && word.count > 1 }
+    var isShort: Bool {
+        let plain = word.filter { $0.isLetter || $0.isNumber }
+        return isLetter || BoardWords.isLabel(plain) && plain.count > 1
+    }
+
+    private var isLetter: Bool { word.count == 1 && word.first?.isLetter == true }
+
+    /// True for a name such as `Candidate` or `Old leader`.
+    var hasRole: Bool { text.split(separator: " ").contains { BoardWords.marks(forRemark: String($0)) != nil } }
 
     /// True if the name itself says that its row is a node's.
     var isNode: Bool { isCertain || remark != nil || BoardWords.isLeaderMark(text) }
@@ -72,6 +86,7 @@ struct RowName {
     func standsOut(from others: [RowName]) -> Bool {
         let patterns = others.filter { !BoardWords.isLeaderMark($0.text) }.map { $0.pattern }
         guard !isNode, let common = patterns.first, common != pattern else { return false }
-        return patterns.allSatisfy { $0 == common } && (patterns.count > 1 || common == "?" || common.hasSuffix("#"))
+        return patterns.allSatisfy { $0 == common }
+            && (patterns.count > 1 || common.hasPrefix("?") || common.hasSuffix("#"))
     }
 }

@@ -68,7 +68,8 @@ struct SheetCells {
         guard gaps.contains(where: { $0.width > 0 }) else { return false }
         let isEven = gaps.allSatisfy { $0.width == gaps[0].width }
         let makesUpForShortNames = gaps.allSatisfy { one in
-            gaps.allSatisfy { other in one.width <= other.width || one.name.count < other.name.count }
+            // A tab is as wide as four letters or more.
+            gaps.allSatisfy { other in one.width - other.width <= max(0, other.name.count - one.name.count + 3) / 4 }
         }
         let hasColons = gaps.allSatisfy { $0.name.hasSuffix(":") }
         // A spreadsheet's rows have equally many cells.
