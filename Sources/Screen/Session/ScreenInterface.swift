@@ -252,6 +252,10 @@ final class ScreenInterface: UserInterface {
 
     /// Starts to record the screen in the file at `path`. If `path` is `nil`, stops the recording.
     private func record(to path: String?) throws {
+        // A second take replaces the first one, whose ending must not get into the new file.
+        if let path, let old = recorder?.path, (try? Files.realPath(path)) == (try? Files.realPath(old)) {
+            recorder = nil
+        }
         let former = recorder
         if let path {
             recorder = try Recorder(path: path, size: model.setup.size, theme: model.setup.display.theme)

@@ -282,6 +282,7 @@ struct DashboardInTmux {
         let (cast, script) = (tmux.homePath + "/demo.cast", tmux.homePath + "/demo.raft")
         _ = try start(tmux, "--nodes 3 --speed 1 --record \(cast)")
         try tmux.wait(for: "recording to")
+        try tmux.type(":record \(cast)\n", until: "recording to")
         try tmux.type(":set x 1\n", until: "set x 1: ok")
         try tmux.resize(columns: 90, rows: 30)
         try tmux.wait("the new size") { $0.split(separator: "\n").contains { $0.count == 90 } }
@@ -293,6 +294,8 @@ struct DashboardInTmux {
         #expect(lines.first?.hasPrefix(#"{"version":2,"width":80,"height":24,"#) == true)
         for line in lines { _ = try JSONSerialization.jsonObject(with: Data(line.utf8)) }
         #expect(lines.contains { $0.contains("LEADER") })
+        let endings = lines.filter { $0.hasSuffix(#"[K\u001b[?25h"]"#) }
+        #expect(endings == lines.suffix(1), "only the second take restores the cursor, at its end")
         #expect(lines.contains { $0.hasSuffix(#","r","90x30"]"#) })
         try Program.run(["run", "--simulated", script])
     }
