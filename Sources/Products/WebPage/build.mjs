@@ -115,10 +115,11 @@ const program = make('raft-tui.wasm', objects, 'wasm-ld', [
 
 const scripts = (...names) => "'use strict'\n" + names.map(name => read(`${here}/Browser/${name}.js`)).join('\n')
 const scene = ['elements', 'ring', 'space', 'network', 'motion', 'logs', 'diagram', 'lenses', 'futures', 'scene'].map(name => read(`${picture}/${name}.js`))
-const script = [
+const withoutComments = text => text.replace(/^ *(\/\/.*|\/\*\*(?:(?!\*\/)[^])*\*\/)\n/gm, '')
+const script = withoutComments([
   scripts('engine', 'signs', 'screen', 'speech', 'keys', 'pointers', 'controls', 'console', 'lessons', 'dialogs', 'homework', 'goals', 'address', 'welcome'),
   ...scene, read(`${here}/Browser/main.js`),
-].join('\n')
+].join('\n'))
 
 /** Returns the text that `decodeProgram` in program.js reads. It is a sixteenth shorter than base 64. */
 function encoded(bytes) {
