@@ -161,6 +161,9 @@ struct Examine: ParsableCommand {
         if container == nil { try command.check() }
         if reused.count < earlier.count {
             Console.report("\(command.text) is examined again: if it hasn't changed, --unchanged reuses its results")
+        } else if !reused.isEmpty {
+            Console.report(
+                "\(command.text) keeps its earlier results for \(reused.count) of \(questions.count) scenarios")
         }
         var examination = Examination(command, signals, folder, seed: timeSeed, given)
         for question in questions {
