@@ -104,7 +104,7 @@ type_line "screenshot $PWD/assets/projector.svg"
 wait_for 'screenshot saved to'
 
 # The time diagram of a stale read.
-present 120 30 'This is a stale read' stale-read --step 4
+present 120 30 'a stale read\.' stale-read --step 4
 type_line "screenshot $PWD/assets/time.svg"
 wait_for 'screenshot saved to'
 
