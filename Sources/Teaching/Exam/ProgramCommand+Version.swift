@@ -1,6 +1,7 @@
 import Basics
 import Essentials
 import ProgramCluster
+import Shell
 
 extension ProgramCommand {
     /// A digest of the sizes and times of the executable and of the files that the command names; `nil` if there is no
@@ -10,8 +11,8 @@ extension ProgramCommand {
     var version: String? {
         guard let path else { return nil }
         let files = ([path] + words.dropFirst()).compactMap { name -> String? in
-            let real = URL(filePath: name).resolvingSymlinksInPath().path
-            guard let file = try? FileManager.default.attributesOfItem(atPath: real),
+            guard let real = try? Files.realPath(name),
+                let file = try? FileManager.default.attributesOfItem(atPath: real),
                 file[.type] as? FileAttributeType == .typeRegular, let time = file[.modificationDate] as? Date
             else { return nil }
             return "\(file[.size] ?? 0) \(time.timeIntervalSince1970)"

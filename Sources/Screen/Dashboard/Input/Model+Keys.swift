@@ -93,8 +93,7 @@ extension Model {
     /// Handles pasted text: it is typed where text can be typed, and never acts as keys.
     private mutating func paste(_ text: String) {
         let pasted = text.split(whereSeparator: { $0.isNewline })
-        let areCommands = Model.areCommands(pasted)
-        if !areCommands, BoardReading.isTable(text) { return paste(table: text) }
+        if BoardReading.isTable(text), !Model.areCommands(pasted) { return paste(table: text) }
         if let long = pasted.first(where: { $0.count > LineEditor.lengthMax }) {
             return reject("a pasted line has \(long.count) letters: the limit is \(LineEditor.lengthMax)")
         }
@@ -110,7 +109,8 @@ extension Model {
         // The rows of a board make one command.
         let isAfterCommand = overlays.top?.traits.prompt?.line.line == "futures"
         if lines.isEmpty { return }
-        if isAfterCommand || !areCommands && Board.areRows(lines) { return paste(logs: lines.joined(separator: "; ")) }
+        let areLogs = isAfterCommand || Board.areRows(lines) && !Model.areCommands(pasted)
+        if areLogs { return paste(logs: lines.joined(separator: "; ")) }
         insert(pasted: lines.joined(separator: "\n"))
     }
 

@@ -64,8 +64,7 @@ struct RowName {
     var pattern: String {
         let letters = word.lowercased()
         if isLetter { return word == letters ? "?" : "?!" }
-        return letters.split(omittingEmptySubsequences: false) { $0.isNumber }.filter { !$0.isEmpty }.joined()
-            + (letters.contains { $0.isNumber } ? "#" : "")
+        return letters.filter { !$0.isNumber } + (letters.contains { $0.isNumber } ? "#" : "")
     }
 
     /// True for a name such as `S1` or `A`.
