@@ -16,8 +16,10 @@ package struct Released: Sendable, CustomStringConvertible {
     package static let seventh = Released(description: "27a8bae")
     /// Version 0.5.0, with samples of exercises' scripts.
     package static let eighth = Released(description: "c6de2e1")
+    /// Version 0.6.0, with samples of wire version 10, and of disks that list the known logs.
+    package static let ninth = Released(description: "56198f6")
     package static let all =
-        [first, Released(description: "7f972f3")] + withHomework + [fifth, sixth, seventh, eighth]
+        [first, Released(description: "7f972f3")] + withHomework + [fifth, sixth, seventh, eighth, ninth]
 
     /// The versions that have links, homework, folders of results and a list of the fields of `why --json`.
     package static let withHomework = [Released(description: "eaea8c3"), fourth]

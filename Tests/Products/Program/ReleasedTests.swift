@@ -70,7 +70,7 @@ import Testing
     @Test("a copy of a released version's lesson still passes", arguments: [[], ["--paper"]] as [[String]])
     func lesson(options: [String]) throws {
         try Program.run(["run", "--simulated", "\(Released.fourth.directory)/split-vote.raft"] + options)
-        for version in [Released.sixth, .seventh, .eighth] {
+        for version in [Released.sixth, .seventh, .eighth, .ninth] {
             try Program.run(["run", "--simulated", "\(version.directory)/figure-7.raft"] + options)
         }
     }

@@ -148,7 +148,7 @@ struct SlipsInTmux {
         "a run that a released version has saved resumes with its settings", arguments: ["live", "simulated"],
         [
             (Released.fifth, "150ms..300ms"), (.sixth, "150ms..900ms"), (.seventh, "150ms..900ms"),
-            (.eighth, "150ms..900ms"),
+            (.eighth, "150ms..900ms"), (.ninth, "150ms..900ms"),
         ])
     func releasedRun(kind: String, saved: (version: Released, timeouts: String)) throws {
         let file = "\(saved.version.directory)/last-run-\(kind).json.gz"
@@ -181,6 +181,13 @@ struct SlipsInTmux {
         try tmux.press("Enter", until: "n2 ★ LEADER")
         // The first undo takes back the only move, and the second restores the solution from before a reset.
         try tmux.type("uu", until: "Solved!")
+    }
+
+    @Test("stories and tests that were finished in a released version keep their ticks")
+    func releasedTests() throws {
+        let state = Released.ninth.directory + "/state"
+        try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path) course")
+        try tmux.wait(for: "Replication  7 of")
     }
 
     @Test("a write that a node rejects doesn't replace the saved data")

@@ -6,12 +6,12 @@ import Testing
 
 @testable import RaftTransport
 
-/// Frames of wire versions 7 to 9, recorded between nodes of released versions.
+/// Frames of wire versions 7 to 10, recorded between nodes of released versions.
 struct ReleasedFramesTests {
     private var frames: [String: Frame] = [:]
 
     init() throws {
-        let prefixes: [(Released, String)] = [(.fourth, ""), (.fifth, "8-"), (.sixth, "9-")]
+        let prefixes: [(Released, String)] = [(.fourth, ""), (.fifth, "8-"), (.sixth, "9-"), (.ninth, "10-")]
         for line in try prefixes.flatMap({ version, prefix in try version.lines("frames").map { prefix + $0 } }) {
             let words = line.split(separator: " ")
             let digits: [Int] = words[1].compactMap { $0.hexDigitValue }
@@ -116,5 +116,14 @@ struct ReleasedFramesTests {
             return
         }
         #expect(welcome.httpAddress == "node-2:19802")
+    }
+
+    @Test("the known logs of version 10 have the same meaning")
+    func version10() {
+        guard case .version(10)? = frames["10-version"], case .knownLogs(let stamp)? = frames["10-known-logs"] else {
+            Issue.record("a frame has the wrong kind: \(frames)")
+            return
+        }
+        #expect(stamp == KnownLogs.Stamp(KnownLogs(Configuration(count: 2).members), voters: [1, 2]))
     }
 }
