@@ -180,11 +180,6 @@ package struct ConfigurationHistory: Hashable, Sendable {
         changes.last { $0.index <= index }?.configuration ?? base
     }
 
-    /// The configuration as of `index`, and all that follow it in the log.
-    func inUse(since index: LogIndex) -> [Configuration] {
-        [configuration(at: index)] + changes.filter { $0.index > index }.map { $0.configuration }
-    }
-
     mutating func append(_ configuration: Configuration, at index: LogIndex) {
         changes.append(Change(index: index, configuration: configuration))
     }

@@ -92,7 +92,7 @@ public struct LogIndex: RawRepresentable, Hashable, Comparable, Strideable, Send
 /// earlier votes and acknowledgements (``Rule/rememberIdentity``).
 public struct Incarnation: RawRepresentable, Hashable, Comparable, Sendable, Codable, CustomStringConvertible {
     public static let first = Incarnation(1)
-    /// A new member's incarnation before its first message.
+    /// No particular disk, such as a new member's before its first message.
     public static let unknown = Incarnation(0)
 
     /// The number, from 1.

@@ -10,6 +10,9 @@ public struct Message: Hashable, Sendable {
     /// that grants it.
     public var term: Term
     public var body: Body
+    /// The disk of the receiver for which the message is meant. A vote names the disk that has asked for it. The requests of
+    /// a leader or a candidate name the disk that it counts. Other messages, and all of versions up to 0.6.0, name none.
+    package var addressee: Incarnation = .unknown
     /// The cluster ID of the sender's log.
     package var clusterID = ClusterID()
     package var firstMembers: FirstMembers = FirstMembers()
@@ -22,6 +25,22 @@ public struct Message: Hashable, Sendable {
         self.to = to
         self.term = term
         self.body = body
+    }
+
+    /// Ignores ``addressee``, which the library's binary form lacks. A message is therefore equal to its decoded copy.
+    public static func == (one: Message, other: Message) -> Bool {
+        (one.from, one.incarnation, one.to) == (other.from, other.incarnation, other.to)
+            && (one.term, one.body) == (other.term, other.body)
+            && (one.clusterID, one.firstMembers, one.knownLogs) == (
+                other.clusterID, other.firstMembers, other.knownLogs
+            )
+    }
+
+    public func hash(into hasher: inout Hasher) {
+        hasher.combine(from)
+        hasher.combine(to)
+        hasher.combine(term)
+        hasher.combine(body)
     }
 
     /// The content of a message.
@@ -102,8 +121,8 @@ public struct AppendEntries: Hashable, Sendable {
     ///
     /// The leader sends the length, so that a voter with other settings still locks its vote for long enough.
     public var lease: Interval
-    /// The last entry that the receiver has acknowledged to this leader. A receiver without this entry has lost its
-    /// disk.
+    /// The last entry that the receiver has acknowledged to this leader, from the disk that the leader counts. If that
+    /// disk lacks this entry, it was replaced.
     public var acknowledged: LogIndex
 
     public init(

@@ -136,13 +136,14 @@ package struct Durability: Hashable, Sendable {
 
 extension Raft {
     /// Sends `body` once the current term and vote are on disk.
-    mutating func sendWhenDurable(_ body: Message.Body, to peer: NodeID, term: Term? = nil) {
+    mutating func sendWhenDurable(
+        _ body: Message.Body, to peer: NodeID, addressee: Incarnation = .unknown, term: Term? = nil
+    ) {
         guard enforces(.persistBeforeReply), let write = durability.awaitedWrite else {
             if durability.awaitedWrite != nil { skip(.persistBeforeReply) }
-            return send(body, to: peer, term: term)
+            return send(body, to: peer, addressee: addressee, term: term)
         }
-        let message = Message(from: id, incarnation: incarnation, to: peer, term: term ?? currentTerm, body: body)
-        durability.hold(message, until: write)
+        durability.hold(message(body, to: peer, addressee: addressee, term: term), until: write)
     }
 
     /// Whether messages must wait until the current term and vote are on disk.

@@ -35,8 +35,8 @@ extension Raft {
         emit(.roleChanged(RoleChange(role: .precandidate, reason: .electionTimeout)))
         guard !isElected else { return becomeCandidate(.preVoteWon) }
         let request = VoteRequest(poll: .preVote, last: log.last, ignoresLeader: false)
-        for peer in configuration.electorate.without(id) {
-            send(.voteRequest(request), to: peer, term: currentTerm.next)
+        for voter in otherVoters {
+            send(.voteRequest(request), to: voter.id, addressee: voter.incarnation, term: currentTerm.next)
         }
     }
 
@@ -54,8 +54,13 @@ extension Raft {
         emit(.roleChanged(RoleChange(role: .candidate, reason: reason)))
         let request = VoteRequest(
             poll: .vote, last: log.last, ignoresLeader: ignoresLeader, isLeadershipTransfer: isLeadershipTransfer)
-        for peer in configuration.electorate.without(id) { sendWhenDurable(.voteRequest(request), to: peer) }
+        for voter in otherVoters { sendWhenDurable(.voteRequest(request), to: voter.id, addressee: voter.incarnation) }
         if !enforces(.persistBeforeReply) { countOwnVote() }
+    }
+
+    private var otherVoters: [Configuration.Member] {
+        let voters = configuration.electorate.without(id)
+        return configuration.members.filter { voters.contains($0.id) }
     }
 
     /// Becomes leader. Appends an empty entry of the term (paper §8), or, if ``Options/noop`` is off, sends heartbeats
@@ -142,6 +147,8 @@ extension Raft {
         guard configuration.electorate.contains(message.from), isCounted(message.from, message.incarnation) else {
             return
         }
+        // The voter has compared its log with that of the disk that asked, which may be longer than this one's.
+        guard !isForOtherDisk(message) else { return }
         switch (role, response.poll) {
         case (.preCandidate(var ballot), .preVote):
             // A granted pre-vote carries the term that this node would start, and a rejected one the voter's own term.
@@ -227,7 +234,7 @@ extension Raft {
         let response = Message.Body.voteResponse(VoteResponse(poll: request.poll, isGranted: isGranted))
         // A granted pre-vote carries the term of the request. Every other response carries this node's term.
         let term = request.poll == .preVote && isGranted ? message.term : currentTerm
-        sendWhenDurable(response, to: message.from, term: term)
+        sendWhenDurable(response, to: message.from, addressee: message.incarnation, term: term)
     }
 
     /// Votes for `candidate` in the current term. Restarts the election timer, so that the candidate has time to win.
@@ -243,11 +250,7 @@ extension Raft {
     /// The reason to reject a vote request; `nil` to grant it.
     private func rejection(of request: VoteRequest, from message: Message) -> VoteCast.Rejection? {
         if hasLostDisk { return .notAVoter }
-        if let known = configuration.incarnation(of: message.from), message.incarnation < known,
-            enforces(.rememberIdentity)
-        {
-            return .notAMember
-        }
+        if isFromReplacedDisk(request, message) { return .notAMember }
         switch request.poll {
         case .preVote:
             if isLeaderAlive { return .leaderAlive }
@@ -265,6 +268,14 @@ extension Raft {
         return nil
     }
 
+    /// Whether the candidate runs on a disk that a later one has replaced. If its log is more up-to-date than this one, it
+    /// may have been added again. That holds only if it names an addressee: earlier versions campaign without a vote, too.
+    private func isFromReplacedDisk(_ request: VoteRequest, _ message: Message) -> Bool {
+        guard enforces(.rememberIdentity), let known = configuration.incarnation(of: message.from) else { return false }
+        let mayBeAddedAgain = request.last > log.last && message.addressee != .unknown
+        return message.incarnation < known && !mayBeAddedAgain
+    }
+
     /// Whether this node is the leader, or has received a message from the current one within the shortest election
     /// timeout (thesis §4.2.3).
     var isLeaderAlive: Bool {
@@ -280,11 +291,15 @@ extension Raft {
         configuration.electorate.contains(id) && isCounted(id, incarnation, in: configuration)
     }
 
-    /// Whether this node may start elections: if it is a voter, or if its log contains its removal, but it doesn't know
-    /// yet that the removal is committed. Until then, it may be the only node with the entries that a leader needs. Its
-    /// own vote doesn't count after the removal (thesis §4.2.2).
+    /// Whether this node may start elections: if it is a voter, or if its latest configuration has removed it, but it
+    /// doesn't know yet that the removal is committed. Until then, it may be the only node with the entries that a leader
+    /// needs. Its own vote doesn't count after the removal (thesis §4.2.2).
+    ///
+    /// A later configuration proves that the removal is committed, and may have another disk of this node. A vote names no
+    /// disk, so both disks could win the same term.
     private var mayCampaign: Bool {
-        isVoter || configurations.inUse(since: commitIndex).contains(where: isVoter)
+        let latest = configurations.latestIndex
+        return isVoter || latest > commitIndex && isVoter(in: configuration(at: latest.previous))
     }
 
     /// Whether this node is a voter whose disk was replaced. It must not vote then, because it has forgotten its
@@ -296,21 +311,6 @@ extension Raft {
 
     /// Whether this node is the only voter.
     var isOnlyVoter: Bool { isVoter && configuration.electorate.count == 1 }
-
-    /// Whether the votes and acknowledgements of `node` count with this incarnation. A node that has lost its disk is a
-    /// new node (thesis §3.8).
-    func isCounted(_ node: NodeID, _ incarnation: Incarnation) -> Bool {
-        isCounted(node, incarnation, in: configuration)
-    }
-
-    /// Whether the follower's acknowledgements count.
-    func isCounted(_ progress: Progress) -> Bool {
-        progress.ignoredUntil == nil && isCounted(progress.peer, progress.incarnation)
-    }
-
-    private func isCounted(_ node: NodeID, _ incarnation: Incarnation, in configuration: Configuration) -> Bool {
-        !enforces(.rememberIdentity) || configuration.incarnation(of: node) == incarnation
-    }
 
     /// Starts the election timer with a new random timeout, so that nodes seldom time out together (paper §5.2).
     mutating func restartElectionTimer() {

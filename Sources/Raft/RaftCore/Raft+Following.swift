@@ -4,7 +4,7 @@ extension Raft {
     /// Handles AppendEntries: stores the leader's entries or rejects them.
     mutating func handleAppend(_ append: AppendEntries, from message: Message) {
         let leader = message.from
-        guard follow(message), !haltIfDiskIsLost(acknowledged: append.acknowledged, to: leader),
+        guard follow(message), !haltIfDiskIsLost(acknowledged: append.acknowledged, by: message),
             let append = withoutCompacted(append)
         else { return }
         guard isMatched(append.previous) else { return reject(append, from: leader, isEarlierTerm: false) }
@@ -42,29 +42,6 @@ extension Raft {
         timers.lastLeaderContact = now
         restartElectionTimer()
         return true
-    }
-
-    /// Halts if this node's log lacks entries that it has acknowledged to `leader` in this term, and informs the
-    /// leader. The disk was replaced without the node's knowledge, and its votes are lost with the entries (thesis
-    /// §3.8). Returns whether the node has halted.
-    mutating func haltIfDiskIsLost(acknowledged: LogIndex, to leader: NodeID) -> Bool {
-        // A node that knows that its disk is new is safe, because it neither votes nor counts.
-        guard acknowledged > log.lastIndex, isCounted(id, incarnation), keepsAcknowledgedEntries else { return false }
-        let last = log.lastIndex
-        halt(.diskLost(acknowledged: acknowledged, last: last))
-        send(.appendResponse(AppendResponse(outcome: .lost(last: last), round: .zero)), to: leader)
-        return true
-    }
-
-    /// Halts a node that has just started, because an earlier run has found that its disk was lost.
-    package mutating func haltAgain(acknowledged: LogIndex, last: LogIndex) {
-        violation = .diskLost(acknowledged: acknowledged, last: last)
-    }
-
-    /// Whether only a lost disk can explain missing entries. If one of these rules is off, a node may lose acknowledged
-    /// entries with its disk intact.
-    private var keepsAcknowledgedEntries: Bool {
-        [.rememberIdentity, .persistBeforeReply, .truncateOnlyOnConflict, .keepMatchingSuffix].allSatisfy(enforces)
     }
 
     /// Returns `append` without the entries that this log has compacted. They are committed, so the leader's are

@@ -30,13 +30,6 @@ extension Raft {
         configurations = ConfigurationHistory(base: first, log: log, after: .zero)
     }
 
-    /// Continues as a follower with a new incarnation, because the old one has lost its log (thesis §3.8).
-    package mutating func replaceIncarnation(by new: Incarnation) {
-        precondition(new > incarnation, "\(id) can't return from incarnation \(incarnation) to \(new)")
-        incarnation = new
-        role = .follower(FollowerState())
-    }
-
     // MARK: - Changes
 
     /// Starts a change that adds the members `added` and removes the members `removed`. If it can't start now, emits
@@ -119,9 +112,8 @@ extension Raft {
     func hasCaughtUp(_ learner: NodeID) -> Bool {
         // The leader has every entry. It is among the learners if its own removal is reverted.
         if learner == id { return true }
-        guard let progress = progress(of: learner), !progress.isProbing, progress.installing == nil else {
-            return false
-        }
+        guard let progress = progress(of: learner), progress.ignoredUntil == nil else { return false }
+        guard !progress.isProbing, progress.installing == nil else { return false }
         let lag = progress.match.distance(to: log.lastIndex)
         // If a snapshot includes the configuration's entry, its index is unknown. Use the snapshot's last index
         // instead.

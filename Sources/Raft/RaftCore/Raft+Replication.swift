@@ -114,13 +114,14 @@ extension Raft {
         let previous = LogPosition(term: term, index: index)
         let append = AppendEntries(
             previous: previous, entries: entries, commit: commitIndex, round: round, lease: requestedLease,
-            acknowledged: progress.match)
-        send(.append(append), to: progress.peer)
+            acknowledged: progress.acknowledged)
+        send(.append(append), to: progress.peer, addressee: progress.addressee)
     }
 
     /// Handles the response to an ``AppendEntries``: updates the follower's progress (paper §5.3).
     mutating func handleAppendResponse(_ response: AppendResponse, from message: Message) {
         guard case .leader(let leadership) = role, let index = leadership.index(of: message.from) else { return }
+        followDisk(of: message, at: index)
         if case .lost(let last) = response.outcome { return handleLostDisk(at: index, last: last) }
         if isCounted(message.from, message.incarnation) { leaderState?.recentlyActive.insert(message.from) }
         switch response.outcome {
@@ -162,16 +163,6 @@ extension Raft {
         }
     }
 
-    /// Handles the report of a follower that has lost its disk. Its acknowledgements no longer count until the disk is
-    /// back (``Progress/ignoredUntil``).
-    private mutating func handleLostDisk(at index: Int, last: LogIndex) {
-        guard let progress = progress(at: index), progress.ignoredUntil == nil else { return }
-        let next = log.lastIndex.next
-        leaderState?.peers[index].ignoredUntil = next
-        report(.diskLost(DiskLost(peer: progress.peer, acknowledged: progress.match, last: last)))
-        emitProgress(at: index)
-    }
-
     /// Handles a rejection: the follower lacks the entry at `previous`, so the leader probes at an earlier index. With
     /// the follower's hint, this takes one message per term instead of one per entry (paper §5.3), unless
     /// ``Options/backsUpByOne`` is set.
@@ -200,19 +191,6 @@ extension Raft {
         }
         leaderState?.recentlyActive = NodeSet()
         if settings.options.checkQuorum { transferIfDiskHangs(recentlyActive: leadership.recentlyActive) }
-    }
-
-    /// Returns false if this node leads and `message` is from an earlier disk of a follower. If it is from a new disk,
-    /// resets the follower's progress.
-    mutating func checkIncarnation(_ message: Message) -> Bool {
-        guard case .leader(let leadership) = role, let index = leadership.index(of: message.from) else { return true }
-        let known = leadership.peers[index].incarnation
-        if message.incarnation > known {
-            let unknown = Progress(peer: message.from, incarnation: message.incarnation, next: log.lastIndex.next)
-            leaderState?.peers[index] = unknown
-            emitProgress(at: index)
-        }
-        return message.incarnation >= known
     }
 }
 

@@ -163,10 +163,10 @@ extension Raft {
     }
 
     private mutating func send(_ part: SnapshotPart, at index: Int, _ leadership: LeaderState) {
-        let (follower, acknowledged) = (leadership.peers[index].peer, leadership.peers[index].match)
+        let progress = leadership.peers[index]
         let chunk = SnapshotChunk(
-            part, round: leadership.reads.round, lease: requestedLease, acknowledged: acknowledged)
-        send(.snapshot(chunk), to: follower)
+            part, round: leadership.reads.round, lease: requestedLease, acknowledged: progress.acknowledged)
+        send(.snapshot(chunk), to: progress.peer, addressee: progress.addressee)
     }
 
     /// Sends a heartbeat to a follower that is receiving a snapshot, and asks how much has arrived. The answer triggers
@@ -181,8 +181,9 @@ extension Raft {
     /// the first answer to a question about the current part. Late and duplicate answers therefore cause no messages.
     mutating func handleSnapshotResponse(_ response: SnapshotResponse, from message: Message) {
         guard case .leader(let leadership) = role, let index = leadership.index(of: message.from) else { return }
+        followDisk(of: message, at: index)
         if isCounted(message.from, message.incarnation) { leaderState?.recentlyActive.insert(message.from) }
-        if var transfer = leadership.peers[index].installing, transfer.last == response.last, !response.isStoring,
+        if var transfer = progress(at: index)?.installing, transfer.last == response.last, !response.isStoring,
             response.received > transfer.received
                 || transfer.isProgressRequested && response.asked == transfer.received,
             response.received <= transfer.size
@@ -225,7 +226,7 @@ extension Raft {
     /// Handles a part of the leader's snapshot. If the log already has the entries that the snapshot includes, the
     /// snapshot is useless, and the follower acknowledges them instead (paper §7, Figure 13).
     mutating func handleSnapshot(_ chunk: SnapshotChunk, from message: Message) {
-        guard follow(message), !haltIfDiskIsLost(acknowledged: chunk.acknowledged, to: message.from),
+        guard follow(message), !haltIfDiskIsLost(acknowledged: chunk.acknowledged, by: message),
             case .follower(var following) = role
         else { return }
         let isNewRound = chunk.round > following.round

@@ -219,7 +219,6 @@ public struct Raft: Sendable {
 extension Raft {
     /// Handles a message. The rules on terms come first (paper §5.1, Figure 2: "Rules for Servers").
     private mutating func handle(_ message: Message) {
-        guard checkIncarnation(message) else { return }
         if message.term > currentTerm {
             guard handleLaterTerm(of: message) else { return }
         } else if message.term < currentTerm {
@@ -317,9 +316,15 @@ extension Raft {
     }
 
     /// Sends `body` without waiting for the disk.
-    mutating func send(_ body: Message.Body, to peer: NodeID, term: Term? = nil) {
-        output.messages.append(
-            Message(from: id, incarnation: incarnation, to: peer, term: term ?? currentTerm, body: body))
+    mutating func send(_ body: Message.Body, to peer: NodeID, addressee: Incarnation = .unknown, term: Term? = nil) {
+        output.messages.append(message(body, to: peer, addressee: addressee, term: term))
+    }
+
+    /// Returns a message of this node. Without `term`, it has the current one.
+    func message(_ body: Message.Body, to peer: NodeID, addressee: Incarnation, term: Term?) -> Message {
+        var message = Message(from: id, incarnation: incarnation, to: peer, term: term ?? currentTerm, body: body)
+        message.addressee = addressee
+        return message
     }
 }
 

@@ -109,6 +109,8 @@ package struct Progress: Hashable, Sendable {
     /// Set when the follower has lost entries that it had acknowledged; `nil` if it hasn't. Its acknowledgements don't
     /// count until it has acknowledged the entry at this index, because that proves that its old disk is back.
     var ignoredUntil: LogIndex?
+    /// `nil` unless the follower is a voter, and has answered this leader from a disk that doesn't count.
+    var promise: Promise?
     /// The latest round of read confirmation that the follower has answered.
     var round = ReadRound.zero
 

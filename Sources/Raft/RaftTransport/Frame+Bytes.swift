@@ -8,13 +8,15 @@ extension Frame {
     private static let magic: UInt32 = 0x7466_6172  // "raft"
     /// The version in which every connection begins, and the one that both ends may agree on.
     static let helloVersion: UInt8 = 7
-    static let latestVersion: UInt8 = 10
+    static let latestVersion: UInt8 = 11
     /// The first version in which messages state their first members.
     static let firstMembersVersion: UInt8 = 8
     /// The first version in which an HTTP address may have a host name.
     static let hostNamesVersion: UInt8 = 9
     /// The first version in which messages state the logs that their sender knows of.
     static let knownLogsVersion: UInt8 = 10
+    /// The first version in which messages name the disk that they address.
+    static let addresseeVersion: UInt8 = 11
 
     private enum Code: UInt8 {
         case hello = 1
@@ -32,6 +34,7 @@ extension Frame {
         case version
         case firstMembers
         case knownLogs
+        case addressee
     }
 
     /// Returns the frame as it is sent: its length, and then its content.
@@ -67,7 +70,7 @@ extension Frame {
         case .message(_, _, _, let form): 128 + form.weight
         case .request(_, let bytes), .reply(_, let bytes): 32 + bytes.count
         case .hello, .challenge, .proof, .welcome, .refusal, .fence, .handled, .clusterID, .notice, .version,
-            .firstMembers, .knownLogs:
+            .firstMembers, .knownLogs, .addressee:
             128
         }
     }
@@ -100,6 +103,7 @@ extension Frame {
         case .knownLogs(let stamp):
             writer.write(case: Code.knownLogs, stamp.logs)
             writer.write(stamp.voters)
+        case .addressee(let incarnation): writer.write(case: Code.addressee, incarnation)
         case .fence: writer.write(case: Code.fence)
         case .handled(let frame): writer.write(case: Code.handled, frame)
         case .request(let number, let bytes):
@@ -147,6 +151,7 @@ extension Frame {
         case .version: self = .version(try reader.readByte())
         case .firstMembers: self = .firstMembers(FirstMembers(rawValue: try reader.read()))
         case .knownLogs: self = .knownLogs(KnownLogs.Stamp(try reader.read(), voters: try reader.read()))
+        case .addressee: self = .addressee(try reader.read())
         case .fence: self = .fence
         case .handled: self = .handled(frame: try reader.read())
         case .request: self = .request(number: try reader.read(), Array(try reader.read(reader.remaining)))

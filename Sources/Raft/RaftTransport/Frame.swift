@@ -31,6 +31,8 @@ enum Frame {
     case firstMembers(FirstMembers)
     /// The known logs for all following messages on the connection, from version 10 on.
     case knownLogs(KnownLogs.Stamp)
+    /// The addressee of all following messages on the connection, from version 11 on.
+    case addressee(Incarnation)
     /// Asks for ``handled(frame:)``.
     case fence
     /// All message frames up to this one have been handled.

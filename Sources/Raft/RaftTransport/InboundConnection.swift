@@ -19,6 +19,7 @@ final class InboundConnection: ChannelInboundHandler {
     private var clusterID = ClusterID()
     private var firstMembers = FirstMembers()
     private var knownLogs: KnownLogs.Stamp?
+    private var addressee = Incarnation.unknown
     private var needsFlush = false
     private var handled: UInt64 = 0
     private var owesHandled = false
@@ -100,12 +101,14 @@ final class InboundConnection: ChannelInboundHandler {
                 body: form.body)
             (message.clusterID, message.firstMembers) = (clusterID, firstMembers)
             message.knownLogs = knownLogs
+            message.addressee = addressee
             endpoint.delegate?.endpoint(endpoint, received: message, number: shown)
             handled = number
             owesHandled = owesHandled || wantsHandled
         case .clusterID(let clusterID): self.clusterID = clusterID
         case .firstMembers(let members): firstMembers = members
         case .knownLogs(let stamp): knownLogs = stamp
+        case .addressee(let incarnation): addressee = incarnation
         case .notice(let notice): endpoint.delegate?.endpoint(endpoint, received: notice)
         case .fence: owesHandled = true
         case .request(let request, let bytes):

@@ -37,9 +37,10 @@ final class OutboundConnection {
     private var calls: UInt64 = 0
     /// The cluster ID of the last message on this connection.
     private var clusterID = ClusterID()
-    /// The first members and the known logs of the last message.
+    /// The first members, the known logs and the addressee of the last message.
     private var firstMembers = FirstMembers()
     private var knownLogs: KnownLogs.Stamp?
+    private var addressee = Incarnation.unknown
     /// The highest version that both ends speak.
     private var version = Frame.helloVersion
     /// The reason why the last attempt has failed; `nil` once the peer has accepted a connection.
@@ -149,6 +150,7 @@ final class OutboundConnection {
             isHeardUp = false
             (clusterID, firstMembers) = (ClusterID(), FirstMembers())
             knownLogs = nil
+            addressee = .unknown
             version = Frame.helloVersion
             isRejected = false
             framesSent = 0
@@ -219,6 +221,10 @@ final class OutboundConnection {
         let hasStamps = message.firstMembers != FirstMembers() || message.knownLogs != nil
         guard mayTalk, isWelcome || !hasStamps else { return .unreachable }
         guard channel.isWritable else { return .full }
+        if version >= Frame.addresseeVersion, message.addressee != addressee {
+            addressee = message.addressee
+            write(.addressee(addressee), to: channel)
+        }
         if version >= Frame.knownLogsVersion, let stamp = message.knownLogs, stamp != knownLogs {
             knownLogs = stamp
             write(.knownLogs(stamp), to: channel)
@@ -331,7 +337,8 @@ final class OutboundConnection {
         case .reply(let number, let bytes):
             asked.removeValue(forKey: number)?.answer(.success(bytes))
             return true
-        case .hello, .proof, .message, .fence, .request, .clusterID, .notice, .firstMembers, .knownLogs: return false
+        case .hello, .proof, .message, .fence, .request, .clusterID, .notice, .firstMembers, .knownLogs, .addressee:
+            return false
         }
     }
 

@@ -53,7 +53,7 @@ struct DurabilityTests {
         #expect(bench[n3].violation == .diskLost(acknowledged: last, last: .zero))
         #expect(losses(bench, on: n1) == [n3])
         bench.passDeadline(of: n1) { [n1, n2].contains($0.from) && [n1, n2].contains($0.to) }
-        #expect(bench[n2].log.lastIndex == last)
+        #expect(bench[n2].log.last == bench[n1].log.last)
         #expect(bench[n1].commitIndex < last, "it is on two disks of five")
         bench.inject(.requestVote(ignoresLeader: true), from: n2, to: n3, term: Term(9))
         #expect(!bench.wire.contains { $0.from == n3 }, "it has forgotten its votes")
@@ -312,18 +312,5 @@ struct DurabilityTests {
         #expect(bench[n1].role.name == .leader)
         #expect(bench[n3].role.name == .leader)
         #expect(bench[n1].currentTerm == bench[n3].currentTerm)
-    }
-
-    @Test("the leader ignores late messages of a wiped node's former incarnation")
-    func formerLife() {
-        var bench = Workbench(3, leader: n1)
-        bench.replicate(on: n1)
-        let accepted = AppendResponse(outcome: .accepted(match: LogIndex(1)), round: .zero)
-        bench.inject(.appendResponse(accepted), from: n2, to: n1, term: Term(1), incarnation: Incarnation(2))
-        #expect(bench[n1].progress(of: n2)?.match == LogIndex(1))
-        bench.inject(
-            .appendResponse(AppendResponse(outcome: .accepted(match: LogIndex(2)), round: .zero)), from: n2, to: n1,
-            term: Term(1))
-        #expect(bench[n1].progress(of: n2)?.match == LogIndex(1))
     }
 }

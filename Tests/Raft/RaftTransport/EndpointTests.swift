@@ -12,12 +12,14 @@ import Testing
 /// Records what an endpoint reports to its node. Confined to the endpoint's loop.
 final class Recorder: EndpointDelegate {
     var numbers: [UInt64] = []
+    var addressees: [Incarnation] = []
     var clientErrors: [String] = []
     var requests = 0
     private var waiting: [(isDone: (Recorder) -> Bool, promise: EventLoopPromise<Void>)] = []
 
     func endpoint(_ endpoint: Endpoint, received message: Message, number: UInt64) {
         numbers.append(number)
+        addressees.append(message.addressee)
         wake()
     }
 
@@ -142,6 +144,17 @@ final class Peer: Sendable {
         }
     }
 
+    /// Sends a message like a node process, which waits for the peer's version.
+    func send(to peer: NodeID, addressee: Incarnation) throws {
+        var message = message(to: peer)
+        message.knownLogs = KnownLogs.Stamp(KnownLogs([]), voters: [])
+        message.addressee = addressee
+        while true {
+            if case .sent = try on({ [message] in $0.send(message, number: 0, wantsHandled: false) }) { break }
+        }
+        try on { $0.flush() }
+    }
+
     /// Sends until the peer is known to be unreachable.
     func sendUntilUnreachable(to peer: NodeID) throws {
         let message = message(to: peer)
@@ -156,6 +169,10 @@ final class Peer: Sendable {
     }
 
     func numbers() throws -> [UInt64] { try group.next().submit { [parts] in parts.value.recorder.numbers }.wait() }
+
+    func addressees() throws -> [Incarnation] {
+        try group.next().submit { [parts] in parts.value.recorder.addressees }.wait()
+    }
 
     func clientErrors() throws -> [String] {
         try group.next().submit { [parts] in parts.value.recorder.clientErrors }.wait()
@@ -192,6 +209,15 @@ struct EndpointTests {
         try other.until { $0.numbers.count == 100 }
         #expect(try other.numbers() == Array(1...100))
         #expect(try one.numbers() == Array(1_001...1_100))
+    }
+
+    @Test("each message arrives with the disk that it addresses")
+    func addressees() throws {
+        let (one, other) = try pair()
+        let addressees: [Incarnation] = [.first, Incarnation(7), Incarnation(7), .unknown, .first]
+        for addressee in addressees { try one.send(to: n2, addressee: addressee) }
+        try other.until { $0.addressees.count == addressees.count }
+        #expect(try other.addressees() == addressees)
     }
 
     @Test("a message to a node that is down isn't sent, and a node that comes back is reached again")

@@ -45,7 +45,7 @@ struct FrameTests {
             .welcome(Welcome(cluster: 5, node: NodeID(3))),
             .welcome(Welcome(cluster: 5, node: NodeID(3), httpAddress: "[::1]:9003")), .refusal("no"), .fence,
             .knownLogs(KnownLogs.Stamp(KnownLogs(Configuration(count: 3).members), voters: [NodeID(2)])),
-            .handled(frame: 8), .request(number: 5, [1, 2, 3]), .reply(number: 5, []),
+            .addressee(Incarnation(9)), .handled(frame: 8), .request(number: 5, [1, 2, 3]), .reply(number: 5, []),
         ]
     }
 
