@@ -22,10 +22,8 @@ extension Raft {
 
     /// Returns true if the new voters may take over now. Otherwise starts a probe, unless one is under way.
     mutating func confirmNewVoters() -> Bool {
+        guard probesNewVoters else { return true }
         let present = configuration
-        // A single new voter raises the majority by at most one, and has just caught up.
-        let onlyAddsOne = present.learners.count == 1 && present.leavingVoters.isEmpty
-        guard probesNewVoters, !onlyAddsOne else { return true }
         var timeout = settings.timing.heartbeat
         if let probe = leaderState?.voterProbe {
             guard newVoters(storing: probe.index).count >= Configuration.majority(of: present.target) else {

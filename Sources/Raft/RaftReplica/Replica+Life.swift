@@ -48,7 +48,7 @@ extension Replica {
             hardState: recovered.hardState, log: recovered.log, snapshot: recovered.snapshot?.metadata,
             seed: random.next(), now: now)
         if let loss = found.loss { raft.haltAgain(acknowledged: loss.acknowledged, last: loss.last) }
-        raft.probesNewVoters = checksFirstMembers
+        raft.probesNewVoters = probesNewVoters
         runCount += 1
         var node = Node(raft: raft, machine: opened.machine)
         node.appliesLater = appliesLater

@@ -48,6 +48,8 @@ package struct Replica: Sendable {
     var idCheck = ClusterIDCheck()
     /// Whether the node checks its cluster's first members, and looks for lost logs. Clusters in one process need neither.
     package var checksFirstMembers: Bool = false
+    /// Whether the node checks that new voters work before they take over. In one process, lessons show the bare change.
+    package var probesNewVoters: Bool = false
     /// The identity of the open disk, and whether it has yet to be written.
     @Rare var diskIdentity: Identity?
     var isIdentityUnsaved = false

@@ -10,6 +10,7 @@ extension Driver {
     static func standalone(of count: Int = 3, terms: [UInt64] = []) -> Driver {
         var driver = Driver(of: count)
         driver.replica.checksFirstMembers = true
+        driver.replica.probesNewVoters = true
         driver.happen(.intervention(.start))
         var recovered = Recovered()
         recovered.hardState = HardState(term: Term(terms.last ?? 0))
@@ -22,9 +23,11 @@ extension Driver {
     /// Delivers a message of term 2, whose sender knows of these logs.
     @discardableResult
     mutating func receive(
-        _ body: Message.Body, from peer: NodeID = n2, knowing owners: [Configuration.Member]? = nil
+        _ body: Message.Body, from peer: NodeID = n2, knowing owners: [Configuration.Member]? = nil,
+        addressing addressee: Incarnation = .unknown
     ) -> [Replica.Actions] {
         var message = Message(from: peer, incarnation: .first, to: n1, term: Term(2), body: body)
+        message.addressee = addressee
         message.clusterID = replica.clusterID
         message.knownLogs = owners.map { KnownLogs.Stamp(KnownLogs($0), voters: [n1, n2, n3]) }
         return happen(.message(message, number: 1))

@@ -121,11 +121,6 @@ struct NodeProcess: ParsableCommand {
         }
         let server = try makeServer(at: raft, secret?.secret, journal)
         defer { server.stop() }
-        if try !DirectoryDisk.syncNames(in: dataDir) {
-            journal.warn(
-                "file system can't sync directories, so a power cut may lose writes: use a local disk",
-                ["directory": dataDir])
-        }
         // Open the HTTP port before the node starts. If the port is taken, the node never starts; if it is free, the
         // node can tell its peers its HTTP address.
         var options = ServiceOptions(host: http.host, port: http.port)
@@ -138,6 +133,12 @@ struct NodeProcess: ParsableCommand {
         guard server.start() else {
             NodeProcess.end(service, server)
             throw Failure(journal.failure ?? "\(id) can't start")
+        }
+        // A sync may take seconds, in which empty peers wouldn't have heard of this node.
+        if (try? DirectoryDisk.syncNames(in: dataDir)) == false {
+            journal.warn(
+                "file system can't sync directories, so a power cut may lose writes: use a local disk",
+                ["directory": dataDir])
         }
         journal.log("HTTP API ready", ["url": "http://\(httpAddress(port: service.port))"])
         while true {
