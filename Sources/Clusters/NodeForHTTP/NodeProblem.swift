@@ -23,6 +23,11 @@ package struct NodeProblem: Codable, Hashable, Sendable {
         "type remove \(node.rawValue) and then add \(node.rawValue) in raft-tui watch"
     }
 
+    /// The advice for a node that has come back empty. Its disk may still exist, and then needs no command.
+    package static func remedyForNewDisk(otherwise remedy: String) -> String {
+        "if its volume wasn't mounted, restart it with the volume; otherwise, \(remedy)"
+    }
+
     package static func remedyWithoutLeader(for node: NodeID) -> String {
         "once there is a leader, \(remedy(for: node)); if too few voters have their disks, see raft-tui salvage --help"
     }

@@ -83,9 +83,10 @@ package final class Journal: Sendable {
             }
             if !isVoter { log("not a voter: run `add` for this node; to replace a member, `remove` it first") }
         case .lostLog(let witnesses):
+            let remedy = NodeProblem.remedyForNewDisk(otherwise: NodeProblem.remedyWithoutLeader(for: id))
             warn(
                 "no vote, because the node came back empty after it had a log",
-                ["according_to": "\(witnesses)", "remedy": NodeProblem.remedyWithoutLeader(for: id)])
+                ["according_to": "\(witnesses)", "remedy": remedy])
         // Not logged, because a node without a leader asks for pre-votes again and again.
         case .state(let new) where new.role == .precandidate: break
         case .state(let new):

@@ -1,6 +1,7 @@
 import ClusterTime
 import NodeForHTTP
 import RaftCore
+import RaftEvents
 import RaftReplica
 import RaftStorage
 import RaftTransport
@@ -76,13 +77,19 @@ extension NodeHost {
     }
 
     private func voteProblems(_ raft: Raft) -> [NodeProblem] {
+        guard replica.standing == .nonVoter else { return [] }
         // While the node catches up, the members in its own log may be outdated.
         let isConfirmed = !replica.witnessesOfLoss.isEmpty || replica.isStoreRecovered
         let isListed = raft.log.last == .zero || raft.configuration.voters.contains(id)
-        guard isConfirmed, isListed, replica.standing == .nonVoter else { return [] }
-        let cause = replica.identity.isReplacement ? "has" : "came back empty, so it has"
+        guard isListed, isConfirmed || raft.isVoter else { return [] }
         let remedy = raft.leader == nil ? NodeProblem.remedyWithoutLeader(for: id) : NodeProblem.remedy(for: id)
-        return [NodeProblem(with: id, "\(id) \(cause) a new disk and no vote: \(remedy)")]
+        if let counted = replica.otherCountedDisk, counted > raft.incarnation {
+            let cause = "\(id) runs on an old disk, which has no vote since it was replaced"
+            return [NodeProblem(with: id, "\(cause): restart it on the disk that replaced it, or else, \(remedy)")]
+        }
+        let cause = replica.identity.isReplacement ? "has" : "came back empty, so it has"
+        let advice = NodeProblem.remedyForNewDisk(otherwise: remedy)
+        return [NodeProblem(with: id, "\(id) \(cause) a new disk and no vote: \(advice)")]
     }
 
     /// Reports a change of members that this leader can't complete yet.

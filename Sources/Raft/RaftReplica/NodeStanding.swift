@@ -8,7 +8,7 @@ import RaftStorage
 /// later leader could find that out again.
 package enum NodeStanding: Hashable, Sendable {
     case voter
-    /// A learner, a node that waits to be added, or a member with a new disk (thesis §4.2.1, §3.8).
+    /// A learner, a node that waits to be added, or a member whose disk doesn't count (thesis §4.2.1, §3.8).
     case nonVoter
     case removed(RemovalNotice)
     /// The leader of another cluster takes this node for a member. Its clients would, too, so the node rejects them.
@@ -42,7 +42,7 @@ package enum NodeStanding: Hashable, Sendable {
         case clusterGrew
     }
 
-    /// Returns the next standing. `hasVote` is true if the node's own log makes it a voter.
+    /// Returns the next standing. `hasVote` is true if the node is a voter as far as it knows.
     func after(_ change: Change, hasVote: Bool) -> NodeStanding {
         let member: NodeStanding = hasVote ? .voter : .nonVoter
         switch (self, change) {
@@ -91,7 +91,7 @@ extension Replica {
 
     mutating func updateStanding(after change: NodeStanding.Change) {
         let before = exclusion
-        standing = standing.after(change, hasVote: glance?.isVoter == true)
+        standing = standing.after(change, hasVote: glance?.isVoter == true && addressedDisk == nil)
         if exclusion != before { emit(.excluded(exclusion)) }
     }
 
@@ -100,6 +100,8 @@ extension Replica {
         if after.isVoter != before.isVoter { updateStanding(after: .vote) }
         if after.isLeader, !before.isLeader {
             contacts = FollowerContacts()
+            addressedDisk = nil
+            updateStanding(after: .vote)
             updateStanding(after: .electionWon(clusterID))
         }
         guard after.isHalted, !before.isHalted else { return }

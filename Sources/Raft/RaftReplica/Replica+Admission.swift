@@ -22,6 +22,7 @@ extension Replica {
             strangers.remove(message.from)
             updateStanding(after: .peerReturned(message.from))
         }
+        if checksFirstMembers { noteAddressee(of: message) }
         switch message.body {
         // A candidate with an empty log was a member only if it was one from the start.
         case .voteRequest(let request) where !message.isBootstrapProbe || message.incarnation == .first:

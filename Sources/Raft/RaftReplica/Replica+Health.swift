@@ -15,13 +15,13 @@ extension Replica {
     /// Returns the voters that can commit an entry now, in the order of their last answers, the latest first. This leader
     /// is the last. Returns `nil` unless the node is a standalone leader.
     package func answeringVoters(at now: Instant) -> [NodeID]? {
-        guard checksFirstMembers, glance?.isLeader == true, let configuration = node?.raft.configuration else {
-            return nil
-        }
+        guard checksFirstMembers, let raft = node?.raft, case .leader(let leadership) = raft.role else { return nil }
+        let configuration = raft.configuration
+        let counted = NodeSet(leadership.peers.filter { raft.isCounted($0) }.map { $0.peer })
         let followers = contacts.followers(within: stallLimit, before: now).filter {
-            configuration.members.contains($0) && canReach($0.id)
+            configuration.members.contains($0) && counted.contains($0.id) && canReach($0.id)
         }
-        let isWorking = diskHang(at: now) == nil && node?.raft.durableIndex ?? .zero >= contacts.leastIndex
+        let isWorking = diskHang(at: now) == nil && raft.durableIndex >= contacts.leastIndex
         return (followers.map { $0.id } + (isWorking ? [id] : [])).filter(
             configuration.electorate.contains)
     }

@@ -107,6 +107,7 @@ extension Replica {
         (bootstrap, isIdentityUnsaved) = (nil, false)
         (strangers, hasMetStrangers) = (NodeSet(), false)
         (standing, contacts) = (.nonVoter, FollowerContacts())
+        addressedDisk = nil
         begin(.close(how))
     }
 

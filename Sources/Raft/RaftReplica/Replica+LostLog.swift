@@ -55,6 +55,7 @@ extension Replica {
         lostLogCheck.pendingIncarnation = nil
         identity.incarnation = max(identity.incarnation, incarnation)
         node?.replaceIncarnation(by: incarnation)
+        addressedDisk = nil
         glance = node?.glance()
         emitStart(repairs: [], port: nil)
         updateStanding(after: .vote)

@@ -56,6 +56,8 @@ package struct Replica: Sendable {
     /// `nil` unless the node is empty and checks first members.
     @Rare package internal(set) var bootstrap: Bootstrap?
     var lostLogCheck = LostLogCheck()
+    /// Another disk of this node that a better informed peer has addressed last.
+    var addressedDisk: Incarnation?
     /// An incarnation that no earlier disk of this node has had, in case the node finds that it has lost its log.
     package var spareIncarnation: Incarnation = .first
     /// The peers whose last message came from another cluster.

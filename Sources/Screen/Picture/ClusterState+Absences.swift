@@ -15,6 +15,8 @@ package struct Absence: Hashable, Sendable {
         case disk(DiskCondition)
         /// The node has forgotten its votes with its disk (thesis §4.1).
         case lostDisk
+        /// A watched node runs on another disk than the one that counts, which may still exist.
+        case otherDisk
         case cutOff(from: Counterpart)
         /// Some messages pass between the node and a majority, but too few links work in both directions.
         case partlyCutOff
@@ -45,8 +47,15 @@ extension ClusterState {
         if node.halted != nil { return .halted }
         // A learner's disk is recorded only when it becomes a voter.
         let hasOtherDisk = members.incarnation(of: node.id) != node.incarnation && !members.learners.contains(node.id)
-        if hasOtherDisk, remembersDisks { return .lostDisk }
+        if hasOtherDisk, remembersDisks { return isWatched ? .otherDisk : .lostDisk }
         return node.disk == .ok ? nil : .disk(node.disk)
+    }
+
+    /// The watched voters that run on another disk than the one that counts.
+    package var votersOnOtherDisks: NodeSet {
+        let members = members
+        let voters = nodes.filter { members.electorate.contains($0.id) }
+        return NodeSet(voters.filter { impediment(of: $0, among: members) == .otherDisk }.map { $0.id })
     }
 
     /// True if the members tell a node's new disk from its old one.

@@ -143,6 +143,7 @@ extension ClusterView {
             return state.isOnlyAsked
                 ? nil : .preVotes(node.votes?.votes ?? (voters.contains(node.id) ? 1 : 0), of: voters.count)
         case .follower where node.hasForgottenVotes && state.remembersDisks: return .mayNotVote
+        case .follower where state.isWatched && state.votersOnOtherDisks.contains(node.id): return .mayNotVote
         case .follower, .learner, .outsider: return allegiance(of: node)
         case .paused: return .pausedAs(node.role)
         case .down: return node.failure != nil ? .failed : node.isWiped ? .wiped : nil

@@ -4,6 +4,8 @@ import Explanations
 import Futures
 import Lessons
 import Moment
+import NodeForHTTP
+import Picture
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -19,6 +21,7 @@ package struct Plain: Sendable {
     package private(set) var transcript: Transcript = Transcript()
     private(set) var openCommands = OpenCommands()
     private var reportedFindings = 0
+    private var votersOnOtherDisks = NodeSet()
     private var preVoteRepeats = PreVoteRepeats()
     private var slide: Slide?
     private var look: BoardLook? { transcript.origin.look }
@@ -59,7 +62,18 @@ package struct Plain: Sendable {
             if findings.count > reportedFindings { lines += findings[reportedFindings...].map { Plain.error("\($0)") } }
             reportedFindings = findings.count
         }
-        return lines
+        return events.isEmpty ? lines : lines + reportOtherDisks()
+    }
+
+    /// Returns a line for each watched voter that has just turned out to run on a disk that doesn't count. It isn't an error,
+    /// because a script with `--strict` may be about to repair that.
+    private mutating func reportOtherDisks() -> [String] {
+        let known = votersOnOtherDisks
+        votersOnOtherDisks = clusterState.votersOnOtherDisks
+        return votersOnOtherDisks.subtracting(known).map {
+            "\(clusterState.now.clockText)  \($0) has no vote, because its disk doesn't count: "
+                + "restart it on the right disk, or \(NodeProblem.remedy(for: $0))"
+        }
     }
 
     /// Whether to print an event. Routine events are skipped, and so are vote responses and violations: the voter's own

@@ -36,6 +36,24 @@ struct StatusVerdictTests {
         #expect(table(leader(hearing: ids(1))).trouble != nil)
     }
 
+    @Test("a voter that the leader ignores is unwell, whatever it says, and no other node can be stopped")
+    func ignored() {
+        let followers = (2...5).map { number in node(number) { $0.leader = NodeID(1) } }
+        let leader = leader(hearing: ids(1, 3, 4, 5)) { $0.members = ids(1, 2, 3, 4, 5) }
+        let table = table(leader, followers[0], followers[1], followers[2], followers[3])
+        #expect(table.trouble == nil && table.unwellNodes == ["n2"])
+        #expect(table.lines[2].contains("follower, not counted"))
+        #expect(table.problems.count == 1 && table.problems[0].contains("type remove 2 and then add 2"))
+        #expect(table.stoppingAdvice == "stop no other node while the leader doesn't count n2")
+    }
+
+    @Test("while a node reads its disk, the only advice is to wait")
+    func reading() {
+        let survivor = Survey.Finding.stopped(NodeFaults(node: NodeID(1), faults: [], undo: [], starting: true))
+        let table = table(survivor, node(2), .down("refused"))
+        #expect(table.trouble == "the cluster can't serve yet: wait until n1 has read its disk")
+    }
+
     @Test("a joint configuration needs both majorities")
     func joint() throws {
         let leader = leader(hearing: ids(1, 2, 4)) { status in

@@ -119,7 +119,7 @@ extension Truth {
         case .halted: raft(node)?.violation != nil
         case .unreachable: false
         case .disk(let condition): replicas[node]?.disk == condition
-        case .lostDisk:
+        case .lostDisk, .otherDisk:
             configurations.contains {
                 $0.electorate.contains(node) && $0.incarnation(of: node) != raft(node)?.incarnation
             }

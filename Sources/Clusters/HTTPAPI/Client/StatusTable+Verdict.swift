@@ -16,10 +16,17 @@ extension StatusTable {
 
     private var unlistedButAnswering: Set<NodeID> { unlisted.intersection(leader?.answeringVoters ?? []) }
 
-    /// The voters whose addresses weren't given, and that don't keep up with the leader.
-    var unlistedAndSilent: NodeSet {
-        guard leader?.answeringVoters != nil, unnamedCount == 0 else { return [] }
-        return NodeSet(unlisted.subtracting(unlistedButAnswering))
+    /// The voters that don't keep up with the leader, according to the leader. One before 0.3.0 names none.
+    var silent: NodeSet { leader?.answeringVoters.map { NodeSet(voters.subtracting($0)) } ?? [] }
+
+    /// The silent voters whose addresses weren't given.
+    var unlistedAndSilent: NodeSet { unnamedCount == 0 ? silent.intersection(NodeSet(unlisted)) : [] }
+
+    /// The silent voters that follow the leader, and work as far as they know. Their disks may not be the counted ones.
+    var ignored: NodeSet {
+        let working = statuses.filter { $0.role != .halted && $0.diskHangSeconds == nil && $0.faults.isEmpty }
+        let following = working.filter { $0.leader == leader?.node && $0.node != leader?.node }
+        return silent.intersection(NodeSet(following.map(\.node)))
     }
 
     /// The number of voters that answer. Each address without an answer may belong to one that the leader still lists.
@@ -92,13 +99,15 @@ extension StatusTable {
             return "no cluster was founded: start the nodes with empty directories, and without --replaces"
         }
         let share = 2 * withVote == voters.count ? "half of the" : "most"
-        return "there is no leader, because \(share) members have lost their disks: see raft-tui salvage --help"
+        return "there is no leader, because \(share) members have lost their disks: "
+            + "if their volumes weren't mounted, restart them with the volumes; otherwise, see raft-tui salvage --help"
     }
 
     /// A sentence that names the nodes that can be stopped now without losing the majority.
     package var stoppingAdvice: String {
         guard let leader else { return "to see which nodes can be stopped, add the leader's address" }
         guard leader.jointVoters == nil else { return "stop no node until the change of members is complete" }
+        guard ignored.isEmpty else { return "stop no other node while the leader doesn't count \(ignored)" }
         let following = statuses.filter { $0.isVoter && $0.leader == leader.node }
         let working = following.filter { $0.diskHangSeconds == nil }.map(\.node)
         let failing = Set(rows.compactMap(\.node)).subtracting(working)

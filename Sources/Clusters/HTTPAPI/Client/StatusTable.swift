@@ -48,12 +48,18 @@ package struct StatusTable: Hashable, Sendable {
         let unexplained = unlistedAndSilent.subtracting(NodeSet(all.map(\.peer)))
         return all.reduce(into: []) { if !$0.contains($1.text) { $0.append($1.text) } }
             + unexplained.map { "\($0) doesn't count towards the leader's majority now: add its address to see why" }
+            + ignored.subtracting(NodeSet(all.map(\.peer))).map {
+                "the leader doesn't count \($0) towards its majority: wait until \($0) has caught up, or else "
+                    + NodeProblem.remedy(for: $0)
+            }
     }
 
-    /// The nodes, or else their addresses, that are down or without a vote or a leader, or report a fault or a problem.
+    /// The nodes, or else their addresses, that are down or without a vote or a leader, report a fault or a problem, or
+    /// don't keep up with the leader.
     package var unwellNodes: [String] {
         rows.filter { row in
             guard let status = row.finding.status else { return true }
+            if silent.contains(status.node) { return true }
             return !status.isVoter || status.leader == nil || !status.faults.isEmpty || status.diskHangSeconds != nil
                 || status.problems?.contains { problems.contains($0.text) } == true
         }.map { row in row.node.map { "\($0)" } ?? row.address.authority } + unlistedAndSilent.map { "\($0)" }
@@ -65,7 +71,7 @@ package struct StatusTable: Hashable, Sendable {
     /// The lines of the table. The first is the heading.
     package var lines: [String] {
         let heading = ["node", "role", "term", "commit", "applied", "leader", "faults", "address"]
-        var cells = [heading] + rows.map(StatusTable.cells)
+        var cells = [heading] + rows.map(cells(of:))
         // Most clusters have no faults: omit the column.
         if !hasFaults { for row in cells.indices { cells[row].remove(at: heading.count - 2) } }
         let widths = cells[0].indices.map { column in cells.map { $0[column].count }.max() ?? 0 }
@@ -75,12 +81,13 @@ package struct StatusTable: Hashable, Sendable {
         }
     }
 
-    private static func role(of status: NodeStatus) -> String {
+    private func role(of status: NodeStatus) -> String {
         if status.excluded != nil { return "excluded" }
-        return status.role.rawValue + (status.isVoter || status.role == .halted ? "" : ", no vote")
+        if !status.isVoter, status.role != .halted { return "\(status.role.rawValue), no vote" }
+        return status.role.rawValue + (ignored.contains(status.node) ? ", not counted" : "")
     }
 
-    private static func cells(_ row: Row) -> [String] {
+    private func cells(of row: Row) -> [String] {
         let address = row.address.authority
         let name = row.node.map { "\($0)" } ?? "?"
         let faults = row.finding.faults?.faults ?? []

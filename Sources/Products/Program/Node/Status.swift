@@ -14,7 +14,10 @@ struct Status: ParsableCommand {
 
     @OptionGroup var nodes: NodeAddresses
 
-    @Flag(help: "Exit with 1 also if a node is down, has halted, has no vote, or reports a fault or a problem.")
+    @Flag(
+        help:
+            "Exit with 1 also if a node is down, has halted, has no vote, doesn't keep up, or reports a fault or a problem."
+    )
     var strict = false
 
     func run() throws {

@@ -162,6 +162,13 @@ extension Absence.Reason {
             let clause = "\(nodes.inWords) can't vote"
             let cause = nodes.count == 1 ? "it lost its disk" : "they lost their disks"
             return ["\(clause) since \(cause)", "\(clause) (disk lost)", "\(nodes) disk lost"]
+        case .otherDisk:
+            let clause = nodes.count == 1 ? "\(nodes)'s disk doesn't count" : "the disks of \(nodes) don't count"
+            let numbers = nodes.map { "\($0.rawValue)" }.joined(separator: " ")
+            return [
+                "\(clause) (restart on the right disk, or type remove \(numbers) and then add \(numbers))",
+                "\(clause) (type remove \(numbers), then add \(numbers))", "\(nodes) on wrong disk",
+            ]
         case .cutOff(from: .leader(let leader)):
             return [
                 "\(are) cut off from the leader \(leader)", "\(are) cut off from \(leader)",

@@ -72,7 +72,8 @@ extension ClusterView {
         guard leader.isAwake, let term = leader.log.term(at: next) else { return .all }
         let possible = state.nodes.filter { node in
             if let peer = leader.peers[node.id], peer.isCounted, peer.match >= next { return true }
-            if state.impediment(of: node, among: members(accordingTo: leader)) == .lostDisk { return false }
+            let impediment = state.impediment(of: node, among: members(accordingTo: leader))
+            if impediment == .lostDisk || impediment == .otherDisk { return false }
             let mayAnswer = node.isRunning && !state.link(from: node.id, to: leader.id).isCut
             let isStored = node.log.term(at: next) == term && (node.disk == .ok || node.durable >= next)
             // Random loss spares the requests that were sent before it began.
