@@ -78,4 +78,6 @@ package struct NodeFaults: Codable, Hashable, Sendable {
     package var faults: [String]
     /// The commands that undo these faults.
     package var undo: [String]
+    /// True while the node reads its disk; otherwise `nil`.
+    package var starting: Bool?
 }

@@ -12,6 +12,9 @@ package protocol ServedNode: Sendable {
     /// The node's status; `nil` while it is down.
     func status() async -> ServedStatus?
 
+    /// Returns true while the node starts, and is still reading its disk.
+    func isReadingDisk() async -> Bool
+
     /// The node's faults that last until a command undoes them. If the node is stopped, that is one of them.
     func faults() async -> [LastingFault]
 

@@ -10,7 +10,7 @@ extension Replica {
     var lastingFaults: [LastingFault] {
         let node = NodeReference.node(id)
         var pairs: [(fault: Command, undo: Command)] = []
-        if !isRunning { pairs.append((.nodes(.kill, [node]), .nodes(.revive, [node]))) }
+        if !isRunning, !isReadingDisk { pairs.append((.nodes(.kill, [node]), .nodes(.revive, [node]))) }
         if isPaused { pairs.append((.nodes(.pause, [node]), .nodes(.resume, [node]))) }
         if isTimerHeld { pairs.append((.nodes(.holdTimer, [node]), .nodes(.freeTimer, [node]))) }
         if disk != .ok { pairs.append((.disk(node, disk), .disk(node, .ok))) }

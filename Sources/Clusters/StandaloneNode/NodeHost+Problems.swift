@@ -21,7 +21,7 @@ extension NodeHost {
         let disk = replica.diskHang(at: clock.now) == nil ? [] : [NodeProblem.hangingDisk(of: id)]
         return disk + voteProblems(raft) + (objection.map { [problem(with: $0.peer, $0.objection)] } ?? [])
             + strangers.map {
-                let text = "\($0) has the disk of another cluster: if its keys aren't needed, "
+                let text = "\($0) has the disk of another cluster, and \(Exclusion.lastCopy); if they aren't needed, "
                 return NodeProblem(with: $0, text + Violation.diskAdvice, isExpectedWhileDown: true)
             }
             + connections.filter {
@@ -35,7 +35,11 @@ extension NodeHost {
             case .hasCluster:
                 "\(peer) has one: to join it, restart \(id) with --replaces, and type add \(id.rawValue) in raft-tui watch"
             case .proposes(let members):
-                "\(peer) has the first members \(members): start all nodes with the same members, and with empty directories"
+                "\(peer) has the first members \(members): start all nodes with the same members, and move away the directory of \(peer) if it still differs"
+            case .isReading where endpoint?.problems[peer] == .readingDisk:
+                "\(peer) is still reading its disk, which may have one: wait until \(peer) has started"
+            case .isReading:
+                "the disk of \(peer) may have one: start \(peer), or restart \(id) if that disk is gone for good"
             case .rejectsNode where endpoint?.problems[peer] == .unlisted:
                 "\(peer) runs without it: \(listingAdvice(for: peer))"
             case .rejectsNode where endpoint?.problems[peer]?.isRejection == true:
@@ -56,6 +60,7 @@ extension NodeHost {
                 "\(place) closes connections without an answer: upgrade it if its version is older, or correct --peers"
             case .http:
                 "\(place) answers in HTTP: in the --peers of \(id), use the --raft address of \(peer), not its --http address"
+            case .readingDisk: "\(peer) is still reading its disk: wait until it has started"
             case .unlisted: "\(peer) rejects \(id): \(listingAdvice(for: peer))"
             case .otherSecret:
                 "\(min(id, peer)) and \(max(id, peer)) have different secrets"
@@ -64,8 +69,8 @@ extension NodeHost {
                         : ": copy one --secret-file to all nodes")
             case .rejected(let reason): "\(place) rejects \(id): \(reason)"
             }
-        let isUnreachable = if case .unreachable = problem { true } else { false }
-        return NodeProblem(with: peer, text, isExpectedWhileDown: isUnreachable)
+        let isAbsent = if case .unreachable = problem { true } else { problem == .readingDisk }
+        return NodeProblem(with: peer, text, isExpectedWhileDown: isAbsent)
     }
 
     /// Returns the remedy for a peer whose `--peers` lacks this node. The option only gives addresses, so a peer that has a

@@ -53,6 +53,8 @@ package struct ServedHost: ServedNode {
 
     package func status() async -> ServedStatus? { try? await host.submit { $0.servedStatus }.get() }
 
+    package func isReadingDisk() async -> Bool { (try? await host.submit { $0.replica.isReadingDisk }.get()) ?? false }
+
     package func faults() async -> [LastingFault] {
         (try? await host.submit { $0.replica.lastingFaults }.get()) ?? []
     }

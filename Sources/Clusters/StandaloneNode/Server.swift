@@ -69,7 +69,7 @@ package final class Server: Sendable {
         report: @escaping @Sendable (ServerReport) -> Void
     ) throws {
         id = options.id
-        let directory = try DataDirectory(path: options.dataDirectory)
+        let directory = try DataDirectory(path: options.dataDirectory, defersSync: true)
         // One thread each for the network with the clients, the log, the node's own snapshots, and those in transfer.
         groups = (0..<4).map { _ in MultiThreadedEventLoopGroup(numberOfThreads: 1) }
         let (loop, diskLoop, snapshots) = (groups[0].next(), groups[1].next(), groups[2].next())
@@ -106,6 +106,7 @@ package final class Server: Sendable {
             host.change { replica in
                 replica.drawsClusterID = true
                 replica.checksFirstMembers = true
+                replica.probesNewVoters = true
                 replica.spareIncarnation = .fromClock
             }
         }

@@ -21,7 +21,12 @@ package enum Exclusion: String, Hashable, Sendable, Codable {
         }
     }
 
+    /// The other cluster may be an empty one, which nodes without their disks have founded while this node was down.
+    package static let lastCopy: String =
+        "may have the only copy of its keys: to keep them, see raft-tui salvage --help"
+
     /// A node can't tell a cluster that has stopped from one that is cut off, so only the operator can end this.
     private static let remedy =
-        "restart it if the other cluster has stopped for good; to join that one without its keys, \(Violation.diskAdvice)"
+        "restart it if the other cluster has stopped for good. It \(lastCopy); to join the other cluster without them, "
+        + Violation.diskAdvice
 }

@@ -5,8 +5,8 @@ import RaftCore
 /// The question is a request for a pre-vote in term 0. Nodes of every version reject it without any other effect, and
 /// their response is stamped with their cluster ID, their first members and their ``KnownLogs``.
 ///
-/// The node starts no cluster if a peer belongs to one already, was started with other members, or rejects the connection.
-/// It goes ahead without a silent peer after one second or one election timeout, whichever is longer.
+/// The node starts no cluster if a peer belongs to one already, was started with other members, rejects the connection, or
+/// is still reading its disk. It goes ahead without a silent peer after one second or one election timeout, whichever is longer.
 package struct Bootstrap: Sendable {
     /// A peer's reason against a new cluster.
     package enum Objection: Hashable, Sendable {
@@ -14,6 +14,8 @@ package struct Bootstrap: Sendable {
         case proposes(NodeSet)
         /// The peer rejects this node's connections, so it may have a cluster.
         case rejectsNode
+        /// The peer's disk may have a cluster, and reading a large one takes longer than this node waits for a silent peer.
+        case isReading
     }
 
     private let peers: NodeSet
@@ -51,7 +53,7 @@ package struct Bootstrap: Sendable {
     ///
     /// - Parameter asksAgain: False if one answer of each peer is enough.
     mutating func peersToAsk(at now: Instant, asksAgain: Bool) -> NodeSet {
-        // A proposal ends with its process. A cluster is still on its disks, and a peer that rejects this node may have one.
+        // A proposal ends with its process. A cluster is still on its disks, and the other objections may hide one.
         objections = objections.filter {
             if case .proposes = $0.value.objection { now - $0.value.at < patience * 3 } else { true }
         }
@@ -63,5 +65,5 @@ package struct Bootstrap: Sendable {
 
 extension Message {
     /// True for the question of a ``Bootstrap``.
-    var isBootstrapProbe: Bool { if case .voteRequest = body { term == .zero } else { false } }
+    package var isBootstrapProbe: Bool { if case .voteRequest = body { term == .zero } else { false } }
 }

@@ -15,6 +15,8 @@ extension Replica {
         case notice(RemovalNotice)
         /// A peer has rejected a connection, for example because it has a different secret.
         case rejected(by: NodeID)
+        /// A peer has turned a connection away, because it is still reading its disk.
+        case peerIsReading(NodeID)
         /// Client requests. Those of one turn are handled together. `forwardingUntil` is set if the client knows only
         /// this node: the node then forwards requests that need the leader, until the client's call ends at that time.
         case requests([ClientRequest], from: Requester, forwardingUntil: Instant? = nil)

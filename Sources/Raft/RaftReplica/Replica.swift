@@ -125,6 +125,8 @@ package struct Replica: Sendable {
     var isAwake: Bool { isRunning && !isPaused && !waitsForViewer }
     /// Whether all interventions have taken effect.
     package var isSettled: Bool { diskOperation == nil }
+    /// True while the node reads its disk, before it runs.
+    package var isReadingDisk: Bool { if case .open = diskOperation { !isRunning } else { false } }
     /// The current term; while the node is down, the term on its disk.
     package var term: Term { glance?.term ?? diskTerm }
     /// True after a disk failure, after which the node stops.
@@ -143,6 +145,7 @@ package struct Replica: Sendable {
             handle(.raft(.message(message)), at: now)
         case .notice(let notice): handle(notice)
         case .rejected(let peer): bootstrap?.note(.rejectsNode, of: peer, at: now)
+        case .peerIsReading(let peer): bootstrap?.note(.isReading, of: peer, at: now)
         case .requests(let requests, let requester, let end): accept(requests, from: requester, forwardingUntil: end)
         case .forwarded(let request, let requester, let clusterID): accept(request, from: requester, of: clusterID)
         case .leaderReply(let reply): send(reply)

@@ -44,6 +44,9 @@ extension Identity {
     static let nameDuringSalvage = "identity.salvage"
     private static let draft = "identity.new"
 
+    /// Returns true if a node has started from `disk` before. This reads no file.
+    package static func exists(on disk: some Disk) -> Bool { (try? disk.names().contains(name)) == true }
+
     /// Reads the identity of `disk`; `nil` if the disk is new. An identity that wasn't written completely is ignored.
     package static func read(from disk: some Disk) throws(StorageError) -> Identity? {
         if try disk.names().contains(nameDuringSalvage) {

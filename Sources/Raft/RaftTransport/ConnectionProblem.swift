@@ -10,6 +10,8 @@ package enum ConnectionProblem: Hashable, Sendable {
     case unanswered
     /// An HTTP server answers at the address.
     case http
+    /// The peer is starting, and still reading its disk.
+    case readingDisk
     /// The peer's list of nodes lacks this one.
     case unlisted
     case otherSecret
@@ -19,7 +21,7 @@ package enum ConnectionProblem: Hashable, Sendable {
     /// True if a node runs at the peer's address, and refuses to work with this one.
     package var isRejection: Bool {
         switch self {
-        case .unreachable, .unanswered, .http: false
+        case .unreachable, .unanswered, .http, .readingDisk: false
         case .unlisted, .otherSecret, .rejected: true
         }
     }

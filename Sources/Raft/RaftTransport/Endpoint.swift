@@ -13,6 +13,8 @@ package protocol EndpointDelegate: AnyObject {
     func endpointFinishedReading(_ endpoint: Endpoint)
     /// A peer forwards a client's request. The answer goes to ``Endpoint/answer(_:with:)``.
     func endpoint(_ endpoint: Endpoint, asked request: [UInt8], from origin: Endpoint.RequestOrigin)
+    /// A peer has turned a connection away, because it is still reading its disk.
+    func endpoint(_ endpoint: Endpoint, foundReading peer: NodeID)
     /// A connection was closed for a reason worth a line in the log.
     func endpoint(_ endpoint: Endpoint, closedConnectionBecause reason: String)
 }
@@ -52,6 +54,8 @@ package final class Endpoint {
     /// Whether the node handles incoming messages. While it is paused, they wait in the sockets and in ``inbound``.
     package private(set) var isReading = true
     private var isClosed = false
+    /// True while the node reads its disk. All callers are turned away with this reason then.
+    package var isReadingDisk: Bool = false
 
     /// The maximum number of connections in ``unproven``.
     static let unprovenMax = 256
@@ -131,6 +135,9 @@ package final class Endpoint {
 
     /// Tries again to connect to all peers, also to those for which there is no message.
     package func reconnect() { for connection in outbound.values { connection.connect() } }
+
+    /// Tries to connect to a peer at once, however often that has failed.
+    package func connectSoon(to peer: NodeID) { outbound[peer]?.connectSoon() }
 
     /// The result of sending a message.
     package enum Sending: Sendable {
@@ -281,8 +288,11 @@ package final class Endpoint {
             return "\(hello.from) has no secret: start all nodes with the same --secret-file"
         }
         if !members.contains(hello.from) { return Endpoint.refusal(ofUnlisted: hello.from) }
-        return nil
+        return isReadingDisk ? Endpoint.refusal(byReading: node) : nil
     }
+
+    /// Callers recognize this text. For those up to 0.6.0 it is an ordinary rejection, which makes an empty node wait, too.
+    static func refusal(byReading node: NodeID) -> String { "\(node) is still reading its disk" }
 
     /// Callers recognize this text, also from nodes of version 7.
     static func refusal(ofUnlisted node: NodeID) -> String { "\(node) is not a member of this cluster" }

@@ -327,6 +327,10 @@ final class OutboundConnection {
         case .version(let version):
             self.version = version
             return true
+        case .refusal(Endpoint.refusal(byReading: peer)):
+            (isRejected, problem) = (true, .readingDisk)
+            endpoint.delegate?.endpoint(endpoint, foundReading: peer)
+            return false
         case .refusal(let reason):
             isRejected = true
             problem = reason == Endpoint.refusal(ofUnlisted: endpoint.node) ? .unlisted : .rejected(reason)

@@ -9,10 +9,15 @@ package struct DataDirectory: Sendable {
     package let path: String
     /// The temporary directory; `nil` for the user's own.
     private let scratch: ScratchDirectory?
+    private let defersSync: Bool
 
     /// Opens or creates the directory at `path`. If `path` is `nil`, creates a temporary directory in
     /// `temporaryParent`, or by default in `$TMPDIR` or `/tmp`.
-    package init(path: String?, temporaryParent: String? = nil) throws {
+    ///
+    /// - Parameter defersSync: True to sync the directory's name only when a node opens its disk, because that may take
+    ///   seconds.
+    package init(path: String?, temporaryParent: String? = nil, defersSync: Bool = false) throws {
+        self.defersSync = defersSync
         guard let path else {
             let made = try ScratchDirectory(for: "disks", in: temporaryParent ?? ScratchDirectory.usualParent)
             (self.path, scratch) = (made.path, made)
@@ -24,10 +29,12 @@ package struct DataDirectory: Sendable {
         }
         ScratchDirectory.keep(path)
         // Sync the directory's name, because losing it would lose everything in the directory.
-        try DirectoryDisk.syncName(of: path)
+        if !defersSync { try DirectoryDisk.syncName(of: path) }
     }
 
-    func directory(of node: NodeID) -> NodeDirectory { NodeDirectory(path: "\(path)/\(node)") }
+    func directory(of node: NodeID) -> NodeDirectory {
+        NodeDirectory(path: "\(path)/\(node)", unsyncedParent: defersSync ? path : nil)
+    }
 
     /// Returns the identities of all disks in the directory, in ascending order of the nodes.
     package func identities() throws(StorageError) -> [Identity] {

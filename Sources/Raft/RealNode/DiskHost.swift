@@ -41,6 +41,7 @@ final class DiskHost {
             snapshots = (disk, .zero)
             return (OpenedDisk(identity: identity, recovered: Recovered(), machine: StateMachine()), openings)
         }
+        if let parent = directory.unsyncedParent { try DirectoryDisk.syncName(of: parent) }
         var machine = StateMachine()
         let (found, log, recovered) = try identity.open(try DirectoryDisk(path: directory.path), loading: &machine)
         self.log = log

@@ -5,6 +5,8 @@ import RaftStorage
 /// The directory with one node's files.
 struct NodeDirectory: Sendable {
     let path: String
+    /// The data directory, if its name has yet to be synced.
+    var unsyncedParent: String?
 
     var exists: Bool { access(path, F_OK) == 0 }
 

@@ -28,37 +28,52 @@ extension NodeHost {
         }
     }
 
+    /// Opens the disk and the port. A standalone node with a used disk opens its port first, so that empty peers wait for it
+    /// instead of founding a cluster (`Bootstrap`).
     private func open(as identity: Identity) -> EventLoopFuture<Void> {
-        let box = NIOLoopBound(self, eventLoop: loop)
-        return disk.submit(on: loop) { try $0.open(identity) }
-            .flatMap { opened in box.value.listen(opened.contents, opening: opened.opening) }
+        let endpoint = Endpoint(
+            loop: loop, cluster: identity.cluster, node: id, incarnation: identity.incarnation, members: [],
+            secret: secret, delegate: self)
+        let parts = NIOLoopBound((host: self, endpoint: endpoint), eventLoop: loop)
+        endpoint.isReadingDisk = replica.checksFirstMembers && isDiskUsed
+        let earlyPort = endpoint.isReadingDisk ? listen(with: endpoint) : nil
+        return (earlyPort?.map { _ in } ?? loop.makeSucceededVoidFuture())
+            .flatMap { [disk, loop] in disk.submit(on: loop) { try $0.open(identity) } }
+            .flatMap { opened in
+                (earlyPort ?? parts.value.host.listen(with: parts.value.endpoint)).map { port in
+                    let (host, endpoint) = parts.value
+                    host.begin(opened.contents, Resources(endpoint: endpoint, opening: opened.opening), port: port)
+                }
+            }
+            .flatMap { parts.value.host.connect() }
             .flatMapError { error in
-                let host = box.value
-                return host.disk.submit(on: host.loop) { try $0.close(.kill) }
+                let (host, endpoint) = parts.value
+                return endpoint.close().and(host.disk.submit(on: host.loop) { try $0.close(.kill) }).map { _ in }
                     .flatMapErrorThrowing { _ in }.flatMapThrowing { throw StartFailure(reason: error) }
             }
     }
 
-    private func listen(_ opened: OpenedDisk, opening: Int) -> EventLoopFuture<Void> {
-        let endpoint = Endpoint(
-            loop: loop, cluster: opened.identity.cluster, node: id, incarnation: opened.identity.incarnation,
-            members: Set(peers.keys).union(addresses.keys), secret: secret, httpAddress: httpAddress, delegate: self)
+    private var isDiskUsed: Bool { (try? Identity.exists(on: DirectoryDisk(readingOnly: disk.path))) == true }
+
+    /// Opens the node's port, and returns its number.
+    private func listen(with endpoint: Endpoint) -> EventLoopFuture<Int> {
+        endpoint.members = Set(peers.keys).union(addresses.keys)
+        endpoint.httpAddress = httpAddress
         let parts = NIOLoopBound((host: self, endpoint: endpoint), eventLoop: loop)
         return endpoint.listen(on: address).flatMapError { error in
             let (host, endpoint) = parts.value
             // While the node was down, another process may have taken the port. Any other port will do.
             guard !host.isPortFixed, host.address.port != 0 else { return host.loop.makeFailedFuture(error) }
             return endpoint.listen(on: .loopback(port: 0))
-        }.map { port in
-            let (host, endpoint) = parts.value
-            host.begin(opened, Resources(endpoint: endpoint, opening: opening), port: port)
-        }.flatMap { parts.value.host.connect() }
+        }
     }
 
     /// Starts the node after its disk was read and its port opened.
     private func begin(_ opened: OpenedDisk, _ resources: Resources, port: Int) {
         address.port = port
         disk.writesSnapshots.isOn = true
+        resources.endpoint.replaceIncarnation(by: opened.identity.incarnation)
+        resources.endpoint.isReadingDisk = false
         self.resources = resources
         handle(.opened(opened, port: port))
         watchFiles()

@@ -24,6 +24,11 @@ extension NodeHost: EndpointDelegate {
         endTurn()
     }
 
+    package func endpoint(_ endpoint: Endpoint, foundReading peer: NodeID) {
+        guard resources?.endpoint === endpoint else { return }
+        handle(.peerIsReading(peer))
+    }
+
     package func endpoint(_ endpoint: Endpoint, closedConnectionBecause reason: String) {
         guard resources?.endpoint === endpoint else { return }
         change { $0.emit(.hungUp(reason: reason)) }
@@ -47,7 +52,10 @@ extension NodeHost {
         // or stopped, each message asks its receiver for a confirmation. For earlier ones, ``activity()`` asks.
         switch resources?.endpoint.send(message, number: number, wantsHandled: clock.rate < 1) ?? .unreachable {
         case .sent: counters.count(message)
-        case .unreachable: emitLost(number, to: message.to, .unreachable)
+        case .unreachable:
+            // An empty node waits only a second for its peers, and a pause between two attempts could take most of that.
+            if message.isBootstrapProbe { endpoint?.connectSoon(to: message.to) }
+            emitLost(number, to: message.to, .unreachable)
         case .full: emitLost(number, to: message.to, .full)
         }
     }

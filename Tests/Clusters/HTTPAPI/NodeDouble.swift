@@ -131,6 +131,8 @@ final class NodeDouble: ServedNode {
         }
     }
 
+    func isReadingDisk() async -> Bool { false }
+
     func faults() async -> [LastingFault] {
         let isDown = state.withLock { if case .isDown = $0.mood { true } else { false } }
         return isDown

@@ -1,6 +1,4 @@
 import Foundation
-import RaftCore
-import RaftStorage
 import Testing
 
 /// Accidents with nodes' disks. Each test follows the program's advice literally, and must lose no acknowledged write.
@@ -68,18 +66,6 @@ struct AdviceTests {
         #expect(try nodes.get("x", at: 3) == "this year")
     }
 
-    /// Starts all nodes, and waits until each has stored that the others have a log.
-    private func startAndMeet() throws {
-        try nodes.start(1, 2, 3)
-        for node in 1...3 {
-            let disk = try DirectoryDisk(readingOnly: nodes.path("n\(node)"))
-            try nodes.wait("n\(node) to know its peers") {
-                let owners = try Identity.read(from: disk)?.knownLogs.owners ?? []
-                return owners.count { $0.id != NodeID(node) } == 2
-            }
-        }
-    }
-
     private func restartEmpty(_ node: Int) throws {
         nodes.kill(node)
         try FileManager.default.removeItem(atPath: nodes.path("n\(node)"))
@@ -88,7 +74,7 @@ struct AdviceTests {
 
     @Test("a node that comes back empty gives up its vote, while the only other holder of a write is down")
     func lostDisk() throws {
-        try startAndMeet()
+        try nodes.startAndMeet()
         nodes.kill(2)
         try nodes.set("x", "precious", at: 1)
         nodes.kill(1, 3)
@@ -104,7 +90,7 @@ struct AdviceTests {
 
     @Test("after two of three nodes have come back empty, the third is salvaged, and they join without an option")
     func twoLostDisks() throws {
-        try startAndMeet()
+        try nodes.startAndMeet()
         nodes.kill(3)
         try nodes.set("x", "precious", at: 1)
         nodes.kill(2)

@@ -59,6 +59,8 @@ struct BootstrapTests {
         #expect(secondsUntilElection(after: input(refusal, of: 5, ClusterID())) == 3)
         #expect(secondsUntilElection(after: .rejected(by: n2)) == nil)
         #expect(secondsUntilElection(after: .rejected(by: n2), input(refusal, of: 3, ClusterID())) == 1)
+        #expect(secondsUntilElection(after: .peerIsReading(n2), input(refusal, from: n3, of: 3, ClusterID())) == nil)
+        #expect(secondsUntilElection(after: .peerIsReading(n2), input(refusal, of: 3, ClusterID())) == 1)
         #expect(secondsUntilElection(after: input(refusal, of: 0, Self.bound)) == nil)
     }
 

@@ -35,6 +35,10 @@ final class Recorder: EndpointDelegate {
         endpoint.answer(origin, with: request.reversed())
     }
 
+    func endpoint(_ endpoint: Endpoint, foundReading peer: NodeID) {
+        self.endpoint(endpoint, closedConnectionBecause: "\(peer) is reading")
+    }
+
     func endpoint(_ endpoint: Endpoint, closedConnectionBecause reason: String) {
         clientErrors.append(reason)
         wake()

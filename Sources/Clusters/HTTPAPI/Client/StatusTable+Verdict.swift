@@ -49,6 +49,13 @@ extension StatusTable {
             return "\(split). Copy the keys that you need from one of them. Then, for each node of that one, "
                 + Violation.diskAdvice
         }
+        guard let outage else { return nil }
+        // Other advice could be to give up a disk that is about to be back.
+        let starting = NodeSet(rows.filter { $0.finding.faults?.starting == true }.compactMap(\.node))
+        return starting.isEmpty ? outage : "the cluster can't serve yet: wait until \(starting) has read its disk"
+    }
+
+    private var outage: String? {
         let count = answeringCount
         if 2 * count <= voters.count { return trouble(withOnly: count) }
         let hanging = voters.intersection(statuses.filter { $0.diskHangSeconds != nil }.map(\.node))

@@ -99,6 +99,8 @@ package struct StatusTable: Hashable, Sendable {
                 name, role(of: status), "\(status.term)", "\(status.commit)", "\(status.applied)", leader, faultList,
                 address + ((status.halted ?? status.excluded).map { ": \($0)" } ?? ""),
             ]
+        case .stopped(let faults) where faults.starting == true:
+            return [name, "starting", "-", "-", "-", "-", faultList, "\(address): the node is still reading its disk"]
         case .stopped:
             return [
                 name, "down", "-", "-", "-", "-", faultList, "\(address): the node is stopped, and its process answers",

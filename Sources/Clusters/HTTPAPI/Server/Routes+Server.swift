@@ -33,8 +33,11 @@ extension HTTPHandler {
         let faults = await node.faults()
         let (commands, undo) = (faults.map(\.command), faults.map(\.undo))
         guard let status = await node.status() else {
+            let isStarting = await node.isReadingDisk()
+            let reason = isStarting ? "is still reading its disk: retry later" : "is down: start it"
             let body = NodeFaults(
-                error: "\(node.id) is down: start it, or ask another", node: node.id, faults: commands, undo: undo)
+                error: "\(node.id) \(reason), or ask another", node: node.id, faults: commands, undo: undo,
+                starting: isStarting ? true : nil)
             return Response(json: body, hasLines: true, status: .serviceUnavailable, headers: ["Retry-After": "1"])
         }
         let state = status.state
