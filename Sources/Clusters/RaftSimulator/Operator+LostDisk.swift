@@ -99,7 +99,7 @@ extension Operator {
     }
 
     /// Whether each other node that has a log has stored that this node has had one.
-    private func isKnownToAll(_ index: Int) -> Bool {
+    func isKnownToAll(_ index: Int) -> Bool {
         let node = world.servers[index].id
         return world.olderNodes.isEmpty
             && world.servers.allSatisfy { server in
@@ -109,7 +109,7 @@ extension Operator {
     }
 
     /// Connects the emptied node to the only leader that can notice the loss, until the node halts or that term ends.
-    private mutating func meet(_ leader: Int, in term: Term, _ index: Int) {
+    mutating func meet(_ leader: Int, in term: Term, _ index: Int) {
         let end = world.now + .seconds(1)
         confined?.peer = world.servers[leader].id
         connect()
@@ -120,7 +120,7 @@ extension Operator {
         connect()
     }
 
-    private func leads(_ index: Int, in term: Term) -> Bool {
+    func leads(_ index: Int, in term: Term) -> Bool {
         world.servers[index].replica.term == term && world.servers[index].replica.node?.raft.role.name == .leader
     }
 }

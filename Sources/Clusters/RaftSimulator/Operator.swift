@@ -5,7 +5,8 @@ import RaftEvents
 import RaftReplica
 import RaftStorage
 
-/// An operator of five standalone nodes who makes ordinary mistakes, and finally follows the program's advice.
+/// An operator of five standalone nodes who makes ordinary mistakes, and then follows the program's advice. With the
+/// cluster that results, the operator mixes up volumes (``mixUpVolumes()``).
 ///
 /// The nodes may form several clusters. Those with one cluster ID accept each other's messages, so they must commit the
 /// same entries. A supervisor restarts nodes at any moment. The operator avoids what the manual lists as undetectable:
@@ -25,6 +26,8 @@ struct Operator {
     /// The nodes on one side of a partition.
     var side = NodeSet()
     private var backups: [(index: Int, disk: SimulatedDisk)] = []
+    /// The intact disks that aren't mounted.
+    var shelf: [Volume] = []
     /// The committed entries of each cluster ID.
     private var histories: [UInt64: [LogIndex: Entry]] = [:]
     /// The operator's actions in words.
@@ -62,6 +65,7 @@ struct Operator {
                 try supervise(pick(lists.count), chance: 0.2)
             }
             try followAdvice()
+            try mixUpVolumes()
             return .passed
         } catch {
             return error
@@ -147,7 +151,7 @@ struct Operator {
         for index in world.servers.indices where index != survivor { try replaceDisk(of: index) }
     }
 
-    private var leaders: [Int] {
+    var leaders: [Int] {
         world.servers.indices.filter { world.servers[$0].replica.node?.raft.role.name == .leader }
     }
 
@@ -168,6 +172,12 @@ struct Operator {
     }
 
     mutating func restart(_ index: Int, with list: NodeSet) {
+        prepareRestart(index, with: list)
+        order(.start, on: index)
+    }
+
+    /// Stops a node, and sets the command line for its next start.
+    mutating func prepareRestart(_ index: Int, with list: NodeSet) {
         order(.stop(.power), on: index)
         var identity = world.servers[index].replica.identity
         identity.configuration = Configuration(list.map { Configuration.Member(id: $0) })
@@ -179,7 +189,6 @@ struct Operator {
         if list != lists[index] { diary.append("start \(identity.node) as one of \(list)") }
         lists[index] = list
         connect()
-        order(.start, on: index)
     }
 
     /// Cuts the links of the partition, and those between nodes that don't list each other.
@@ -236,13 +245,19 @@ struct Operator {
         world.carryOut(.changeMembers(adding: added.intersection(lists[leader]), removing: removed), on: leader)
     }
 
-    /// Lets every leader append a write of its own, lets time pass, and compares what the nodes have committed.
+    /// Lets every leader append a write of its own, and then waits for `time`, or for a random time.
     mutating func pass(_ time: Interval? = nil) throws(Verdict) {
         let end = world.now + (time ?? random.interval(in: .milliseconds(20) ... .seconds(2)))
         for leader in leaders {
             let write = Request.write(.set(key: Bytes("x".utf8), value: Bytes("\(random.next())".utf8)))
             _ = world.carryOut(.call(ClientCommand(write, client: "c\(leader + 1)"), via: world.servers[leader].id))
         }
+        try wait(end - world.now)
+    }
+
+    /// Lets time pass, and compares what the nodes have committed.
+    mutating func wait(_ time: Interval) throws(Verdict) {
+        let end = world.now + time
         while let next = world.next, next <= end { world.step() }
         world.now = max(world.now, end)
         if let reason = world.startFailure { throw .unreadable(reason) }
@@ -262,5 +277,5 @@ struct Operator {
         }
     }
 
-    private func failure(_ reason: String) -> Verdict { .stuck("\(reason), after: \(diary.joined(separator: "; "))") }
+    func failure(_ reason: String) -> Verdict { .stuck("\(reason), after: \(diary.joined(separator: "; "))") }
 }

@@ -24,7 +24,8 @@ extension World {
 
     mutating func scheduleEnd(of diskOperation: Replica.DiskOperation, on index: Int) {
         disksInHand += 1
-        schedule(.handled(server: index, diskOperation), after: fileRandom.interval(in: profile.sync))
+        let extra = if case .open = diskOperation { servers[index].extraOpeningTime } else { Interval.zero }
+        schedule(.handled(server: index, diskOperation), after: fileRandom.interval(in: profile.sync) + extra)
     }
 
     /// Notifies a node that its disk is open or closed.

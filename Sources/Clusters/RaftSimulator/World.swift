@@ -39,8 +39,11 @@ package struct World: Sendable {
     var auditsItself = true
     /// A node with the disk of another cluster. Its events are not part of this cluster's history.
     var stranger: NodeID?
-    /// The nodes that neither send nor receive ``KnownLogs``, like those before 0.6.0.
+    /// The nodes that neither send nor receive ``KnownLogs`` and addressees, like those before 0.6.0.
     var olderNodes = NodeSet()
+    /// The probability that a message arrives again, so late that its sender or its receiver may have another disk.
+    var stragglers = 0.0
+    static let stragglerDelays = Interval.zero...Interval.seconds(1)
     /// The number of nodes at the start.
     let firstCount: Int
     var clients: [SimulatedClient] = []
@@ -82,38 +85,6 @@ package struct World: Sendable {
     /// When the last message on each link arrives.
     var lastDue: LinkTable<Instant>
     private var actions = Replica.Actions()
-
-    /// A defect that no safety rule covers. Tests use it to check that the audit finds it.
-    package enum Sabotage: String, Hashable, Sendable, CaseIterable {
-        /// Syncs succeed without any effect.
-        case lyingSync = "lying-sync"
-        /// Votes are never written.
-        case forgottenVote = "forgotten-vote"
-        /// Leaders draw no cluster ID.
-        case noClusterID = "no-founding"
-        /// Logs are written in the format that can have sectors of zeros.
-        case unmarkedSectors = "unmarked-sectors"
-        /// A damaged disk is replaced with an earlier copy.
-        case restoredCopy = "restored-copy"
-        /// Removal notices are lost.
-        case lostNotices = "lost-notices"
-        /// Nodes neither state nor check their first members.
-        case noFirstMembers = "no-first-members"
-        /// The salvage of a cluster's only member changes nothing.
-        case keptClusterID = "kept-founding"
-        /// `--replaces` has no effect on a disk from which the node has started before.
-        case ignoredReplaces = "ignored-replaces"
-        /// A node doesn't store that it has lost its disk.
-        case forgottenHalt = "forgotten-halt"
-        /// An empty node doesn't check whether it has had a log.
-        case unnoticedEmptyDisk = "unnoticed-empty-disk"
-        /// An empty node checks whether it has had a log only before it votes.
-        case onlyVotesGuarded = "only-votes-guarded"
-        /// A node doesn't store which nodes have had a log.
-        case forgottenLogs = "forgotten-logs"
-        /// The log of a node that was removed, or left behind by a salvage, is forgotten.
-        case forgottenFormerVoters = "forgotten-former-voters"
-    }
 
     /// Creates the world of `seed`. Its nodes and clients start by themselves, unless `isControlled` is true.
     ///
@@ -167,6 +138,7 @@ package struct World: Sendable {
         replica.appliesLater = profile.appliesLater
         replica.drawsClusterID = drawsClusterIDs
         replica.checksFirstMembers = drawsClusterIDs && !sabotage.contains(.noFirstMembers)
+        replica.probesNewVoters = replica.checksFirstMembers && !sabotage.contains(.unprobedVoters)
         return replica
     }
 
@@ -295,7 +267,9 @@ package struct World: Sendable {
             guard profile.changesOnElection, case .node(_, _, .raft(.roleChanged(let change))) = event else { continue }
             if change.role == .leader { schedule(.elected(server: index), after: .zero) }
         }
-        for (message, number) in actions.messages { send(message, number: number) }
+        for (message, number) in actions.messages {
+            send(sabotage.isEmpty ? message : sabotaged(message), number: number)
+        }
         for (notice, peer) in actions.notices { send(notice, from: servers[index].id, to: peer) }
         if actions.hasWrites {
             write(actions.writes, clusterID: actions.clusterID, identity: actions.identity, of: index)
@@ -305,13 +279,6 @@ package struct World: Sendable {
         if let diskOperation = actions.diskOperation { handle(diskOperation, of: index) }
         for forwarded in actions.forwarded { send(forwarded, from: index) }
         for (reply, requester) in actions.replies { send(reply, to: requester, from: index) }
-    }
-
-    private func sabotaged(_ write: Write) -> Write {
-        guard sabotage.contains(.forgottenVote) else { return write }
-        var write = write
-        write.hardState?.vote = nil
-        return write
     }
 
     private mutating func scheduleWake(_ index: Int, by deadline: Instant?) {
@@ -352,6 +319,9 @@ package struct World: Sendable {
         if !areFaultsOver, random.chance(profile.duplication) {
             schedule(.delivery(message, number: number), after: random.interval(in: profile.latency))
         }
+        if stragglers > 0, random.chance(stragglers) {
+            schedule(.delivery(message, number: number), after: random.interval(in: World.stragglerDelays))
+        }
     }
 
     /// Sends a notice. This draws no random number, so that known seeds stay the same.
@@ -363,9 +333,16 @@ package struct World: Sendable {
     private mutating func deliver(_ message: Message, number: UInt64) {
         let index = index(of: message.to)
         if cuts[ClusterState.LinkID(from: message.from, to: message.to)] { return emitLost(number, message, .cut) }
-        guard servers[index].replica.isRunning else { return emitLost(number, message, .unreachable) }
+        guard servers[index].replica.isRunning else {
+            if isHeardReading(index) { handle(.peerIsReading(message.to), on: self.index(of: message.from)) }
+            return emitLost(number, message, .unreachable)
+        }
         var message = message
-        if let stamp = message.knownLogs, !passes(stamp, of: message) { message.knownLogs = nil }
+        if olderNodes.contains(message.from) || olderNodes.contains(message.to) {
+            message.knownLogs = nil
+            message.addressee = .unknown
+        }
+        if !sabotage.isEmpty, !sabotageArrival(of: &message) { return emitLost(number, message, .chance) }
         step(.message(message, number: number), on: index)
         guard profile.reading > .zero else { return endTurn(of: index) }
         guard !servers[index].isReading else { return }
@@ -373,15 +350,10 @@ package struct World: Sendable {
         schedule(.read(server: index, run: servers[index].replica.runCount), after: profile.reading)
     }
 
-    /// Whether the receiver of `message` gets to see its stamp.
-    private func passes(_ stamp: KnownLogs.Stamp, of message: Message) -> Bool {
-        if olderNodes.contains(message.from) || olderNodes.contains(message.to) { return false }
-        guard !sabotage.isEmpty, servers[index(of: message.to)].replica.node?.raft.log.last == .zero else {
-            return true
-        }
-        if sabotage.contains(.forgottenFormerVoters) { return stamp.voters.contains(message.to) }
-        if case .voteRequest = message.body { return !sabotage.contains(.unnoticedEmptyDisk) }
-        return sabotage.isDisjoint(with: [.unnoticedEmptyDisk, .onlyVotesGuarded])
+    /// Whether a standalone node that doesn't run yet turns its callers away, because it reads a used disk.
+    private func isHeardReading(_ index: Int) -> Bool {
+        guard drawsClusterIDs, !sabotage.contains(.silentStart) else { return false }
+        return servers[index].replica.isReadingDisk && Identity.exists(on: servers[index].disk)
     }
 
     /// Ends a node's turn after it has read all messages that arrived together.

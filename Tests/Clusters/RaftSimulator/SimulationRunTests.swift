@@ -117,9 +117,27 @@ struct SimulationRunTests {
         #expect(isFound)
     }
 
+    /// Each with a part of the verdict that it must cause.
+    private static let volumeDefects: [World.Sabotage: String] = [
+        .ignoredOldDisk: "doesn't work on its right disk", .borrowedAcknowledgement: "its disk was replaced",
+        .forgottenPromise: "runs on an outdated copy", .unaddressedEntries: "its disk was replaced",
+        .unaddressedVotes: "Leader Completeness", .silentStart: "while a survivor read its disk",
+        .unprobedVoters: "the cluster has stopped",
+    ]
+
+    @Test("the operator's mistakes with volumes reveal each missing safeguard", arguments: volumeDefects)
+    func volumes(kind: World.Sabotage, verdict: String) {
+        let isFound = (1...100 as ClosedRange<UInt64>).contains { seed in
+            var run = SimulationRun(
+                seed: seed, nodes: 5, duration: .milliseconds(1), sabotage: [kind], withAccident: true)
+            return if case .stuck(let reason) = run.run() { reason.contains(verdict) } else { false }
+        }
+        #expect(isFound)
+    }
+
     @Test(
         "the simulator finds each other defect that no safety rule covers",
-        arguments: World.Sabotage.allCases.filter { !operatorsDefects.contains($0) })
+        arguments: World.Sabotage.allCases.filter { !operatorsDefects.contains($0) && volumeDefects[$0] == nil })
     func sabotage(kind: World.Sabotage) {
         let isFound = (1...100 as ClosedRange<UInt64>).contains { seed in
             var simulationRun = SimulationRun(

@@ -1,0 +1,74 @@
+import RaftCore
+import RaftReplica
+
+// What must be true after the operator has mixed up volumes, and the repair that needs no more than the right disks.
+
+extension Operator {
+    private typealias Member = Configuration.Member
+
+    /// Checks that each voter on another disk than the counted one says so, and that no leader takes it for working.
+    mutating func checkWrongDisks() throws(Verdict) {
+        try wait(.milliseconds(500))
+        for leader in leaders {
+            guard let raft = world.servers[leader].replica.node?.raft else { continue }
+            if raft.configuration.contains(raft.id), !raft.isVoter, raft.configuration.isSettled {
+                throw failure("\(raft.id) leads from a disk that doesn't count")
+            }
+        }
+        guard let leader = servingLeader else { return }
+        let answering = world.servers[leader].replica.answeringVoters(at: world.time(on: leader)) ?? []
+        for voter in votersOnWrongDisks {
+            let replica = world.servers[world.index(of: voter.id)].replica
+            guard replica.node?.raft.leader == world.servers[leader].id else { continue }
+            if replica.standing == .voter || answering.contains(voter.id) {
+                throw failure("\(voter.id) passes for a voter, although its disk doesn't count")
+            }
+        }
+    }
+
+    /// Mounts the disks that count. Every voter must then work without a command. Finally adds all other nodes again.
+    mutating func repairVolumes() throws(Verdict) {
+        for _ in 1...20 {
+            try mountCountedDisks()
+            try wait(.milliseconds(500))
+            guard let leader = servingLeader, let members = latestMembers, members.isSettled else { continue }
+            guard members.voters.allSatisfy({ isWorking(world.index(of: $0), under: leader) }) else { continue }
+            let others = NodeSet(world.servers.map { $0.id }).subtracting(members.voters)
+            if others.isEmpty { return }
+            change(adding: others, removing: [], at: leader)
+        }
+        throw failure("a voter doesn't work on its right disk: \(world.whyStuck)")
+    }
+
+    private mutating func mountCountedDisks() throws(Verdict) {
+        for voter in votersOnWrongDisks {
+            let place = shelf.firstIndex { Member(id: $0.raft.id, incarnation: $0.raft.incarnation) == voter }
+            guard let place else { throw failure("the members name a disk of \(voter.id) that has never had a log") }
+            mountVolume(at: place)
+        }
+    }
+
+    /// Whether a node has the leader's log, takes itself for a voter, and counts for the leader.
+    func isWorking(_ index: Int, under leader: Int) -> Bool {
+        let (replica, head) = (world.servers[index].replica, world.servers[leader].replica)
+        let isCounted = head.answeringVoters(at: world.time(on: leader))?.contains(replica.id) == true
+        return isCounted && replica.standing == .voter
+            && replica.node?.raft.commitIndex == head.node?.raft.log.lastIndex
+    }
+
+    /// The members according to the most up-to-date log, mounted or not.
+    private var latestMembers: Configuration? {
+        let logs = world.servers.compactMap { $0.replica.node?.raft } + shelf.map { $0.raft }
+        return logs.max { $0.log.last < $1.log.last }?.configuration
+    }
+
+    private var votersOnWrongDisks: [Member] {
+        guard let members = latestMembers else { return [] }
+        return members.members.filter { member in
+            let raft = world.servers[world.index(of: member.id)].replica.node?.raft
+            // An empty node has the first incarnation until it hears of its old log.
+            let isRight = raft?.incarnation == member.incarnation && raft?.log.last != .zero
+            return members.electorate.contains(member.id) && !isRight
+        }
+    }
+}
