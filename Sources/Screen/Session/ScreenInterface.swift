@@ -187,7 +187,7 @@ final class ScreenInterface: UserInterface {
 
     func show() {
         terminal.readsInterrupt = model.readsInterrupt || lastInterrupt != nil
-        guard let drawingDeadline, RealTime.now >= drawingDeadline else { return }
+        guard let drawingDeadline, RealTime.now >= drawingDeadline else { return terminal.catchUp() }
         model.animate(at: RealTime.now)
         let screen = model.screen
         let canvas = screen.draw()

@@ -16,6 +16,9 @@
 #include <unistd.h>
 
 static SCREEN *screen;
+// The descriptor to which ncurses writes, and whose modes it sets. It is a copy of standard output, unless it is diverted.
+static int output = -1;
+static FILE *output_stream;
 
 static void set_modes(void) {
     cbreak();
@@ -51,7 +54,10 @@ bool cn_open(void) {
     // ncurses takes SIGTSTP over if it has its default action, and then discards each Ctrl-Z that comes while it draws.
     signal(SIGTSTP, SIG_IGN);
     // Unlike initscr, newterm answers where the terminal is unknown, instead of ending the process.
-    screen = newterm(NULL, stdout, stdin);
+    output = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0);
+    output_stream = fdopen(output, "w");
+    if (output_stream == NULL) return false;
+    screen = newterm(NULL, output_stream, stdin);
     if (screen == NULL) return false;
     set_term(screen);
     const char *place_cursor = tigetstr("cup");
@@ -74,11 +80,21 @@ bool cn_open(void) {
 void cn_close(void) {
     if (screen == NULL) return;
     endwin();
+    fflush(output_stream);
     delscreen(screen);
     screen = NULL;
 }
 
-void cn_suspend(void) { endwin(); }
+void cn_divert(int descriptor) {
+    fflush(output_stream);
+    dup2(descriptor, output);
+    fcntl(output, F_SETFD, FD_CLOEXEC);
+}
+
+void cn_suspend(void) {
+    endwin();
+    fflush(output_stream);
+}
 
 void cn_resume(void) {
     reset_prog_mode();
@@ -192,12 +208,15 @@ void cn_give_up_output(int number) {
         int nowhere = open("/dev/null", O_WRONLY);
         if (nowhere >= 0) {
             dup2(nowhere, STDOUT_FILENO);
+            dup2(nowhere, output);
             close(nowhere);
         }
         is_given_up = 1;
     }
     // A blocked write continues as soon as the buffer has room. One flush may not be enough for it.
     tcflush(guarded_terminal, TCOFLUSH);
+    // On Linux, a flush doesn't wake the writing thread, but setting the modes does.
+    tcsetattr(guarded_terminal, TCSANOW, &modes_before);
     struct itimerval again = {{0, 0}, {0, 50000}};
     setitimer(ITIMER_REAL, &again, NULL);
     errno = before;

@@ -1,5 +1,5 @@
 /// A pipe whose ends no other process inherits.
-package struct PrivatePipe {
+package struct PrivatePipe: Sendable {
     package let reader: Int32
     package let writer: Int32
 
@@ -12,6 +12,14 @@ package struct PrivatePipe {
             if !isBlocking { _ = fcntl(end, F_SETFL, O_NONBLOCK) }
         }
         (reader, writer) = (ends[0], ends[1])
+    }
+
+    /// Asks for a buffer of this size. Only Linux has that setting.
+    package func enlarge(to bytes: Int32) {
+        #if os(Linux)
+            // F_SETPIPE_SZ, which the headers define only for GNU programs.
+            _ = fcntl(writer, 1_031, bytes)
+        #endif
     }
 
     /// Creates a pipe that wakes a thread. Without it, the program can't work.

@@ -12,6 +12,10 @@ package final class Terminal {
     private let errors: ErrorFile
     private let signals: SignalPipe
     private var shown: Canvas?
+    /// The latest canvas, while the terminal hasn't taken the one before.
+    private var waiting: Canvas?
+    /// `nil` before the first frame, and while ncurses changes the terminal's modes.
+    private var relay: OutputRelay?
     private let keyboard: KeyboardReader
     private var decoder: KeyDecoder
     private var lastMouseReportAt: Int64?
@@ -83,7 +87,7 @@ package final class Terminal {
         // The first screen doesn't wait for the answer. Consoles and serial terminals may print the request.
         if !name.hasPrefix("linux"), !name.hasPrefix("vt") {
             let measurement = measuresSymbols ? KeyDecoder.widthQuery : ""
-            Terminal.write(measurement + decoder.askForBackground(at: RealTime.now))
+            write(measurement + decoder.askForBackground(at: RealTime.now))
         }
     }
 
@@ -108,13 +112,14 @@ package final class Terminal {
 
     /// Restores the terminal, and prints what was written to standard error while the screen was open.
     package func close() {
+        finishOutput()
         awaitAnswers()
         awaitMouseReports()
         keyboard.stop()
         signals.restore()
         leaveModes()
         cn_close()
-        Terminal.clearLine()
+        clearLine()
         cn_unguard_crashes()
         tcsetattr(STDIN_FILENO, TCSANOW, &modesBefore)
         errors.show()
@@ -150,16 +155,31 @@ package final class Terminal {
     // MARK: - Output
 
     /// Shows `canvas`. Only the differences from the previous canvas are written.
+    ///
+    /// This doesn't wait for the terminal. While that is behind, only the latest canvas is kept for ``catchUp()``.
     package func draw(_ canvas: Canvas) {
-        guard canvas != shown else { return }
+        waiting = canvas == shown ? nil : canvas
+        catchUp()
+    }
+
+    /// Shows the canvas that has waited, if the terminal has taken the earlier ones. Call this after ``delay``.
+    package func catchUp() {
+        guard let canvas = waiting, relay?.isBehind != true else { return }
+        relay = relay ?? OutputRelay()
+        cn_divert(output)
         // Terminals that know these marks show everything between them at once.
-        Terminal.write("\u{1b}[?2026h")
+        write("\u{1b}[?2026h")
         for row in 0..<min(canvas.size.rows, size.rows) { draw(row: row, of: canvas) }
         cn_cursor(Int32(canvas.cursor?.row ?? -1), Int32(canvas.cursor?.column ?? 0))
         cn_refresh()
-        Terminal.write("\u{1b}[?2026l")
+        cn_divert(STDOUT_FILENO)
+        write("\u{1b}[?2026l")
         shown = canvas
+        waiting = nil
     }
+
+    /// Waits until the terminal has taken all output, so that ncurses can write to it directly.
+    private func finishOutput() { relay.take()?.finish() }
 
     /// Makes the next ``draw(_:)`` write the whole canvas.
     package func forget() {
@@ -179,20 +199,14 @@ package final class Terminal {
 
     /// Clears the line for the shell's prompt. Without a second screen, it still has the dashboard's keys. A terminal's
     /// description can't be trusted there: GNU screen names a second screen, and by default has none.
-    private static func clearLine() { write("\r\u{1b}[K") }
+    private func clearLine() { write("\r\u{1b}[K") }
 
-    private static func write(_ text: String) {
-        var rest = Array(text.utf8)[...]
-        while !rest.isEmpty {
-            let count = rest.withUnsafeBytes { Platform.write(STDOUT_FILENO, $0.baseAddress, $0.count) }
-            if count < 0, errno == EINTR { continue }
-            guard count > 0 else { return }
-            rest = rest.dropFirst(count)
-        }
-    }
+    private var output: Int32 { relay?.descriptor ?? STDOUT_FILENO }
+
+    private func write(_ text: String) { OutputRelay.write(ArraySlice(text.utf8), to: output) }
 
     /// Copies `text` to the terminal's clipboard, if the terminal allows it.
-    package func copy(_ text: String) { Terminal.write(Clipboard.sequence(for: text)) }
+    package func copy(_ text: String) { write(Clipboard.sequence(for: text)) }
 
     // MARK: - Input
 
@@ -208,8 +222,14 @@ package final class Terminal {
         return keys + decoder.decode([], at: RealTime.now)
     }
 
-    /// The time until a key may be complete without further input, in nanoseconds; `nil` if none is incomplete.
-    package var delay: Int64? { decoder.deadline.map { max(0, $0 - RealTime.now) } }
+    /// The time until a key may be complete without further input, or a canvas can be shown, in nanoseconds; `nil` if
+    /// neither waits.
+    package var delay: Int64? {
+        let key = decoder.deadline.map { max(0, $0 - RealTime.now) }
+        return waiting == nil ? key : min(key ?? .max, Terminal.retryDelay)
+    }
+
+    private static let retryDelay: Int64 = 10_000_000
 
     /// The codes of keys in the terminal's description.
     private static var keyCodes: [[UInt8]: Key] {
@@ -264,13 +284,14 @@ package final class Terminal {
 
     /// Restores the terminal and stops the process. Opens the screen again when the process continues.
     package func suspend() {
+        finishOutput()
         awaitAnswers()
         // A parent process such as `make` may have stopped already, so that the shell has the terminal again. Without
         // this, resetting the terminal would stop this process before it stops itself.
         signal(SIGTTOU, SIG_IGN)
         leaveModes()
         cn_suspend()
-        Terminal.clearLine()
+        clearLine()
         tcsetattr(STDIN_FILENO, TCSANOW, &modesBefore)
         signal(SIGTTOU, SIG_DFL)
         // Stop the whole process group, as shells expect of a job. Unlike SIGSTOP, SIGTSTP is discarded where no shell
@@ -282,6 +303,7 @@ package final class Terminal {
     }
 
     private func resume() {
+        finishOutput()
         cn_resume()
         enterModes()
         resize()
@@ -289,18 +311,18 @@ package final class Terminal {
 
     /// Turns on what ncurses doesn't: marks around pasted text, and the mouse.
     private func enterModes() {
-        Terminal.write("\u{1b}[?2004h")
+        write("\u{1b}[?2004h")
         if reportsMouse { setMouse(true) }
     }
 
     private func leaveModes() {
         if reportsMouse { setMouse(false) }
-        Terminal.write("\u{1b}[?2004l")
+        write("\u{1b}[?2004l")
     }
 
     private func setMouse(_ isOn: Bool) {
         guard hasMouse else { return }
-        Terminal.write(isOn ? "\u{1b}[?1000h\u{1b}[?1006h" : "\u{1b}[?1006l\u{1b}[?1000l")
+        write(isOn ? "\u{1b}[?1000h\u{1b}[?1006h" : "\u{1b}[?1006l\u{1b}[?1000l")
     }
 
     /// The size of the window. Serial lines have none: there `LINES` and `COLUMNS` count.

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// What terminals, keyboards and shells send and set, as tmux hands it on.
@@ -75,22 +76,44 @@ struct TerminalsInTmux {
         #expect(try tmux.screen.contains("only 64 open files"))
     }
 
-    @Test("a signal ends the program, although its terminal takes no output")
-    func blocked() throws {
-        // `script` passes on what the program writes. While it is stopped, it reads nothing.
-        let tmux = try Tmux(columns: 200, rows: 50)
-        try tmux.shell("script -q -c '\(Program.path) --nodes 3 --speed 1' /dev/null; echo ended", until: "leader n")
+    /// Starts a dashboard with a load, and stops its terminal. Returns when a write of the program has blocked.
+    private func block(_ tmux: Tmux, options: String = "") throws -> (script: Int32, program: Int32) {
+        // `script` passes on what the program writes. While it is stopped, it reads nothing. Without job control, the shell
+        // leaves the keyboard to it meanwhile.
+        let command = "\(Program.path) --nodes 3 --speed 1 \(options)"
+        try tmux.shell("set +m; script -q -c '\(command)' /dev/null; echo ended", until: "leader n")
         try tmux.type(":load 200/s\n", until: "load")
         let script = try tmux.process()
         let shell = try #require(Int32(try Program.command(["pgrep", "-P", "\(script)"]).output.dropLast()))
         let children = try Program.command(["pgrep", "-P", "\(shell)"]).output
         let program = Int32(children.dropLast()) ?? shell
         kill(script, SIGSTOP)
-        defer { kill(script, SIGCONT) }
-        // It blocks as soon as the terminal's buffer is full.
         try tmux.wait("a full buffer") { _ in
-            try String(contentsOfFile: "/proc/\(program)/wchan", encoding: .utf8) == "wait_woken"
+            try Program.command(["sh", "-c", "cat /proc/\(program)/task/*/wchan"]).output.contains("wait_woken")
         }
+        return (script, program)
+    }
+
+    @Test("while its terminal takes no output, the dashboard serves calls and checks them")
+    func blockedCalls() throws {
+        let (tmux, port) = (try Tmux(columns: 200, rows: 50), FreePort.any())
+        let (script, _) = try block(tmux, options: "--http \(port) --latency 0ms")
+        defer { kill(script, SIGKILL) }
+        // Their events are several times as many as may wait for a blocked dashboard, which would refuse the rest.
+        let value = String(repeating: "v", count: 100_000)
+        let statuses = (1...100).map { _ in NodeProcesses.ask(port: port, "PUT /kv/large", value).status }
+        #expect(statuses.suffix(20).contains(200))
+        kill(script, SIGCONT)
+        try tmux.type(":load off\n")
+        try tmux.type(":set x 1\n", until: "set x 1: ok")
+        try tmux.wait(for: "linearizable ✓")
+    }
+
+    @Test("a signal ends the program, although its terminal takes no output")
+    func blocked() throws {
+        let tmux = try Tmux(columns: 200, rows: 50)
+        let (script, program) = try block(tmux)
+        defer { kill(script, SIGCONT) }
         kill(program, SIGTERM)
         try tmux.wait("the program's end") { _ in
             try kill(program, 0) != 0

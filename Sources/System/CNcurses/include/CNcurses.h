@@ -20,6 +20,9 @@ bool cn_open(void);
 /// Gives the terminal back as it was.
 void cn_close(void);
 
+/// Makes ncurses write to this descriptor. Only drawing works while it isn't the terminal.
+void cn_divert(int descriptor);
+
 /// Gives the terminal back for a while, and takes it over again.
 void cn_suspend(void);
 void cn_resume(void);
