@@ -31,6 +31,7 @@ package struct PastObstacle: Hashable, Sendable {
         case httpCall
         case size
         case forgotten
+        case gap
 
         /// The beginning of a sentence, which advice can follow.
         package var text: String {
@@ -39,6 +40,7 @@ package struct PastObstacle: Hashable, Sendable {
             case .httpCall: "no what-if during an HTTP call"
             case .size: "no what-if above \(PastLimit.dataBytes >> 20) MiB of data"
             case .forgotten: "that moment is no longer kept"
+            case .gap: "no what-if after the dashboard was blocked for minutes"
             }
         }
 

@@ -12,6 +12,7 @@ extension LiveCluster {
     package func servedNode(of node: NodeID) -> ServedHost? {
         if let known = servedNodes[node] { return known.node }
         guard let host = hosts[node] else { return nil }
+        events.expectHTTPCalls()
         let loop = host.eventLoop
         let (events, clock, numbers, suffix) = (events, clock, callNumbers, ClientHost.randomSuffix)
         let clients = try? loop.submit {

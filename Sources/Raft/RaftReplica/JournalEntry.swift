@@ -20,6 +20,8 @@ package struct JournalEntry: Sendable {
         case plan
         /// Other events, such as a change of the clock, an HTTP call, or a message that a socket has refused.
         case events([Event.Kind], at: Instant)
+        /// The end of the journal, because its reader was too far behind.
+        case gap
     }
 
     /// The numbers of the record's events.
@@ -38,7 +40,7 @@ package struct JournalEntry: Sendable {
     package var bytes: Int {
         let own = 2 * MemoryLayout<JournalEntry>.stride + (kept?.count ?? 0) * Event.weightMin
         switch record {
-        case .created, .copy, .clientsBegan, .plan: return own
+        case .created, .copy, .clientsBegan, .plan, .gap: return own
         case .turn(let turn): return own + turn.bytes
         case .client(let turn): return turn.events.reduce(own + ClientTurn.bytes) { $0 + $1.weight }
         case .events(let events, _): return events.reduce(own) { $0 + $1.weight }

@@ -44,7 +44,7 @@ package final class ClientHost {
     private static let loadPause = TimeAmount.milliseconds(1)
 
     private let callTimeout: Interval
-    /// `nil` without a dashboard.
+    /// `nil` in a node process, whose reader of events is never blocked.
     private let gate: CallGate?
 
     private final class HostedClient {
@@ -66,7 +66,7 @@ package final class ClientHost {
         callTimeout: Interval, onlyNode node: NodeID? = nil
     ) {
         knowsOnlyOne = node != nil
-        gate = events.isRecording ? CallGate(loop: loop, events: events) : nil
+        gate = events.isWeighed ? CallGate(loop: loop, events: events) : nil
         namePrefix = node.map { "\($0)-" } ?? ""
         self.callTimeout = callTimeout
         self.loop = loop
@@ -143,7 +143,12 @@ package final class ClientHost {
     ///   sends it.
     package func request(_ request: Request, once key: String?, completion: @escaping (ClientResult) -> Void) {
         guard let gate, !isOver else { return start(request, once: key, completion: completion) }
-        gate.admit { self.start(request, once: key, completion: completion) }
+        gate.admit { isAdmitted in
+            guard isAdmitted else {
+                return completion(.error("nothing reads the output or the trace of raft-tui: read it, and retry"))
+            }
+            self.start(request, once: key, completion: completion)
+        }
     }
 
     private func start(_ request: Request, once key: String?, completion: @escaping (ClientResult) -> Void) {

@@ -14,7 +14,7 @@ package final class EventQueue: Sendable {
         var batches: [[Event]] = []
         /// The number of waiting events.
         var count = 0
-        /// Their weight, if the queue records a journal.
+        /// Their weight, if the queue ``isWeighed``.
         var weight = 0
         /// The number of the next event.
         var next: UInt64
@@ -23,6 +23,14 @@ package final class EventQueue: Sendable {
         /// True if a notice of dropped events is waiting, and no later event describes a whole log.
         var hasWarned = false
         var entries: [JournalEntry] = []
+        /// True once the journal has ended with a gap. The entries after one would be of no use.
+        var hasGap = false
+
+        mutating func add(_ record: JournalEntry.Record, events: Range<UInt64>, kept: [Event]?) {
+            guard !hasGap else { return }
+            hasGap = entries.count >= EventQueue.entriesMax
+            entries.append(JournalEntry(hasGap ? .gap : record, events: events, kept: kept))
+        }
 
         /// Drops the events that may be dropped. A notice marks the beginning of the gap, because the audit would take
         /// the commit of an entry that it hasn't seen for a violation.
@@ -50,6 +58,7 @@ package final class EventQueue: Sendable {
     private let isSignaled = Atomic<Bool>(false)
     /// True if the queue also carries the entries of a journal.
     package let isRecording: Bool
+    private let hasHTTPCalls = Atomic<Bool>(false)
     private let pipe = WakingPipe()
 
     /// If more events than this wait for the reader, new ones are dropped if they are ``Event/isDroppable``.
@@ -57,6 +66,9 @@ package final class EventQueue: Sendable {
     /// How many waiting events the reader can handle without a visible delay.
     private static let crowdedMin = 5_000
     private static let weightPerFrame = 150_000
+    private static let weightMax = 32 << 20
+    /// If more entries than this wait for the reader, the journal ends.
+    static let entriesMax = 200_000
 
     /// The number of entries for which the reader is woken, even if they have no events.
     private static let silentEntriesMax = 1_000
@@ -69,6 +81,11 @@ package final class EventQueue: Sendable {
 
     /// A descriptor that becomes readable when there are events to take, or ``signal()`` was called.
     package var descriptor: Int32 { pipe.descriptor }
+
+    /// Prepares for HTTP calls, whose events are large and can't be dropped. A ``CallGate`` needs their weight.
+    package func expectHTTPCalls() { hasHTTPCalls.store(true, ordering: .relaxed) }
+
+    var isWeighed: Bool { isRecording || hasHTTPCalls.load(ordering: .relaxed) }
 
     /// Changes when the reader learns that events were dropped. Then every node emits its complete state again.
     var lossEpoch: Int { dropEpoch.load(ordering: .relaxed) }
@@ -84,12 +101,12 @@ package final class EventQueue: Sendable {
     package func emit(_ kinds: [Event.Kind], at moment: Instant, recording record: JournalEntry.Record?) -> UInt64 {
         guard !kinds.isEmpty || record != nil else { return 0 }
         let events = kinds.map { Event(at: moment, sequence: 0, kind: $0) }
-        let weight = isRecording ? kinds.reduce(0) { $0 + $1.weight } : 0
+        let weight = isWeighed ? kinds.reduce(0) { $0 + $1.weight } : 0
         let (numbers, entryCount) = state.withLock { state in
-            let isFull = state.count > EventQueue.queuedMax
-            let events = isFull ? state.thin(events) : events
+            let isThinned = state.count > EventQueue.queuedMax
+            let events = isThinned ? state.thin(events) : events
             let numbers = state.next..<state.next + UInt64(events.count)
-            if let record { state.entries.append(JournalEntry(record, events: numbers, kept: isFull ? events : nil)) }
+            if let record { state.add(record, events: numbers, kept: isThinned ? events : nil) }
             if !events.isEmpty { state.batches.append(events) }
             state.count += events.count
             state.weight += weight
@@ -123,13 +140,16 @@ package final class EventQueue: Sendable {
     var isCrowded: Bool { state.withLock { $0.count } > EventQueue.crowdedMin }
 
     /// Whether more is waiting for a dashboard than it can read between two frames.
-    var isDashboardBehind: Bool { state.withLock { $0.weight } > EventQueue.weightPerFrame }
+    var isDashboardBehind: Bool { isRecording && state.withLock { $0.weight } > EventQueue.weightPerFrame }
+
+    /// Whether so much is waiting that no HTTP call may add to it.
+    var isFull: Bool { state.withLock { $0.weight } > EventQueue.weightMax }
 
     /// Returns the waiting events in the order of their numbers, how many were dropped without a notice, and the
     /// journal's entries for all these.
     package func take() -> (events: [Event], dropped: Int, entries: [JournalEntry]) {
         let taken = state.withLock { state in
-            var taken = State(next: state.next)
+            var taken = State(next: state.next, hasGap: state.hasGap)
             swap(&taken, &state)
             return taken
         }

@@ -53,6 +53,10 @@ package final class InputJournal {
     package func add(_ entries: [JournalEntry]) -> Bool {
         var needsCopies = false
         for entry in entries {
+            if case .gap = entry.record {
+                past.extend(to: .max, obstacle: .gap)
+                return false
+            }
             let plan = entry.isPlan ? plans.removeFirst() : nil
             state.apply(entry, plan: plan)
             keep(entry, plan)

@@ -70,7 +70,7 @@ extension RecordedState {
         case .turn(let turn): lastTurns[turn.node] ?? []
         case .client(let turn): turn.events
         case .events(let events, _): events
-        case .created, .copy, .clientsBegan, .plan: []
+        case .created, .copy, .clientsBegan, .plan, .gap: []
         }
 
     }

@@ -79,6 +79,7 @@ struct RecordedState {
         case .events(let events, let time):
             now = max(now, time)
             for event in events { note(event) }
+        case .gap: break
         }
     }
 
