@@ -26,10 +26,7 @@ extension ClientAudit {
                 && end?.lexicographicallyPrecedes(key) != true
         }
         let all = listed.union(covered).sorted { $0.lexicographicallyPrecedes($1) }
-        for key in all {
-            keys[key, default: KeyAudit(isKnown: isStoreKnown)].begin(
-                call.call, call.request, result: listed.contains(key) ? .ok : .notFound)
-        }
+        for key in all { begin(call, on: key, result: listed.contains(key) ? .ok : .notFound) }
         listings[call.call] = Listing(
             prefix: prefix, keys: all, busyKeys: Set(busyKeys.filter { $0.starts(with: prefix) }))
     }
@@ -46,6 +43,7 @@ extension ClientAudit {
         var wrongKey: Bytes?
         for key in listing.keys {
             let judgement = keys[key]?.end(call.call, isWeak: call.request.isWeakRead)
+            forgetIfAbsent(key)
             if judgement == .undecided || broken.contains(key) {
                 isDecided = false
             } else if judgement == .impossible {

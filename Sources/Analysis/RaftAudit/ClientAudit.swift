@@ -25,6 +25,7 @@ package struct ClientAudit: Sendable {
     private var calls: [UInt64: Call] = [:]
     /// A persistent collection, because the dashboard keeps checkpoints of the audit.
     var keys: TreeDictionary<Bytes, KeyAudit> = [:]
+    var absentKeys = AbsentKeys()
     var broken: Set<Bytes> = []
     /// The open calls that list keys.
     var listings: [UInt64: Listing] = [:]
@@ -168,7 +169,7 @@ package struct ClientAudit: Sendable {
         }
         // Without an effect that a client observed, the call is no part of the key's history.
         guard call.answer != nil || call.isUncertain else { return }
-        keys[key, default: KeyAudit(isKnown: isStoreKnown)].begin(number, request, result: call.answer)
+        begin(call.call, on: key, result: call.answer)
         calls[number]?.isOpen = true
     }
 
@@ -178,6 +179,7 @@ package struct ClientAudit: Sendable {
         if call.isForgettable { calls[number] = nil }
         guard call.isUncertain, call.isOpen, let key = call.call.request.singleKey else { return }
         keys[key]?.settle(number)
+        forgetIfAbsent(key)
     }
 
     private mutating func end(_ call: Call, sequence: UInt64) {
@@ -227,6 +229,7 @@ package struct ClientAudit: Sendable {
         guard !broken.contains(key) else { return unchecked += 1 }
         let isRead = call.call.request.isRead
         let judgement = end(&keys[key, default: KeyAudit(isKnown: isStoreKnown)])
+        forgetIfAbsent(key)
         if isRead { judgedRead = (call.call.call, judgement == .undecided ? nil : judgement == .impossible) }
         if judgement == .possible || call.call.request.isWeakRead { return checked += 1 }
         if judgement == .undecided {

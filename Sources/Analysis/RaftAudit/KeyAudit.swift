@@ -11,6 +11,8 @@ struct KeyAudit: Sendable {
     private var steps = Deque<Step>()
     /// The writes that may be retried, each with the history before its start.
     private var retriable: [UInt64: KeyHistory] = [:]
+    /// True while the key is among the ``AbsentKeys``.
+    var isListedAsAbsent = false
 
     private enum Step: Sendable {
         case begin(UInt64, Request, ClientResult?)
@@ -22,6 +24,9 @@ struct KeyAudit: Sendable {
 
     /// Starts the check of a key that doesn't exist at first or, unless `isKnown`, whose first value is unknown.
     init(isKnown: Bool) { history = KeyHistory(isKnown: isKnown) }
+
+    /// True if there is nothing to remember but that the key doesn't exist.
+    var isAbsent: Bool { retriable.isEmpty && history.isAbsent }
 
     /// Starts a call, which will return `result`; `nil` if that is unknown.
     mutating func begin(_ call: UInt64, _ request: Request, result: ClientResult?) {

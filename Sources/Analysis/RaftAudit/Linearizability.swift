@@ -75,6 +75,11 @@ struct KeyHistory: Sendable {
     /// The history of a key that doesn't exist at first or, unless `isKnown`, whose first value is unknown.
     init(isKnown: Bool = true) { configurations = [Configuration(isAny: !isKnown)] }
 
+    /// True if the key certainly doesn't exist, and no call can still change that.
+    var isAbsent: Bool {
+        open == 0 && untracked.isEmpty && !isLost && configurations.allSatisfy { $0.value == nil && !$0.isAny }
+    }
+
     /// Starts a call, which will return `result`; `nil` if that is unknown.
     mutating func begin(_ call: UInt64, _ request: Request, result: ClientResult?) {
         let free = slots.firstIndex { $0 == nil } ?? slots.count

@@ -82,7 +82,9 @@ struct SafetyAudit: Sendable {
             while Int(node.rawValue) >= servers.count { servers.append(Server()) }
             check(event, of: node, in: term)
         case .sent(let sent): if sent.copyOf == nil { checkSent(sent.message) }
-        case .dropped: for index in servers.indices { servers[index].isLogKnown = false }
+        case .dropped(let count, _):
+            verdict.unchecked += count
+            for index in servers.indices { servers[index].isLogKnown = false }
         case .delivered, .lost, .link, .clock, .stepped, .settings, .load, .called, .attempted, .returned,
             .foreignWrite, .command, .violation, .printed:
             break

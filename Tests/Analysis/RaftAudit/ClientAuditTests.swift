@@ -1,8 +1,9 @@
 import KeyValue
-import RaftAudit
 import RaftCore
 import RaftEvents
 import Testing
+
+@testable import RaftAudit
 
 /// A history of calls, as events.
 private struct History {
@@ -50,6 +51,45 @@ private func set(_ value: String, _ key: String = "x") -> Request {
 private func get(_ key: String = "x") -> Request { .get(key: bytes(key), .readindex) }
 
 private func value(_ text: String) -> ClientResult { .value(bytes(text)) }
+
+struct AbsentKeyTests {
+    private var history = History()
+    private let deletion = Request.write(.delete(key: bytes("x")))
+
+    private mutating func readAbsentKeys() {
+        for number in 100..<12_100 as Range<UInt64> { history.perform(number, get("absent \(number)"), .notFound) }
+    }
+
+    @Test("keys that don't exist take no memory, and are still checked")
+    mutating func emptyAtFirst() {
+        history.perform(1, set("1"), .ok)
+        history.perform(2, deletion, .ok)
+        readAbsentKeys()
+        history.perform(3, .keys(prefix: [], .readindex, page: nil), .keys([]))
+        #expect(history.audit.keys.isEmpty && history.audit.unchecked == 0 && history.isLinearizable)
+        history.perform(4, get(), value("1"))
+        #expect(!history.isLinearizable)
+    }
+
+    @Test("a key is kept while a write with an unknown result may create it")
+    mutating func mayExist() {
+        history.perform(1, set("1"), .unknown)
+        history.perform(2, set("1", "y"), .ok)
+        history.perform(3, get(), .notFound)
+        history.perform(4, get(), value("1"))
+        #expect(history.isLinearizable)
+    }
+
+    @Test("in a store that had keys before, a forgotten deletion makes a read unchecked", arguments: [false, true])
+    mutating func resumed(isLongAgo: Bool) {
+        history.start(1, with: [TermRun(term: Term(1), count: 5)])
+        history.perform(1, deletion, .ok)
+        if isLongAgo { readAbsentKeys() }
+        history.perform(2, get(), value("1"))
+        #expect(history.audit.keys.count < 5_000)
+        #expect(history.isLinearizable == isLongAgo && history.audit.unchecked == (isLongAgo ? 1 : 0))
+    }
+}
 
 struct ClientAuditTests {
     @Test("consecutive calls must have the answers of a single store")

@@ -25,9 +25,12 @@ struct ClientsPage: View {
         if clusterState.isOnlyAsked {
             return .fact("verdict", "nothing is checked on a cluster that is only looked at", .faint)
         }
-        let unchecked = audit.safety.unchecked + audit.clients.unchecked
-        if unchecked > 0 {
-            return .fact("verdict", "no violation found, \(unchecked.of("step", "steps")) not checked", Style(.orange))
+        let unchecked = [(audit.safety.unchecked, "step", "steps"), (audit.clients.unchecked, "call", "calls")]
+            .filter { $0.0 > 0 }.map { $0.0.of($0.1, $0.2) }
+        if !unchecked.isEmpty {
+            let parts = unchecked.joined(separator: " and ")
+            let cause = clusterState.droppedEvents > 0 ? ", because events were dropped" : ""
+            return .fact("verdict", "no violation found, \(parts) not checked\(cause)", Style(.orange))
         }
         return .fact("verdict", "safe and linearizable so far", Style(.green, isBold: true))
     }
