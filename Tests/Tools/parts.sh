@@ -12,7 +12,7 @@ quick="^($quick)Tests"
 # These take longer, but need no socket, terminal or other process either. So a process can run a whole module.
 computing="$quick|^(Dashboard|EffectRunner|Futures|Homework|RaftSimulator|RaftStorage)Tests|PictureTests"
 # The tests that take minutes, or need more than the program and tmux.
-slow='EtcdLessons|ProgramTests.TransferTests'
+slow='EtcdLessons|ProgramTests.TransferTests|ProgramTests.VolumeRounds'
 
 # tests_in DIRECTORY MODE: prints the command that runs the tests of a build, without XCTest. Only on Linux are they a
 # program. Elsewhere, Swift runs them, with the options of this mode of build.sh.

@@ -3,14 +3,19 @@ import Foundation
 import Platform
 import Testing
 
-/// Three nodes in processes of their own, as an operator runs them.
+/// Nodes in processes of their own, as an operator runs them.
 final class NodeProcesses {
     let directory: TemporaryDirectory
-    private let ports = (0..<6).map { _ in FreePort.any() }
+    let all: ClosedRange<Int>
+    /// The program that nodes run from their next start on.
+    var program = Program.path
+    private let ports: [Int]
     private var processes: [Int: pid_t] = [:]
     private static let token = "72e1fa6eb3edae89076f2103770ba10a350c06c7e86d939e8f71bbd1f5a0825d"
 
-    init() throws {
+    init(count: Int = 3) throws {
+        all = 1...count
+        ports = (0..<2 * count).map { _ in FreePort.any() }
         directory = try TemporaryDirectory()
         try "a secret that is long enough for tests".write(toFile: path("secret"), atomically: false, encoding: .utf8)
     }
@@ -19,13 +24,13 @@ final class NodeProcesses {
 
     func path(_ name: String) -> String { "\(directory.path)/\(name)" }
 
-    var addresses: String { (1...3).map { "127.0.0.1:\(ports[$0 + 2])" }.joined(separator: ",") }
+    var addresses: String { all.map { "127.0.0.1:\(httpPort(of: $0))" }.joined(separator: ",") }
 
     func arguments(of node: Int, isAlone: Bool = false) -> [String] {
-        let peers = (1...3).filter { $0 != node }.map { "\($0)=127.0.0.1:\(ports[$0 - 1])" }.joined(separator: ",")
+        let peers = all.filter { $0 != node }.map { "\($0)=127.0.0.1:\(ports[$0 - 1])" }.joined(separator: ",")
         return [
             "node", "--id", "\(node)", "--raft", "127.0.0.1:\(ports[node - 1])", "--http",
-            "127.0.0.1:\(ports[node + 2])",
+            "127.0.0.1:\(httpPort(of: node))",
             "--data-dir", directory.path, "--secret-file", path("secret"),
         ] + (isAlone ? [] : ["--peers", peers])
     }
@@ -49,11 +54,12 @@ final class NodeProcesses {
         try launch(4, arguments)
     }
 
-    private func launch(_ node: Int, _ arguments: [String]) throws {
+    /// Starts a process, without waiting for it.
+    func launch(_ node: Int, _ arguments: [String]) throws {
         let log = open(path("\(node).log"), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
         defer { close(log) }
         processes[node] = try ChildProcess.start(
-            Program.path, arguments, environment: [:], descriptors: [nil, nil, log], group: getpgrp())
+            program, arguments, environment: [:], descriptors: [nil, nil, log], group: getpgrp())
     }
 
     func kill(_ nodes: Int..., with signal: Int32 = SIGKILL) {
@@ -71,7 +77,7 @@ final class NodeProcesses {
         NodeProcesses.ask(port: httpPort(of: node), request, body)
     }
 
-    func httpPort(of node: Int) -> Int { ports[node + 2] }
+    func httpPort(of node: Int) -> Int { ports[all.count + node - 1] }
 
     static func ask(port: Int, _ request: String, _ body: String = "") -> (status: Int, body: String) {
         guard let socket = try? TestSocket(to: port) else { return (0, "") }
@@ -111,7 +117,7 @@ final class NodeProcesses {
     func wait(_ what: String, until isDone: () throws -> Bool) throws {
         let end = Date.now.addingTimeInterval(120)
         while try !isDone() {
-            try #require(Date.now < end, "waited in vain for \(what): \((1...3).compactMap { try? log(of: $0) })")
+            try #require(Date.now < end, "waited in vain for \(what): \(all.compactMap { try? log(of: $0) })")
             usleep(20_000)
         }
     }

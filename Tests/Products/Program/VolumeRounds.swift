@@ -1,0 +1,153 @@
+import Foundation
+import KeyValue
+import RaftAudit
+import RaftCore
+import RaftEvents
+import Synchronization
+import TestSupport
+import Testing
+
+/// HTTP clients that read and write at random nodes, and the audit of their results.
+private final class AuditedClients: Sendable {
+    private struct State {
+        var audit = ClientAudit()
+        var sequence: UInt64 = 0
+        /// Each round has its own key, because the audit gives up on a key with many unknown results.
+        var round: UInt64 = 0
+        var isOver = false
+    }
+
+    private let state = Mutex(State())
+    private let group = DispatchGroup()
+    private let ports: [Int]
+
+    init(ports: [Int]) {
+        self.ports = ports
+        for number in 1...3 as ClosedRange<UInt64> {
+            DispatchQueue.global().async(group: group) { self.work(as: number) }
+        }
+    }
+
+    var checked: Int { state.withLock { $0.audit.checked } }
+
+    func begin(_ round: UInt64) { state.withLock { $0.round = round } }
+
+    func stop() {
+        state.withLock { $0.isOver = true }
+        group.wait()
+    }
+
+    var audit: ClientAudit { state.withLock { $0.audit.finished } }
+
+    private func work(as number: UInt64) {
+        var random = Generator(seed: number)
+        while let round = state.withLock({ $0.isOver ? nil : $0.round }) {
+            let port = ports[Int(random.below(UInt64(ports.count)))]
+            // A node that is down would leave a write with an unknown result.
+            if (try? TestSocket(to: port)) != nil {
+                call(round, writing: random.chance(0.5) ? "\(random.next())" : nil, at: port, as: "c\(number)")
+            }
+            usleep(10_000)
+        }
+    }
+
+    /// Writes or reads the key of a round.
+    @discardableResult
+    func call(_ round: UInt64, writing value: String?, at port: Int, as client: String) -> ClientResult {
+        let key = Bytes("k\(round)".utf8)
+        let request: Request = value.map { .write(.set(key: key, value: Bytes($0.utf8))) } ?? .get(key: key, .readindex)
+        let number = record { .called(ClientCall(client: client, call: $0, request: request)) }
+        let answer = NodeProcesses.ask(port: port, "\(value == nil ? "GET" : "PUT") /kv/k\(round)", value ?? "")
+        let result: ClientResult =
+            switch answer.status {
+            case 200 where value != nil: .ok
+            // A node may be killed between the head of its response and the body.
+            case 200 where !answer.body.isEmpty: .value(Bytes(answer.body.utf8))
+            case 404: .notFound
+            case 503: .notLeader(nil)
+            default: .unknown
+            }
+        record { _ in .returned(ClientReturn(client: client, call: number, result: result)) }
+        return result
+    }
+
+    @discardableResult
+    private func record(_ event: (UInt64) -> Event.Kind) -> UInt64 {
+        state.withLock { state in
+            state.sequence += 1
+            state.audit.check(event(state.sequence), sequence: state.sequence)
+            return state.sequence
+        }
+    }
+}
+
+/// Seeded rounds of mishaps with node processes, while clients work. The seed determines the mishaps, but not their timing.
+///
+/// If `EARLIER_RAFT_TUI` names a released program, the nodes begin with that, and are upgraded one at a time.
+@Suite(.serialized, .timeLimit(.minutes(30)))
+struct VolumeRounds {
+    @Test("after kills and mixed-up volumes, every node works, and the results are linearizable", arguments: [3, 5])
+    func rounds(count: Int) throws {
+        let nodes = try NodeProcesses(count: count)
+        let earlier = ProcessInfo.processInfo.environment["EARLIER_RAFT_TUI"]
+        nodes.program = earlier ?? Program.path
+        try nodes.startAndMeet()
+        let clients = AuditedClients(ports: nodes.all.map(nodes.httpPort))
+        defer { clients.stop() }
+        if earlier != nil { try upgrade(nodes) }
+        let rounds = Effort.rounds(6, thorough: 50)
+        for round in rounds {
+            clients.begin(round)
+            try play(round, on: nodes, clients)
+            try nodes.waitUntilWell()
+        }
+        for round in rounds {
+            let port = nodes.httpPort(of: Int(round) % count + 1)
+            try nodes.wait("the last read") { clients.call(round, writing: nil, at: port, as: "last").isAnswer }
+        }
+        clients.stop()
+        let audit = clients.audit
+        #expect(audit.findings == [] && audit.unchecked == 0)
+        print("\(count) nodes, \(rounds.count) rounds: \(audit.checked) results checked")
+    }
+
+    private func upgrade(_ nodes: NodeProcesses) throws {
+        nodes.program = Program.path
+        for node in nodes.all {
+            nodes.kill(node, with: SIGTERM)
+            try nodes.start(node)
+            try nodes.waitUntilWell()
+        }
+    }
+
+    private func play(_ round: UInt64, on nodes: NodeProcesses, _ clients: AuditedClients) throws {
+        var random = Generator(seed: round, stream: UInt64(nodes.all.count))
+        func awaitCalls() throws {
+            let goal = clients.checked + 20
+            try nodes.wait("some results") { clients.checked >= goal }
+        }
+        func restart(_ victims: [Int]) throws {
+            for node in victims { nodes.kill(node) }
+            for node in victims { try nodes.start(node) }
+        }
+        try awaitCalls()
+        try restart(nodes.all.filter { _ in random.chance(0.3) })
+        let node = Int(random.below(UInt64(nodes.all.count))) + 1
+        let (volume, empty) = ("volume-\(round)", "empty-\(round)")
+        try nodes.swapDisk(of: node, shelving: volume)
+        try nodes.start(node)
+        try nodes.wait(forStatusOf: node, toContain: "came back empty")
+        if random.chance(0.7) { try awaitCalls() }
+        if random.chance(0.3) { try restart([nodes.leader()]) }
+        let isReplaced = random.chance(0.4)
+        if isReplaced { try nodes.removeAndAdd(node) }
+        try nodes.swapDisk(of: node, shelving: empty, mounting: volume)
+        try nodes.start(node)
+        guard isReplaced else { return }
+        try nodes.wait(forStatusOf: node, toContain: "runs on an old disk")
+        #expect(try nodes.status("--strict").status == 1)
+        guard random.chance(0.5) else { return try nodes.removeAndAdd(node) }
+        try nodes.swapDisk(of: node, shelving: volume, mounting: empty)
+        try nodes.start(node)
+    }
+}
