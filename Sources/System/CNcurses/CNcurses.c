@@ -215,6 +215,7 @@ void cn_give_up_output(int number) {
     }
     // A blocked write continues as soon as the buffer has room. One flush may not be enough for it.
     tcflush(guarded_terminal, TCOFLUSH);
+    tcflow(guarded_terminal, TCOON);
     // On Linux, a flush doesn't wake the writing thread, but setting the modes does.
     tcsetattr(guarded_terminal, TCSANOW, &modes_before);
     struct itimerval again = {{0, 0}, {0, 50000}};

@@ -1,5 +1,6 @@
 import Dispatch
 import Platform
+import Synchronization
 
 /// Copies a pipe to the terminal, on a thread of its own.
 ///
@@ -7,6 +8,7 @@ import Platform
 /// events would pile up in memory.
 final class OutputRelay: Sendable {
     private let pipe: PrivatePipe
+    private let isWriting = Atomic<Bool>(false)
     private let ended = DispatchSemaphore(value: 0)
 
     /// Returns `nil` if the process can't create another pipe.
@@ -15,13 +17,15 @@ final class OutputRelay: Sendable {
         // A whole frame must fit, also that of a very large window.
         pipe.enlarge(to: 1 << 20)
         self.pipe = pipe
-        DispatchQueue(label: "raft-tui.output", qos: .userInteractive).async { [ended] in
+        DispatchQueue(label: "raft-tui.output", qos: .userInteractive).async { [self] in
             var buffer = [UInt8](repeating: 0, count: 16_384)
             while true {
                 let count = read(pipe.reader, &buffer, buffer.count)
                 if count < 0, errno == EINTR { continue }
                 guard count > 0 else { break }
+                isWriting.store(true, ordering: .relaxed)
                 OutputRelay.write(buffer[..<count], to: STDOUT_FILENO)
+                isWriting.store(false, ordering: .relaxed)
             }
             ended.signal()
         }
@@ -32,6 +36,9 @@ final class OutputRelay: Sendable {
 
     /// True while earlier output waits in the pipe.
     var isBehind: Bool { RealTime.wait(forReadable: [pipe.reader], nanoseconds: 0)[0] != 0 }
+
+    /// True while the terminal has yet to take some output.
+    var isBusy: Bool { isBehind || isWriting.load(ordering: .relaxed) }
 
     /// Waits until the terminal has taken all output. The relay can't be used afterwards.
     func finish() {

@@ -16,6 +16,8 @@ package final class Terminal {
     private var waiting: Canvas?
     /// `nil` before the first frame, and while ncurses changes the terminal's modes.
     private var relay: OutputRelay?
+    /// SIGTSTP or SIGCONT, until the terminal has taken all output. Handling it earlier could block the main thread.
+    private var waitingSignal: Int32?
     private let keyboard: KeyboardReader
     private var decoder: KeyDecoder
     private var lastMouseReportAt: Int64?
@@ -164,7 +166,7 @@ package final class Terminal {
 
     /// Shows the canvas that has waited, if the terminal has taken the earlier ones. Call this after ``delay``.
     package func catchUp() {
-        guard let canvas = waiting, relay?.isBehind != true else { return }
+        guard let canvas = waiting, waitingSignal == nil, relay?.isBehind != true else { return }
         relay = relay ?? OutputRelay()
         cn_divert(output)
         // Terminals that know these marks show everything between them at once.
@@ -222,11 +224,11 @@ package final class Terminal {
         return keys + decoder.decode([], at: RealTime.now)
     }
 
-    /// The time until a key may be complete without further input, or a canvas can be shown, in nanoseconds; `nil` if
-    /// neither waits.
+    /// The time until a key may be complete without further input, or the terminal may have caught up, in nanoseconds;
+    /// `nil` if nothing waits.
     package var delay: Int64? {
         let key = decoder.deadline.map { max(0, $0 - RealTime.now) }
-        return waiting == nil ? key : min(key ?? .max, Terminal.retryDelay)
+        return waiting == nil && waitingSignal == nil ? key : min(key ?? .max, Terminal.retryDelay)
     }
 
     private static let retryDelay: Int64 = 10_000_000
@@ -261,7 +263,7 @@ package final class Terminal {
 
     /// Returns the meaning of the signals since the last call.
     package func takeSignalEvents() -> [SignalEvent] {
-        signals.takeSignals().compactMap { number in
+        takeSignals().compactMap { number in
             switch number {
             case SIGWINCH:
                 resize()
@@ -274,6 +276,14 @@ package final class Terminal {
             default: return .ended(signal: number)
             }
         }
+    }
+
+    private func takeSignals() -> [Int32] {
+        let numbers = [waitingSignal.take()].compactMap { $0 } + signals.takeSignals()
+        func needsOutput(_ number: Int32) -> Bool { number == SIGTSTP || number == SIGCONT }
+        guard let latest = numbers.last(where: needsOutput), relay?.isBusy == true else { return numbers }
+        waitingSignal = latest
+        return numbers.filter { !needsOutput($0) }
     }
 
     private func resize() {

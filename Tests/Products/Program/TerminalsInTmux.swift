@@ -94,11 +94,14 @@ struct TerminalsInTmux {
         return (script, program)
     }
 
-    @Test("while its terminal takes no output, the dashboard serves calls and checks them")
-    func blockedCalls() throws {
+    @Test(
+        "while its terminal takes no output, the dashboard serves calls and checks them",
+        arguments: [nil, SIGTSTP, SIGCONT])
+    func blockedCalls(after signal: Int32?) throws {
         let (tmux, port) = (try Tmux(columns: 200, rows: 50), FreePort.any())
-        let (script, _) = try block(tmux, options: "--http \(port) --latency 0ms")
+        let (script, program) = try block(tmux, options: "--http \(port) --latency 0ms")
         defer { kill(script, SIGKILL) }
+        if let signal { kill(program, signal) }
         // Their events are several times as many as may wait for a blocked dashboard, which would refuse the rest.
         let value = String(repeating: "v", count: 100_000)
         let statuses = (1...100).map { _ in NodeProcesses.ask(port: port, "PUT /kv/large", value).status }
