@@ -17,6 +17,8 @@ package struct Absence: Hashable, Sendable {
         case lostDisk
         /// A watched node runs on another disk than the one that counts, which may still exist.
         case otherDisk
+        /// A watched node runs on the disk of another cluster.
+        case foreignDisk
         case cutOff(from: Counterpart)
         /// Some messages pass between the node and a majority, but too few links work in both directions.
         case partlyCutOff
@@ -45,6 +47,7 @@ extension ClusterState {
         if !node.isRunning { return isWatched ? .unreachable : .down }
         if node.isPaused { return .paused }
         if node.halted != nil { return .halted }
+        if isWatched, node.exclusion == .foreign || node.exclusion == .alone { return .foreignDisk }
         // A learner's disk is recorded only when it becomes a voter.
         let hasOtherDisk = members.incarnation(of: node.id) != node.incarnation && !members.learners.contains(node.id)
         if hasOtherDisk, remembersDisks { return isWatched ? .otherDisk : .lostDisk }

@@ -70,9 +70,10 @@ package struct Plain: Sendable {
     private mutating func reportOtherDisks() -> [String] {
         let known = votersOnOtherDisks
         votersOnOtherDisks = clusterState.votersOnOtherDisks
+        let remedy = clusterState.leaders.isEmpty ? NodeProblem.remedyWithoutLeader : NodeProblem.remedy
         return votersOnOtherDisks.subtracting(known).map {
             "\(clusterState.now.clockText)  \($0) has no vote, because its disk doesn't count: "
-                + "restart it on the right disk, or \(NodeProblem.remedy(for: $0))"
+                + "restart it on the right disk, or \(remedy($0))"
         }
     }
 

@@ -117,7 +117,7 @@ extension Truth {
         case .down: raft(node) == nil
         case .paused: replicas[node]?.isPaused == true
         case .halted: raft(node)?.violation != nil
-        case .unreachable: false
+        case .unreachable, .foreignDisk: false
         case .disk(let condition): replicas[node]?.disk == condition
         case .lostDisk, .otherDisk:
             configurations.contains {

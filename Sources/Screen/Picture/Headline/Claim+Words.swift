@@ -119,7 +119,7 @@ extension Claim.Scope {
 extension Claim.Remainder {
     fileprivate func forms(without absences: [Absence]) -> [String] {
         let lists = (0..<3).map { length in
-            let clauses = absences.map { $0.reason.forms(of: $0.nodes)[length] }
+            let clauses = absences.map { $0.reason.forms(of: $0.nodes, hasMajority: self != .noMajoritySeen)[length] }
             guard length < 2, let last = clauses.last, clauses.count > 1 else { return clauses.joined(separator: ", ") }
             return clauses.dropLast().joined(separator: ", ") + ", and " + last
         }
@@ -146,7 +146,9 @@ extension Claim.Remainder {
 
 extension Absence.Reason {
     /// Returns a clause in three lengths, the longest first.
-    fileprivate func forms(of nodes: NodeSet) -> [String] {
+    ///
+    /// - Parameter hasMajority: False if no change of members can be the remedy.
+    fileprivate func forms(of nodes: NodeSet, hasMajority: Bool = true) -> [String] {
         func forms(_ clause: String, _ word: String) -> [String] { [clause, clause, "\(nodes) \(word)"] }
         let are = nodes.doing("is", "are")
         switch self {
@@ -164,11 +166,17 @@ extension Absence.Reason {
             return ["\(clause) since \(cause)", "\(clause) (disk lost)", "\(nodes) disk lost"]
         case .otherDisk:
             let clause = nodes.count == 1 ? "\(nodes)'s disk doesn't count" : "the disks of \(nodes) don't count"
+            let restart = nodes.count == 1 ? "restart it on the right disk" : "restart them on the right disks"
             let numbers = nodes.map { "\($0.rawValue)" }.joined(separator: " ")
+            let lastResort =
+                hasMajority ? "type remove \(numbers) and then add \(numbers)" : "see raft-tui salvage --help"
             return [
-                "\(clause) (restart on the right disk, or type remove \(numbers) and then add \(numbers))",
-                "\(clause) (type remove \(numbers), then add \(numbers))", "\(nodes) on wrong disk",
+                "\(clause) (\(restart), or \(lastResort))", "\(clause) (\(restart))",
+                nodes.doing("needs its right disk", "need their right disks"),
             ]
+        case .foreignDisk:
+            let clause = nodes.doing("has the disk", "have disks") + " of another cluster"
+            return ["\(clause) (see raft-tui status)", clause, "\(nodes) of another cluster"]
         case .cutOff(from: .leader(let leader)):
             return [
                 "\(are) cut off from the leader \(leader)", "\(are) cut off from \(leader)",

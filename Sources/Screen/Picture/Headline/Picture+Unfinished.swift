@@ -97,6 +97,7 @@ extension ClusterView {
 
     private func repairs(by leader: NodeState) -> [Claim] {
         let reached = state.nodes.filter { node in
+            guard state.impediment(of: node, among: state.members) != .foreignDisk else { return false }
             let isHeld =
                 state.link(from: leader.id, to: node.id).isHeld || state.link(from: node.id, to: leader.id).isHeld
             return node.id != leader.id && state.reaches(node, from: leader) && node.disk == .ok && !isHeld
