@@ -21,7 +21,8 @@ extension NodeHost {
         let disk = replica.diskHang(at: clock.now) == nil ? [] : [NodeProblem.hangingDisk(of: id)]
         return disk + voteProblems(raft) + (objection.map { [problem(with: $0.peer, $0.objection)] } ?? [])
             + strangers.map {
-                let text = "\($0) has the disk of another cluster, and \(Exclusion.lastCopy); if they aren't needed, "
+                let text =
+                    "\($0) has the disk of another cluster, and \(Exclusion.lastCopy). If the keys aren't needed, "
                 return NodeProblem(with: $0, text + Violation.diskAdvice, isExpectedWhileDown: true)
             }
             + connections.filter {
@@ -37,9 +38,9 @@ extension NodeHost {
             case .proposes(let members):
                 "\(peer) has the first members \(members): start all nodes with the same members, and move away the directory of \(peer) if it still differs"
             case .isReading where endpoint?.problems[peer] == .readingDisk:
-                "\(peer) is still reading its disk, which may have one: wait until \(peer) has started"
+                "\(peer) is still reading its disk, which may belong to one: wait until \(peer) has started"
             case .isReading:
-                "the disk of \(peer) may have one: start \(peer), or restart \(id) if that disk is gone for good"
+                "the disk of \(peer) may belong to one: start \(peer), or restart \(id) if that disk is gone for good"
             case .rejectsNode where endpoint?.problems[peer] == .unlisted:
                 "\(peer) runs without it: \(listingAdvice(for: peer))"
             case .rejectsNode where endpoint?.problems[peer]?.isRejection == true:

@@ -15,18 +15,20 @@ package enum Exclusion: String, Hashable, Sendable, Codable {
         case .removed:
             "\(node) was removed from the cluster: ask another node, or run add \(node.rawValue) in raft-tui watch"
         case .foreign:
-            "\(node) has the disk of another cluster, which was founded separately: \(Exclusion.remedy)"
+            "\(node) has the disk of another cluster, which was founded separately. \(Exclusion.remedy(for: node))"
         case .alone:
-            "\(node) once ran without --peers or was salvaged, and is a cluster of its own: \(Exclusion.remedy)"
+            "\(node) once ran without --peers or was salvaged, and is a cluster of its own. \(Exclusion.remedy(for: node))"
         }
     }
 
     /// The other cluster may be an empty one, which nodes without their disks have founded while this node was down.
     package static let lastCopy: String =
-        "may have the only copy of its keys: to keep them, see raft-tui salvage --help"
+        "may have the only copy of its keys: if its peers lack their volumes, restart them with the volumes, "
+        + "or else see raft-tui salvage --help"
 
     /// A node can't tell a cluster that has stopped from one that is cut off, so only the operator can end this.
-    private static let remedy =
-        "restart it if the other cluster has stopped for good. It \(lastCopy); to join the other cluster without them, "
-        + Violation.diskAdvice
+    private static func remedy(for node: NodeID) -> String {
+        "It \(lastCopy). If its peers have stopped for good, restart \(node). To join them without the keys, "
+            + Violation.diskAdvice
+    }
 }

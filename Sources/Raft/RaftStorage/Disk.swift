@@ -90,7 +90,8 @@ package enum StorageError: Error, Hashable, Sendable, CustomStringConvertible {
             "\(path) is in use by another raft-tui: stop that process first"
         case .damaged(let file, let offset, let reason):
             "\(file) is damaged at byte \(offset): \(reason). Don't restore a copy, which lacks later votes and writes: "
-                + Violation.diskAdvice + ". Without a majority of other nodes, use raft-tui salvage instead"
+                + Violation.diskAdvice + ". Unless a majority of other nodes has the keys, "
+                + "this may be their only copy: use raft-tui salvage instead"
         case .foreign(let path, let reason):
             "\(path) \(reason): correct --id, --cluster or --data-dir"
         case .unknownVersion(let file, let version):

@@ -171,6 +171,8 @@ struct AdviceTests {
         for warning in ["are lost", "become committed", "keeps serving", "Nothing was changed"] {
             #expect(preview.contains(warning))
         }
+        let clusterID = try #require(before.firstMatch(of: /founding ([0-9a-f]+)/)).1
+        #expect(preview.contains("has the cluster ID \(clusterID)."))
         #expect(try Program.run(["log", disk]).output == before)
         try Program.run(["salvage", disk + "/", "--force"])
         #expect(

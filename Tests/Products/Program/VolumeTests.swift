@@ -68,7 +68,7 @@ struct VolumeTests {
         let status = try nodes.status()
         #expect(status.status == 1 && status.errors.hasSuffix("wait until n1 has read its disk\n"), "\(status)")
         nodes.kill(1)
-        try nodes.wait(forStatusOf: 2, toContain: "the disk of n1 may have one")
+        try nodes.wait(forStatusOf: 2, toContain: "the disk of n1 may belong to one")
         try FileManager.default.removeItem(atPath: identity)
         try FileManager.default.moveItem(atPath: nodes.path("identity"), toPath: identity)
     }
@@ -84,6 +84,27 @@ struct VolumeTests {
         try nodes.wait("the advice") { try nodes.status().errors.contains("restart them with the volumes") }
         try nodes.swapDisk(of: 2, shelving: "empty", mounting: "volume-2")
         try nodes.start(2)
+        #expect(try nodes.get("x", at: 2) == "precious")
+    }
+
+    @Test("if the survivor is too late, status says how to get its keys back, and that works")
+    func lateSurvivor() throws {
+        try nodes.startAndMeet()
+        try nodes.set("x", "precious", at: 1)
+        nodes.kill(1)
+        for node in 2...3 { try nodes.swapDisk(of: node, shelving: "volume-\(node)") }
+        try nodes.start(2, 3)
+        try nodes.set("y", "new", at: 2)
+        try nodes.start(1)
+        try nodes.wait(forStatusOf: 1, toContain: "excluded")
+        let status = try nodes.status("--strict")
+        #expect(status.status == 1 && status.output.contains("restart them with the volumes"), "\(status)")
+        let tmux = try Tmux(columns: 120, rows: 40)
+        try tmux.shell("\(Program.path) watch \(nodes.addresses)", until: "n1 has the disk of another cluster")
+        #expect(try !tmux.screen.contains("repairs"))
+        for node in 2...3 { try nodes.swapDisk(of: node, shelving: "empty-\(node)", mounting: "volume-\(node)") }
+        try nodes.start(2, 3)
+        try nodes.waitUntilWell()
         #expect(try nodes.get("x", at: 2) == "precious")
     }
 

@@ -58,7 +58,10 @@ extension HTTPHandler {
 
     /// Makes a linearizable read, because a node that knows a leader may still be cut off from it.
     func health(_ request: APIRequest) async throws -> Response {
-        guard let status = await node.status() else { throw HTTPError.unavailable("\(node.id) is down") }
+        guard let status = await node.status() else {
+            let state = await node.isReadingDisk() ? "still reading its disk" : "down"
+            throw HTTPError.unavailable("\(node.id) is \(state)")
+        }
         if let reason = status.state.halted ?? status.state.excluded?.sentence(of: node.id) {
             throw HTTPError.unavailable(reason)
         }

@@ -67,10 +67,14 @@ struct SalvageNode: ParsableCommand {
             ]
         }
         let repairs = salvage.recovered.repairs.map { "- Its log is repaired: \($0.sentence)." }
+        let clusterID = String(salvage.recovered.clusterID.number, radix: 16)
         return [
             "\(node), a member of \(salvage.members), becomes the only member of a new cluster.",
-            "Its log ends at entry \(log.last). Of several survivors, choose the one with the highest term there, "
-                + "and then the highest entry.",
+            "Its log ends at entry \(log.last), and has the cluster ID \(clusterID).",
+            "Of several survivors with this ID, choose the one whose last entry has the highest term, "
+                + "and then the highest index.",
+            "A disk with another ID may be from a new cluster that empty nodes have founded: "
+                + "raft-tui log shows what each disk holds.",
             "- Acknowledged writes that \(node) hasn't received are lost.",
             "- All its entries become committed, also those whose clients got no answer.",
             "- If a majority of the old cluster still has its disks, it keeps serving, with different values. "
