@@ -23,11 +23,12 @@ extension Operator {
             guard let leader = servingLeader, world.servers.indices.allSatisfy(isKnownToAll) else { return }
             let followers = world.servers.indices.filter { $0 != leader }
             let follower = followers[pick(followers.count)]
-            switch pick(8) {
+            switch pick(9) {
             case 0: try restoreBackup(of: follower, ledBy: leader)
             case 1: try swapDuringElection(of: follower)
             case 2: try startSlowly(follower)
             case 3: try loseLearner(among: followers, ledBy: leader)
+            case 4: try addOldDiskAgain(among: followers, ledBy: leader)
             default: try swapAtRandom(of: [follower, pick(lists.count)])
             }
             try checkWrongDisks()
@@ -76,9 +77,7 @@ extension Operator {
         confined = (node, nil)
         mount(backup, on: index)
         meet(leader, in: term, index)
-        if leads(leader, in: term), world.servers[index].replica.standing != .halted {
-            throw failure("\(node) runs on an outdated copy of its disk")
-        }
+        if leads(leader, in: term) { try checkHalt(of: index, ledBy: leader) }
         // The copy is thrown away.
         order(.stop(.wipe), on: index)
         confined = nil
@@ -101,6 +100,34 @@ extension Operator {
         try wait(.milliseconds(50))
         for other in others { order(.disk(.ok), on: other) }
         try pass(.milliseconds(500))
+    }
+
+    /// Replaces a disk, and adds the old one again while a voter is down. Then only that disk can be elected, with this voter.
+    private mutating func addOldDiskAgain(among followers: [Int], ledBy leader: Int) throws(Verdict) {
+        let (index, absent, behind, other) = (followers[0], followers[1], followers[2], followers[3])
+        let (node, term) = (world.servers[index].id, world.servers[leader].replica.term)
+        mountEmptyDisk(on: index)
+        let replaced = shelf.count - 1
+        try pass(.milliseconds(500))
+        try removeAndAdd(index)
+        guard isWorking(index, under: leader) else { return }
+        mountVolume(at: replaced)
+        try pass(.seconds(1))
+        try checkNoCampaign(of: index)
+        diary.append("kill \(world.servers[absent].id)")
+        order(.stop(.kill), on: absent)
+        try pass(.milliseconds(500))
+        try removeAndAdd(index)
+        diary.append("kill \(world.servers[behind].id)")
+        order(.stop(.kill), on: behind)
+        try pass(.milliseconds(500))
+        let isAdded = leads(leader, in: term) && isWorking(index, under: leader)
+        diary.append("kill all but \(node), and start the two that were down")
+        for stopped in [leader, other] { order(.stop(.kill), on: stopped) }
+        for started in [absent, behind] { restart(started, with: lists[started]) }
+        for _ in 1...20 where isAdded && servingLeader == nil { try wait(.milliseconds(500)) }
+        if isAdded, servingLeader == nil { throw failure("three voters have their right disks, but elect no leader") }
+        for stopped in [leader, other] { restart(stopped, with: lists[stopped]) }
     }
 
     /// Starts all nodes together, and most of them without their volumes. One survivor has a large disk to read.

@@ -1,4 +1,5 @@
 import RaftCore
+import RaftEvents
 import RaftReplica
 
 // What must be true after the operator has mixed up volumes, and the repair that needs no more than the right disks.
@@ -23,6 +24,34 @@ extension Operator {
             if replica.standing == .voter || answering.contains(voter.id) {
                 throw failure("\(voter.id) passes for a voter, although its disk doesn't count")
             }
+        }
+    }
+
+    /// Checks that a node on an outdated copy of its disk has halted, and that its leader stops counting on it.
+    mutating func checkHalt(of index: Int, ledBy leader: Int) throws(Verdict) {
+        let node = world.servers[index].id
+        guard world.servers[index].replica.standing == .halted else {
+            throw failure("\(node) runs on an outdated copy of its disk")
+        }
+        // Its report is still on the way to the leader.
+        confined = nil
+        connect()
+        mayHalt.insert(node)
+        try wait(.milliseconds(100))
+        mayHalt.remove(node)
+        if world.servers[leader].replica.answeringVoters(at: world.time(on: leader))?.contains(node) == true {
+            throw failure("the leader takes the halted \(node) for a working voter")
+        }
+    }
+
+    /// Checks that a node whose own log names another of its disks starts no election, even after it has forgotten its
+    /// commit index in a restart.
+    mutating func checkNoCampaign(of index: Int) throws(Verdict) {
+        restart(index, with: lists[index])
+        order(.campaign, on: index)
+        guard let raft = world.servers[index].replica.node?.raft, raft.role.name != .follower else { return }
+        if raft.configuration.voters.contains(raft.id), !raft.isVoter {
+            throw failure("\(raft.id) campaigns from a disk that doesn't count")
         }
     }
 
