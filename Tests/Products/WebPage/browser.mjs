@@ -396,6 +396,8 @@ for (const [task, lines] of Object.entries(solutions)) {
     await tab.tapButton('Kill n1')
     await tab.sees(/n1 ✕ down/)
     await tab.tapButton('Undo')
+    // Undo plays the script again, and until then there are no nodes for the menus.
+    await tab.sees(/n1 follower/)
     for (const line of lines) {
       await tab.tapButton('Add a line')
       await tab.tapButton(line)
