@@ -104,7 +104,10 @@ extension Operator {
 
     /// Replaces a disk, and adds the old one again while a voter is down. Then only that disk can be elected, with this voter.
     private mutating func addOldDiskAgain(among followers: [Int], ledBy leader: Int) throws(Verdict) {
-        let (index, absent, behind, other) = (followers[0], followers[1], followers[2], followers[3])
+        let index = followers[0]
+        let absent = followers[1]
+        let behind = followers[2]
+        let other = followers[3]
         let (node, term) = (world.servers[index].id, world.servers[leader].replica.term)
         mountEmptyDisk(on: index)
         let replaced = shelf.count - 1
@@ -148,7 +151,9 @@ extension Operator {
 
     /// Adds a node to three voters, of which one is down and one is slow. The node dies before the slow one has answered.
     private mutating func loseLearner(among followers: [Int], ledBy leader: Int) throws(Verdict) {
-        let (learner, slow, down) = (followers[0], followers[2], followers[3])
+        let learner = followers[0]
+        let slow = followers[2]
+        let down = followers[3]
         let term = world.servers[leader].replica.term
         change(adding: [], removing: NodeSet(followers.prefix(2).map { world.servers[$0].id }), at: leader)
         try pass(.seconds(1))

@@ -2,7 +2,7 @@ import RaftCore
 import RaftEvents
 import RaftReplica
 
-// What must be true after the operator has mixed up volumes, and the repair that needs no more than the right disks.
+// The operator checks the nodes after it has mixed up their volumes. It then mounts the right disks, and every voter must work.
 
 extension Operator {
     private typealias Member = Configuration.Member

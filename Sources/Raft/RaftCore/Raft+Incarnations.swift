@@ -8,7 +8,7 @@
 // only the counted disk's ``Promise``. Its messages always address the counted disk, and state what that one has
 // acknowledged. So an outdated copy of that disk halts at the first message, and any other disk learns that it has no vote.
 
-/// What a leader knew of a voter's counted disk when another disk answered under the same ID.
+/// The progress of a voter's counted disk. The leader keeps it while another disk answers under the same ID.
 struct Promise: Hashable, Sendable {
     let incarnation: Incarnation
     let acknowledged: LogIndex
