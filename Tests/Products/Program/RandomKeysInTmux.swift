@@ -39,7 +39,8 @@ struct RandomKeysInTmux {
     private func settle(_ tmux: Tmux) throws {
         try tmux.type("?/settled")
         // The screen may be read while it is drawn. The end of the key bar is drawn last.
-        try tmux.wait("the help") { $0.contains("Help on 'settled'") && $0.contains("Esc close") }
+        // Ten thousand keys take ten seconds of a core, which the program shares with other tests.
+        try tmux.wait("the help", within: 480) { $0.contains("Help on 'settled'") && $0.contains("Esc close") }
         try tmux.press("Escape")
         try tmux.wait("no help any more") { !$0.contains("Help on ") && showsWayOut($0) }
     }
