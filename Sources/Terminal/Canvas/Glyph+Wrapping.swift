@@ -4,19 +4,35 @@ extension Glyph {
         guard columns > 0 else { return [text] }
         var lines: [String] = []
         var line = ""
-        for word in text.split(separator: " ").flatMap({ pieces(of: String($0), columns: columns) }) {
-            if !line.isEmpty, width(of: line) + 1 + width(of: word) > columns {
+        var taken = 0
+        func add(_ word: String, width: Int) {
+            if !line.isEmpty, taken + 1 + width > columns {
                 lines.append(line)
                 line = ""
             }
-            line += line.isEmpty ? word : " " + word
+            taken = line.isEmpty ? width : taken + 1 + width
+            if !line.isEmpty { line += " " }
+            line += word
+        }
+        for word in words(of: text) {
+            let wordWidth = width(of: word)
+            guard wordWidth > columns else {
+                add(word, width: wordWidth)
+                continue
+            }
+            for piece in pieces(of: word, columns: columns) { add(piece, width: width(of: piece)) }
         }
         return lines + (line.isEmpty ? [] : [line])
     }
 
+    /// Splits a text at its spaces. A frame wraps all steps of a lesson, and bytes are much faster than characters.
+    private static func words(of text: String) -> [String] {
+        guard isPlain(text) else { return text.split(separator: " ").map(String.init) }
+        return Array(text.utf8).split(separator: UInt8(ascii: " ")).map { String(decoding: $0, as: UTF8.self) }
+    }
+
     /// Returns a word in pieces of at most `columns`.
     private static func pieces(of word: String, columns: Int) -> [String] {
-        guard width(of: word) > columns else { return [word] }
         var pieces = [""]
         var taken = 0
         for glyph in all(in: word) {
