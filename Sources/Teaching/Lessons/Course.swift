@@ -17,9 +17,7 @@ package enum Course {
         package var name: String { Course.name(of: shortName, kind) }
         package var text: String { Lesson.text(ofFile: "\(shortName).raft") }
 
-        package var title: String {
-            (try? Script(parsing: String(text.prefix { $0 != "\n" }), nodes: nil))?.title ?? shortName
-        }
+        package var title: String { Course.titles[shortName] ?? shortName }
 
         /// The rule of a story; `nil` for other items.
         package var rule: Rule? { Rule.allCases.first { kind == .story && $0.name == shortName } }
@@ -93,6 +91,11 @@ package enum Course {
 
     /// All items in their order.
     package static let items: [Item] = chapters.flatMap { $0.items }
+
+    /// The title of each item by its short name, from the first line of its script.
+    private static let titles: [String: String] = items.reduce(into: [:]) { titles, item in
+        titles[item.shortName] = (try? Script(parsing: String(item.text.prefix { $0 != "\n" }), nodes: nil))?.title
+    }
 
     /// Returns the item with this name or short name.
     package static func item(named name: String) -> Item? { items.first { $0.shortName == name || $0.name == name } }
