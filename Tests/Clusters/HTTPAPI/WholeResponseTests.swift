@@ -46,7 +46,8 @@ struct WholeResponseTests {
         while let end = rest.prefix(300).firstRange(of: "\r\n\r\n".utf8) {
             let head = String(decoding: rest[..<end.upperBound], as: UTF8.self)
             rest = rest[end.upperBound...]
-            guard let size = head.firstMatch(of: /Content-Length: (\d+)/).flatMap({ Int($0.1) }) else {
+            let length = head.split(separator: "\r\n" as Character).first { $0.hasPrefix("Content-Length: ") }
+            guard let size = length.flatMap({ Int($0.trimmingPrefix("Content-Length: ")) }) else {
                 invitations += 1
                 continue
             }

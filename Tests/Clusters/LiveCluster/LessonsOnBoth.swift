@@ -65,10 +65,10 @@ struct LessonsOnBoth {
     /// Checks that the lesson passes, that no command in it is rejected, and that everything it waits for happens.
     private func check(_ lesson: Lesson, _ performance: Performance, _ circumstances: String = "") {
         performance.check(lesson.name + circumstances)
-        // The lessons on membership show this refusal on purpose.
-        for line in performance.lines where !line.contains(/^remove . → refused: another membership change/) {
-            let isInVain = line.contains("→ refused: ") || line.hasSuffix("→ never happened")
-            #expect(!isInVain, "\(lesson.name)\(circumstances): \(line)")
+        for line in performance.lines where line.contains("→ refused: ") || line.hasSuffix("→ never happened") {
+            // The lessons on membership show this refusal on purpose.
+            let isIntended = line.contains(/^remove . → refused: another membership change/)
+            #expect(isIntended, "\(lesson.name)\(circumstances): \(line)")
         }
     }
 }

@@ -70,7 +70,8 @@ struct HelpTests {
         stage.press(.character("?"), .tab)
         let count = HelpOverlay().rows(at: stage.model.moment).count
         #expect(stage.screen.contains("1 to 18 of \(count)"))
-        for _ in 0..<count { stage.press(.pageDown) }
+        let pages = count / 18
+        for _ in 0..<pages + 3 { stage.press(.pageDown) }
         #expect(stage.screen.contains("\(count - 17) to \(count) of \(count)"))
         stage.press(.up)
         #expect(stage.screen.contains("\(count - 18) to \(count - 1) of \(count)"))

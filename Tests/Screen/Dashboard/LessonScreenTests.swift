@@ -50,24 +50,32 @@ struct LessonScreenTests {
             if played.model.moment.isAsking { #expect(played.model.moment.headline.claims.isEmpty) }
             guard case .question(let question, isAnswered: true) = slide, let asked else { continue }
             #expect(BodyView(asked.moment).picture.area == BodyView(played.model.moment).picture.area)
+            let before = Self.lines(of: asked)
+            let after = Self.lines(of: played.model)
             for text in question.lines.map({ String($0.prefix(12)) })
                 + played.model.moment.picture.cards.map({ "\($0.id) \($0.role.words[0])" })
             {
-                #expect(Self.place(of: text, in: asked) == Self.place(of: text, in: played.model), "\(text)")
+                #expect(Self.place(of: text, in: before) == Self.place(of: text, in: after), "\(text)")
             }
         }
     }
 
-    private static func place(of text: String, in model: Model) -> [Int] {
-        let lines = model.view().text.split(separator: "\n", omittingEmptySubsequences: false).dropFirst(2)
-        return lines.enumerated().flatMap { row, line in
-            line.ranges(of: text).map { [row, line[..<$0.lowerBound].count] }
-        }.first ?? []
+    /// Returns the screen's rows below the lesson's title.
+    private static func lines(of model: Model) -> [String] {
+        model.view().text.split(separator: "\n", omittingEmptySubsequences: false).dropFirst(2).map(String.init)
+    }
+
+    private static func place(of text: String, in lines: [String]) -> [Int] {
+        for (row, line) in lines.enumerated() {
+            if let range = line.firstRange(of: text) { return [row, line[..<range.lowerBound].count] }
+        }
+        return []
     }
 
     /// Returns what the slide mentions, or what happens in the cluster, and isn't drawn.
     private static func missing(from model: Model, _ slide: Slide) -> [String] {
-        let (screen, picture) = (model.view().text, model.moment.picture)
+        let canvas = model.view()
+        let (screen, picture) = (canvas.text, model.moment.picture)
         let drawn = screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst(
             1 + LessonText(model.moment).rows
         )
@@ -81,7 +89,7 @@ struct LessonScreenTests {
         }
         for (key, value) in zip(words, words.dropFirst()) where slide.text.contains("\(key) = \(value)") {
             guard entries.contains("\(key)←\(value)"), model.setup.size.columns >= 80 else { continue }
-            if !model.view().storeTable.contains("\(key)=\(value)") { needed.append(["\(key)←\(value)"]) }
+            if !canvas.storeTable.contains("\(key)=\(value)") { needed.append(["\(key)←\(value)"]) }
         }
         // The last call to begin, and the last one to end.
         let operations = model.run.shownCalls.operations

@@ -173,7 +173,8 @@ final class FactChecker {
         guard voters.subtracting(named).isEmpty else { return ["the headline lacks a voter (\(voters))"] }
         guard moment.showsPicture, session.model.overlays.visible == nil, moment.isLargeEnough else { return [] }
         let picture = BodyView(moment).picture
-        let rows = picture.layout.headline.rows.map { session.model.view().row($0) }
+        let canvas = session.model.view()
+        let rows = picture.layout.headline.rows.map { canvas.row($0) }
         let line = rows.map { $0.map(\.text).joined() }.joined()
         let isWhole = voters.allSatisfy { line.contains(moment.run.spokenNames.put(into: "\($0)")) }
         let saysMore = line.contains(/\+\d+\s+more|…/)
@@ -210,8 +211,8 @@ final class FactChecker {
                 "cut \(moment.hasCutLink)", "past \(moment.isPast)", "frozen \(moment.isFrozen)",
                 "calls \(state.openCalls.count)", "task \(moment.activity.isTask)",
             ]
+        let words = screen.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         func sight(_ value: Any, as forms: [String]) {
-            let words = screen.split(whereSeparator: \.isWhitespace).joined(separator: " ")
             guard let text = forms.first(where: { words.contains($0.prefix(22)) }) else { return }
             let traits = Set(traits + text.split { !$0.isLetter }.map(String.init))
             sightings.add(.init(sentence: text, screen: screen, commands: commands, traits: traits), of: value)
