@@ -23,7 +23,11 @@ final class Tmux {
         try wait(for: "$")
     }
 
-    deinit { _ = try? end() }
+    deinit {
+        // A program saves its run when its terminal closes, and would create the home again after its removal.
+        if let shell = try? shellProcess() { _ = try? Program.command(["pkill", "-KILL", "-s", shell]) }
+        try? end()
+    }
 
     /// Closes the terminal, whatever program is running in it.
     func end() throws { _ = try Program.command(["tmux", "-L", socket, "kill-server"]) }
@@ -89,10 +93,17 @@ final class Tmux {
     /// The screen with the sequences that set colours and attributes.
     var colouredScreen: String { get throws { try tmux("capture-pane", "-p", "-e") } }
 
+    /// Returns the number of the shell's process, which is also that of the terminal's session.
+    private func shellProcess() throws -> String {
+        let answer = try tmux("display-message", "-p", "#{pane_pid}")
+        let number = answer.trimmingCharacters(in: .whitespacesAndNewlines)
+        guard !number.isEmpty else { throw TmuxError(description: "the terminal has no shell") }
+        return number
+    }
+
     /// The number of the program's process.
     func process() throws -> Int32 {
-        let shell = try tmux("display-message", "-p", "#{pane_pid}").trimmingCharacters(in: .whitespacesAndNewlines)
-        let child = try Program.command(["pgrep", "-P", shell]).output
+        let child = try Program.command(["pgrep", "-P", shellProcess()]).output
         return try #require(Int32(child.split(separator: "\n").first ?? ""))
     }
 
