@@ -45,12 +45,17 @@ command_for() {
 }
 
 # patiently COMMAND...: repeats a command while another program has locked the package manager, as automatic updates do
-# on a fresh machine. apt's own option for that doesn't cover all its locks. dnf waits by itself.
+# on a fresh machine. apt's own option for that doesn't cover all its locks, and dnf5 waits by itself only from 5.4 on.
 patiently() {
     local errors status
+    local locked='Could not get lock|unable to lock database|Failed to obtain rpm transaction lock'
     while errors=$(LC_ALL=C "$@" 2>&1 >/dev/null); status=$?; [ $status != 0 ]; do
-        [[ $errors =~ Could\ not\ get\ lock|unable\ to\ lock\ database ]] && [ "${waited:=0}" -lt 900 ] || break
-        [ "$waited" != 0 ] || echo "another program is using the package manager: waiting up to 15 minutes for it ..." >&2
+        [[ $errors =~ $locked ]] && [ "${waited:=0}" -lt 900 ] || break
+        if [ "$waited" = 0 ]; then
+            # pacman's lock outlasts a crash, and its message says which file to remove then.
+            [ "$1" != pacman ] || echo "$errors" >&2
+            echo "another program is using the package manager: waiting up to 15 minutes for it ..." >&2
+        fi
         sleep 3
         waited=$((waited + 3))
     done
