@@ -69,19 +69,18 @@ node-%: setup-node build ## run node-1, node-2 or node-3 in the foreground
 demo: cluster ## write and read keys on three nodes, and kill their leader
 	@Tests/Clusters/StandaloneNode/EndToEnd/demo.sh
 
-check: setup-test $(NODE_CLOCK) ## run the quick tests, or those of MODULE=Picture, without the optimizer; FILTER=word narrows them
-	@Tests/Tools/parts.sh $@
+check: setup-test ## run the tests of MODULE=Picture, or of all modules, in a debug build; FILTER=word narrows them
+test: setup-test ## run the quick tests of every layer, in the build of make try
 
 build-tests: setup-test build
 	@$(SCRIPTS)/build.sh tests
 
-test: build-tests ## run the tests
-test-more: setup-more build-tests $(TESTED_PAGE) ## run what `make test` leaves out: the long tests, and those of the page
-test-long: setup-long build-tests ## run the long tests, with etcd and Go
+test-more: setup-more build-tests $(TESTED_PAGE) ## run all tests whole and optimized, also the long ones and those of the page
+test-long: setup-long build-tests ## run all tests except those of the page; they need etcd and Go
 test-mac: setup-mac build-tests ## check on Linux that the code compiles with Apple's C headers
 test-page: setup-page-tests build $(TESTED_PAGE) ## test raft-tui.html in node, Chromium and WebKit
 goldens: build-tests ## update the expected screens, and the tables and output in the manual: check the difference
-test test-more test-long test-mac test-page goldens:
+check test test-more test-long test-mac test-page goldens:
 	@Tests/Tools/parts.sh $@
 
 test-release: ## run all tests, and the seeded ones with more seeds
@@ -122,5 +121,7 @@ clean: ## delete all build output
 
 # These install what is missing. They come first among prerequisites, so that one call installs everything.
 setup: setup-program
+setup-test: setup-test-tools $(NODE_CLOCK)
+	@:
 setup-%:
 	@$(SCRIPTS)/setup.sh $*

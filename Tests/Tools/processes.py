@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """Runs the Swift tests in several processes, each with one test at a time. A crash names its test, and the tests after it
-run in a new process. No test runs twice."""
+run in a new process. No test runs twice. The long tests are left out, unless RAFT_TUI_ALL_TESTS is 1."""
 
 import argparse
 import contextlib
 import json
+import os
 import re
 import subprocess
 import sys
@@ -16,6 +17,7 @@ SLOW = r"InTmux$|OnBoth$"
 # The longest of each kind, which would otherwise end last and leave a core idle.
 FIRST = r"Lesson|^(EffectRunner|RaftSimulator)Tests"
 PASSED = re.compile("^✔ Test (?!run ).* passed after .*\n".encode(), re.MULTILINE)
+RUNS_ALL = os.environ.get("RAFT_TUI_ALL_TESTS") == "1"
 EVENT_OPTIONS = ["--event-stream-version", "0", "--event-stream-output-path"]
 
 
@@ -33,12 +35,17 @@ def is_slow(test):
 
 
 def run(command, start, tests, skipped):
-    """Runs the tests whose names begin with `start`. Returns whether they passed, and their output."""
-    waiting, has_passed, output = set(tests), True, ""
+    """Runs the tests whose names begin with `start`. Returns whether they passed, their output, and how many were
+    left out."""
+    waiting, has_passed, output, left_out = set(tests), True, "", 0
     is_alone = len(tests) == 1 and not skipped
     while waiting:
-        status, text, begun, ended, kinds = run_once(command, start, skipped, is_alone)
-        begun, ended = begun & waiting, ended & waiting
+        status, text, seen, kinds = run_once(command, start, skipped, is_alone)
+        begun, ended = seen["testStarted"] & waiting, seen["testEnded"] & waiting
+        # When all tests must run, one that is left out counts as lost.
+        if not RUNS_ALL:
+            left_out += len(waiting & seen["testSkipped"])
+            waiting -= seen["testSkipped"]
         has_ended = "runEnded" in kinds
         is_clean = has_ended and "issueRecorded" not in kinds
         output += text
@@ -52,19 +59,19 @@ def run(command, start, tests, skipped):
             output += f'\n✘ Test "{start}" failed after a test was over: its process ended with {end}.\n'
         waiting -= begun | lost
         skipped = skipped + ["^" + re.escape(test) for test in begun]
-    return has_passed, output
+    return has_passed, output, left_out
 
 
 def run_once(command, start, skipped, is_alone):
-    """Returns the exit status and the output of one process, the tests that have begun and ended in it, and the kinds
-    of its events."""
+    """Returns the exit status and the output of one process, the tests that have begun, ended or were left out in it,
+    and the kinds of its events."""
     with tempfile.NamedTemporaryFile("r") as events, tempfile.NamedTemporaryFile() as output:
         words = command + ["--filter", "^" + re.escape(start)]
         words += EVENT_OPTIONS + [events.name]
         words += [word for pattern in skipped for word in ("--skip", pattern)] + ([] if is_alone else ["--no-parallel"])
         process = subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=output, stderr=output)
         text = follow(process, output.name)
-        seen = {"testStarted": set(), "testEnded": set()}
+        seen = {"testStarted": set(), "testEnded": set(), "testSkipped": set()}
         kinds = set()
         for line in events:
             event = json.loads(line)["payload"] if line.endswith("\n") else {}
@@ -72,7 +79,7 @@ def run_once(command, start, skipped, is_alone):
             if event.get("kind") in seen:
                 # The name ends with the place in the source. The list has that only where two names are equal.
                 seen[event["kind"]].update([event["testID"], event["testID"].rpartition("/")[0]])
-        return process.returncode, text, seen["testStarted"], seen["testEnded"], kinds
+        return process.returncode, text, seen, kinds
 
 
 def follow(process: subprocess.Popen, path: str) -> str:
@@ -136,14 +143,16 @@ def main():
     def run_and_print(batch):
         others = [name for name in names if name.startswith(batch[0]) and name not in batch[1]]
         skipped = {name if suites[name] in chosen_suites else suites[name] + "/" for name in others}
-        has_passed, output = run(options.command, *batch, ["^" + re.escape(start) for start in skipped])
-        print(re.sub(r"(?m)^(. Test run |↳ Testing Library|↳ Target Platform).*\n", "", output), end="", flush=True)
-        return has_passed
+        has_passed, output, left_out = run(options.command, *batch, ["^" + re.escape(start) for start in skipped])
+        print(re.sub(r"(?m)^(. Test run |➜ |↳ Testing Library|↳ Target Platform).*\n", "", output), end="", flush=True)
+        return has_passed, left_out
 
     with ThreadPoolExecutor(options.jobs) as pool:
         results = list(pool.map(run_and_print, batches(tests, options.by_module).items()))
-    print(f"Test run with {len(tests)} {'test' if len(tests) == 1 else 'tests'} ended.")
-    sys.exit(0 if all(results) else 1)
+    left_out = sum(count for _, count in results)
+    count = len(tests) - left_out
+    print(f"Test run with {count} {'test' if count == 1 else 'tests'} ended, and {left_out} left out.")
+    sys.exit(0 if all(has_passed for has_passed, _ in results) else 1)
 
 
 if __name__ == "__main__":

@@ -9,6 +9,10 @@ set -uo pipefail
 . assets/scripts/progress.sh
 logs=.build/logs
 mkdir -p "$logs"
+# A test that crashes or is interrupted can't remove its files. The name is short, because that of a socket has a limit.
+TMPDIR=$(mktemp -d "${TMPDIR:-/tmp}/raft-XXXXXX") || exit
+export TMPDIR TMUX_TMPDIR=$TMPDIR
+trap 'rm -rf "$TMPDIR"' EXIT
 
 # What tests, simulations and scripts print when they have passed or failed.
 passed_line='^✔ Test ("|[^ (]+\()|^\| `|, all (safe|passed);|^ok: '
@@ -60,20 +64,21 @@ passed=0 failed=0 status=0
 
 # report INDEX: prints the result of a part that has ended, and adds it to the counts.
 report() {
-    local index=$1 result=0 good bad all
+    local index=$1 result=0 good bad all long
     local name=${names[index]} log=$logs/${names[index]}.log
     wait "${processes[index]}" || result=$?
     good=$(count "$passed_line") bad=$(count "$failed_line")
     # Lines of tests that end at the same time can stand in one line. The last line has the number of all.
     all=$(sed -nE 's/^.*Test run with ([0-9]+) tests? .*/\1/p' "$log" | tail -n 1)
     [ -z "$all" ] || good=$((all - bad))
+    long=$(sed -nE 's/^Test run with .* and ([1-9][0-9]*) left out.*/\1/p' "$log")
     # A script without such lines is one test, and one that ends early has failed.
-    [ "$result" -ne 0 ] || [ $((good + bad)) -gt 0 ] || good=1
+    [ "$result" -ne 0 ] || [ $((good + bad + ${long:-0})) -gt 0 ] || good=1
     [ "$result" -eq 0 ] || [ "$bad" -gt 0 ] || bad=1
     # A part that was killed hasn't noted its end, and the next part may wait for that.
     [ -s "$logs/$name.seconds" ] || echo $SECONDS >"$logs/$name.seconds"
     clear_line
-    echo "$name: $good passed, $bad failed, $(time_text "$(cat "$logs/$name.seconds")")"
+    echo "$name: $good passed, $bad failed, ${long:+$long left to make test-more, }$(time_text "$(cat "$logs/$name.seconds")")"
     passed=$((passed + good)) failed=$((failed + bad))
     [ "$bad" -eq 0 ] && return
     status=1

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # Builds the program, or something that belongs to it.
 #
-# usage: build.sh program | clock | tests | check | page
+# usage: build.sh program | clock | tests | try-tests | check | page
 #        build.sh try ARGUMENT...                 runs the optimized program if it is up to date, or else a quick build
 #        build.sh swift SUBCOMMAND ARGUMENT...    runs Swift with the options of the optimized build
+#        build.sh try-swift SUBCOMMAND ...        runs Swift with the options of make try
 #        build.sh check-swift SUBCOMMAND ...      runs Swift with the options of make check
 . assets/scripts/common.sh
 . assets/scripts/progress.sh
@@ -12,25 +13,31 @@
 export GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864
 
 call_swift() {
-    # Swift 6.4 defaults to another build system, whose products have other names.
-    local options=(--build-system native)
     # With colours, a terminal and a pipe would get two different builds.
-    options+=(--no-color-diagnostics)
+    local options=(--no-color-diagnostics)
+    # Swift 6.4 defaults to another build system, whose products have other names. A later version may have only that one.
+    if "${swift[@]}" build --build-system native --version >/dev/null 2>&1; then options+=(--build-system native); fi
     # The compiler's check of its own intermediate code only costs time. Not every version may have this option.
     if "${swift[@]}" -frontend -disable-llvm-verify -version >/dev/null 2>&1; then
         options+=(-Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify)
     fi
+    # The compiler leaves temporary folders behind.
+    mkdir -p .build/tmp
     # SwiftPM plans the build again whenever the environment differs.
-    env -u FILTER -u MAKEFLAGS -u MAKEOVERRIDES "${swift[@]}" "$1" "${options[@]}" "${@:2}"
+    env -u FILTER -u MAKEFLAGS -u MAKEOVERRIDES TMPDIR="$PWD/.build/tmp" "${swift[@]}" "$1" "${options[@]}" "${@:2}"
 }
 
-# The program and its tests share one build. It is optimized, because simulations need that. Package.swift reads the variable.
-release_swift() { RAFT_TUI_ALL_TESTS=1 call_swift "$1" -c release -debug-info-format none "${@:2}"; }
+# The program, its tests and the benchmarks share one optimized build. Package.swift reads the variable.
+release_swift() { RAFT_TUI_BENCHMARKS=1 call_swift "$1" -c release -debug-info-format none "${@:2}"; }
+
+# The same without the optimizer, which is the quickest way to a whole program.
+try_swift() {
+    release_swift "$1" --scratch-path $try_build -Xswiftc -Onone -Xswiftc -no-emit-module-separately-wmo "${@:2}"
+}
 
 # The build of make check has only the tests of MODULE, and compiles only the files that an edit affects.
 check_swift() {
-    RAFT_TUI_ALL_TESTS='' RAFT_TUI_MODULE=$MODULE call_swift "$1" \
-        --scratch-path $check_build -debug-info-format none "${@:2}"
+    RAFT_TUI_MODULE=$MODULE call_swift "$1" --scratch-path $check_build -debug-info-format none "${@:2}"
 }
 
 prepare_sources() {
@@ -52,13 +59,12 @@ program)
     touch -r .build/begun $binary
     ;;
 try)
-    if ! MAKEFLAGS='' make -q --no-print-directory $binary; then
+    if ! has_optimized_build; then
         assets/scripts/setup.sh program
         Sources/System/CTexts/generate.sh
         echo "Building without the optimizer, in .build/try. That takes a few minutes; make run takes longer, and builds the fast program."
-        release_swift build --product raft-tui --scratch-path .build/try \
-            -Xswiftc -Onone -Xswiftc -no-emit-module-separately-wmo </dev/null
-        binary=.build/try/release/raft-tui
+        try_swift build --product raft-tui </dev/null
+        binary=$try_build/release/raft-tui
     fi
     exec $binary "${@:2}"
     ;;
@@ -70,10 +76,16 @@ tests)
     [ -e $test_bundle ] || echo "Building the tests takes a few minutes."
     with_progress "building the tests" release_swift build --product raft-tuiPackageTests
     ;;
+try-tests)
+    Sources/System/CTexts/generate.sh
+    with_progress "building the program" try_swift build --product raft-tui
+    ! is_linux || cp $node_clock $try_build
+    with_progress "building the tests" try_swift build --product raft-tuiPackageTests
+    ;;
 check)
     Sources/System/CTexts/generate.sh
     [ -d $check_build ] || echo "The first build in $check_build takes a few minutes. After an edit, it takes seconds."
-    if [ "$MODULE" = Program ]; then
+    if [ "${MODULE:-Program}" = Program ]; then
         check_swift build --product raft-tui
         ! is_linux || cp $node_clock $check_build
     fi
@@ -84,5 +96,6 @@ page)
     node Sources/Products/WebPage/build.mjs "$(wasm_builtins)"
     ;;
 swift) release_swift "${@:2}" ;;
+try-swift) try_swift "${@:2}" ;;
 check-swift) check_swift "${@:2}" ;;
 esac

@@ -5,6 +5,7 @@ set -eo pipefail
 binary=.build/release/raft-tui
 node_clock=.build/libraft-tui-clock.so
 test_bundle=.build/release/raft-tuiPackageTests.xctest
+try_build=.build/try
 check_build=.build/check
 # A later etcd than Debian's.
 later_etcd=.build/etcd-3.5/etcd
@@ -21,6 +22,9 @@ fail() {
 has() { command -v "$1" >/dev/null; }
 
 is_linux() { [ "$(uname)" = Linux ]; }
+
+# Whether the optimized program is up to date. make try and make test then use it, instead of a build of their own.
+has_optimized_build() { MAKEFLAGS='' make -q --no-print-directory $binary; }
 
 # Runs the C compiler, preferably the one that Swift uses.
 compile_c() {

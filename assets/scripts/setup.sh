@@ -64,7 +64,7 @@ collect() {
             collect program secrets
             has curl || need curl
             ;;
-        test)
+        test | test-tools)
             collect demo
             has tmux || need tmux
             has ss || ! is_linux || need iproute2 iproute

@@ -1,6 +1,6 @@
+import Effort
 import Futures
 import RaftCore
-import TestSupport
 import Testing
 
 extension Board {
@@ -62,7 +62,7 @@ struct ExhaustiveTests {
     }
 
     @Test(
-        "fates and chances are those of an exhaustive search",
+        "fates and chances are those of an exhaustive search", .long,
         arguments: [(3, 2, 300), (4, 1, 150), (5, 0, 100), (6, 1, 12)])
     func search(nodes: Int, appends: Int, rounds: UInt64) {
         var laterCount = 0

@@ -1,7 +1,7 @@
+import Effort
 import Futures
 import RaftCore
 import Script
-import TestSupport
 import Testing
 
 /// Raft's elections and replication, with messages that are lost, repeated or late.

@@ -1,4 +1,5 @@
 import ClusterControl
+import Effort
 import Futures
 import RaftAudit
 import RaftCore
@@ -6,7 +7,6 @@ import RaftEvents
 import RaftSimulator
 import Script
 import ScriptPlayer
-import TestSupport
 import Testing
 
 /// Checks the answers and their scripts on simulated nodes.
@@ -51,7 +51,7 @@ struct SimulatedTests {
     }
 
     @Test(
-        "the scripts for known questions do what they say",
+        "the scripts for known questions do what they say", .long,
         arguments: [
             QuestionTests.figure7, "1,2 1,2 1,2 1 1,3", "5,6,7 5,8 5,8", "2,2,5 2,2,5 - 2,4,4 3,3", "2,4,7 - 5 5 3",
             "1,2 1,2,3 1,2,3 1,4",
@@ -63,7 +63,7 @@ struct SimulatedTests {
         for seed: UInt64 in 1...2 { try playAll(of: origin, seed: seed) }
     }
 
-    @Test("the scripts for random logs do what they say")
+    @Test("the scripts for random logs do what they say", .long)
     func scripts() throws {
         for seed in Effort.rounds(40, thorough: 600) {
             var random = Generator(seed: seed)
@@ -94,7 +94,8 @@ struct SimulatedTests {
         }.joined()
     }
 
-    @Test("no simulated state is impossible, and after a restart leaders have all safe entries and no doomed one")
+    @Test(
+        "no simulated state is impossible, and after a restart leaders have all safe entries and no doomed one", .long)
     func fates() throws {
         var counts: [String: Int] = [:]
         for seed in Effort.rounds(60, thorough: 2_000) {

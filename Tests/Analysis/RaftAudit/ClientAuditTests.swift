@@ -1,3 +1,4 @@
+import Effort
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -80,7 +81,8 @@ struct AbsentKeyTests {
         #expect(history.isLinearizable)
     }
 
-    @Test("in a store that had keys before, a forgotten deletion makes a read unchecked", arguments: [false, true])
+    @Test(
+        "in a store that had keys before, a forgotten deletion makes a read unchecked", .long, arguments: [false, true])
     mutating func resumed(isLongAgo: Bool) {
         history.start(1, with: [TermRun(term: Term(1), count: 5)])
         history.perform(1, deletion, .ok)
@@ -378,7 +380,7 @@ struct ClientAuditTests {
         #expect(history.isLinearizable)
     }
 
-    @Test("the audit gives the same result as trying every order of the calls", arguments: 0..<40)
+    @Test("the audit gives the same result as trying every order of the calls", arguments: Effort.sample(of: 0..<40))
     func everyOrder(seed: UInt64) {
         var random = Generator(seed: seed)
         var counts = (possible: 0, impossible: 0)

@@ -1,3 +1,4 @@
+import Effort
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -50,7 +51,7 @@ struct WireAuditTests {
         #expect(audit.clients.checked == 17)
     }
 
-    @Test("messages in another order, and disks that are read earlier or later, cause no findings")
+    @Test("messages in another order, and disks that are read earlier or later, cause no findings", .long)
     func disorder() {
         for seed in 1...300 as ClosedRange<UInt64> {
             var random = Generator(seed: seed)

@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import HTTP
 import KeyValue
@@ -88,7 +89,7 @@ import Testing
         #expect(mistake.code == 405 && mistake.text.contains("%2F"))
     }
 
-    @Test("the limit applies to key, old and new value together, and not to their JSON")
+    @Test("the limit applies to key, old and new value together, and not to their JSON", .long)
     func size() async throws {
         let half = Operation.bytesMax / 2
         let (old, new) = (String(repeating: #"\u0001"#, count: half), String(repeating: "y", count: half - 1))

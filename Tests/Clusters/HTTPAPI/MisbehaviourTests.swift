@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import KeyValue
 import RaftCore
@@ -119,7 +120,9 @@ private let host = "Host: localhost\r\n"
         for number in 1...100 { #expect(try await wire.answer().text == "{\"ok\":true,\"value\":\(number)}\n") }
     }
 
-    @Test("requests are answered even if they offer an upgrade, in whatever pieces they arrive", arguments: 0..<20)
+    @Test(
+        "requests are answered even if they offer an upgrade, in whatever pieces they arrive",
+        arguments: Effort.sample(of: 0..<20))
     func upgrades(seed: UInt64) async throws {
         var random = Generator(seed: seed)
         let offers = [

@@ -1,7 +1,7 @@
+import Effort
 import NIOCore
 import NIOHTTP1
 import RaftCore
-import TestSupport
 import Testing
 
 @testable import HTTP

@@ -1,10 +1,10 @@
 import ClusterControl
+import Effort
 import Lessons
 import LiveCluster
 import RaftCore
 import RaftSimulator
 import Script
-import TestSupport
 import Testing
 
 /// The lessons, played on live and simulated clusters like the test scripts, because a lesson's claims must always
@@ -22,7 +22,7 @@ struct LessonsOnBoth {
             return !Lesson.all.contains { $0.text.split(separator: "\n").dropFirst().starts(with: body) }
         }
 
-    @Test("a lesson passes on real nodes", arguments: lessons)
+    @Test("a lesson passes on real nodes", arguments: Effort.sample(of: lessons))
     func live(lesson: Lesson) throws {
         let script = try lesson.script()
         let cluster = try LockstepCluster(nodes: script.nodes)
@@ -30,7 +30,7 @@ struct LessonsOnBoth {
         check(lesson, Performance(of: script, on: cluster))
     }
 
-    @Test("a lesson passes in simulated worlds, with and without latency", arguments: lessons)
+    @Test("a lesson passes in simulated worlds, with and without latency", arguments: Effort.sample(of: lessons))
     func simulated(lesson: Lesson) throws {
         let script = try lesson.script()
         for seed in Effort.rounds(4, thorough: 20) {
@@ -41,7 +41,7 @@ struct LessonsOnBoth {
         }
     }
 
-    @Test("a lesson passes with a pause after every sentence", arguments: lessons)
+    @Test("a lesson passes with a pause after every sentence", .long, arguments: lessons)
     func slow(lesson: Lesson) throws {
         let script = try lesson.script().withPauses(of: .seconds(1))
         for seed in Effort.rounds(1, thorough: 5) {
@@ -51,7 +51,7 @@ struct LessonsOnBoth {
         }
     }
 
-    @Test("a lesson passes if its player is late, as on a busy machine", arguments: lessons)
+    @Test("a lesson passes if its player is late, as on a busy machine", .long, arguments: lessons)
     func late(lesson: Lesson) throws {
         let script = try lesson.script()
         for seed in Effort.rounds(2, thorough: 20) {

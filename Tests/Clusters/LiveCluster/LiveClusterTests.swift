@@ -1,5 +1,6 @@
 import ClusterControl
 import ClusterTime
+import Effort
 import Foundation
 import KeyValue
 import NIOCore
@@ -213,7 +214,9 @@ struct LiveClusterTests {
         }
     }
 
-    @Test("nodes that are killed and revived in quick succession end up in the last requested state", arguments: 0..<10)
+    @Test(
+        "nodes that are killed and revived in quick succession end up in the last requested state", .long,
+        arguments: 0..<10)
     func hurry(seed: UInt64) throws {
         let bench = try ClusterBench(.init(nodes: 3))
         var random = Generator(seed: seed)

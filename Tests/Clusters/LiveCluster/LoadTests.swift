@@ -1,4 +1,5 @@
 import ClusterControl
+import Effort
 import Explanations
 import KeyValue
 import RaftCore
@@ -15,7 +16,7 @@ struct LoadTests {
     }
 
     @Test(
-        "a load has the requested rate, and each of its clients has one open write",
+        "a load has the requested rate, and each of its clients has one open write", .long,
         arguments: ClusterBench.Kind.allCases)
     func rate(kind: ClusterBench.Kind) throws {
         let bench = try ClusterBench(kind)
@@ -45,7 +46,9 @@ struct LoadTests {
         }
     }
 
-    @Test("a load stops while the clock is frozen, on request and with a reset", arguments: ClusterBench.Kind.allCases)
+    @Test(
+        "a load stops while the clock is frozen, on request and with a reset", .long,
+        arguments: ClusterBench.Kind.allCases)
     func ends(kind: ClusterBench.Kind) throws {
         let bench = try ClusterBench(kind)
         try bench.follow { $0.leader?.commit ?? .zero > .zero }

@@ -1,4 +1,5 @@
 import ClusterControl
+import Effort
 import Lessons
 import RaftAudit
 import RaftCore
@@ -10,7 +11,7 @@ import Testing
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct RuleStoriesOnBoth {
     @Test(
-        "a rule's story breaks its property without the rule, and none with it", arguments: Rule.allCases,
+        "a rule's story breaks its property without the rule, and none with it", .long, arguments: Rule.allCases,
         [false, true])
     func story(rule: Rule, keepsRule: Bool) throws {
         let script = try Script(parsing: RuleStory(of: rule, keepsRule: keepsRule).text, nodes: nil)

@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import LiveCluster
 import RaftSimulator
@@ -10,7 +11,7 @@ struct ScriptsOnBoth {
     @Test("there are scripts to play")
     func some() { #expect(TestScripts.names.count >= 20) }
 
-    @Test("a script passes on real nodes", arguments: TestScripts.names)
+    @Test("a script passes on real nodes", arguments: Effort.sample(of: TestScripts.names))
     func live(name: String) throws {
         let script = try script(named: name)
         let cluster = try LockstepCluster(nodes: script.nodes)
@@ -18,7 +19,7 @@ struct ScriptsOnBoth {
         Performance(of: script, on: cluster).check(name)
     }
 
-    @Test("a script passes in simulated worlds", arguments: TestScripts.names)
+    @Test("a script passes in simulated worlds", arguments: Effort.sample(of: TestScripts.names))
     func simulated(name: String) throws {
         let script = try script(named: name)
         for seed in Effort.rounds(4, thorough: 20) {

@@ -1,4 +1,5 @@
 import ClusterControl
+import Effort
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -71,7 +72,7 @@ struct StepTests {
     }
 
     @Test(
-        "steps continue with a stalled disk or a killed node, and end when the clock runs again",
+        "steps continue with a stalled disk or a killed node, and end when the clock runs again", .long,
         arguments: ClusterBench.Kind.allCases)
     func disturbed(kind: ClusterBench.Kind) throws {
         let bench = try ClusterBench(kind)

@@ -1,4 +1,5 @@
 import ClusterControl
+import Effort
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -9,7 +10,7 @@ import TestSupport
 import Testing
 
 /// A saved transcript repeats what was done to a cluster.
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.long, .timeLimit(.minutes(10)))
 struct TranscriptsPlayed {
     /// Scripts that can't be typed by hand: they start with prepared disks, or depend on moments shorter than a
     /// transcript's pauses.

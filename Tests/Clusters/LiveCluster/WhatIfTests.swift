@@ -1,4 +1,5 @@
 import ClusterControl
+import Effort
 import KeyValue
 import NIOCore
 import NodeForHTTP
@@ -19,7 +20,8 @@ import Testing
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct WhatIfTests {
     @Test(
-        "a what-if begins as the real nodes were, stays safe, and converges", arguments: Effort.rounds(4, thorough: 40))
+        "a what-if begins as the real nodes were, stays safe, and converges", .long,
+        arguments: Effort.rounds(4, thorough: 40))
     func anyMoment(seed: UInt64) throws {
         let run = try RecordedRun(seed: seed)
         let live = try run.bench.live
@@ -122,7 +124,7 @@ struct WhatIfTests {
         #expect(try whatIf(of: bench).cluster.members.count == 3)
     }
 
-    @Test("a load continues in a what-if")
+    @Test("a load continues in a what-if", .long)
     func load() throws {
         let bench = try bench()
         try bench.perform("load 200/s")
@@ -155,7 +157,7 @@ struct WhatIfTests {
         #expect(try whatIf(of: bench, after: Int(nearest)).convergesOnceHealed())
     }
 
-    @Test("a what-if can begin at each moment at which a snapshot is taken, sent or installed")
+    @Test("a what-if can begin at each moment at which a snapshot is taken, sent or installed", .long)
     func snapshots() throws {
         let bench = try bench { $0.settings.limits.bytesPerChunkMax = 40 }
         let behind = try #require(bench.clusterState.nodes.first { $0.role == .follower }).id
@@ -175,7 +177,7 @@ struct WhatIfTests {
         }
     }
 
-    @Test("no what-if begins with too much data, but one begins before that, and after a snapshot has freed it")
+    @Test("no what-if begins with too much data, but one begins before that, and after a snapshot has freed it", .long)
     func large() throws {
         let bench = try bench { $0.pastBytes = .max }
         let write = ClientCommand(.write(.set(key: [1], value: Bytes(repeating: 0x61, count: 1_000_000))))
@@ -210,7 +212,7 @@ struct WhatIfTests {
         #expect(live.past == nil && !live.events.isRecording)
     }
 
-    @Test("the turns of a single node, which have no events, neither fill the memory nor push out its past")
+    @Test("the turns of a single node, which have no events, neither fill the memory nor push out its past", .long)
     func silent() throws {
         let bench = try bench { ($0.nodes, $0.pastBytes) = (1, 200_000) }
         try call("incr x", on: bench)

@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import Explanations
 import Foundation
@@ -9,7 +10,9 @@ import Testing
 /// The causes of events in the traces of scripts.
 @Suite(.timeLimit(.minutes(10)))
 struct CauseTests {
-    @Test("every event has an earlier cause, except commands and the beginning", arguments: TestScripts.names)
+    @Test(
+        "every event has an earlier cause, except commands and the beginning",
+        arguments: Effort.sample(of: TestScripts.names))
     func everyEvent(name: String) throws {
         let events = try ScriptTrace.events(of: name)
         for (index, event) in events.enumerated() {
@@ -45,7 +48,9 @@ struct CauseTests {
         }
     }
 
-    @Test("a chain of causes goes back step by step to a command or the beginning", arguments: TestScripts.names)
+    @Test(
+        "a chain of causes goes back step by step to a command or the beginning",
+        arguments: Effort.sample(of: TestScripts.names))
     func everyChain(name: String) throws {
         let events = try ScriptTrace.events(of: name)
         // Chains share most of their links, so each event's cause is searched for only once.

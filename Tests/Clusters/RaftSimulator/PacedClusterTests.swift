@@ -1,4 +1,5 @@
 import ClusterControl
+import Effort
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -65,7 +66,7 @@ final class PacedClusterTests {
         #expect(hasBranched == canBranch)
     }
 
-    @Test("the cluster repeats the same events from any past moment, unless a different command is given there")
+    @Test("the cluster repeats the same events from any past moment, unless a different command is given there", .long)
     func branches() throws {
         cluster.start()
         let elected = events { $0.leader != nil }
@@ -89,7 +90,7 @@ final class PacedClusterTests {
         #expect(other.map(\.sequence) == (1...UInt64(other.count)).map(\.self))
     }
 
-    @Test("a branch keeps the commands from before its moment, but not the later ones")
+    @Test("a branch keeps the commands from before its moment, but not the later ones", .long)
     func orders() throws {
         cluster.start()
         let elected = events { $0.leader != nil }
@@ -103,7 +104,7 @@ final class PacedClusterTests {
         #expect(clusterState(of: other).acknowledgedWrites == 1)
     }
 
-    @Test("a branch from the moment of a command includes the command's effect")
+    @Test("a branch from the moment of a command includes the command's effect", .long)
     func command() throws {
         cluster.start()
         let elected = events { $0.leader != nil }
@@ -119,7 +120,7 @@ final class PacedClusterTests {
         }
     }
 
-    @Test("a branch leaves the cluster as it is")
+    @Test("a branch leaves the cluster as it is", .long)
     func independent() throws {
         cluster.start()
         let elected = events { $0.leader != nil }

@@ -1,4 +1,5 @@
 import ClusterControl
+import Effort
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -70,7 +71,7 @@ struct PlayerTests {
         presented.play(untilStep: 2)
     }
 
-    @Test("repeated steps have the same leaders", arguments: 1...10 as ClosedRange<UInt64>)
+    @Test("repeated steps have the same leaders", arguments: Effort.sample(of: 1...10 as ClosedRange<UInt64>))
     func repeats(seed: UInt64) throws {
         let script =
             "cluster 5\nwait leader\nsay \"One.\"\nkill leader\nwait leader\nsay \"Two.\"\nwait leader\nsay \"Three.\""

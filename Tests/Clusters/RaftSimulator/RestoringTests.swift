@@ -1,4 +1,5 @@
 import ClusterControl
+import Effort
 import Lessons
 import RaftCore
 import RaftEvents
@@ -42,7 +43,7 @@ struct RestoringTests {
 
     @Test(
         "the restored cluster elects a new leader after every step of a lesson, and after its end",
-        arguments: Lesson.all)
+        arguments: Effort.sample(of: Lesson.all))
     func elects(lesson: Lesson) throws {
         let script = try lesson.script()
         let cluster = SimulatedCluster(

@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import Explanations
 import RaftCore
@@ -34,7 +35,7 @@ struct RuleBookTests {
     /// Rules that a cluster already checks when it receives a command.
     private static let refusedBefore: Set<Rule> = [.oneChangeAtATime, .configurationAfterOwnCommit]
 
-    @Test("every line of the rule book is shown by an event of some script")
+    @Test("every line of the rule book is shown by an event of some script", .long)
     func seen() throws {
         var seen: Set<RuleLine> = []
         for name in TestScripts.names {

@@ -1,3 +1,4 @@
+import Effort
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -6,6 +7,7 @@ import Testing
 
 /// Simulated worlds, observed like a lab whose nodes call each other: all messages, each answer with its request, and
 /// nothing else.
+@Suite(.long)
 struct SeenAsCallsTests {
     private struct View {
         var audit = Audit()

@@ -1,3 +1,4 @@
+import Effort
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -6,6 +7,7 @@ import Testing
 
 /// Simulated worlds, observed like another program's nodes: messages out of order, disks and stores some time later,
 /// and no internal state.
+@Suite(.long)
 struct SeenFromOutsideTests {
     private struct View {
         var audit = Audit()

@@ -1,4 +1,4 @@
-import TestSupport
+import Effort
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -9,14 +9,14 @@ import Testing
 struct SimulationRunTests {
     @Test("worlds with random faults keep every property, and recover", arguments: [1, 3, 5])
     func passes(nodes: Int) {
-        for seed in 1...8 as ClosedRange<UInt64> {
+        for seed in Effort.sample(of: 1...8 as ClosedRange<UInt64>) {
             var simulationRun = SimulationRun(seed: seed, nodes: nodes, duration: .seconds(8))
             let verdict = simulationRun.run()
             #expect(verdict == .passed, "seed \(seed), \(nodes) nodes")
         }
     }
 
-    @Test("the same seed gives the same events, and another seed gives others")
+    @Test("the same seed gives the same events, and another seed gives others", .long)
     func sameSeed() {
         func events(_ seed: UInt64) -> [Event] {
             var simulationRun = SimulationRun(seed: seed, nodes: 3, duration: .seconds(3), keepsEvents: true)
@@ -67,7 +67,7 @@ struct SimulationRunTests {
         }
     }
 
-    @Test("a leader is elected even if a sync takes longer than the election timeout", arguments: [false, true])
+    @Test("a leader is elected even if a sync takes longer than the election timeout", .long, arguments: [false, true])
     func slowDisks(preVote: Bool) {
         var profile = FaultProfile()
         profile.settings.options.preVote = preVote
@@ -90,7 +90,8 @@ struct SimulationRunTests {
         }
     }
 
-    @Test("a cluster that is founded under faults doesn't split, and survives its accident", arguments: [3, 4, 5])
+    @Test(
+        "a cluster that is founded under faults doesn't split, and survives its accident", .long, arguments: [3, 4, 5])
     func accidents(nodes: Int) {
         for seed in Effort.rounds(60, thorough: 1_000) {
             var simulationRun = SimulationRun(seed: seed, nodes: nodes, duration: .milliseconds(1), withAccident: true)
@@ -104,7 +105,7 @@ struct SimulationRunTests {
     ]
 
     @Test(
-        "the operator loses a committed entry if nodes forget which cluster or disk they have",
+        "the operator loses a committed entry if nodes forget which cluster or disk they have", .long,
         arguments: operatorsDefects)
     func divergence(kind: World.Sabotage) {
         let isFound = (1...300 as ClosedRange<UInt64>).contains { seed in
@@ -125,7 +126,7 @@ struct SimulationRunTests {
         .unprobedVoters: "the cluster has stopped",
     ]
 
-    @Test("the operator's mistakes with volumes reveal each missing safeguard", arguments: volumeDefects)
+    @Test("the operator's mistakes with volumes reveal each missing safeguard", .long, arguments: volumeDefects)
     func volumes(kind: World.Sabotage, verdict: String) {
         let isFound = (1...100 as ClosedRange<UInt64>).contains { seed in
             var run = SimulationRun(
@@ -136,7 +137,7 @@ struct SimulationRunTests {
     }
 
     @Test(
-        "the simulator finds each other defect that no safety rule covers",
+        "the simulator finds each other defect that no safety rule covers", .long,
         arguments: World.Sabotage.allCases.filter { !operatorsDefects.contains($0) && volumeDefects[$0] == nil })
     func sabotage(kind: World.Sabotage) {
         let isFound = (1...100 as ClosedRange<UInt64>).contains { seed in

@@ -1,3 +1,4 @@
+import Effort
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -55,7 +56,7 @@ struct SmallWorldTests {
     }
 
     @Test(
-        "the same world has the same number of states every time",
+        "the same world has the same number of states every time", .long,
         arguments: [
             (UInt64(1), 1, 0, 515, 13), (1, 1, 1, 3_026, 15), (2, 0, 0, 1_969, 13),
         ])
@@ -65,7 +66,7 @@ struct SmallWorldTests {
         #expect(try walk(bounds) == (states, depth))
     }
 
-    @Test("the reductions lose no states: the full exploration reaches the same ones")
+    @Test("the reductions lose no states: the full exploration reaches the same ones", .long)
     func reductions() {
         let all = [
             bounds(nodes: 2, terms: 2, commands: 1), bounds(nodes: 2, commands: 1, crashes: 1), bounds(crashes: 1),
@@ -95,7 +96,7 @@ struct SmallWorldTests {
     }
 
     @Test(
-        "without a rule a property is broken, and the counterexample is a shortest one",
+        "without a rule a property is broken, and the counterexample is a shortest one", .long,
         arguments: [
             // Two candidates win, each with only its own vote.
             (Rule.majorityElects, Property.electionSafety, 2),
@@ -113,7 +114,7 @@ struct SmallWorldTests {
         #expect(example.finding.sequence == UInt64(length))
     }
 
-    @Test("a committed entry is remembered, even if a node forgets it or never knew it")
+    @Test("a committed entry is remembered, even if a node forgets it or never knew it", .long)
     func commits() throws {
         var exploration = Exploration(bounds: bounds(terms: 2, commands: 2), without: [.commitOnlyProven])
         guard case .broken(let example) = exploration.run(statesMax: 100_000) else {

@@ -1,5 +1,6 @@
 import ClusterControl
 import Dispatch
+import Effort
 import KeyValue
 import NIOCore
 import NodeForHTTP
@@ -299,7 +300,7 @@ struct ServerTests {
         #expect(await others[1].perform(line: "transfer \(own)")?.contains("is paused") == true)
     }
 
-    @Test("a change of the members isn't confirmed while no majority has stored it")
+    @Test("a change of the members isn't confirmed while no majority has stored it", .long)
     func uncommittedChange() async throws {
         let trio = try Trio(hasShortTimeout: true)
         while await trio.servers[0].servedNode.call(.write(.set(key: [1], value: [1])), once: nil) != .ok {}

@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import ClusterControl
 import HTTP
@@ -19,7 +20,7 @@ import WatchedCluster
 struct WatchTests {
     private static let token = "a token"
 
-    @Test("a watcher sees a killed leader go down and another take over, and can read and write")
+    @Test("a watcher sees a killed leader go down and another take over, and can read and write", .long)
     func failover() async throws {
         let trio = try Trio()
         let services = try await Service.all(of: trio, token: Self.token)

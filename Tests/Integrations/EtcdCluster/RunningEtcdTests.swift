@@ -1,4 +1,5 @@
 import ClusterControl
+import Effort
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -97,7 +98,7 @@ final class RunningEtcdTests {
         try wait { cluster.isSettled && $0.nodes.map(\.isRunning) == [true, true, false] }
     }
 
-    @Test("a member that doesn't publish its Raft state is shown by its maintenance status")
+    @Test("a member that doesn't publish its Raft state is shown by its maintenance status", .long)
     func statusAlone() throws {
         var state = FakeMembers.State.three
         for port in 1...3 { state.answers[port]?["/debug/vars"] = nil }

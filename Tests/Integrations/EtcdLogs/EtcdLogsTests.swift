@@ -1,4 +1,4 @@
-import TestSupport
+import Effort
 import RaftCore
 import Testing
 
@@ -115,7 +115,7 @@ struct EtcdLogsTests {
         #expect(diagnose(files).elections.map(\.fits.first?.cause) == [.slowDisk])
     }
 
-    @Test("a log that repeats itself, or whose connection comes and goes, takes limited memory")
+    @Test("a log that repeats itself, or whose connection comes and goes, takes limited memory", .long)
     func memory() {
         let flapping = ["peer \(Self.ids[2]) became active", "peer \(Self.ids[2]) became inactive"]
         for (texts, count) in [(["slow fdatasync"], 10), (flapping, LineStore.linesMax + 1)] {

@@ -1,3 +1,4 @@
+import Effort
 import Essentials
 import OutsideView
 import RaftCore
@@ -54,7 +55,7 @@ struct GobReaderTests {
         #expect(reader.value(gob[end...])?.json == #"{"A":[{"3":"c"}]}"#)
     }
 
-    @Test("a gob that was cut off or changed is read or refused")
+    @Test("a gob that was cut off or changed is read or refused", .long)
     func anyBytes() throws {
         let gob = [UInt8](try #require(Data(base64Encoded: Self.arguments)))
         var random = Generator(seed: 1)

@@ -1,3 +1,4 @@
+import Effort
 import Essentials
 import OutsideView
 import RaftAudit
@@ -150,7 +151,7 @@ struct ShapeObserverTests {
         #expect(world.findings().isEmpty)
     }
 
-    @Test("messages with any fields and numbers are handled")
+    @Test("messages with any fields and numbers are handled", .long)
     func anyNumbers() {
         let names = [
             "term", "candidate_id", "last_log_index", "last_log_term", "prev_log_index", "prev_log_term",
@@ -186,7 +187,7 @@ struct ShapeObserverTests {
         #expect(!world.findings().isEmpty, "such nodes break every rule")
     }
 
-    @Test("old requests without an answer are removed in batches, so that a held link doesn't slow each message")
+    @Test("old requests without an answer are removed in batches, so that a held link doesn't slow each message", .long)
     func unanswered() throws {
         var (observer, reader) = (ShapeObserver(nodes: 2, engine: "test"), MessageReader())
         let read = reader.request(JSONValue(Array(#"{"term":1}"#.utf8)) ?? .null, named: "heartbeat")

@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import Testing
 
@@ -21,7 +22,7 @@ struct AdviceTests {
         try nodes.wait(forStatusOf: node, toContain: #""voter": true"#)
     }
 
-    @Test("a damaged log is replaced, while the only other holder of a write is down")
+    @Test("a damaged log is replaced, while the only other holder of a write is down", .long)
     func damage() throws {
         try nodes.start(1, 2)
         try nodes.set("a", "precious" + String(repeating: "\0", count: 2_048), at: 1)
@@ -42,7 +43,9 @@ struct AdviceTests {
         #expect(try nodes.get("b", at: 3) == "precious")
     }
 
-    @Test("a disk of an earlier cluster is kept out, and so is one of a node that ran alone", arguments: [false, true])
+    @Test(
+        "a disk of an earlier cluster is kept out, and so is one of a node that ran alone", .long,
+        arguments: [false, true])
     func otherFounding(isAlone: Bool) throws {
         try nodes.start(3, isAlone: isAlone)
         if !isAlone { try nodes.start(1) }
@@ -88,7 +91,8 @@ struct AdviceTests {
         #expect(try nodes.get("x", at: 3) == "precious")
     }
 
-    @Test("after two of three nodes have come back empty, the third is salvaged, and they join without an option")
+    @Test(
+        "after two of three nodes have come back empty, the third is salvaged, and they join without an option", .long)
     func twoLostDisks() throws {
         try nodes.startAndMeet()
         nodes.kill(3)
@@ -158,7 +162,7 @@ struct AdviceTests {
         try nodes.wait(forStatusOf: 3, toContain: "was removed")
     }
 
-    @Test("a survivor is salvaged, the old majority stays apart, and the others join with empty disks")
+    @Test("a survivor is salvaged, the old majority stays apart, and the others join with empty disks", .long)
     func salvage() throws {
         try nodes.start(1, 2)
         try nodes.set("x", "1", at: 1)

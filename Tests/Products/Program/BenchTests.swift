@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import Foundation
 import Testing
@@ -20,7 +21,7 @@ struct BenchTests {
         var entries_per_append: Double
     }
 
-    @Test("the results are JSON with an object for each number of clients", arguments: [false, true])
+    @Test("the results are JSON with an object for each number of clients", .long, arguments: [false, true])
     func json(isInMemory: Bool) throws {
         let directory = try TemporaryDirectory()
         let ending = try Program.run(
@@ -41,7 +42,7 @@ struct BenchTests {
         #expect(left.isEmpty, "a fresh directory goes with its cluster")
     }
 
-    @Test("without --json the results are a table")
+    @Test("without --json the results are a table", .long)
     func table() throws {
         let ending = try Program.run(["bench", "--nodes", "1", "--clients", "2", "--seconds", "1", "--memory"])
         let lines = ending.output.split(separator: "\n")

@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import Lessons
 import Script
@@ -58,7 +59,7 @@ struct CommandLineTests {
 
     @Test(
         "invalid arguments are rejected with exit status 64",
-        arguments: [
+        arguments: Effort.sample(of: [
             (["--nodes", "0"], "1 to 9"), (["--nodes", "ten"], "--nodes"),
             (["--port", "70000"], "1 to 65526"), (["--speed", "9"], "--speed"),
             (["--latency", "soon"], "--latency"), (["--frobnicate"], "--frobnicate"), (["run"], "file"),
@@ -89,7 +90,7 @@ struct CommandLineTests {
             (["explore", "--nodes", "6"], "1 to 5"),
             (["explore", "--without", "persistBeforeReply"], "needs --disk-steps"),
             (["explore", "--without", "exactlyOnce"], "--without exactlyOnce"),
-        ])
+        ]))
     func usage(arguments: [String], message: String) throws {
         let ending = try Program.run(arguments, status: 64)
         #expect(ending.errors.contains(message))
@@ -119,7 +120,7 @@ struct CommandLineTests {
     }
 
     @Test(
-        "a program whose reader is gone, or whose disk is full, leaves no files behind",
+        "a program whose reader is gone, or whose disk is full, leaves no files behind", .long,
         arguments: [
             ("yes 'set x 1' | head -n 9999 | \"$0\" run - | head -n 1; echo ${PIPESTATUS[2]}", "141"),
             ("echo 'set x 1' | \"$0\" run --trace /dev/full -; echo $?", "2"),

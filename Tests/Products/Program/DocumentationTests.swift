@@ -1,4 +1,5 @@
 import ArgumentParser
+import Effort
 import Exam
 import Foundation
 import ProgramCluster
@@ -39,7 +40,7 @@ struct DocumentationTests {
         #expect(page.text.matches(of: /(?m)^\| `([a-z-]+)` \| [A-Z]/).map { String($0.1) } == Mistake.names)
     }
 
-    @Test("the tables, screens and output in a page are the program's own", arguments: Page.all)
+    @Test("the tables, screens and output in a page are the program's own", .long, arguments: Page.all)
     func generatedParts(page: Page) throws {
         let text = try page.regenerated()
         guard text != page.text else { return }
@@ -50,7 +51,7 @@ struct DocumentationTests {
         }
     }
 
-    @Test("every command line in a page works, or can at least be parsed", arguments: Page.all)
+    @Test("every command line in a page works, or can at least be parsed", .long, arguments: Page.all)
     func commands(page: Page) throws {
         let directory = try page.readersDirectory()
         for line in page.commandLines {

@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import Lessons
 import Script
@@ -5,7 +6,7 @@ import TestSupport
 import Testing
 
 /// Lessons on real etcd processes, presented in a terminal.
-@Suite(.serialized, .timeLimit(.minutes(20)))
+@Suite(.long, .serialized, .timeLimit(.minutes(20)))
 struct EtcdLessons {
     @Test("a lesson on etcd can be presented by remote control in a small terminal", arguments: Lesson.onEtcd)
     func presented(lesson: Lesson) throws {

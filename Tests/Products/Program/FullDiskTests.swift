@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import Foundation
 import Testing
@@ -46,7 +47,9 @@ import Testing
         #expect(try text("full.jsonl").hasSuffix("}\n"))
     }
 
-    @Test("a trace opens up to its last whole line", arguments: ["{\"at\":5,\"ev", "\0\0\0", "{\"at\0\0\0:1}\n{}\n"])
+    @Test(
+        "a trace opens up to its last whole line", .long,
+        arguments: ["{\"at\":5,\"ev", "\0\0\0", "{\"at\0\0\0:1}\n{}\n"])
     func cut(end: String) throws {
         #expect(try session("set x 17\n", "--trace whole", room: 10_000).status == 0)
         let whole = try Program.run(["check", directory.path + "/whole"]).output

@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import RaftCore
 import Script
@@ -49,7 +50,9 @@ struct GradingTests {
         arguments: ["```\nAnn Ash\nBob Birch\n```\n", "~~~csv\r\nName;Section\r\nAnn Ash;a\r\nBob Birch;b\r\n~~~"])
     func fence(list: String) { #expect(Roster(list).students.map(\.name) == ["Ann Ash", "Bob Birch"]) }
 
-    @Test("a script that misses its task's story keeps its points, but isn't imported, and a guessed encoding is named")
+    @Test(
+        "a script that misses its task's story keeps its points, but isn't imported, and a guessed encoding is named",
+        .long)
     func toCheck() throws {
         try write(texts: ["in/Ann Ash.raft": Self.wrong, "in/Bob Birch.raft": Self.right])
         try write(texts: ["in/3/a.raft": "kil 4", "in/3/b.docx": "PK\u{3}\u{4}\0"])
@@ -60,7 +63,9 @@ struct GradingTests {
             try Files.read(directory.path + "/out/import.csv").contains("Ann Ash,1,\r\nBob Birch,2,7\r\n£ukasz,3,\r\n"))
     }
 
-    @Test("each file of a folder gets its points, or the reason why it gets none, and a second call plays none again")
+    @Test(
+        "each file of a folder gets its points, or the reason why it gets none, and a second call plays none again",
+        .long)
     func folder() throws {
         try write(texts: [
             "in/right.raft": Self.right, "in/wrong.raft": Self.wrong, "in/empty.raft": "# later\n",
@@ -90,7 +95,7 @@ struct GradingTests {
         #expect(try grade("in", "--variant", "spring 27").rows.values.allSatisfy { !$0.contains("passed") })
     }
 
-    @Test("Moodle's archive is read with its table of participants")
+    @Test("Moodle's archive is read with its table of participants", .long)
     func moodle() throws {
         try write(texts: [
             "in/Zoë Ash_11_assignsubmission_file_/mine.raft": Self.right,
@@ -111,7 +116,7 @@ struct GradingTests {
             ])
     }
 
-    @Test("no student gets another one's file, and none is lost or listed twice")
+    @Test("no student gets another one's file, and none is lost or listed twice", .long)
     func confusions() throws {
         try write(texts: [
             "in/José Müller_2_assignsubmission_file_/a.raft": Self.right,
@@ -132,7 +137,7 @@ struct GradingTests {
         }
     }
 
-    @Test("Canvas's archive is read with its marks of lateness")
+    @Test("Canvas's archive is read with its marks of lateness", .long)
     func canvas() throws {
         try write(texts: [
             "in/ashzoe_LATE_11_901_my_file-1.raft": Self.right, "in/birchbo_12_902_a.raft": Self.wrong,
@@ -143,7 +148,7 @@ struct GradingTests {
                 == ["Ash, Zoe": "7 passed late", "Birch, Bo": "4 failed"])
     }
 
-    @Test("Gradescope's archive is read with its groups and times")
+    @Test("Gradescope's archive is read with its groups and times", .long)
     func gradescope() throws {
         try write(texts: [
             "in/assignment_7_export/submission_1/a.raft": Self.right,
@@ -182,7 +187,7 @@ struct GradingTests {
         return archive.members.map(\.name)
     }
 
-    @Test("a worksheet of Moodle in another language comes back with a grade for each member of a group")
+    @Test("a worksheet of Moodle in another language comes back with a grade for each member of a group", .long)
     func moodleImport() throws {
         try write(texts: [
             "in/Rot_13_assignsubmission_file/a.txt": Self.right,
@@ -205,7 +210,7 @@ struct GradingTests {
         #expect(top.contains { $0.hasPrefix("Format: Moodle") } && top.contains { $0.contains("stray.raft") })
     }
 
-    @Test("Canvas's gradebook gets the grades in the chosen column, or in a new one before its totals")
+    @Test("Canvas's gradebook gets the grades in the chosen column, or in a new one before its totals", .long)
     func canvasImport() throws {
         try write(texts: [
             "in/ashzoe_11_901_a.raft": Self.right, "in/birchbo_12_902_a.raft": Self.wrong,
@@ -313,7 +318,7 @@ struct GradingTests {
         #expect((1..<rounds.count).contains(refusals))
     }
 
-    @Test("students' own archives are read one at a time, and a script that nests deeply fails alone")
+    @Test("students' own archives are read one at a time, and a script that nests deeply fails alone", .long)
     func innerArchives() throws {
         let packing = """
             import io, sys, zipfile

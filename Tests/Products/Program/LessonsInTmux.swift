@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import Lessons
 import Script
@@ -56,10 +57,10 @@ struct LessonsInTmux {
 
     /// `DerailingTests` and `LessonScreenTests` play every lesson without a terminal.
     static let sample: [Lesson] = Lesson.all.filter {
-        getenv("THOROUGH") != nil || (Lesson.plan + Lesson.encores + ["test-members"]).contains($0.name)
+        Effort.isThorough || (Lesson.plan + Lesson.encores + ["test-members"]).contains($0.name)
     }
 
-    @Test("a lesson can be played from start to end", arguments: sample)
+    @Test("a lesson can be played from start to end", .long, arguments: sample)
     func whole(lesson: Lesson) throws {
         let tmux = try Tmux(columns: 100, rows: 32)
         try tmux.shell("\(Program.path) lesson \(lesson.name) --speed 1 --simulated")
@@ -88,7 +89,7 @@ struct LessonsInTmux {
     }
 
     @Test(
-        "a leader that is killed after a lesson has a successor, whether the lesson was finished or quit",
+        "a leader that is killed after a lesson has a successor, whether the lesson was finished or quit", .long,
         arguments: [true, false])
     func elects(isEnded: Bool) throws {
         let tmux = try Tmux(columns: 100, rows: 32)
@@ -106,7 +107,7 @@ struct LessonsInTmux {
     }
 
     @Test(
-        "a lesson continues to its end, whatever keys are pressed between its steps",
+        "a lesson continues to its end, whatever keys are pressed between its steps", .long,
         arguments: ["election", "minority", "figure-7"])
     func survives(name: String) throws {
         let tmux = try Tmux(columns: 100, rows: 32)

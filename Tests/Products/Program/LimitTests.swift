@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import Foundation
 import Testing
@@ -6,7 +7,7 @@ import Testing
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct LimitTests {
     @Test(
-        "input beyond a limit is refused in one short line that names the limit",
+        "input beyond a limit is refused in one short line that names the limit", .long,
         arguments: [
             ("run --simulated /dev/zero", "", "16 MiB"), ("check /dev/zero", "", "64 MiB"),
             ("run --simulated -", "'set x ' + 'a' * 6_000_000", "5 MiB"),
@@ -49,7 +50,7 @@ struct LimitTests {
         #expect(!all.contains("\u{1b}") && all.contains("␛"), "\(all)")
     }
 
-    @Test("after the search has given up, neither linearizable nor its negation passes, and check exits with 3")
+    @Test("after the search has given up, neither linearizable nor its negation passes, and check exits with 3", .long)
     func undecided() throws {
         let directory = try TemporaryDirectory()
         let increments = (0..<20).map { "incr x \(1 << $0) as s\($0) &\n" }.joined()

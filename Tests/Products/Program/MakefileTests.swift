@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import Platform
 import TestSupport
@@ -31,7 +32,7 @@ struct MakefileTests {
         #expect(ending.output == "[][][1]", "\(ending.errors)")
     }
 
-    @Test("make check lists the modules for an unknown one", arguments: ["Pictur", "Picture Program", ".*"])
+    @Test("make check lists the modules for an unknown one", .long, arguments: ["Pictur", "Picture Program", ".*"])
     func unknownModule(name: String) throws {
         let ending = try shell("make -s check MODULE='\(name)'")
         #expect(ending.status != 0)
@@ -40,7 +41,7 @@ struct MakefileTests {
     }
 
     @Test(
-        "a filter chooses tests by their function or their sentence, and fails if it finds none",
+        "a filter chooses tests by their function or their sentence, and fails if it finds none", .long,
         arguments: [
             ("SetupTests/root()", 1), ("Refusal of sudo|root is told", 2), ("root is told|", 1), ("[no such", 0),
         ])
@@ -88,11 +89,28 @@ struct MakefileTests {
         #expect(output.contains(/place 1 2 .{1,800} 4000 reason/))
     }
 
+    @Test("a run removes the temporary files that its parts leave behind")
+    func temporaryFiles() throws {
+        let ending = try shell(
+            "mkdir tmp; TMPDIR=$PWD/tmp Tests/Tools/run.sh 'a=mktemp -d \"$TMPDIR/aXXXXXX\"' && rmdir tmp")
+        #expect(ending.status == 0, "\(ending.errors)")
+    }
+
+    @Test("only a Swift that has the native build system is asked for it", arguments: [true, false])
+    func buildSystem(hasNative: Bool) throws {
+        let ending = try shell(
+            """
+            echo 'case "$*" in *--build-system*) \(hasNative) || exit 64; esac; echo "$*"' >swift
+            SWIFT='sh swift' assets/scripts/build.sh swift build
+            """)
+        #expect(ending.status == 0 && ending.output.contains("--build-system native") == hasNative)
+    }
+
     @Test("a silent build shows its progress, and keeps its exit status")
     func progressOfBuild() throws {
         let ending = try shell(
             """
-            echo '[ "$1" != build ] || until grep -q "s: building the tests" output; do sleep 0.1; done; exit 3' >swift
+            echo '[ "$2" != --no-color-diagnostics ] || until grep -q "s: building the tests" output; do sleep 0.1; done; exit 3' >swift
             SWIFT='sh swift' assets/scripts/build.sh tests >output
             """)
         #expect(ending.status == 3)

@@ -1,9 +1,10 @@
+import Effort
 import Foundation
 import TestSupport
 import Testing
 
 /// The targets that SwiftPM finds in Package.swift.
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.long, .timeLimit(.minutes(10)))
 struct ManifestTests {
     private struct Manifest: Decodable {
         struct Target: Decodable {
@@ -22,18 +23,20 @@ struct ManifestTests {
             cd "$0"; . assets/scripts/common.sh
             "${swift[@]}" package --scratch-path "$1" dump-package
             """
-        let environment = ["env", "-u", "RAFT_TUI_ALL_TESTS", "-u", "RAFT_TUI_MODULE"] + variables
+        let environment = ["env", "-u", "RAFT_TUI_BENCHMARKS", "-u", "RAFT_TUI_MODULE"] + variables
         let ending = try Program.command(environment + ["bash", "-c", script, Page.root.path, scratch.path])
         try #require(ending.status == 0, "\(ending.errors)")
         return try JSONDecoder().decode(Manifest.self, from: Data(ending.output.utf8))
     }
 
-    @Test("swift run finds only one program, and swift test finds the quick tests")
+    @Test("swift run finds only one program, and swift test finds all tests")
     func plain() throws {
         let manifest = try manifest()
-        let tests = manifest.names(ofType: "test")
+        let folders = try Program.command(
+            ["sh", "-c", #"cd "$0"; grep -rlE '^ *@Test' --include='*.swift' Tests | cut -d / -f 3"#, Page.root.path])
+        let tests = Set(folders.output.split(separator: "\n").map { "\($0)Tests" })
         #expect(manifest.names(ofType: "executable") == ["raft-tui"])
-        #expect(tests.contains("RaftCoreTests") && !tests.contains("ProgramTests"))
+        #expect(tests.contains("ProgramTests") && Set(manifest.names(ofType: "test")) == tests)
     }
 
     @Test("the build for one module has no other module's tests")
@@ -45,7 +48,7 @@ struct ManifestTests {
     func benchmarks() throws {
         let script = try String(contentsOf: Page.root.appending(path: "Tests/Benchmarks/all.sh"), encoding: .utf8)
         let used = script.matches(of: /release\/([a-z-]+)/).map { String($0.1) }
-        let programs = try manifest(with: "RAFT_TUI_ALL_TESTS=1").names(ofType: "executable")
+        let programs = try manifest(with: "RAFT_TUI_BENCHMARKS=1").names(ofType: "executable")
         #expect(Set(programs) == Set(used + ["raft-tui"]))
     }
 }

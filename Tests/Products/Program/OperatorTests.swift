@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import Synchronization
 import TestSupport
@@ -88,7 +89,7 @@ struct OperatorTests {
         #expect(try nodes.get("x", at: 1) == "1")
     }
 
-    @Test("status and the log name an address that can't be reached, and a secret's byte order mark")
+    @Test("status and the log name an address that can't be reached, and a secret's byte order mark", .long)
     func connections() throws {
         try nodes.start(1)
         try nodes.start(3, options: ["--raft", "127.0.0.1:\(FreePort.any())"])
@@ -105,7 +106,7 @@ struct OperatorTests {
         #expect(try nodes.log(of: 1).ranges(of: text).count == 1)
     }
 
-    @Test("peers may have names, a piped command waits for the cluster, and a stopping leader hands over")
+    @Test("peers may have names, a piped command waits for the cluster, and a stopping leader hands over", .long)
     func routine() throws {
         for node in 1...3 {
             // Only the lowercase name is read as an address, so this one is resolved.
@@ -124,7 +125,7 @@ struct OperatorTests {
         #expect(try nodes.log(of: leader).contains("leadership handed over"))
     }
 
-    @Test("the clients of a leader that gets SIGTERM are never told that the result is unknown")
+    @Test("the clients of a leader that gets SIGTERM are never told that the result is unknown", .long)
     func plannedStop() throws {
         try nodes.start(1, 2, 3, options: ["--election-timeout", "1s"])
         var acknowledged = 0
@@ -145,7 +146,7 @@ struct OperatorTests {
         }
     }
 
-    @Test("with --strict, status and watch fail while a node is down, or a command is refused")
+    @Test("with --strict, status and watch fail while a node is down, or a command is refused", .long)
     func strict() throws {
         try nodes.start(1, 2, 3)
         try nodes.wait("a healthy cluster") {
@@ -197,7 +198,7 @@ struct OperatorTests {
         for node in 2...3 { try awaitDiagnosis("n\(node) founds no cluster, because n1 rejects it") }
     }
 
-    @Test("a hanging disk shows everywhere, and no other node can be stopped or removed then")
+    @Test("a hanging disk shows everywhere, and no other node can be stopped or removed then", .long)
     func hangingDisk() throws {
         try nodes.start(1, 2, 3, options: ["--election-timeout", "1s"])
         try awaitDiagnosis("any 1 of n1,n2,n3 can be stopped")
@@ -215,7 +216,7 @@ struct OperatorTests {
         try nodes.set("x", "2", at: 2)
     }
 
-    @Test("status names a change that waits, and giving it up keeps the old voters")
+    @Test("status names a change that waits, and giving it up keeps the old voters", .long)
     func givenUpChange() throws {
         let nowhere = ",4=127.0.0.1:\(FreePort.any())"
         try nodes.start(1, 2)

@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import Lessons
 import Script
@@ -60,7 +61,7 @@ struct PlainTests {
         #expect(try FileManager.default.contentsOfDirectory(atPath: file.path) == ["b.raft"])
     }
 
-    @Test("save says so if the script lacks commands")
+    @Test("save says so if the script lacks commands", .long)
     func incompleteScript() throws {
         let directory = try TemporaryDirectory()
         let input = String(repeating: "latency 1ms\n", count: 10_002) + "save \(directory.path)/a.raft\n"

@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import Foundation
 import RaftCore
@@ -14,7 +15,7 @@ struct ProofTests {
 
     private static func event(_ fields: String, at: String = "5") -> String { "{\"at\":\(at),\"seq\":2,\(fields)}\n" }
 
-    @Test("the same seed gives the same trace in another process, and `check` can read it")
+    @Test("the same seed gives the same trace in another process, and `check` can read it", .long)
     func sameBytes() throws {
         let directory = try TemporaryDirectory()
         let traces = try (1...2).map { number in
@@ -138,7 +139,7 @@ struct ProofTests {
         #expect(never.output.contains("do kill 1 → never"))
     }
 
-    @Test("a disabled rule is found, with the command that reproduces it, and also in the trace")
+    @Test("a disabled rule is found, with the command that reproduces it, and also in the trace", .long)
     func ruleOff() throws {
         let directory = try TemporaryDirectory()
         let trace = directory.path + "/trace.ndjson"
@@ -175,7 +176,7 @@ struct ProofTests {
         #expect(ending.errors.contains(reason), "\(ending.errors)")
     }
 
-    @Test("real nodes under faults keep every property, and recover")
+    @Test("real nodes under faults keep every property, and recover", .long)
     func soak() throws {
         let ending = try Program.run(["soak", "--seconds", "4", "--seed", "5", "--nodes", "3"])
         #expect(ending.output.hasPrefix("passed: "))
@@ -191,7 +192,7 @@ struct ProofTests {
         }
     }
 
-    @Test("a soak wipes disks, but never those of a majority")
+    @Test("a soak wipes disks, but never those of a majority", .long)
     func soakWipes() throws {
         let directory = try TemporaryDirectory()
         let trace = directory.path + "/trace.ndjson"

@@ -1,8 +1,9 @@
+import Effort
 import Foundation
 import Testing
 
 /// The program must survive all keys and window sizes, and its screen must stay complete.
-@Suite(.serialized, .timeLimit(.minutes(10)))
+@Suite(.long, .serialized, .timeLimit(.minutes(10)))
 struct RandomKeysInTmux {
     /// A random generator that returns the same numbers every time.
     private struct Row: RandomNumberGenerator {

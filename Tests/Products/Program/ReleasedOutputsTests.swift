@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import Homework
 import PageLinks
@@ -52,7 +53,7 @@ import Testing
         return ending.output
     }
 
-    @Test("a released version's homework has the same key, and still passes", arguments: Released.withHomework)
+    @Test("a released version's homework has the same key, and still passes", .long, arguments: Released.withHomework)
     func homework(version: Released) throws {
         let stored = try JSONDecoder().decode([String: String].self, from: Data(version.text("homework.json").utf8))
         #expect(!stored.isEmpty)
@@ -84,7 +85,7 @@ import Testing
         #expect(pages == ["ann.txt"])
     }
 
-    @Test("grades.csv has the same columns and cells as in a released version", arguments: Released.withHomework)
+    @Test("grades.csv has the same columns and cells as in a released version", .long, arguments: Released.withHomework)
     func gradeColumns(version: Released) throws {
         let directory = try unpack("grade", of: version)
         func table() throws -> [[String]] {
@@ -117,7 +118,8 @@ import Testing
         try run("check results/wrong/second-vote.jsonl", in: directory, status: 1)
     }
 
-    @Test("why --json has every field of a released version, with the same type", arguments: Released.withHomework)
+    @Test(
+        "why --json has every field of a released version, with the same type", .long, arguments: Released.withHomework)
     func whyFields(version: Released) throws {
         let lines = try version.lines("why-fields").map { $0.components(separatedBy: ": ") }
         for (logs, lines) in Dictionary(grouping: lines, by: \.[0]) {

@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import Foundation
 import Testing
@@ -18,7 +19,9 @@ import Testing
         try Program.run(["run", "-", "--data-dir", directory], input: script)
     }
 
-    @Test("disks of a released version open whole, can be changed, and keep old and new data", arguments: Released.all)
+    @Test(
+        "disks of a released version open whole, can be changed, and keep old and new data",
+        arguments: Effort.sample(of: Released.all))
     func disks(version: Released) throws {
         let directory = try ReleasedTests.unpack("disks.tar.gz", of: version, with: "gzip -dc | tar -x")
         let clusters = try FileManager.default.contentsOfDirectory(atPath: directory.path)
@@ -39,7 +42,9 @@ import Testing
         #expect(output.contains("n3 halts: its disk was replaced (it acknowledged 4, its log ends at 0)"), "\(output)")
     }
 
-    @Test("traces of a released version open whole, and end in the same state", arguments: Released.all)
+    @Test(
+        "traces of a released version open whole, and end in the same state", arguments: Effort.sample(of: Released.all)
+    )
     func traces(version: Released) throws {
         let lines = try version.lines("traces").map { $0.split(separator: ": ", maxSplits: 1).map(String.init) }
         for (name, lines) in Dictionary(grouping: lines, by: \.[0]) {
@@ -61,13 +66,13 @@ import Testing
         }
     }
 
-    @Test("a session that a released version saved can be played", arguments: Released.all)
+    @Test("a session that a released version saved can be played", .long, arguments: Released.all)
     func session(version: Released) throws {
         let ending = try Program.run(["run", "\(version.directory)/session.raft"])
         #expect(ending.output.contains("get x → ok 2\n"))
     }
 
-    @Test("a copy of a released version's lesson still passes", arguments: [[], ["--paper"]] as [[String]])
+    @Test("a copy of a released version's lesson still passes", .long, arguments: [[], ["--paper"]] as [[String]])
     func lesson(options: [String]) throws {
         try Program.run(["run", "--simulated", "\(Released.fourth.directory)/split-vote.raft"] + options)
         for version in [Released.sixth, .seventh, .eighth, .ninth] {
@@ -75,7 +80,8 @@ import Testing
         }
     }
 
-    @Test("every subcommand and option of a released version is still there", arguments: Released.all)
+    @Test(
+        "every subcommand and option of a released version is still there", arguments: Effort.sample(of: Released.all))
     func options(version: Released) throws {
         let options = try version.lines("options").map { $0.split(separator: " ").map(String.init) }
         for (subcommand, options) in Dictionary(grouping: options, by: \.[0]) {

@@ -1,7 +1,7 @@
+import Effort
 import Homework
 import RaftCore
 import Script
-import TestSupport
 import Testing
 
 @testable import Grading
@@ -13,7 +13,9 @@ struct RosterTests {
         return try ClassFiles(files, format: nil, roster: list.map(Roster.init)).submissions
     }
 
-    @Test("however a list is shuffled, titled and spelled, a student gets their own files, or is listed to be checked")
+    @Test(
+        "however a list is shuffled, titled and spelled, a student gets their own files, or is listed to be checked",
+        .long)
     func shuffled() throws {
         let names = [
             ("Yang", "Li"), ("Li", "Yang"), ("Anna Maria", "Schmidt"), ("Anna", "Schmidt"), ("Maria", "Schmidt"),

@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import TestSupport
 import Testing
@@ -60,6 +61,7 @@ struct SetupTests {
 
     @Test(
         "on other systems, the long tests ask for Debian before they install anything, and the usual tests don't",
+        .long,
         arguments: [
             ("ubuntu", "apt-get", "chromium"), ("fedora", "dnf", "chromium WebKitWebDriver xvfb-run"),
             ("arch", "pacman", "etcd chromium WebKitWebDriver xvfb-run"),
@@ -95,7 +97,25 @@ struct SetupTests {
         #expect(ending.errors == "another program is using the package manager: waiting up to 15 minutes for it ...\n")
     }
 
-    @Test("the setup gives up with the package manager's error", arguments: ["Could not get lock", "No space left"])
+    @Test(
+        "the setup waits for dnf5 and pacman, and shows which file pacman's lock is",
+        arguments: [
+            ("dnf", "Transaction failed: Failed to obtain rpm transaction lock. Another transaction is in progress."),
+            ("pacman", "error: failed to init transaction (unable to lock database)\nremove /var/lib/pacman/db.lck"),
+        ])
+    func busyElsewhere(installer: String, error: String) throws {
+        try FileManager.default.removeItem(atPath: computer.path + "/apt-get")
+        try pretend("id", "echo 0")
+        try pretend("sleep", "echo sleep >>calls")
+        try pretend(installer, #"[ "$(grep -c sleep calls)" -lt 2 ] || exit 0; echo '\#(error)' >&2; exit 1"#)
+        let (ending, calls) = try setUp("secrets")
+        #expect(ending.status == 0 && calls == ["sleep", "sleep"], "\(ending.errors)")
+        #expect(ending.errors.ranges(of: "db.lck").count == (installer == "pacman" ? 1 : 0))
+    }
+
+    @Test(
+        "the setup gives up with the package manager's error", .long,
+        arguments: ["Could not get lock", "No space left"])
     func stuck(error: String) throws {
         try pretend("id", "echo 0")
         try pretend("sleep", "echo sleep >>calls")

@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import TestSupport
 import Testing
@@ -16,7 +17,7 @@ struct SlipsInTmux {
         try tmux.type(":set mine 7\n", until: "1 key  7")
     }
 
-    @Test("a task's file passes grade, and its tick outlasts the run, also in a damaged file")
+    @Test("a task's file passes grade, and its tick outlasts the run, also in a damaged file", .long)
     func progress() throws {
         try tmux.shell(
             "mkdir -p ~/state/raft-tui; printf '\\377\\0x\\nbasics ' > ~/state/raft-tui/progress; \(Program.path)",
@@ -54,7 +55,8 @@ struct SlipsInTmux {
     }
 
     @Test(
-        "--resume brings back data, faults, options and the console", arguments: ["", "--data-dir ~/d", "--simulated"])
+        "--resume brings back data, faults, options and the console", .long,
+        arguments: ["", "--data-dir ~/d", "--simulated"])
     func resume(arguments: String) throws {
         try startAndWrite(arguments)
         try tmux.type(":kill 5\n:isolate 4\n", until: "1 of 5: no majority")
@@ -67,7 +69,8 @@ struct SlipsInTmux {
     }
 
     @Test(
-        "after a closed terminal, the lesson's step returns, and then the cluster that waited; an idle run keeps them")
+        "after a closed terminal, the lesson's step returns, and then the cluster that waited; an idle run keeps them",
+        .long)
     func hangUp() throws {
         try startAndWrite("")
         try tmux.type(":lesson election\n", until: "Page Down")
@@ -145,7 +148,7 @@ struct SlipsInTmux {
     }
 
     @Test(
-        "a run that a released version has saved resumes with its settings", arguments: ["live", "simulated"],
+        "a run that a released version has saved resumes with its settings", .long, arguments: ["live", "simulated"],
         [
             (Released.fifth, "150ms..300ms"), (.sixth, "150ms..900ms"), (.seventh, "150ms..900ms"),
             (.eighth, "150ms..900ms"), (.ninth, "150ms..900ms"),
@@ -168,7 +171,9 @@ struct SlipsInTmux {
         try tmux.type(":kill 4\n=", until: "Solved!")
     }
 
-    @Test("exercises that were begun in a released version keep their ticks, their moves and their earlier scripts")
+    @Test(
+        "exercises that were begun in a released version keep their ticks, their moves and their earlier scripts", .long
+    )
     func releasedExercises() throws {
         let state = Released.eighth.directory + "/state"
         try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path) course")
@@ -236,7 +241,7 @@ struct SlipsInTmux {
     }
 
     @Test(
-        "a run without a write keeps the saved data, and after --resume undo reverts the newest fault",
+        "a run without a write keeps the saved data, and after --resume undo reverts the newest fault", .long,
         arguments: ["", "--simulated"])
     func emptyRun(arguments: String) throws {
         try startAndWrite(arguments)

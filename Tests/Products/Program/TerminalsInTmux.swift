@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import TestSupport
 import Testing
@@ -6,7 +7,7 @@ import Testing
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct TerminalsInTmux {
     @Test(
-        "the numeric keypad types digits, in every terminal",
+        "the numeric keypad types digits, in every terminal", .long,
         arguments: ["xterm-256color", "screen", "tmux-256color", "linux", "vt100"])
     func keypad(term: String) throws {
         let tmux = try Tmux(columns: 100, rows: 30)
@@ -39,7 +40,7 @@ struct TerminalsInTmux {
         try tmux.type(":set x 1\n", until: "set x 1: ok")
     }
 
-    @Test("the cluster's clock stands still while the dashboard is suspended")
+    @Test("the cluster's clock stands still while the dashboard is suspended", .long)
     func suspension() throws {
         let tmux = try Tmux(columns: 160, rows: 40)
         try tmux.shell("exec bash --norc -i")
@@ -95,7 +96,7 @@ struct TerminalsInTmux {
     }
 
     @Test(
-        "while its terminal takes no output, the dashboard serves calls and checks them",
+        "while its terminal takes no output, the dashboard serves calls and checks them", .long,
         arguments: [nil, SIGTSTP, SIGCONT])
     func blockedCalls(after signal: Int32?) throws {
         let (tmux, port) = (try Tmux(columns: 200, rows: 50), FreePort.any())
@@ -112,7 +113,7 @@ struct TerminalsInTmux {
         try tmux.wait(for: "linearizable ✓")
     }
 
-    @Test("a signal ends the program, although its terminal takes no output")
+    @Test("a signal ends the program, although its terminal takes no output", .long)
     func blocked() throws {
         let tmux = try Tmux(columns: 200, rows: 50)
         let (script, program) = try block(tmux)

@@ -1,9 +1,10 @@
+import Effort
 import TestSupport
 import Testing
 
 /// Transfers of a large snapshot between processes. The files differ even for the same entries, because each process
 /// stores its keys in its own order.
-@Suite(.serialized, .timeLimit(.minutes(10)))
+@Suite(.long, .serialized, .timeLimit(.minutes(10)))
 struct TransferTests {
     /// Starts two of three nodes with a store of 45 MB, and then the third with an empty disk. Runs `script` once the
     /// first part of the leader's snapshot has arrived there.

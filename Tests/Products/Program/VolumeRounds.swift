@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import KeyValue
 import RaftAudit
@@ -86,7 +87,9 @@ private final class AuditedClients: Sendable {
 /// If `EARLIER_RAFT_TUI` names a released program, the nodes begin with that, and are upgraded one at a time.
 @Suite(.serialized, .timeLimit(.minutes(30)))
 struct VolumeRounds {
-    @Test("after kills and mixed-up volumes, every node works, and the results are linearizable", arguments: [3, 5])
+    @Test(
+        "after kills and mixed-up volumes, every node works, and the results are linearizable", .long,
+        arguments: [3, 5])
     func rounds(count: Int) throws {
         let nodes = try NodeProcesses(count: count)
         let earlier = ProcessInfo.processInfo.environment["EARLIER_RAFT_TUI"]

@@ -1,10 +1,11 @@
+import Effort
 import Foundation
 import Platform
 import TestSupport
 import Testing
 
 /// Node processes that start without their volumes, and later with them.
-@Suite(.serialized, .timeLimit(.minutes(10)))
+@Suite(.long, .serialized, .timeLimit(.minutes(10)))
 struct VolumeTests {
     private let nodes: NodeProcesses
 

@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import Foundation
 import Platform
@@ -6,7 +7,9 @@ import Testing
 /// The dashboard over nodes in separate processes.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct WatchInTmux {
-    @Test("a watched leader that is killed is shown as down, another one leads, and writes from the prompt succeed")
+    @Test(
+        "a watched leader that is killed is shown as down, another one leads, and writes from the prompt succeed", .long
+    )
     func failover() throws {
         let nodes = try Nodes()
         defer { nodes.end() }

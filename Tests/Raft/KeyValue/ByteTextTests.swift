@@ -1,3 +1,4 @@
+import Effort
 import KeyValue
 import Testing
 
@@ -12,7 +13,7 @@ struct AbridgedTests {
         #expect(text.hasSuffix("]"))
     }
 
-    @Test("shortened values are equal only if the whole values are, and never equal a short one")
+    @Test("shortened values are equal only if the whole values are, and never equal a short one", .long)
     func equality() {
         let value = Bytes((0..<5_000).map { UInt8(truncatingIfNeeded: $0) })
         #expect(value.abridged == value.abridged)

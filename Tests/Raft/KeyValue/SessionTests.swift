@@ -1,3 +1,4 @@
+import Effort
 import KeyValue
 import Testing
 
@@ -85,7 +86,7 @@ struct SessionTests {
         _ = machine.apply(tick)
     }
 
-    @Test("a write that is repeated within seconds is applied once, however many other clients write meanwhile")
+    @Test("a write that is repeated within seconds is applied once, however many other clients write meanwhile", .long)
     func rememberedForSeconds() {
         for start in [0, 5] {
             var machine = StateMachine()
@@ -97,7 +98,8 @@ struct SessionTests {
         }
     }
 
-    @Test("the sessions of silent clients expire after many others have written, at the same point on every node")
+    @Test(
+        "the sessions of silent clients expire after many others have written, at the same point on every node", .long)
     func forgotten() throws {
         var machine = StateMachine()
         _ = machine.apply(increment("first", 1))

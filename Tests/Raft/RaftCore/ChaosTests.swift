@@ -1,3 +1,4 @@
+import Effort
 import RaftCore
 import Testing
 
@@ -6,7 +7,7 @@ import Testing
 struct ChaosTests {
     @Test(
         "the five safety properties and reads hold through crashes and lost, duplicated or reordered messages",
-        arguments: 0..<8)
+        arguments: Effort.sample(of: 0..<8))
     func safety(batch: UInt64) throws {
         for seed in (batch * 25)..<(batch * 25 + 25) {
             var world = World(seed: seed)
@@ -32,7 +33,7 @@ struct ChaosTests {
     }
 
     @Test(
-        "random faults break a property if a rule is off",
+        "random faults break a property if a rule is off", .long,
         arguments: [
             Rule.voteOncePerTerm, .majorityElects, .stepDownOnLaterTerm, .electionRestriction, .commitOnlyProven,
             .majorityCommits, .persistBeforeReply, .truncateOnlyOnConflict, .logMatching, .refuseEarlierTerm,

@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import ByteCoding
 import RaftCore

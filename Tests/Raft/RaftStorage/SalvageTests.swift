@@ -1,3 +1,4 @@
+import Effort
 import RaftCore
 import Testing
 
@@ -39,7 +40,7 @@ struct SalvageTests {
 
     @Test(
         "the entries before any damage are rescued, and no power cut leaves a shorter log in the old cluster",
-        arguments: 2...12)
+        arguments: Effort.sample(of: 2...12))
     func damage(entry: Int) throws {
         for failsAfter in 0..<40 {
             let disk = SharedDisk()

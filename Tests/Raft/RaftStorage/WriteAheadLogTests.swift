@@ -1,3 +1,4 @@
+import Effort
 import RaftCore
 import Testing
 
@@ -170,7 +171,9 @@ struct WriteAheadLogTests {
         #expect(try Log.open(on: log.disk).recovered.entries.count == 3_000)
     }
 
-    @Test("the log writes no zeros ahead of large batches, and syncs each batch once", arguments: [20_000, 1_000_000])
+    @Test(
+        "the log writes no zeros ahead of large batches, and syncs each batch once", .long,
+        arguments: [20_000, 1_000_000])
     func largeBatches(size: Int) throws {
         var (log, _) = try Log.open(on: MemoryDisk())
         var syncs: [Int] = []

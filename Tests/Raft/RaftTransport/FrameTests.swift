@@ -1,4 +1,5 @@
 import ByteCoding
+import Effort
 import NIOCore
 import RaftCore
 import Testing
@@ -105,7 +106,7 @@ struct FrameTests {
         }
     }
 
-    @Test("decoding garbage neither crashes nor allocates memory for bytes that aren't there")
+    @Test("decoding garbage neither crashes nor allocates memory for bytes that aren't there", .long)
     func garbage() {
         var random = Generator(seed: 4)
         for _ in 0..<20_000 {

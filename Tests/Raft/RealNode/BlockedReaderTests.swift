@@ -1,3 +1,4 @@
+import Effort
 import NIOCore
 import NIOEmbedded
 import RaftAudit
@@ -14,7 +15,7 @@ struct BlockedReaderTests {
         .printed(PrintedLine(String(repeating: "x", count: bytes)))
     }
 
-    @Test("calls wait for a while, are served until the queue is full, and are refused only until it is read")
+    @Test("calls wait for a while, are served until the queue is full, and are refused only until it is read", .long)
     func gate() {
         let (loop, events) = (EmbeddedEventLoop(), EventQueue(isRecording: true))
         let gate = CallGate(loop: loop, events: events)

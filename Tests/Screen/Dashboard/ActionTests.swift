@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Effort
 import Testing
 
 @testable import Dashboard
@@ -19,14 +20,15 @@ struct ActionTests {
         return View.allCases.map { $0.stage(rows: 24, columns: 80).model.moment } + [replay.moment] + tasks
     }()
 
-    @Test("a surface lists exactly the actions that have a label for it", arguments: Surface.allCases)
+    @Test(
+        "a surface lists exactly the actions that have a label for it", .long, arguments: Surface.allCases)
     func placement(surface: Surface) {
         let listed = Set(Self.moments.flatMap(surface.ids))
         let labelled = Action.all.filter { $0.labels[surface] != nil }.map(\.id)
         #expect(listed.symmetricDifference(labelled) == [])
     }
 
-    @Test("no two actions have the same ID, or the same key at the same moment")
+    @Test("no two actions have the same ID, or the same key at the same moment", .long)
     func uniqueness() {
         #expect(Action.byID.count == Action.all.count)
         for moment in Self.moments {
@@ -35,7 +37,7 @@ struct ActionTests {
         }
     }
 
-    @Test("each button of a browser does what its key does", arguments: View.allCases)
+    @Test("each button of a browser does what its key does", .long, arguments: View.allCases)
     func buttons(view: View) throws {
         let stage = view.stage(rows: 24, columns: 80)
         let screen = stage.model.screen

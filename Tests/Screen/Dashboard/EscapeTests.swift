@@ -1,12 +1,13 @@
+import Effort
 import Testing
 
 /// Keys that arrive together with an escape character: after Esc in tmux, with Alt, or with AltGr.
 struct EscapeTests {
     @Test(
         "Esc and a key in one write act as they do one after the other",
-        arguments: [
+        arguments: Effort.sample(of: [
             "u", "x", "X", "P", "O", "b", "=", "|", "[", "]", "2", " ", "\r", "\t", "\u{1b}", "\u{1b}[D", "\u{1b}OB",
-        ],
+        ]),
         ["", ">", "?"])
     func both(key: String, opening: String) {
         var (together, apart) = (TerminalUser(), TerminalUser())

@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import Canvas
 import Foundation
@@ -95,7 +96,7 @@ struct FirstMinuteTests {
     }
 
     @Test(
-        "without a history, the answer to a command says what it did",
+        "without a history, the answer to a command says what it did", .long,
         arguments: [
             ("partition 2|3", "3 groups: n2 | n3 | n1,n4,n5"), ("stop leader", "kill leader → n3 is down"),
             ("cut 1>2", "n2 can't hear n1"), ("status", "n3 leads term 1; running: n1,n2,n3,n4,n5"),

@@ -1,4 +1,5 @@
 import Canvas
+import Effort
 import Foundation
 import Painter
 import Picture
@@ -52,7 +53,7 @@ struct GoldenTests {
     ]
 
     @Test(
-        "keys and clicks through the overlays have the expected effects, rows and styles",
+        "keys and clicks through the overlays have the expected effects, rows and styles", .long,
         arguments: walks.keys.sorted())
     func walk(name: String) throws {
         var stage = Stage.scene(rows: 12, columns: 60)
@@ -123,7 +124,7 @@ struct GoldenTests {
     }
 
     @Test(
-        "in every size, a view shows what matters most, and the same rows in Unicode and in ASCII",
+        "in every size, a view shows what matters most, and the same rows in Unicode and in ASCII", .long,
         arguments: View.allCases,
         [Size(rows: 24, columns: 80), Size(rows: 40, columns: 120), Size(rows: 60, columns: 200)])
     func sizes(view: View, size: Size) {

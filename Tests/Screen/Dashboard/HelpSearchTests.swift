@@ -1,10 +1,12 @@
+import Effort
 import Testing
 
 /// The first page of the help, and the search that begins there.
 struct HelpSearchTests {
     @Test(
         "a word that is typed in the help is searched, and Enter after it only closes the help",
-        arguments: ["partition", "kill 2", "heal", "x", "X", "quorum", "quit", "request", "x=1"], ["?", "?\t"])
+        arguments: Effort.sample(of: ["partition", "kill 2", "heal", "x", "X", "quorum", "quit", "request", "x=1"]),
+        ["?", "?\t"])
     func search(word: String, opening: String) {
         var user = TerminalUser()
         user.type(opening + word)

@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Effort
 import Script
 import Testing
 
@@ -8,7 +9,9 @@ import Testing
 
 /// The help, in terminals of all sizes.
 struct HelpTests {
-    @Test("the whole help can be read page by page, even in the smallest terminal", arguments: [(12, 40), (24, 80)])
+    @Test(
+        "the whole help can be read page by page, even in the smallest terminal", .long,
+        arguments: [(12, 40), (24, 80)])
     func pages(rows: Int, columns: Int) {
         var stage = Stage(3, rows: rows, columns: columns)
         stage.press(.character("?"), .tab)
@@ -34,7 +37,7 @@ struct HelpTests {
         #expect(!stage.screen.contains("Select a node"))
     }
 
-    @Test("the help lists exactly the letters that are keys")
+    @Test("the help lists exactly the letters that are keys", .long)
     func letters() {
         let letters = Set(Help.topics[0].groups.flatMap(\.entries).flatMap(\.names).filter { $0.count == 1 })
         for letter in (UInt8(ascii: "!")...UInt8(ascii: "~")).map({ Character(Unicode.Scalar($0)) }) {
@@ -64,7 +67,7 @@ struct HelpTests {
         #expect(try style(ofRowWith: "Kill the leader") == .plain)
     }
 
-    @Test("the help shows which of its lines are visible, and doesn't scroll beyond its end")
+    @Test("the help shows which of its lines are visible, and doesn't scroll beyond its end", .long)
     func part() {
         var stage = Stage(3, rows: 24, columns: 80)
         stage.press(.character("?"), .tab)

@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import Canvas
 import ClusterControl
@@ -136,7 +137,7 @@ struct KeyTests {
         #expect(stage.model.run.viewport.focus == .store)
     }
 
-    @Test("events can be scrolled and filtered")
+    @Test("events can be scrolled and filtered", .long)
     func events() {
         var stage = stage()
         for number in 0..<50 { stage.emit(.command(CommandDone(text: "number \(number)"))) }
@@ -325,7 +326,8 @@ struct PromptTests {
 
 /// Keys, values and commands with hostile text can't disturb the screen.
 struct HostileTextTests {
-    @Test("every row is as wide as the screen, whatever keys, values and lines contain", arguments: [false, true])
+    @Test(
+        "every row is as wide as the screen, whatever keys, values and lines contain", .long, arguments: [false, true])
     func rows(isASCII: Bool) {
         let texts = [
             "\u{1b}[2J", "a\nb\r\u{7}", "\u{202e}gnol", "漢字漢字漢字", "e\u{301}\u{302}\u{303}\u{304}", "👨‍👩‍👧", "\u{9b}31m",

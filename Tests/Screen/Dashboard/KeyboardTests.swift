@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import Canvas
 import ClusterControl
@@ -45,13 +46,13 @@ struct KeyboardTests {
 
     @Test(
         "a command without the colon runs, and nothing else does",
-        arguments: [
+        arguments: Effort.sample(of: [
             ("set x 1", "set x 1"), ("put x 1", "set x 1"), ("write x 1", "set x 1"), ("read x", "get x"),
             ("get x", "get x"), ("del x", "del x"), ("incr x", "incr x"), ("cut 1 2", "cut 1-2"), ("undo", "undo"),
             ("timeout 2", "timeout 2"), ("isolate 2", "isolate 2"), ("up 2", "revive 2"), ("SET x 1", "set x 1"),
             ("GET x", "get x"), ("restart 2", "revive 2"), ("pause 2", "pause 2"), ("y=2", "set y 2"),
             ("break 1 2", "cut 1-2"), ("mend", "heal"), ("option noop off", "option noop off"), ("add 6", "add 6"),
-        ])
+        ]))
     func withoutColon(line: String, command: String) {
         var typist = Typist()
         let display = typist.stage.model.setup.display
@@ -62,7 +63,7 @@ struct KeyboardTests {
         #expect(!typist.effects.contains { if case .start = $0 { true } else { false } })
     }
 
-    @Test("no name of a command acts as keys, apart from quit")
+    @Test("no name of a command acts as keys, apart from quit", .long)
     func allNames() {
         let names = Help.topics.first { $0.name == "commands" }?.groups.filter { $0.title != Catalogue.suffixes.title }
             .flatMap(\.entries).flatMap { $0.names }.filter { $0.count > 1 && $0 != "quit" }
@@ -115,7 +116,7 @@ struct KeyboardTests {
     }
 
     @Test(
-        "quick sequences of keys do what they do without timing",
+        "quick sequences of keys do what they do without timing", .long,
         arguments: [
             "ti", "wi", "wu", "xu", "2x", "iH", "tt", "c2u", "cu", "pu", "un", "is", "2t3i", "zz", "rr", "rrx",
         ],
@@ -138,7 +139,9 @@ struct KeyboardTests {
         #expect(typist.commands == ["set x 1"] && typist.stage.page == .operations)
     }
 
-    @Test("a held key never confirms itself, however long it is held", arguments: 2...7, [0, 30, 90, 250] as [Int64])
+    @Test(
+        "a held key never confirms itself, however long it is held", arguments: Effort.sample(of: 2...7),
+        [0, 30, 90, 250] as [Int64])
     func held(repeats: Int, gap: Int64) {
         var typist = Typist()
         typist.type("r")

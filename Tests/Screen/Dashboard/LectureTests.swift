@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Effort
 import KeyValue
 import Lessons
 import RaftCore
@@ -71,7 +72,7 @@ struct LectureTests {
         #expect(stage.press(.pageDown) == [.endLesson], "it was played for the state that it ends in")
     }
 
-    @Test("all choices of every lesson's questions are visible in a terminal of the usual size")
+    @Test("all choices of every lesson's questions are visible in a terminal of the usual size", .long)
     func choices() throws {
         for lesson in Lesson.all {
             let script = try lesson.script()

@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Effort
 import Lessons
 import Picture
 import RaftCore
@@ -161,7 +162,7 @@ struct LensTests {
         ],
     ]
 
-    @Test("a lesson's view shows the reason that its sentence names", arguments: lessons.keys.sorted(), 1...4)
+    @Test("a lesson's view shows the reason that its sentence names", .long, arguments: lessons.keys.sorted(), 1...4)
     func lesson(name: String, seed: UInt64) throws {
         var played = try PlayedLesson(try #require(Lesson(named: name)), rows: 24, columns: 80, seed: seed)
         var expected = Self.lessons[name]?[...] ?? []

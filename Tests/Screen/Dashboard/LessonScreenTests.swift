@@ -1,4 +1,5 @@
 import Canvas
+import Effort
 import Explanations
 import Foundation
 import KeyValue
@@ -9,7 +10,6 @@ import RaftCore
 import RaftEvents
 import ScreenSupport
 import Script
-import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -24,7 +24,9 @@ struct LessonScreenTests {
     /// The answers with scripts of their own.
     static let answers = [2, 3, 7, 8, 9, 10, 11, 17, 19, 23, 24, 25].map { FrequentQuestion.all[$0 - 1].answer }
 
-    @Test("at every step, the screen shows what the sentence speaks of", arguments: Lesson.all + answers, sizes)
+    @Test(
+        "at every step, the screen shows what the sentence speaks of",
+        arguments: Effort.sample(of: Lesson.all + answers), sizes)
     func complete(lesson: Lesson, size: Size) throws {
         var played = try PlayedLesson(lesson, rows: size.rows, columns: size.columns)
         var steps = 0
@@ -41,7 +43,8 @@ struct LessonScreenTests {
     }
 
     @Test(
-        "nothing moves between a question and its answer, and no sentence gives it away", arguments: Lesson.all, sizes)
+        "nothing moves between a question and its answer, and no sentence gives it away", .long, arguments: Lesson.all,
+        sizes)
     func questions(lesson: Lesson, size: Size) throws {
         var played = try PlayedLesson(lesson, rows: size.rows, columns: size.columns)
         var asked: Model?

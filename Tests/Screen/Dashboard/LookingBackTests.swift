@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import Canvas
 import ClusterControl
@@ -20,7 +21,7 @@ struct LookingBackTests {
 
     private func clusterState(_ model: Model, of node: Int) -> NodeState? { model.run.clusterState[NodeID(node)] }
 
-    @Test("the state at any earlier event equals the one derived from all events up to it")
+    @Test("the state at any earlier event equals the one derived from all events up to it", .long)
     func folds() {
         var chronicle = Chronicle()
         var timeline: Timeline { chronicle.timeline }
@@ -44,7 +45,7 @@ struct LookingBackTests {
     }
 
     @Test(
-        "the timeline drops its oldest events at a number of bytes, and the others keep their positions",
+        "the timeline drops its oldest events at a number of bytes, and the others keep their positions", .long,
         arguments: [(letters: 6, events: 300_000, kept: 230_000..<280_000), (1_000_000, 100, 45..<67)])
     func bounded(load: (letters: Int, events: Int, kept: Range<Int>)) {
         var timeline = Timeline()

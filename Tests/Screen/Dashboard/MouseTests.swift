@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Effort
 import Explanations
 import KeyValue
 import Lessons
@@ -102,7 +103,7 @@ struct MouseTests {
         }
     }
 
-    @Test("a click in a pane gives it the focus, and clicks outside of the panes hit nothing")
+    @Test("a click in a pane gives it the focus, and clicks outside of the panes hit nothing", .long)
     func panes() throws {
         var stage = Stage.scene(rows: 40, columns: 120)
         for (title, pane) in [("Logs", Pane.logs), ("Store", .store), ("History", .history), ("Cluster", .cluster)] {

@@ -1,4 +1,5 @@
 import Canvas
+import Effort
 import Testing
 
 @testable import Dashboard
@@ -8,7 +9,8 @@ struct NarrowScreenTests {
     @Test("a narrow screen shows the network, the logs and the story")
     func whole() throws { try GoldenTests.check(View.picture.stage(rows: 40, columns: 44).model, "narrow") }
 
-    @Test("every view fits narrow screens", arguments: View.allCases, [(24, 40), (40, 44), (31, 79)])
+    @Test(
+        "every view fits narrow screens", arguments: Effort.sample(of: View.allCases), [(24, 40), (40, 44), (31, 79)])
     func views(view: View, size: (rows: Int, columns: Int)) {
         GoldenTests.checkRows(of: view.stage(rows: size.rows, columns: size.columns).model)
     }

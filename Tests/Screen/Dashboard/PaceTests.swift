@@ -1,9 +1,9 @@
 import EffectRunner
+import Effort
 import KeyValue
 import Picture
 import RaftCore
 import RaftEvents
-import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -14,7 +14,8 @@ struct PaceTests {
     private func isOrdinary(_ rate: Double) -> Bool { abs(rate - 0.1) < 0.002 }
 
     @Test(
-        "a write takes three to five seconds, with a sentence for each phase", arguments: [3, 5], ["=", ":set x 1\n"])
+        "a write takes three to five seconds, with a sentence for each phase", .long, arguments: [3, 5],
+        ["=", ":set x 1\n"])
     func write(nodes: Int, keys: String) {
         for seed in Effort.rounds(25, thorough: 200) {
             var film = Film(nodes: nodes, seed: seed)
@@ -36,7 +37,7 @@ struct PaceTests {
     }
 
     @Test(
-        "three of four elections have one candidate, half take at most ten seconds, and the voters are named",
+        "three of four elections have one candidate, half take at most ten seconds, and the voters are named", .long,
         arguments: [3, 5], ["", "M"])
     func election(nodes: Int, mode: String) throws {
         var (single, quick) = (0, 0)
@@ -65,7 +66,8 @@ struct PaceTests {
         #expect(Film(nodes: nodes, seed: ClusterTiming.textbook.seed).campaigners(since: 0).count == 1)
     }
 
-    @Test("in the first minute, nine in ten sentences stay for a second per twenty characters", arguments: [3, 5])
+    @Test(
+        "in the first minute, nine in ten sentences stay for a second per twenty characters", .long, arguments: [3, 5])
     func readable(nodes: Int) {
         for seed in Effort.rounds(10, thorough: 50) {
             var film = Film(nodes: nodes, seed: seed)
@@ -79,7 +81,9 @@ struct PaceTests {
         }
     }
 
-    @Test("a healed partition dwells on the overwritten entry and its client, also after minutes", arguments: [1, 12])
+    @Test(
+        "a healed partition dwells on the overwritten entry and its client, also after minutes", .long,
+        arguments: [1, 12])
     func overwritten(laterWrites: Int) {
         var film = Film()
         let old = film.leader
@@ -106,7 +110,7 @@ struct PaceTests {
     }
 
     @Test(
-        "writes that have piled up aren't told one by one",
+        "writes that have piled up aren't told one by one", .long,
         arguments: [(":load 1000/s 64\n", ":load off\n"), (" ========", " ")])
     func backlog(first: String, second: String) {
         var film = Film()
@@ -115,7 +119,7 @@ struct PaceTests {
         #expect(isOrdinary(film.rate(over: 5)) && film.model.present.openCalls.isEmpty, "\(film.sentences)")
     }
 
-    @Test("entries that a snapshot overwrites are named, too")
+    @Test("entries that a snapshot overwrites are named, too", .long)
     func overwrittenBySnapshot() {
         var film = Film()
         for keys in ["M||", "\(film.leader)@", "@", "=", ":snapshot leader\n"] { film.type(keys, andWait: 20) }
@@ -125,7 +129,7 @@ struct PaceTests {
     }
 
     @Test(
-        "what repeats without news runs at 1/10",
+        "what repeats without news runs at 1/10", .long,
         arguments: [
             ":partition 1,2 | 3,4 | 5\n", "M:partition 1,2 | 3,4 | 5\n:kill leader\n", "M:partition 1,2 | 3,4 | 5\n=",
             "M:partition 1,2 | 3,4 | 5\n:set x 1\n", "M:partition 1,2 | 3,4 | 5\n:get x\n", ":load 200/s\n", "||",
@@ -165,7 +169,7 @@ struct PaceTests {
         #expect(film.type("X", andWait: 0.3).count == 1)
     }
 
-    @Test("brackets scale the pace up to real time, a speed fixes the rate, and speed auto returns")
+    @Test("brackets scale the pace up to real time, a speed fixes the rate, and speed auto returns", .long)
     func speeds() {
         var film = Film()
         let steps: [(keys: String, label: String, seconds: ClosedRange<Double>)] = [
@@ -194,7 +198,7 @@ struct PaceTests {
         }
     }
 
-    @Test("the client is at the node that it asks, and gets its ok only after the commit", arguments: 1...5)
+    @Test("the client is at the node that it asks, and gets its ok only after the commit", .long, arguments: 1...5)
     func client(node: Int) {
         var film = Film()
         film.type(":transfer \(node)\n", andWait: 15)
@@ -207,7 +211,7 @@ struct PaceTests {
         #expect(film.model.moment.picture.clients.isEmpty)
     }
 
-    @Test("the first line doesn't say linearizable while an earlier stale read is on the screen")
+    @Test("the first line doesn't say linearizable while an earlier stale read is on the screen", .long)
     func staleRead() {
         var film = Film()
         let old = film.leader

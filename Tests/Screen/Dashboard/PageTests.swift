@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import Canvas
 import ClusterControl
@@ -44,7 +45,7 @@ struct PageTests {
         #expect(stage.page == nil)
     }
 
-    @Test("an event's cause can't be shown once it has been removed from the timeline")
+    @Test("an event's cause can't be shown once it has been removed from the timeline", .long)
     func longAgo() {
         var stage = stage()
         let clock = Event(at: stage.model.run.now, sequence: 100_000, kind: .clock(rate: 0.1))
@@ -241,7 +242,7 @@ struct PageTests {
         #expect(line != nil, "\(stage.screen)")
     }
 
-    @Test("the page of rules shows the node where each was last at work, and can switch some of them off")
+    @Test("the page of rules shows the node where each was last at work, and can switch some of them off", .long)
     func rules() throws {
         var stage = Stage.scene(rows: 60, columns: 120)
         stage.type("!")

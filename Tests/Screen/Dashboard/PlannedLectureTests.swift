@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Effort
 import Lessons
 import RaftAudit
 import RaftCore
@@ -37,7 +38,7 @@ struct PlannedLectureTests {
         #expect(sentences.count { $0.contains(SummaryPage.moral.lowercased()) } == 2)
     }
 
-    @Test("the commands in a step's notes work at that step", arguments: Lesson.all)
+    @Test("the commands in a step's notes work at that step", arguments: Effort.sample(of: Lesson.all))
     func notes(lesson: Lesson) throws {
         for note in try lesson.script().notes {
             let lines = note.text.split(separator: "`").enumerated().filter { $0.offset % 2 == 1 }.map {
@@ -59,7 +60,7 @@ struct PlannedLectureTests {
         }
     }
 
-    @Test("no choice of faults loses a write, and without the rule a stale log does", arguments: 0..<12)
+    @Test("no choice of faults loses a write, and without the rule a stale log does", .long, arguments: 0..<12)
     func breakIt(number: Int) throws {
         let last = 1 + number % 3
         let choices = [2: 1 + number % 4, 3: 1 + number / 4, 5: 1 + number / 2 % 3, 7: last]

@@ -1,3 +1,4 @@
+import Effort
 import Script
 import Testing
 
@@ -16,7 +17,7 @@ struct RedisHabitTests {
         #expect(try saved == Statement.Kind(parsing: line.saved, nodes: 5))
     }
 
-    @Test("any other pattern gets a hint", arguments: ["*a", "*a*", "a?", "[ab]*", "\"a*b\"", "'a*'"])
+    @Test("any other pattern gets a hint", .long, arguments: ["*a", "*a*", "a?", "[ab]*", "\"a*b\"", "'a*'"])
     func otherPatterns(pattern: String) {
         var film = Film()
         film.type(">keys \(pattern)\n", andWait: 8)

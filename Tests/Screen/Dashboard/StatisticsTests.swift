@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import KeyValue
 import RaftCore
@@ -24,7 +25,7 @@ struct StatisticsTests {
         #expect(!stage.screen.contains("/s done"))
     }
 
-    @Test("the columns of the table grow with long indices")
+    @Test("the columns of the table grow with long indices", .long)
     func longIndices() {
         for isASCII in [false, true] {
             var stage = Stage(3, rows: 40, columns: 120, isASCII: isASCII)

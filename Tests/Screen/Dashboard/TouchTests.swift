@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Effort
 import RaftCore
 import RaftEvents
 import Testing
@@ -60,7 +61,7 @@ struct TouchTests {
         #expect(lines.contains { $0.hasPrefix("Log of n3:") && $0.contains("10: x←5 of term 2.") })
     }
 
-    @Test("Ctrl-L redraws every view, and changes nothing", arguments: View.allCases)
+    @Test("Ctrl-L redraws every view, and changes nothing", arguments: Effort.sample(of: View.allCases))
     func redrawing(view: View) {
         var stage = view.stage(rows: 24, columns: 80)
         let before = stage.screen

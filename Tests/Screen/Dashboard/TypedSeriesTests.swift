@@ -1,9 +1,11 @@
+import Effort
 import RaftEvents
 import Testing
 
 @testable import Dashboard
 
 /// The pace of clients' commands that are typed one after another.
+@Suite(.long)
 struct TypedSeriesTests {
     private func secondsToAnswer(_ keys: String, in film: inout Film) -> Double {
         film.type(keys)

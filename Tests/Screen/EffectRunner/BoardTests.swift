@@ -1,6 +1,7 @@
 import Canvas
 import Dashboard
 import EffectRunner
+import Effort
 import Futures
 import Moment
 import Picture
@@ -8,7 +9,6 @@ import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
-import TestSupport
 import Testing
 
 /// The boards of lectures as a lecturer types them: from Ongaro's slides for the Raft user study, MIT's 6.5840, and
@@ -44,7 +44,7 @@ struct BoardTests {
         return line.prefix { $0 != "c" }.matches(of: /\d+/).compactMap { Int($0.0) }
     }
 
-    @Test("Ongaro 22 and 23: a leader that has just won goes back from 11, and one follower loses 4 to 11")
+    @Test("Ongaro 22 and 23: a leader that has just won goes back from 11, and one follower loses 4 to 11", .long)
     func justWon() {
         let session = open("1,1,1,4,4,5,5,6,6,6 1,1,1,4 1,1,1,2,2,2,3,3,3,3,3 leader=1 term=7")
         #expect(session.present.rate == 0 && session.screen.contains("n1 has just won term 7."))
@@ -64,7 +64,7 @@ struct BoardTests {
         #expect(answers(of: 3, in: session) == ["no 4", "no 3", "yes 2"])
     }
 
-    @Test("MIT: the nodes have the board's names and indices, and the write is entry 13")
+    @Test("MIT: the nodes have the board's names and indices, and the write is entry 13", .long)
     func indices() {
         let session = open(BoardTests.mit)
         #expect(
@@ -118,7 +118,7 @@ struct BoardTests {
         #expect(marks.first?.node == NodeID(1) && marks.count == 3)
     }
 
-    @Test("twelve entries are in sight at 80 columns, with names, long terms and seven nodes")
+    @Test("twelve entries are in sight at 80 columns, with names, long terms and seven nodes", .long)
     func width() {
         let log = "10,10,10,11,11,11,12,12,12,13,13,13"
         let boards = [
@@ -142,7 +142,7 @@ struct BoardTests {
     }
 
     @Test(
-        "a lost election says why, and what to press",
+        "a lost election says why, and what to press", .long,
         arguments: [
             ("1,1 1,2,2,2 1,2,3 terms=3,2,3", "2", "n2 lost term 3: n1 and n3 had voted in it. To try again, press t."),
             ("1,1 1,2,2,2 1,2,3", "1", "n1 lost term 4: n2 and n3 have newer logs. Try another node."),
@@ -163,7 +163,7 @@ struct BoardTests {
         #expect(session.leader == 0)
     }
 
-    @Test("a saved board comes back with its leader, its names and its indices")
+    @Test("a saved board comes back with its leader, its names and its indices", .long)
     func saved() throws {
         let session = open(BoardTests.mit)
         session.press(.right, andWait: 1)
@@ -178,7 +178,9 @@ struct BoardTests {
         #expect(!replay.model.run.notice.isTrouble, "\(replay.screen)")
     }
 
-    @Test("random boards run as they are typed: with their logs and their leader, and each node that can win now wins")
+    @Test(
+        "random boards run as they are typed: with their logs and their leader, and each node that can win now wins",
+        .long)
     func random() {
         var counts: [String: Int] = [:]
         for seed in Effort.rounds(60, thorough: 1_500) {

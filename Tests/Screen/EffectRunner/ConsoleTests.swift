@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import KeyValue
 import RaftEvents
 import Testing
@@ -39,7 +40,7 @@ struct ConsoleTests {
     }
 
     @Test(
-        "every letter stays text, also after commands that open pages",
+        "every letter stays text, also after commands that open pages", .long,
         arguments: ["log", "help", "status 2", "why", "x", "faq 4"])
     func staysOpen(line: String) {
         enter(line)
@@ -47,7 +48,7 @@ struct ConsoleTests {
         #expect(session.line == "xwqb")
     }
 
-    @Test("a long value can be read whole, with its spaces")
+    @Test("a long value can be read whole, with its spaces", .long)
     func longValue() {
         let words = (100..<300).map { "w\($0)" }
         enter("set a '\(words.joined(separator: "  "))'", "clear", "get a")
@@ -68,7 +69,7 @@ struct ConsoleTests {
     }
 
     @Test(
-        "single quotes work in a line that is invalid without them, and otherwise get a hint",
+        "single quotes work in a line that is invalid without them, and otherwise get a hint", .long,
         arguments: [
             ("'a b'", "a b"), (#"'{"n":1}'"#, #"{"n":1}"#), ("‘a b’", "a b"), ("'a'", "'a'"), ("it's", "it's"),
         ], [":", ">"])
@@ -85,7 +86,7 @@ struct ConsoleTests {
         #expect(session.screen.contains("no keys") && session.screen.contains("* is a letter here"))
     }
 
-    @Test("Ctrl-U clears a rejected line, and Ctrl-C drops a line and then closes", arguments: [":", ">"])
+    @Test("Ctrl-U clears a rejected line, and Ctrl-C drops a line and then closes", .long, arguments: [":", ">"])
     func controlKeys(key: String) {
         session.type(key + "ste x 1\n")
         session.press(.control("u"))

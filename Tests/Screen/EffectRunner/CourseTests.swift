@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import Futures
 import Homework
 import Lessons
@@ -24,7 +25,7 @@ struct CourseTests {
     }
 
     @Test(
-        "any item opens by its name, also without the colon",
+        "any item opens by its name, also without the colon", .long,
         arguments: [
             ("lesson two-down", "task two-down"), ("task two-down", "task two-down"),
             ("lesson task two-down", "task two-down"), ("exercise overwrite", "exercise overwrite"),
@@ -48,7 +49,7 @@ struct CourseTests {
         #expect(session.screen.contains("Elections  7 of 14 finished"))
     }
 
-    @Test("a lesson ends with its score, and with the next item")
+    @Test("a lesson ends with its score, and with the next item", .long)
     func score() {
         session.execute(.lesson("split-vote", step: 1))
         var answers: [Int] = []
@@ -64,7 +65,7 @@ struct CourseTests {
         #expect(session.screen.contains("n: next exercise, \"Split the vote"))
     }
 
-    @Test("full-width characters are keys and syntax, but stay in keys and values")
+    @Test("full-width characters are keys and syntax, but stay in keys and values", .long)
     func fullWidth() {
         session.type("：ｓｅｔ　名　１　ｖｉａ　\(session.leader)\n", every: 0.1)
         session.type("：ｐａｒｔｉｔｉｏｎ　１，２｜３，４，５\n", every: 0.1)
@@ -78,7 +79,7 @@ struct CourseTests {
     @Test("logs can be typed with full-width characters", arguments: ["1，1，2　1、1 １", "Ｓ１：1 1 2；S2：1 1；S3：1"])
     func fullWidthLogs(text: String) throws { #expect(try Board(parsing: text).line == "futures 1,1,2 1,1 1") }
 
-    @Test("a letter of another alphabet gets a hint about the layout", arguments: ["ч", "Ж", "啊"])
+    @Test("a letter of another alphabet gets a hint about the layout", .long, arguments: ["ч", "Ж", "啊"])
     func otherAlphabet(letter: String) {
         session.type(letter, every: 0.5)
         #expect(session.screen.contains("layout") && session.line == nil)

@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import Lessons
 import Moment
 import RaftCore
@@ -15,7 +16,7 @@ struct DerailingTests {
     private static let names: [String] = Set(Lesson.all.map(\.name) + FrequentQuestion.all.map(\.answer.name)).sorted()
 
     @Test(
-        "whatever keys were pressed, and however long the clock ran, next shows the next step", arguments: names)
+        "whatever keys were pressed, and however long the clock ran, next shows the next step", .long, arguments: names)
     func anyKeys(name: String) throws {
         var random = Generator(seed: name.utf8.reduce(0) { $0 &* 31 &+ UInt64($1) })
         let session = SimulatedSession(seed: 3)
@@ -61,7 +62,7 @@ struct DerailingTests {
         #expect(session.presentation?.slide == .sentence("b") && session.failures.isEmpty)
     }
 
-    @Test("a step never describes a cluster on which the presenter has let time pass")
+    @Test("a step never describes a cluster on which the presenter has let time pass", .long)
     func afterThaw() throws {
         let session = try session(playing: "say a\nsay b\nsay \"There is no leader.\"\n")
         session.awaitStep()

@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import Explanations
 import Moment
 import Picture
@@ -29,7 +30,9 @@ struct FuturesViewTests {
         return screen
     }
 
-    @Test("typed logs hide their futures until O, return after each demonstration, and give way to the user's cluster")
+    @Test(
+        "typed logs hide their futures until O, return after each demonstration, and give way to the user's cluster",
+        .long)
     func typed() throws {
         session.command("set x 1")
         let own = logs
@@ -52,7 +55,7 @@ struct FuturesViewTests {
     }
 
     @Test(
-        "pasted rows make one line, whose timers stay held after a command, and whose disks are saved",
+        "pasted rows make one line, whose timers stay held after a command, and whose disks are saved", .long,
         arguments: ["S1: 1 1 2\nS2: 1 1\nS3: 1\n", "1;1;2\r1;1;\r1;;\r", "\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t1\nS3\t1"])
     func pasted(text: String) {
         session.press(.paste(text))
@@ -63,7 +66,7 @@ struct FuturesViewTests {
         #expect(session.model.run.savedScript(savedAt: "").contains("log=1,1,2\n"))
     }
 
-    @Test("Figure 8's entry is open and then safe, and a demonstration returns to the step")
+    @Test("Figure 8's entry is open and then safe, and a demonstration returns to the step", .long)
     func lesson() throws {
         try session.begin(Start(Subject(named: "figure-8"), step: 10))
         session.awaitStep()
@@ -76,7 +79,7 @@ struct FuturesViewTests {
     }
 
     @Test(
-        "w plays both endings of a rule's story in at most eight steps, and then the cluster returns",
+        "w plays both endings of a rule's story in at most eight steps, and then the cluster returns", .long,
         arguments: Rule.allCases)
     func story(rule: Rule) throws {
         session.command("set mine 7")
@@ -97,7 +100,8 @@ struct FuturesViewTests {
 
     /// Homework 3 of ECE 428 at the University of Illinois, spring 2023, question 1.
     @Test(
-        "given timeouts and delays have their published winners", arguments: [(140, 3), (165, 0), (190, 2), (250, 2)])
+        "given timeouts and delays have their published winners", .long,
+        arguments: [(140, 3), (165, 0), (190, 2), (250, 2)])
     func timeouts(ofThree timeout: Int, winner: Int) {
         session.command("futures - - - - - down=1")
         for delay in ["2-3 50", "2-4 15", "2-5 20", "3-4 35", "3-5 10", "4-5 5"] {

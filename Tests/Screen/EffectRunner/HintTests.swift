@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import Lessons
 import Moment
 import Script
@@ -56,7 +57,7 @@ struct HintTests {
         #expect(words.contains("Elect n1. Press t."))
     }
 
-    @Test("the advice to go back says how far, counts down, and ends with a question")
+    @Test("the advice to go back says how far, counts down, and ends with a question", .long)
     func wayBack() {
         open("task two-down")
         play("t= h")
@@ -73,7 +74,7 @@ struct HintTests {
         #expect(words.contains("Kill n4."))
     }
 
-    @Test("a student's own fault leads to other roles for the nodes, or to its repair")
+    @Test("a student's own fault leads to other roles for the nodes, or to its repair", .long)
     func ownFaults() {
         open("task two-leaders")
         play("t||4xhh")
@@ -95,7 +96,7 @@ struct HintTests {
         #expect(session.task?.showing == nil && words.contains("only an exercise"))
     }
 
-    @Test("a request that a dead node has missed is announced at once, and until it is taken back")
+    @Test("a request that a dead node has missed is announced at once, and until it is taken back", .long)
     func missedRequest() {
         open("task longer-log")
         play("ti===2txH1t")
@@ -118,7 +119,7 @@ struct HintTests {
         #expect(session.task?.isSolved == true)
     }
 
-    @Test("a held key is one move, also in a later session", arguments: [" ", "="], [false, true])
+    @Test("a held key is one move, also in a later session", .long, arguments: [" ", "="], [false, true])
     func heldKey(key: String, reopens: Bool) {
         open("task no-answer")
         play("ti")

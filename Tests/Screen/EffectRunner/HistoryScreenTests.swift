@@ -1,4 +1,5 @@
 import Canvas
+import Effort
 import Moment
 import Picture
 import RaftCore
@@ -37,7 +38,7 @@ struct HistoryScreenTests {
         #expect(!canvas[21, 8].style.isBold && canvas[22, 8].style.isBold)
     }
 
-    @Test("where room is short, faults and elections stay in sight longest")
+    @Test("where room is short, faults and elections stay in sight longest", .long)
     func turningPoints() {
         let low = session()
         low.type("=", every: 5)
@@ -119,7 +120,7 @@ struct HistoryScreenTests {
         #expect(session.model.moment.isPast && session.model.moment.subtitle == "The leader n1 was killed.")
     }
 
-    @Test("when the chosen step folds, the cursor of L moves to its outcome")
+    @Test("when the chosen step folds, the cursor of L moves to its outcome", .long)
     func foldingUnderCursor() {
         let session = session()
         session.type("=", every: 0.1)
@@ -181,7 +182,7 @@ struct HistoryScreenTests {
         #expect(session.screen.contains("set y 1 at n1  waits") && session.screen.contains("load 100/s"))
     }
 
-    @Test("a stale read is in capitals only while its client is, and then stays in the history")
+    @Test("a stale read is in capitals only while its client is, and then stays in the history", .long)
     func staleRead() {
         let session = session()
         session.type("=", every: 10)

@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Effort
 import KeyValue
 import RaftAudit
 import RaftCore
@@ -28,7 +29,7 @@ struct LongPastTests {
 
     private func startLoad() { session.command("option snapshot-every 200", "load 100/s") }
 
-    @Test("the first moment of an old timeline starts a what-if, whose audit knows the dropped events")
+    @Test("the first moment of an old timeline starts a what-if, whose audit knows the dropped events", .long)
     func oldest() throws {
         startLoad()
         skip(seconds: 25)
@@ -44,7 +45,7 @@ struct LongPastTests {
         #expect(zip(timeline, timeline.dropFirst()).allSatisfy { $0.sequence + 1 == $1.sequence })
     }
 
-    @Test("the moment on the screen still starts a what-if after the timeline has dropped it, also a second one")
+    @Test("the moment on the screen still starts a what-if after the timeline has dropped it, also a second one", .long)
     func held() throws {
         startLoad()
         session.press(.left)
@@ -58,7 +59,8 @@ struct LongPastTests {
         }
     }
 
-    @Test("under load, Left goes back a little, and a user's write has its steps and its fate", arguments: [2, 3])
+    @Test(
+        "under load, Left goes back a little, and a user's write has its steps and its fate", .long, arguments: [2, 3])
     func loaded(stepsBack: Int) {
         startLoad()
         session.press(.left)
@@ -70,7 +72,7 @@ struct LongPastTests {
         #expect(session.screen.contains(fate), "\(session.screen)")
     }
 
-    @Test("Left reaches the past of an idle cluster whose last line is no longer kept")
+    @Test("Left reaches the past of an idle cluster whose last line is no longer kept", .long)
     func idle() throws {
         skip(seconds: 100)
         try #require(timeline.startIndex > 1_000)

@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import KeyValue
 import Moment
 import RaftEvents
@@ -16,7 +17,7 @@ struct LossTests {
     init() { session.model.setup.isTraced = true }
 
     @Test(
-        "each way asks first, and only y goes on",
+        "each way asks first, and only y goes on", .long,
         arguments: [":lesson commit\n", ":faq 4\n", "s\n", "F\n", ":reset\n", ">reset\n"])
     func asks(keys: String) {
         session.command("set mine 42")

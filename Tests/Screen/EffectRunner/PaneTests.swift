@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import ScreenSupport
 import Moment
 import Painter
@@ -12,6 +13,7 @@ import Views
 @testable import Dashboard
 
 /// The four panes, on a cluster with 30 keys.
+@Suite(.long)
 struct PaneTests {
     private let session = SimulatedSession()
 

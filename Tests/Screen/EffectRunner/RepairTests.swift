@@ -1,6 +1,7 @@
 import Canvas
 import Dashboard
 import EffectRunner
+import Effort
 import Moment
 import Picture
 import RaftCore
@@ -101,7 +102,7 @@ struct RepairTests {
         #expect(!film.frames.contains { $0.sentence.contains("conflict") || row(3, of: $0.screen).contains("✕") })
     }
 
-    @Test("the longest repair takes at most 20 s", arguments: 1...5 as ClosedRange<UInt64>)
+    @Test("the longest repair takes at most 20 s", .long, arguments: 1...5 as ClosedRange<UInt64>)
     func duration(seed: UInt64) throws {
         let logs = ["3", "3", "2"].map { Array(repeating: $0, count: 20).joined(separator: ",") }
         let film = Film(seed: seed, "futures " + logs.joined(separator: " "))
@@ -140,7 +141,9 @@ struct RepairTests {
             film.session.screen.contains("≠t2≠") && !film.session.screen.contains("repairs"), "\(film.session.screen)")
     }
 
-    @Test("after a partition, the conflicting entries are crossed out where they are, and named when they are gone")
+    @Test(
+        "after a partition, the conflicting entries are crossed out where they are, and named when they are gone", .long
+    )
     func partition() throws {
         let film = Film(nodes: 5)
         let old = film.session.leader
@@ -171,7 +174,7 @@ struct RepairTests {
         #expect(steps.filter { !told.contains($0) }.isEmpty, "\(told)")
     }
 
-    @Test("with a frozen clock, each step shows a request's previous entry or the reason of a refusal")
+    @Test("with a frozen clock, each step shows a request's previous entry or the reason of a refusal", .long)
     func stepping() {
         let film = Film("futures \(RepairTests.ongaro22)")
         film.session.type(" t")
@@ -188,7 +191,7 @@ struct RepairTests {
     }
 
     @Test(
-        "the leader jumps, and the sentence says why, if the hint is far back or compacted",
+        "the leader jumps, and the sentence says why, if the hint is far back or compacted", .long,
         arguments: [(30, "more than 20 entries back"), (3, "it had compacted")])
     func jump(writes: Int, reason: String) throws {
         let film = Film()

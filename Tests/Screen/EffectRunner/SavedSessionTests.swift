@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import EffectRunner
+import Effort
 import Moment
 import RaftCore
 import RaftEvents
@@ -60,7 +61,9 @@ struct SavedSessionTests {
         return session
     }
 
-    @Test("a random session comes back with its faults, options, members and keys, or the screen says that it hasn't")
+    @Test(
+        "a random session comes back with its faults, options, members and keys, or the screen says that it hasn't",
+        .long)
     func randomSessions() throws {
         var differing: [String] = []
         for seed in 1...32 as ClosedRange<UInt64> {
@@ -111,7 +114,9 @@ struct SavedSessionTests {
         #expect(session.hasQuit)
     }
 
-    @Test("the console skips a pasted prompt, points to a semicolon, ends a log at its newest entry, and checks keys")
+    @Test(
+        "the console skips a pasted prompt, points to a semicolon, ends a log at its newest entry, and checks keys",
+        .long)
     func forgivingConsole() {
         let session = SimulatedSession(size: Size(rows: 24, columns: 120))
         for number in 1...14 { session.command("set k\(number) 1") }

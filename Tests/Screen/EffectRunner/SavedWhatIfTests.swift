@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import EffectRunner
+import Effort
 import LiveCluster
 import Moment
 import RaftAudit
@@ -75,7 +76,7 @@ struct SavedWhatIfTests {
         session.wait(20)
     }
 
-    @Test("the three endings of a write repeat on real nodes and with 50 seeds", arguments: 1...3)
+    @Test("the three endings of a write repeat on real nodes and with 50 seeds", .long, arguments: 1...3)
     func endings(stepsBack: Int) throws {
         killLeader(after: "=", stepsBack: stepsBack)
         try #require(session.present.leader?.store.count == (stepsBack == 3 ? 0 : 1))
@@ -86,7 +87,9 @@ struct SavedWhatIfTests {
         }
     }
 
-    @Test("so do those of other writes, and of a client that retries", arguments: ["incr x via 1", "set x 1"], 1...3)
+    @Test(
+        "so do those of other writes, and of a client that retries", .long, arguments: ["incr x via 1", "set x 1"],
+        1...3)
     func otherWrites(line: String, stepsBack: Int) throws {
         killLeader(after: ":\(line)\n", stepsBack: stepsBack)
         for replay in try replays(seeds: 5, onRealNodes: false) {
@@ -95,7 +98,7 @@ struct SavedWhatIfTests {
         }
     }
 
-    @Test("a replay drops the message that was dropped by hand", arguments: Victim.allCases, [true, false])
+    @Test("a replay drops the message that was dropped by hand", .long, arguments: Victim.allCases, [true, false])
     func drops(victim: Victim, isWhatIf: Bool) throws {
         var found: MessageSent? { session.present.inFlight.all.map(\.sent).last { victim.matches($0.message) } }
         session.wait(3)
@@ -118,7 +121,9 @@ struct SavedWhatIfTests {
         }
     }
 
-    @Test("a what-if at any event of a write or of an election repeats", arguments: ["X", ":transfer 2\n"], ["=", ""])
+    @Test(
+        "a what-if at any event of a write or of an election repeats", .long, arguments: ["X", ":transfer 2\n"],
+        ["=", ""])
     func anyEvent(fault: String, write: String) throws {
         for seed in 1...3 as ClosedRange<UInt64> {
             let session = SimulatedSession(seed: seed)
@@ -145,7 +150,7 @@ struct SavedWhatIfTests {
         #expect(session.wait(atMost: 10) { session.presentation?.ending != nil })
     }
 
-    @Test("a replay that ends differently fails, and names the line")
+    @Test("a replay that ends differently fails, and names the line", .long)
     func differing() throws {
         killLeader(after: "=", stepsBack: 3)
         let lines = saved.split(separator: "\n").filter { !$0.hasPrefix("kill") }
@@ -154,7 +159,7 @@ struct SavedWhatIfTests {
         #expect(lines[line - 1].contains("value x != 1") && reason.contains("but"))
     }
 
-    @Test("a script that restores a session has no pin, and a file without a what-if has none either")
+    @Test("a script that restores a session has no pin, and a file without a what-if has none either", .long)
     func others() {
         session.type("=X", every: 1)
         session.wait(20)

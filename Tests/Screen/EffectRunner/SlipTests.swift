@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import Moment
 import RaftAudit
 import RaftCore
@@ -27,7 +28,7 @@ struct SlipTests {
     }
 
     @Test(
-        "any command at one to ten letters a second reaches the prompt, and changes no node, disk or link",
+        "any command at one to ten letters a second reaches the prompt, and changes no node, disk or link", .long,
         arguments: zip(
             1...8, ["status", "kill 1", "partition", "wipe 2", "pause 1", "cut 1>2", "disk 3 stalled", "freeze"]))
     func anyCommand(seed: UInt64, fault: String) throws {
@@ -63,7 +64,7 @@ struct SlipTests {
         #expect(session.screen.contains(notice) && !session.model.run.isUsed)
     }
 
-    @Test("a key just before a command keeps its effect, and so do letters more than two seconds apart")
+    @Test("a key just before a command keeps its effect, and so do letters more than two seconds apart", .long)
     func keys() {
         let session = SimulatedSession()
         session.type("2xput", every: 0.5)
@@ -74,7 +75,8 @@ struct SlipTests {
         #expect(session.line == nil && session.present[NodeID(2)]?.isRunning == true)
     }
 
-    @Test("x kills at once, and is reverted only if = follows quickly", arguments: ["x=1", "x = 1"], [0.1, 0.5])
+    @Test(
+        "x kills at once, and is reverted only if = follows quickly", .long, arguments: ["x=1", "x = 1"], [0.1, 0.5])
     func assignment(text: String, gap: Double) {
         let session = SimulatedSession()
         session.type(text, every: gap)
@@ -90,7 +92,7 @@ struct SlipTests {
     }
 
     @Test(
-        "in a lesson, the step and the presenter's own faults stay", arguments: ["put", "inc", "nod", "und"],
+        "in a lesson, the step and the presenter's own faults stay", .long, arguments: ["put", "inc", "nod", "und"],
         [false, true])
     func inLesson(word: String, hasFault: Bool) throws {
         let session = SimulatedSession()

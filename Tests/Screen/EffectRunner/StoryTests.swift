@@ -1,6 +1,7 @@
 import Canvas
 import Dashboard
 import EffectRunner
+import Effort
 import Moment
 import Picture
 import RaftCore
@@ -38,7 +39,8 @@ struct StoryTests {
         #expect(picture == before)
     }
 
-    @Test("a write that waits for a majority stays one entry", arguments: ["kill 2 3", "pause 2 3", "isolate 2"])
+    @Test(
+        "a write that waits for a majority stays one entry", .long, arguments: ["kill 2 3", "pause 2 3", "isolate 2"])
     func oneEntry(fault: String) {
         session.type("M")
         enter("hold-timer 2 3", "isolate 3", fault, wait: 3)

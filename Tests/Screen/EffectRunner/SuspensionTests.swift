@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import EffectRunner
+import Effort
 import Moment
 import RaftCore
 import RaftEvents
@@ -17,7 +18,7 @@ struct SuspensionTests {
     private var hasData: Bool { session.storeTable.contains("mine=7") }
 
     @Test(
-        "the cluster waits during an answer or a lesson, and returns as it was",
+        "the cluster waits during an answer or a lesson, and returns as it was", .long,
         arguments: ["faq 4", "lesson election"])
     func returns(line: String) {
         let (before, events) = (session.present, session.model.run.chronicle.timeline.endIndex)
@@ -41,7 +42,7 @@ struct SuspensionTests {
         #expect(hasData && session.screen.contains("your cluster is back"))
     }
 
-    @Test("a reset and a new size can be undone", arguments: ["rr", "#3", "rr#3rr", ":faq 4\n#3"])
+    @Test("a reset and a new size can be undone", .long, arguments: ["rr", "#3", "rr#3rr", ":faq 4\n#3"])
     func undo(keys: String) {
         session.type(keys, every: 0.5)
         #expect(!hasData)
@@ -49,7 +50,7 @@ struct SuspensionTests {
         #expect(hasData && session.present[NodeID(5)]?.isRunning == false && session.stage.suspended.isEmpty)
     }
 
-    @Test("a reset keeps the options, undo reverts new faults first, and a write closes the old cluster")
+    @Test("a reset keeps the options, undo reverts new faults first, and a write closes the old cluster", .long)
     func untilWrite() {
         let old = session.stage.cluster as? SteppedCluster
         session.command("reset", "get mine", "kill 1", "undo")
@@ -65,7 +66,7 @@ struct SuspensionTests {
         #expect(session.screen.contains(isTraced ? "deletes your cluster" : "your cluster waits"))
     }
 
-    @Test("undo reverts faults and resets in the order in which they were made")
+    @Test("undo reverts faults and resets in the order in which they were made", .long)
     func order() {
         session.command("reset", "kill 1", "reset", "latency 40ms", "undo")
         #expect(Faults(session.present).downNodes.isEmpty && session.screen.contains("became 10 to 30 ms"))

@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import Homework
 import Lessons
 import Moment
@@ -68,7 +69,9 @@ struct TaskTests {
         ],
     ]
 
-    @Test("each task is solved with the ordinary keys, and grade passes its file", arguments: HomeworkTask.names)
+    @Test(
+        "each task is solved with the ordinary keys, and grade passes its file",
+        arguments: Effort.sample(of: HomeworkTask.names))
     func solved(name: String) throws {
         open(name)
         #expect(task?.isSolved == false)
@@ -81,7 +84,7 @@ struct TaskTests {
         #expect(plan.parts.filter(plan.isFinished).map(\.name) == ["task \(name)"])
     }
 
-    @Test("a goal for the end waits for those before it, and a dead end replaces all")
+    @Test("a goal for the end waits for those before it, and a dead end replaces all", .long)
     func goals() {
         open("lost-entry")
         play(["t"])
@@ -114,7 +117,7 @@ struct TaskTests {
         #expect(Set(verdicts) == [.luck, .open])
     }
 
-    @Test("u takes back a whole key or a reset, also in a later session", arguments: [false, true])
+    @Test("u takes back a whole key or a reset, also in a later session", .long, arguments: [false, true])
     func wholeMoves(reopens: Bool) {
         open("two-down")
         play(["t"])
@@ -128,7 +131,7 @@ struct TaskTests {
         }
     }
 
-    @Test("a solution outlasts two resets, its own undo, and an editor", arguments: ["rr2trr", "uuuu", ""])
+    @Test("a solution outlasts two resets, its own undo, and an editor", .long, arguments: ["rr2trr", "uuuu", ""])
     func archive(keys: String) {
         open("two-down")
         play(["t4x5x=", keys])
@@ -142,7 +145,7 @@ struct TaskTests {
         #expect(task?.isSolved == true)
     }
 
-    @Test("a window shows the script of another one, and doesn't overwrite it", arguments: [" ", "u", "rr"])
+    @Test("a window shows the script of another one, and doesn't overwrite it", .long, arguments: [" ", "u", "rr"])
     func otherWindow(keys: String) {
         open("two-down")
         play(["t"])
@@ -153,7 +156,7 @@ struct TaskTests {
         #expect(session.screen.contains("another window") && task?.isSolved == true)
     }
 
-    @Test("the first letters of a command leave nothing behind", arguments: ["undo", "timeout 2", "hint"])
+    @Test("the first letters of a command leave nothing behind", .long, arguments: ["undo", "timeout 2", "hint"])
     func typedCommands(line: String) {
         open("two-leaders")
         play(["t5x"])
@@ -213,7 +216,7 @@ struct TaskTests {
         #expect(results(of: "get x") == ["owl", "late"])
     }
 
-    @Test("undo takes back the results of its own step, and no others")
+    @Test("undo takes back the results of its own step, and no others", .long)
     func undoneAnswers() {
         open("two-leaders")
         play(["t>"])
@@ -228,7 +231,7 @@ struct TaskTests {
         #expect(results(of: "incr y") == ["taken back"])
     }
 
-    @Test("the first line remembers a stale read after a later read")
+    @Test("the first line remembers a stale read after a later read", .long)
     func staleRead() throws {
         open("old-answer")
         play(try #require(TaskTests.solutions["old-answer"]) + ["get x via 3"])

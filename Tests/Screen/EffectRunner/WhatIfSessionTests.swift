@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Effort
 import Moment
 import Picture
 import RaftCore
@@ -40,7 +41,7 @@ struct WhatIfSessionTests {
     private func leave() { session.type("qq", every: 0.4) }
 
     @Test(
-        "one write has three endings, and the last sentence stays with its fate",
+        "one write has three endings, and the last sentence stays with its fate", .long,
         arguments: [
             (3, "x←1 was lost: "), (2, "x←1 survived: the new leader"), (1, "x←1 survived: it was committed"),
         ],
@@ -57,7 +58,7 @@ struct WhatIfSessionTests {
         #expect(session.screen.hasPrefix(" WHAT IF ") == isReal && session.screen.contains("»") == isReal)
     }
 
-    @Test("the messages of a write stay in slow motion")
+    @Test("the messages of a write stay in slow motion", .long)
     func slowMotion() throws {
         write(in: session)
         try goBack(3, in: session)
@@ -66,7 +67,7 @@ struct WhatIfSessionTests {
         #expect(session.model.slowdown > 1 && session.present.nodes.count { $0.log.last > LogIndex(1) } == 1)
     }
 
-    @Test("a client's retry is called a retry, and not the write's survival")
+    @Test("a client's retry is called a retry, and not the write's survival", .long)
     func retry() throws {
         write(with: ":set x 1\n", in: session)
         try goBack(3, in: session)
@@ -91,7 +92,7 @@ struct WhatIfSessionTests {
         #expect(!sentences.contains { $0.hasPrefix("x←2 was lost") })
     }
 
-    @Test("q q returns to the real nodes at the same moment, with their clock running, and Esc to their present")
+    @Test("q q returns to the real nodes at the same moment, with their clock running, and Esc to their present", .long)
     func returning() throws {
         write(in: session)
         try goBack(2, in: session)
@@ -108,7 +109,7 @@ struct WhatIfSessionTests {
         #expect(session.model.moment.nextWriteText == "x←2" && !session.screen.contains(/WHAT IF|PAST|SIMULATED|»/))
     }
 
-    @Test("a what-if branches in place, and begins again from the real nodes before its own beginning")
+    @Test("a what-if branches in place, and begins again from the real nodes before its own beginning", .long)
     func nested() throws {
         write(in: session)
         try goBack(1, in: session)
@@ -131,7 +132,7 @@ struct WhatIfSessionTests {
         #expect(session.model.run.past?.index == earlier && session.stage.suspended.isEmpty)
     }
 
-    @Test("a command that is impossible at that moment begins nothing")
+    @Test("a command that is impossible at that moment begins nothing", .long)
     func refused() throws {
         write(in: session)
         try goBack(2, in: session)
@@ -150,7 +151,7 @@ struct WhatIfSessionTests {
         #expect(session.model.run.isWhatIf && session.present.nodes.filter { !$0.isRunning }.map(\.id) == [NodeID(3)])
     }
 
-    @Test("a letter that turns out to begin a command takes its what-if back")
+    @Test("a letter that turns out to begin a command takes its what-if back", .long)
     func letters() throws {
         write(in: session)
         try goBack(2, in: session)
@@ -164,7 +165,7 @@ struct WhatIfSessionTests {
     }
 
     @Test(
-        "a reset, another size or a lesson leaves the what-if first",
+        "a reset, another size or a lesson leaves the what-if first", .long,
         arguments: [":reset\n", "#3", ":lesson election\n"])
     func leaving(keys: String) throws {
         write(in: session)
@@ -179,7 +180,7 @@ struct WhatIfSessionTests {
         #expect(session.present.nodes.allSatisfy { $0.isRunning })
     }
 
-    @Test("a what-if is never the cluster that is resumed, and its writes and undos spare a replaced one")
+    @Test("a what-if is never the cluster that is resumed, and its writes and undos spare a replaced one", .long)
     func saving() throws {
         write(in: session)
         let old = try #require(session.cluster)
@@ -193,7 +194,7 @@ struct WhatIfSessionTests {
         #expect(session.mainCluster?.view.run.isWhatIf == false)
     }
 
-    @Test("in the console, a read after a look back still runs on the real nodes")
+    @Test("in the console, a read after a look back still runs on the real nodes", .long)
     func reading() throws {
         write(in: session)
         session.type(">")
@@ -234,7 +235,8 @@ struct WhatIfSessionTests {
     // MARK: - Pointing at messages
 
     @Test(
-        "* goes through the messages, and the clock stands still after each change", arguments: ["x", "d", "D", "c"],
+        "* goes through the messages, and the clock stands still after each change", .long,
+        arguments: ["x", "d", "D", "c"],
         [true, false])
     func pointing(key: String, isPast: Bool) throws {
         if isPast {
@@ -259,7 +261,7 @@ struct WhatIfSessionTests {
         #expect(Surface.bar.buttons(at: session.model.moment).contains { $0.action == "message" })
     }
 
-    @Test("a click chooses a message that stands still, and leaves its link alone")
+    @Test("a click chooses a message that stands still, and leaves its link alone", .long)
     func clicking() throws {
         write(in: session)
         try goBack(3, in: session)
@@ -283,7 +285,7 @@ struct WhatIfSessionTests {
         #expect(session.model.moment.chosenMessage != nil && session.screen.contains("x drop"))
     }
 
-    @Test("a line in the console that can't start a what-if doesn't reach the real nodes")
+    @Test("a line in the console that can't start a what-if doesn't reach the real nodes", .long)
     func refusedInConsole() throws {
         write(in: session)
         session.model.setup.isTraced = true

@@ -1,4 +1,4 @@
-import TestSupport
+import Effort
 import RaftEvents
 import Testing
 
@@ -20,7 +20,9 @@ struct ChecksTests {
         "majorityVotes no", "majorityVotes yes", "majorityStores yes", "isOfOwnTerm yes", "isOfOwnTerm no",
     ]
 
-    @Test("the checks agree with what the node did, for each message", arguments: [nil] + Rule.allCases)
+    @Test(
+        "the checks agree with what the node did, for each message", .long, arguments: [nil] + Rule.allCases
+    )
     func agreement(without rule: Rule?) throws {
         var seen: Set<String> = []
         let isWanted = rule.map(Self.reached.contains) ?? true

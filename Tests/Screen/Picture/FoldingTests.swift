@@ -1,4 +1,5 @@
 import Canvas
+import Effort
 import RaftCore
 import RaftEvents
 import Testing
@@ -24,7 +25,7 @@ struct FoldingTests {
     }
 
     @Test(
-        "under random faults, each index is in one slot, and no band hides a difference without a mark",
+        "under random faults, each index is in one slot, and no band hides a difference without a mark", .long,
         arguments: 1...8)
     func truth(seed: UInt64) throws {
         var session = Session(seed: seed)
@@ -81,7 +82,7 @@ struct FoldingTests {
         #expect(slots(of: session.picture.logs, width: 32).map(\.label) == ["1–8", "9–10", "11"])
     }
 
-    @Test("a long log has no more columns than a short one, and its oldest commands can be reached")
+    @Test("a long log has no more columns than a short one, and its oldest commands can be reached", .long)
     func length() throws {
         let long = try session(entries: 1_200)
         #expect(long.picture.logs.columns.count == (try session(entries: 100)).picture.logs.columns.count)

@@ -1,6 +1,6 @@
+import Effort
 import RaftCore
 import RaftEvents
-import TestSupport
 import Testing
 
 @testable import Picture

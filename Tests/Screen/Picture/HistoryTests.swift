@@ -1,7 +1,7 @@
+import Effort
 import RaftCore
 import RaftEvents
 import ScreenSupport
-import TestSupport
 import Testing
 
 @testable import Picture
@@ -34,7 +34,7 @@ struct HistoryTests {
         #expect(session.history.filter { $0.contains("reached") } == ["set y 1 reached the replaced leader n1."])
     }
 
-    @Test("the last fault and election are in sight after fifty writes")
+    @Test("the last fault and election are in sight after fifty writes", .long)
     func run() throws {
         let lines = try lines(after: ["kill 1", "timeout 2"] + (1...50).map { "set y \($0) via 2" })
         #expect(lines.first == "The leader n1 was killed." && lines.count < 6, "\(lines)")
@@ -120,7 +120,7 @@ struct HistoryTests {
         #expect(lines.last?.contains(/^n1's .* to n2 was duplicated\.$/) == true, "\(lines)")
     }
 
-    @Test("a load has two lines, and hides no fault")
+    @Test("a load has two lines, and hides no fault", .long)
     func load() throws {
         let lines = try lines(after: ["load 200/s", "kill 3", "remove 3", "load off"])
         #expect(lines.prefix(2) == ["A load of 200 writes a second began.", "n3 was killed."])
@@ -200,7 +200,7 @@ struct HistoryTests {
         #expect(try !lines(after: commands).contains { $0.contains("was lost") })
     }
 
-    @Test("leaders that come and go share a line")
+    @Test("leaders that come and go share a line", .long)
     func churn() throws {
         var session = Session()
         try session.run("loss 50%")
@@ -209,7 +209,7 @@ struct HistoryTests {
         #expect(session.history.contains { $0.contains(/^\d\d+ leaders were elected/) }, "\(session.history)")
     }
 
-    @Test("under random faults, each fault, election and answer is in the history")
+    @Test("under random faults, each fault, election and answer is in the history", .long)
     func completeness() {
         for seed in Effort.rounds(20, thorough: 200) {
             var session = Session(nodes: seed.isMultiple(of: 2) ? 3 : 5, seed: seed)

@@ -1,15 +1,15 @@
+import Effort
 import KeyValue
 import RaftCore
 import RaftEvents
 import ScreenSupport
-import TestSupport
 import Testing
 
 @testable import Picture
 
 /// News is computed from events. This test compares it with the memory of the simulated nodes themselves.
 struct NewsTests {
-    @Test("under random faults, the news is true of the simulated nodes")
+    @Test("under random faults, the news is true of the simulated nodes", .long)
     func truth() {
         var kinds: Set<Substring> = []
         for seed in Effort.rounds(30, thorough: 200) {

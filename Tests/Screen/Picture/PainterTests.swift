@@ -1,4 +1,5 @@
 import Canvas
+import Effort
 import RaftCore
 import Testing
 
@@ -14,7 +15,7 @@ struct PainterTests {
         Painter(picture, size: Size(rows: rows, columns: columns)).paint().text
     }
 
-    @Test("in every size, each node is on the screen or is counted as left out", arguments: 1...9)
+    @Test("in every size, each node is on the screen or is counted as left out", arguments: Effort.sample(of: 1...9))
     func sizes(count: Int) {
         var session = Session(nodes: count, seed: UInt64(count))
         for _ in 1...12 {
@@ -31,7 +32,7 @@ struct PainterTests {
     }
 
     @Test(
-        "every partition of three and five nodes has a wall between its sides, and a label on each",
+        "every partition of three and five nodes has a wall between its sides, and a label on each", .long,
         arguments: [3, 5], [Size(rows: 16, columns: 80), Size(rows: 20, columns: 80), Size(rows: 32, columns: 120)])
     func walls(count: Int, size: Size) throws {
         for mask in 1..<1 << (count - 1) {
@@ -49,7 +50,7 @@ struct PainterTests {
         }
     }
 
-    @Test("no wall runs into a card, however the ring is divided", arguments: 2...7, pictureSizes)
+    @Test("no wall runs into a card, however the ring is divided", arguments: Effort.sample(of: 2...7), pictureSizes)
     func wallsAndCards(count: Int, size: Size) {
         guard let ring = Layout(Rect(row: 0, column: 0, size: size), Layout.Needs(nodes: count)).ring else { return }
         let nodes = (1...count).map { NodeID($0) }

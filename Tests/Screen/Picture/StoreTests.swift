@@ -1,3 +1,4 @@
+import Effort
 import KeyValue
 import Picture
 import RaftAudit
@@ -27,7 +28,7 @@ struct StoreTests {
         return condition.truth(for: state)
     }
 
-    @Test("a large store in this process is known whole", arguments: [64, 1_024])
+    @Test("a large store in this process is known whole", .long, arguments: [64, 1_024])
     func whole(keys: Int) throws {
         let session = try restarted(keys: keys)
         #expect(try truth(of: "value x = 1 on 2", after: session.events) == true)

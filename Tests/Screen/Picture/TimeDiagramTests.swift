@@ -1,4 +1,5 @@
 import Canvas
+import Effort
 import RaftCore
 import RaftEvents
 import RaftSimulator
@@ -71,7 +72,9 @@ struct TimeDiagramTests {
         #expect(session.diagram().arrows.contains { $0.to == NodeID(4) && $0.words == ["no: n2's log is newer"] })
     }
 
-    @Test("under random faults, each part is that of its event, and the columns keep their order", arguments: 1...8)
+    @Test(
+        "under random faults, each part is that of its event, and the columns keep their order",
+        arguments: Effort.sample(of: 1...8))
     func truth(seed: UInt64) throws {
         var session = Session(nodes: [3, 5, 7][Int(seed % 3)], seed: seed)
         var earlier: (index: Int, diagram: TimeDiagram, state: ClusterState)?

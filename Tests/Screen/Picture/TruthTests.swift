@@ -1,14 +1,14 @@
 import ClusterControl
+import Effort
 import Picture
 import RaftEvents
 import RaftSimulator
 import ScreenSupport
-import TestSupport
 import Testing
 
 /// The picture is computed from events. These tests compare it with the memory of the simulated nodes themselves.
 struct TruthTests {
-    @Test("under random faults, every statement of the picture is true of the simulated nodes")
+    @Test("under random faults, every statement of the picture is true of the simulated nodes", .long)
     func statements() {
         var kinds: Set<Substring> = []
         // The runs must reach the claims that they are meant to check.

@@ -1,4 +1,5 @@
 import Canvas
+import Effort
 import Painter
 import Picture
 import RaftCore
@@ -21,7 +22,7 @@ struct ViewpointTests {
         return try view(of: node, in: session)
     }
 
-    @Test("a crash, a cut and a pause of another node look exactly alike", arguments: [(1, 3), (2, 1)])
+    @Test("a crash, a cut and a pause of another node look exactly alike", .long, arguments: [(1, 3), (2, 1)])
     func alike(viewer: Int, victim: Int) throws {
         let views = try ["kill", "isolate", "pause"].map { try view(of: viewer, after: "\($0) \(victim)") }
         #expect(Set(views).count == 1)

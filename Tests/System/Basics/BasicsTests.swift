@@ -1,7 +1,6 @@
 import Basics
 import Testing
 
-@Suite(QuickRunNotice())
 struct BasicsTests {
     @Test("the hash has the published values of FNV-1a")
     func hash() {

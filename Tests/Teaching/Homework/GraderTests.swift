@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import Testing
 
@@ -18,7 +19,7 @@ struct GraderTests {
         try grade(Script(parsing: task, nodes: 5), student)
     }
 
-    @Test("every task has a solution that passes", arguments: Solution.all)
+    @Test("every task has a solution that passes", arguments: Effort.sample(of: Solution.all))
     func solutions(solution: Solution) throws {
         let task = try #require(HomeworkTask(named: solution.task)).script()
         for seed in 1...20 as ClosedRange<UInt64> {
@@ -27,14 +28,14 @@ struct GraderTests {
         }
     }
 
-    @Test("a script that only sleeps earns no points", arguments: HomeworkTask.names)
+    @Test("a script that only sleeps earns no points", arguments: Effort.sample(of: HomeworkTask.names))
     func idle(name: String) throws {
         let task = try #require(HomeworkTask(named: name)).script()
         let student = try Script(parsing: "sleep 1s\nsleep 1ms", nodes: nil)
         #expect(try !Assessment(of: student, by: task).points.contains(true))
     }
 
-    @Test("a wrong solution fails, with the actual state in the reason", arguments: Solution.all)
+    @Test("a wrong solution fails, with the actual state in the reason", arguments: Effort.sample(of: Solution.all))
     func wrongSolutions(solution: Solution) throws {
         let task = try #require(HomeworkTask(named: solution.task)).script()
         let grade = try grade(task, solution.wrong)
@@ -43,7 +44,7 @@ struct GraderTests {
     }
 
     @Test(
-        "a script that avoids the point of its task doesn't pass",
+        "a script that avoids the point of its task doesn't pass", .long,
         arguments: [
             ("first-write", "hold-timer 2 3\nwait leader 1\nisolate 3\n\(elections(3, of: 3))kill 3\nset x 1"),
             ("last-copy", "\(ledByFirst)partition 1,2,3 | 4,5\nset x 1\nkill 1 2\nheal\ntimeout 3\nwait converged"),
@@ -122,7 +123,7 @@ struct GraderTests {
     }
 
     @Test(
-        "a script that stops early, can't be played or never ends is reported with its line",
+        "a script that stops early, can't be played or never ends is reported with its line", .long,
         arguments: [
             ("wait leader\nwait no leader", "line 2: "),
             ("wait leader\nsleep 86400s", "line 2: "),

@@ -1,9 +1,9 @@
 import ClusterControl
+import Effort
 import Lessons
 import RaftCore
 import RaftEvents
 import Script
-import TestSupport
 import Testing
 
 @testable import Homework
@@ -31,7 +31,9 @@ struct GuideTests {
         return (start.statements, moves)
     }
 
-    @Test("the hints lead to a script that grade passes, also in a variant", arguments: HomeworkTask.all)
+    @Test(
+        "the hints lead to a script that grade passes, also in a variant",
+        arguments: Effort.sample(of: HomeworkTask.all))
     func tasks(task: HomeworkTask) throws {
         for script in [try task.script(), try TaskVariant("spring").of(task)] {
             let (start, moves) = try solution(of: Assignment(script, named: task.name))
@@ -41,7 +43,7 @@ struct GuideTests {
 
     @Test(
         "an exercise takes two to six moves, which break nothing with the rule on",
-        arguments: names.filter { !HomeworkTask.names.contains($0) })
+        arguments: Effort.sample(of: names.filter { !HomeworkTask.names.contains($0) }))
     func exercises(name: String) throws {
         let exercise = try assignment(name)
         let script = Script(try solution(of: exercise).moves)
@@ -53,7 +55,7 @@ struct GuideTests {
     }
 
     /// Random moves alone would solve nothing, so they are mixed into a solution, which is then repeated.
-    @Test("no dead end is ever solved, and moves have the events of the whole script", arguments: names)
+    @Test("no dead end is ever solved, and moves have the events of the whole script", .long, arguments: names)
     func deadEnds(name: String) throws {
         let assignment = try assignment(name)
         let (start, moves) = try solution(of: assignment)

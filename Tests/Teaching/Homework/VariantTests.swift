@@ -1,4 +1,5 @@
 import ClusterControl
+import Effort
 import PageLinks
 import RaftCore
 import Testing
@@ -13,7 +14,8 @@ struct VariantTests {
     }
 
     @Test(
-        "a variant fails the known solution and that of another year, and has one of its own", arguments: Solution.all)
+        "a variant fails the known solution and that of another year, and has one of its own", .long,
+        arguments: Solution.all)
     func solutions(solution: Solution) throws {
         let task = try #require(HomeworkTask(named: solution.task))
         let nodes = try #require(task.script().nodes)

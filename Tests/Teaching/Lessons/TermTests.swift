@@ -1,8 +1,10 @@
+import Effort
 import Lessons
 import RaftCore
 import Testing
 
 /// The words that a student meets on the way through the course.
+@Suite(.long)
 struct TermTests {
     /// The lines that a student reads, in the order of the course, each from its first quotation mark to its last.
     private static let lines: [(item: String, text: Substring)] = Course.items.flatMap { item in

@@ -1,3 +1,4 @@
+import Effort
 import RaftSimulator
 import Testing
 
@@ -164,7 +165,7 @@ struct WorksheetTests {
 
     @Test(
         "a lesson's worksheet has all its questions, no sentence after the first one, and lines up to 80 columns",
-        arguments: Lesson.all)
+        arguments: Effort.sample(of: Lesson.all))
     func lessons(lesson: Lesson) throws {
         let script = try lesson.script()
         let sheet = try sheet(of: script)

@@ -1,3 +1,4 @@
+import Effort
 import Homework
 import PageLinks
 import RaftCore

@@ -1,5 +1,5 @@
-import TestSupport
 import ClusterControl
+import Effort
 import KeyValue
 import RaftAudit
 import RaftCore

@@ -1,3 +1,4 @@
+import Effort
 import RaftCore
 import Testing
 
@@ -134,7 +135,7 @@ struct KeyDecoderTests {
         #expect(decoder.decode("\u{1b}A\u{b}\u{1b}B".utf8, at: 0) == [.up, .up, .escape, .character("B")])
     }
 
-    @Test("no unknown sequence acts as other keys", arguments: 1...200)
+    @Test("no unknown sequence acts as other keys", arguments: Effort.sample(of: 1...200))
     func unknownSequences(seed: UInt64) {
         var random = Generator(seed: seed, stream: 1)
         func byte(_ range: ClosedRange<UInt8>) -> UInt8 { UInt8.random(in: range, using: &random) }

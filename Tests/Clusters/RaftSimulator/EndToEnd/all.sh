@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The simulations that are a part of `make test`, side by side.
+# The simulations that are a part of `make test-more`, side by side.
 #
 # usage: all.sh PROGRAM
 set -uo pipefail

@@ -1,3 +1,4 @@
+import Effort
 import TestSupport
 import ByteCoding
 import Platform
@@ -31,7 +32,7 @@ struct WriteAheadLogTests {
             ])
     }
 
-    @Test("a log that is written up to any byte yields complete records, and the others later")
+    @Test("a log that is written up to any byte yields complete records, and the others later", .long)
     func everyByte() {
         var whole = WriteAheadLogDecoder()
         let all = whole.read(Self.captured)

@@ -1,13 +1,13 @@
 import Canvas
 import Dashboard
 import EffectRunner
+import Effort
 import Foundation
 import Lessons
 import Moment
 import RaftCore
 import RaftEvents
 import Script
-import TestSupport
 import Testing
 
 /// Random users of the whole dashboard, in simulated time.
@@ -30,7 +30,7 @@ struct WalkTests {
         }
     }
 
-    @Test("whatever the user does, the screen answers, and the answer is true")
+    @Test("whatever the user does, the screen answers, and the answer is true", .long)
     func walks() throws {
         var sightings = Sightings()
         var reported: Set<String> = []
@@ -54,7 +54,7 @@ struct WalkTests {
     }
 
     @Test(
-        "the keys that the hints name are on the screen, and solve each task and exercise after a slip",
+        "the keys that the hints name are on the screen, and solve each task and exercise after a slip", .long,
         arguments: Course.items.filter { [.task, .exercise].contains($0.kind) }.map(\.name))
     func course(name: String) throws {
         for seed in Effort.rounds(1, thorough: 10) {
@@ -89,14 +89,14 @@ struct WalkTests {
         }
     }
 
-    @Test("a walk shrinks to the moves that matter")
+    @Test("a walk shrinks to the moves that matter", .long)
     func shrinking() throws {
         let walk = try #require(Walk("3 nodes, seed 1 ¦ key M ¦ key 2 ¦ : get x ¦ wait 0.5 ¦ key x ¦ size 90 30"))
         let short = walk.shrunk { Walker($0).session.present[NodeID(2)]?.isRunning == false }
         #expect("\(short)" == "3 nodes, seed 1 ¦ key 2 ¦ key x")
     }
 
-    @Test("every frame is tidy", arguments: 3...6, [Size(rows: 24, columns: 80), Size(rows: 40, columns: 140)])
+    @Test("every frame is tidy", .long, arguments: 3...6, [Size(rows: 24, columns: 80), Size(rows: 40, columns: 140)])
     func presentation(nodes: Int, size: Size) {
         let faults = MoveSource.forms(with: [.stopsNodes, .cutsLinks, .changesMembers]).filter { $0 != "reset" }
         let pools = [MoveSource.callForms, MoveSource.callForms, faults, faults, ["undo"]]
