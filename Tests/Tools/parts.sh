@@ -33,38 +33,36 @@ require_tested_module() {
     fail "no tests are named after '$MODULE': set MODULE to one of ${module%,}"
 }
 
-# run_swift_tests [PART...]: runs the Swift tests of `$tests`, beside other parts.
-run_swift_tests() {
-    Tests/Tools/run.sh \
-        "processes=Tests/Tools/processes.py --jobs 4 --filter '$waiting' --skip '$solitary' -- $tests" \
-        "values=Tests/Tools/processes.py --jobs 2 --by-module --skip '$waiting' -- $tests" "$@"
+# Sets `swift_tests` to the parts that run the Swift tests of `$tests`.
+list_swift_tests() {
+    swift_tests=(
+        "processes=Tests/Tools/processes.py --jobs 4 --filter '$waiting' --skip '$solitary' -- $tests"
+        "values=Tests/Tools/processes.py --jobs 2 --by-module --skip '$waiting' -- $tests"
+    )
 }
-
-# run_all PART...: runs the Swift tests whole, and then these parts, also after a failure.
-run_all() {
-    local status=0
-    export RAFT_TUI_ALL_TESTS=1
-    run_swift_tests "nodes=Tests/Integrations/ProgramCluster/EndToEnd/run.sh $binary" || status=$?
-    [ $status != 130 ] || exit $status
-    Tests/Tools/run.sh "$@"
-    [ $status = 0 ] || fail "some of the first parts have failed: see above, or in .build/logs"
-}
+list_swift_tests
 
 logs="logs=nice -n 10 Tests/Integrations/EtcdLogs/EndToEnd/run.sh $binary"
 mac="mac=nice -n 10 Tests/Tools/Mac/typecheck.py $apple_headers"
-# Parts in real time take turns, so that two cores keep up with their timers. Those that only compute get the time that is
-# left. `long` runs one suite at a time, and after `etcd`: its large transfers would stall the disks of etcd's members.
+# The parts that only compute get the time that is left.
 long=(
+    "worlds=nice -n 10 Tests/Clusters/RaftSimulator/EndToEnd/small-worlds.sh $binary largest"
+    'then' "simulations=nice -n 10 Tests/Clusters/RaftSimulator/EndToEnd/all.sh $binary"
+    "package=nice -n 10 Tests/Raft/RaftCore/EndToEnd/run.sh ${swift[*]}"
+    'then' "$logs"
+)
+if is_linux; then long+=("$mac" "notices=Tests/Tools/check-notices.sh"); fi
+# Parts in real time take turns, so that two cores keep up with their timers. `long` runs one suite at a time, and after
+# `etcd`: its large transfers would stall the disks of etcd's members.
+long+=(
+    "${swift_tests[@]}"
+    "nodes=Tests/Integrations/ProgramCluster/EndToEnd/run.sh $binary"
+    --after 'processes values nodes'
     "etcd=Tests/Integrations/EtcdCluster/EndToEnd/all.sh $binary \$(command -v etcd) $later_etcd"
     'then' "long=Tests/Tools/processes.py --jobs 1 --filter '$solitary' -- $tests"
     "go=nice -n 10 Tests/Integrations/GoLab/EndToEnd/run.sh $binary"
     "exams=nice -n 5 Tests/Integrations/ProgramCluster/EndToEnd/run.sh $binary exams"
-    "package=nice -n 10 Tests/Raft/RaftCore/EndToEnd/run.sh ${swift[*]}"
-    'then' "$logs"
-    "worlds=nice -n 10 Tests/Clusters/RaftSimulator/EndToEnd/small-worlds.sh $binary largest"
-    'then' "simulations=nice -n 10 Tests/Clusters/RaftSimulator/EndToEnd/all.sh $binary"
 )
-if is_linux; then long+=("$mac" "notices=Tests/Tools/check-notices.sh"); fi
 web=Tests/Products/WebPage
 page=(
     "page=nice -n 10 node $web/program.mjs $binary"
@@ -82,9 +80,10 @@ test)
     else
         assets/scripts/build.sh try-tests
         tests=$(tests_in $try_build/release try-swift)
+        list_swift_tests
     fi
-    run_swift_tests
-    echo "Left to make test-more: the long tests, all lessons, sizes and seeds of a sweep, etcd, Go labs and browsers."
+    left="Left to make test-more: the long tests, the rest of each sweep, etcd, Go labs and browsers."
+    parts=(--ending "$left" "${swift_tests[@]}")
     ;;
 check)
     require_tested_module
@@ -95,14 +94,21 @@ check)
     runner="Tests/Tools/processes.py --jobs 2 --skip '$solitary' --only=\"\$FILTER\""
     # A filter that finds nothing must not look like a failed test.
     bash -c "$runner --dry-run -- $tests"
-    Tests/Tools/run.sh "check=$runner -- $tests"
+    parts=("check=$runner -- $tests")
     ;;
-test-more) run_all "${long[@]}" "${page[@]}" ;;
-test-long) run_all "${long[@]}" ;;
-test-mac) Tests/Tools/run.sh "$mac" ;;
-test-page) Tests/Tools/run.sh "${page[@]}" ;;
+test-more)
+    export RAFT_TUI_ALL_TESTS=1
+    parts=("${long[@]}" "${page[@]}")
+    ;;
+test-long)
+    export RAFT_TUI_ALL_TESTS=1
+    parts=("${long[@]}")
+    ;;
+test-mac) parts=("$mac") ;;
+test-page) parts=("${page[@]}") ;;
 goldens)
     export RAFT_TUI_ALL_TESTS=1 UPDATE_GOLDENS=1
-    Tests/Tools/run.sh "screens=$tests --filter 'DashboardTests|DocumentationTests'" "$logs"
+    parts=("screens=$tests --filter 'DashboardTests|DocumentationTests'" "$logs")
     ;;
 esac
+exec Tests/Tools/run.sh "${parts[@]}"

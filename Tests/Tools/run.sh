@@ -2,25 +2,29 @@
 # Runs the parts of the tests at the same time, because many tests wait. Prints their progress, a line when a part ends,
 # what has failed in it, and at the end the counts of all parts. The whole output of each part is in .build/logs.
 #
-# usage: run.sh [then] NAME=COMMAND...
+# usage: run.sh [--ending TEXT] [then] [--after 'NAME...'] NAME=COMMAND...
 #
-# A part after the word `then` starts when the one before it has ended, even if that has failed.
+# A part after the word `then` starts when the one before it has ended, even if that has failed. All parts that follow
+# `--after` wait for the named ones in the same way. The text of `--ending` is printed last.
 set -uo pipefail
 . assets/scripts/progress.sh
 logs=.build/logs
 mkdir -p "$logs"
-# A test that crashes or is interrupted can't remove its files. The name is short, because that of a socket has a limit.
+# A test that crashes or is interrupted can't remove its files.
 TMPDIR=$(mktemp -d "${TMPDIR:-/tmp}/raft-XXXXXX") || exit
-export TMPDIR TMUX_TMPDIR=$TMPDIR
+export TMPDIR
 trap 'rm -rf "$TMPDIR"' EXIT
 
 # What tests, simulations and scripts print when they have passed or failed.
 passed_line='^✔ Test ("|[^ (]+\()|^\| `|, all (safe|passed);|^ok: '
 failed_line='^✘ Test ("|[^ (]+\().* failed after |^NOT FOUND|^FAILED: '
 
-# run_part NAME COMMAND [EARLIER]: runs a part when an earlier one has ended, and notes the second in which it ends.
+# run_part NAME COMMAND [EARLIER]: runs a part when the earlier ones have ended, and notes the second in which it ends.
 run_part() {
-    while [ -n "$3" ] && [ ! -e "$logs/$3.seconds" ]; do sleep 1; done
+    local other
+    for other in $3; do
+        until [ -e "$logs/$other.seconds" ]; do sleep 1; done
+    done
     bash -c "$2"
     local status=$?
     echo $SECONDS >"$logs/$1.seconds"
@@ -33,16 +37,22 @@ stop() {
     exit "$1"
 }
 
-names=() processes=() process='' name='' earlier=''
+names=() processes=() process='' name='' earlier='' after='' ending=''
 # Each part is a process group of its own, which ends with this script.
 set -m
 trap 'stop 130' HUP INT QUIT TERM
-for part in "$@"; do
-    [ "$part" != 'then' ] || { earlier=$name; continue; }
+while [ $# -gt 0 ]; do
+    part=$1
+    shift
+    case $part in
+    'then') earlier=$name; continue ;;
+    --after) after=$1; shift; continue ;;
+    --ending) ending=$1; shift; continue ;;
+    esac
     name=${part%%=*}
     rm -f "$logs/$name.seconds"
     : >"$logs/$name.log"
-    run_part "$name" "${part#*=}" "$earlier" >"$logs/$name.log" 2>&1 </dev/null &
+    run_part "$name" "${part#*=}" "$after $earlier" >"$logs/$name.log" 2>&1 </dev/null &
     names+=("$name") processes+=($!) earlier=
 done
 # With job control, Ctrl-C would reach only the command that runs at that moment.
@@ -119,4 +129,5 @@ done
 # An error of the shell ends only the loop.
 [ ${#names[@]} -eq 0 ] || stop 1
 echo "total: $passed passed, $failed failed"
+[ -z "$ending" ] || echo "$ending"
 exit $status

@@ -22,9 +22,10 @@ call_swift() {
         options+=(-Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify)
     fi
     # The compiler leaves temporary folders behind.
-    mkdir -p .build/tmp
+    local variables=()
+    if [ "$1" = build ]; then variables=(TMPDIR="$PWD/.build/tmp"); fi
     # SwiftPM plans the build again whenever the environment differs.
-    env -u FILTER -u MAKEFLAGS -u MAKEOVERRIDES TMPDIR="$PWD/.build/tmp" "${swift[@]}" "$1" "${options[@]}" "${@:2}"
+    env -u FILTER -u MAKEFLAGS -u MAKEOVERRIDES "${variables[@]}" "${swift[@]}" "$1" "${options[@]}" "${@:2}"
 }
 
 # The program, its tests and the benchmarks share one optimized build. Package.swift reads the variable.
@@ -48,7 +49,7 @@ prepare_sources() {
     Sources/System/CTexts/generate.sh
 }
 
-mkdir -p .build
+mkdir -p .build/tmp
 case $1 in
 program)
     prepare_sources

@@ -78,6 +78,16 @@ struct MakefileTests {
         #expect(ending.status == 1)
     }
 
+    @Test("a part waits for all that it comes after, and the run's last words follow a failure, too")
+    func order() throws {
+        let ending = try shell(
+            """
+            Tests/Tools/run.sh --ending bye 'a=touch a; false' then 'b=touch b' \\
+                --after 'a b' 'c=[ -e a ] && [ -e b ]'
+            """)
+        #expect(ending.output.hasSuffix("total: 2 passed, 1 failed\nbye\n"), "\(ending.output)")
+    }
+
     @Test("a run fails if its own script has an error")
     func errorOfRunner() throws {
         #expect(try shell("PROGRESS_SECONDS=0.5 Tests/Tools/run.sh a=false").status == 1)

@@ -7,17 +7,19 @@ final class Tmux {
     private let socket: String = "raft-tui-" + UUID().uuidString.prefix(8)
     private let home: TemporaryDirectory
     private let connection: TmuxConnection
+    private let socketPath: String
 
     init(columns: Int = 80, rows: Int = 24) throws {
         home = try TemporaryDirectory()
         // `swift test` may set NO_COLOR, and the developer's terminal COLORFGBG.
-        let variables = "-u NO_COLOR -u COLORFGBG HOME=\(home.path) XDG_STATE_HOME=\(home.path)/state"
+        let variables = "-u NO_COLOR -u COLORFGBG HOME='\(home.path)' XDG_STATE_HOME='\(home.path)/state'"
         let ending = try Program.command([
             "tmux", "-L", socket, "-f", "/dev/null", "new-session", "-d", "-x", "\(columns)", "-y", "\(rows)",
-            "env \(variables) TMPDIR=\(home.path) LC_ALL=C.UTF-8 PS1='$ ' sh",
+            "env \(variables) TMPDIR='\(home.path)' LC_ALL=C.UTF-8 PS1='$ ' sh",
         ])
         guard ending.status == 0 else { throw TmuxError(description: "tmux: \(ending.errors)") }
         connection = try TmuxConnection(to: socket, in: home.path)
+        socketPath = try connection.run(["display-message", "-p", "#{socket_path}"]).trimmingCharacters(in: .newlines)
         // The server ends with the tests' process, also if that crashes.
         try tmux("set-option", "-g", "destroy-unattached", "on")
         try wait(for: "$")
@@ -30,7 +32,11 @@ final class Tmux {
     }
 
     /// Closes the terminal, whatever program is running in it.
-    func end() throws { _ = try Program.command(["tmux", "-L", socket, "kill-server"]) }
+    func end() throws {
+        _ = try Program.command(["tmux", "-L", socket, "kill-server"])
+        // tmux doesn't remove its socket.
+        try? FileManager.default.removeItem(atPath: socketPath)
+    }
 
     /// The home directory of the programs in the terminal.
     var homePath: String { home.path }

@@ -30,7 +30,8 @@ page="$directory/raft-tui/assets/docs/reference/library.md"
 # shellcheck disable=SC2016 # The backquotes are Markdown's.
 sed -n '/^```swift$/,/^```$/p' "$page" | grep -v '^```' >Sources/counter/main.swift
 # Each module in one compiler run, without an index and debug information, because the build is used once.
-once=(--build-system native --quiet --disable-index-store -debug-info-format none -Xswiftc -wmo -Xswiftc -num-threads -Xswiftc 1)
+once=(--quiet --disable-index-store -debug-info-format none -Xswiftc -wmo -Xswiftc -num-threads -Xswiftc 1)
+if "${@:-swift}" build --build-system native --version >/dev/null 2>&1; then once+=(--build-system native); fi
 "${@:-swift}" run "${once[@]}" counter | tee counters
 diff counters <(awk '/^It prints:$/ { found = 1 } found && /^```$/ { fence++; next } found && fence == 1' "$page")
 echo "ok: the example of RaftCore prints what its page says"
