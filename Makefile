@@ -14,10 +14,10 @@ export SECRET := $(RUN)/secret
 export IDS := 1 2 3
 export URLS := http://127.0.0.1:9001,http://127.0.0.1:9002,http://127.0.0.1:9003
 # The module whose tests make check runs, and a part of their names or sentences.
-export MODULE ?=
-# A $ in the filter is text.
+# A $ in them is text.
+override MODULE := $(value MODULE)
 override FILTER := $(value FILTER)
-export FILTER
+export MODULE FILTER
 
 SCRIPTS := assets/scripts
 BINARY := .build/release/raft-tui
@@ -69,21 +69,21 @@ node-%: setup-node build ## run node-1, node-2 or node-3 in the foreground
 demo: cluster ## write and read keys on three nodes, and kill their leader
 	@Tests/Clusters/StandaloneNode/EndToEnd/demo.sh
 
-check: setup-test ## run the tests of MODULE=Picture, or of all modules, in a debug build; FILTER=word narrows them
+check: setup-test ## run the quick tests in a debug build, or those of MODULE=Picture; FILTER=word also finds long ones
 test: setup-test ## run the quick tests of every layer, in the build of make try
 
 build-tests: setup-test build
 	@$(SCRIPTS)/build.sh tests
 
 test-more: setup-more build-tests $(TESTED_PAGE) ## run all tests whole and optimized, also the long ones and those of the page
-test-long: setup-long build-tests ## run all tests except those of the page; they need etcd and Go
+test-long: setup-long build-tests ## run what test-more runs, except the tests of the page
 test-mac: setup-mac build-tests ## check on Linux that the code compiles with Apple's C headers
 test-page: setup-page-tests build $(TESTED_PAGE) ## test raft-tui.html in node, Chromium and WebKit
 goldens: build-tests ## update the expected screens, and the tables and output in the manual: check the difference
 check test test-more test-long test-mac test-page goldens:
 	@Tests/Tools/parts.sh $@
 
-test-release: ## run all tests, and the seeded ones with more seeds
+test-release: ## run the linters and all tests, with more seeds and lessons
 	@THOROUGH=1 $(MAKE) --no-print-directory lint test test-more
 
 install: $(BUILT) $(NODE_CLOCK) ## install the program, its manual page and completions, below PREFIX=/usr/local

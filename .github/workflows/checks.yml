@@ -32,4 +32,4 @@ jobs:
       - run: make build
       - name: Start real nodes, and read what was written
         run: printf 'wait leader\nset x 1\nget x\n' | .build/release/raft-tui --plain
-      - run: make check
+      - run: make test
