@@ -34,6 +34,8 @@ run_part() {
 # stop STATUS: ends all parts, and this script.
 stop() {
     for process in "${processes[@]}"; do kill -- "-$process" 2>/dev/null; done
+    # A dashboard whose terminal closes has two seconds to save its run, which would create its folder again.
+    sleep 2
     exit "$1"
 }
 
