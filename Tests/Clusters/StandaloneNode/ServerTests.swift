@@ -109,7 +109,9 @@ struct ServerTests {
 
     @Test("a node whose directory is removed stops and reports it, even if it has nothing to write")
     func removedDirectory() async throws {
-        let directory = try DataDirectory(path: nil).path
+        let data = try DataDirectory(path: nil)
+        defer { data.removeIfTemporary() }
+        let directory = data.path
         let (failures, continuation) = AsyncStream.makeStream(of: String.self)
         let trio = try Trio()
         let server = try trio.server(
@@ -188,7 +190,9 @@ struct ServerTests {
         while await server.openRequests == 0 {}
         server.stop()
         #expect(await answer != .ok)
-        let next = try trio.start(server.id, in: try DataDirectory(path: nil).path) { $0.isReplacement = true }
+        let directory = try DataDirectory(path: nil)
+        defer { directory.removeIfTemporary() }
+        let next = try trio.start(server.id, in: directory.path) { $0.isReplacement = true }
         next.stop()
     }
 
