@@ -94,7 +94,7 @@ check)
     ;;
 page)
     prepare_sources
-    node Sources/Products/WebPage/build.mjs "$(wasm_builtins)"
+    TMPDIR=$PWD/.build/tmp node Sources/Products/WebPage/build.mjs "$(wasm_builtins)"
     ;;
 swift) release_swift "${@:2}" ;;
 try-swift) try_swift "${@:2}" ;;

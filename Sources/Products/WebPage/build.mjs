@@ -115,8 +115,9 @@ const program = make('raft-tui.wasm', objects, 'wasm-ld', [
 
 const scripts = (...names) => "'use strict'\n" + names.map(name => read(`${here}/Browser/${name}.js`)).join('\n')
 const scene = ['elements', 'ring', 'space', 'network', 'motion', 'logs', 'diagram', 'lenses', 'futures', 'scene'].map(name => read(`${picture}/${name}.js`))
-const withoutComments = text => text.replace(/^ *(\/\/.*|\/\*\*(?:(?!\*\/)[^])*\*\/)\n/gm, '')
-const script = withoutComments([
+/** Removes the lines of comments and the indentation from a script or a style sheet. */
+const trimmed = text => text.replace(/^ *(\/\/.*|\/\*(?:(?!\*\/)[^])*\*\/)\n/gm, '').replace(/^ +/gm, '')
+const script = trimmed([
   scripts('engine', 'signs', 'screen', 'speech', 'keys', 'pointers', 'controls', 'console', 'lessons', 'dialogs', 'homework', 'goals', 'address', 'welcome'),
   ...scene, read(`${here}/Browser/main.js`),
 ].join('\n'))
@@ -149,7 +150,8 @@ const licences = [
   ['wasi-libc, with parts of musl', '/usr/share/doc/wasi-libc/copyright'],
 ].map(([name, path]) => `=== ${name} ===\n\n${read(path)}`).join('\n\n')
 const parts = {
-  script, worker: scripts('program', 'worker'), style: read(`${picture}/scene.css`) + read(`${here}/Browser/page.css`),
+  script, worker: scripts('program', 'worker'),
+  style: trimmed(read(`${picture}/scene.css`) + read(`${here}/Browser/page.css`)),
   hash: createHash('sha256').update(script).digest('base64'),
   program: inParts(packed), megabytes: Math.round(packed.length / 1e6),
   licences: licences.replaceAll('&', '&amp;').replaceAll('<', '&lt;'),
