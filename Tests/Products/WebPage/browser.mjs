@@ -33,7 +33,8 @@ await on(laptop, '', 'keys write, kill the leader and go back in time, and a scr
   await tab.press('X')
   await tab.sees(new RegExp(`(?!${leader})n\\d ★ LEADER`))
   await tab.press('ArrowLeft')
-  await tab.sees(/This is the past/)
+  // Depending on the newest event, its sentence takes the place of the advice about the past.
+  await tab.sees(/^the past$/m)
   const names = async () => (await tab.call('Accessibility.getFullAXTree')).nodes.filter(node => !node.ignored).map(node => node.name?.value ?? '')
   const heard = await names()
   for (const text of [`${leader} ✕ down`, `The leader ${leader} was killed.`, 'Now: ', 'x←17 term 1']) assert(heard.some(name => name.startsWith(text)), text)
