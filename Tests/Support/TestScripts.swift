@@ -1,8 +1,8 @@
 import Foundation
 
-/// The scripts in `Tests/Teaching/Script/Scripts`.
+/// The scripts in `Tests/Clusters/Script/Scripts`.
 package enum TestScripts {
-    private static let directory = URL(filePath: #filePath).appending(path: "../../Teaching/Script/Scripts")
+    private static let directory = URL(filePath: #filePath).appending(path: "../../Clusters/Script/Scripts")
         .standardized
 
     package static let names: [String] = {

@@ -9,7 +9,7 @@ import { test } from './test.mjs'
 
 const native = (...words) => spawnSync(process.argv[2], words, { encoding: 'utf8' }).stdout
 const scriptsIn = folder => readdirSync(folder).filter(name => /^[^.]+\.raft$/.test(name)).map(name => `${folder}/${name}`)
-const scripts = scriptsIn('Tests/Teaching/Script/Scripts'), lessons = scriptsIn('Sources/Teaching/Lessons/Scripts')
+const scripts = scriptsIn('Tests/Clusters/Script/Scripts'), lessons = scriptsIn('Sources/Teaching/Lessons/Scripts')
 
 await test('the file stays under 3.6 MB', () => assert(statSync('raft-tui.html').size < 3.6e6))
 
