@@ -75,7 +75,7 @@ struct LessonsInTmux {
     @Test("a step back shows the cluster at that time, and a lesson that was quit resumes at the same step")
     func back() throws {
         let tmux = try Tmux(columns: 100, rows: 32)
-        try tmux.shell("\(Program.path) lesson election --speed 1 --step 7")
+        try tmux.shell("\(Program.path) lesson election --speed 1 --step 7 --simulated")
         try tmux.wait("the seventh step") { $0.contains("7 of ") && $0.contains("leader n") && waits($0) }
         try tmux.press("PageUp", until: "PAST")
         for _ in 0..<9 { try tmux.press("PageUp") }
