@@ -2,22 +2,23 @@ import KeyValue
 import RaftCore
 import RaftEvents
 
-// The commands that caused events. A command is identified by its text, because traces contain nothing else of it.
+// The commands that caused events.
 
 extension CauseSearch {
-    func command(at index: Int) -> CommandDone? {
-        if case .command(let command) = events[index].kind { command } else { nil }
+    /// Returns the command of the event at `index`; `nil` for other events, and for text that isn't a command.
+    func command(at index: Int) -> Command? {
+        if case .command(let done) = events[index].kind { done.command } else { nil }
     }
 
     /// Returns the index of the last command for which `fits` is true.
-    func nearestCommand(_ fits: (CommandDone) -> Bool) -> Int? {
+    func nearestCommand(_ fits: (Command) -> Bool) -> Int? {
         nearest { command(at: $0).map(fits) ?? false }
     }
 
-    /// Whether `command`, the event at `index`, refers to `node`: by its number, or as `leader` while `node` led.
-    func isNamed(_ node: NodeID, by command: CommandDone, at index: Int) -> Bool {
-        if command.hasNumber(of: node) { return true }
-        return command.namesLeader && isLeading(node, before: index)
+    /// Whether the command at `index` refers to `node`: by its number, or as `leader` while `node` led.
+    func isNamed(_ node: NodeID, at index: Int) -> Bool {
+        let nodes = command(at: index)?.meaning.nodes ?? []
+        return nodes.contains(.node(node)) || nodes.contains(.leader) && isLeading(node, before: index)
     }
 
     /// Whether `node` leads just before `index`; without `index`, just before ``event``. Besides changes of role, this
@@ -36,13 +37,13 @@ extension CauseSearch {
         return isLeading
     }
 
-    /// Returns the last command that affects `node`: one called `name` that names this node or has no arguments, or one
+    /// Returns the last command that affects `node`: one called `name` that names this node or none, or one
     /// of `unnamed` with any arguments.
     func order(_ name: CommandName, of node: NodeID, orAnyOf unnamed: [CommandName] = []) -> Int? {
         nearest { index in
-            guard let command = command(at: index), let called = command.name else { return false }
-            if unnamed.contains(called) { return true }
-            return called == name && (command.isForAll || isNamed(node, by: command, at: index))
+            guard let command = command(at: index) else { return false }
+            if unnamed.contains(command.name) { return true }
+            return command.name == name && (command.meaning.nodes.isEmpty || isNamed(node, at: index))
         }
     }
 
@@ -59,7 +60,7 @@ extension CauseSearch {
                 if id == node { wasDown = true }
                 return false
             case .command(let command):
-                return command.name == .undo || command.has(.startsNodes) && isNamed(node, by: command, at: index)
+                return command.name == .undo || command.has(.startsNodes) && isNamed(node, at: index)
             default: return false
             }
         }
@@ -76,11 +77,10 @@ extension CauseSearch {
             switch events[index].kind {
             case .began: return true
             case .node(let id, _, .stopped): return id == node
-            case .command(let command):
-                isFound =
-                    command.name?.rawValue == how.rawValue && isNamed(node, by: command, at: index)
-                    || command.name == .reset && how == .wipe
-                return isFound || command.has(.startsNodes) && command.hasNumber(of: node)
+            case .command(let done):
+                guard let command = done.command else { return false }
+                isFound = command.crash == how && (command == .reset || isNamed(node, at: index))
+                return isFound || command.has(.startsNodes) && command.meaning.nodes.contains(.node(node))
             default: return false
             }
         }
@@ -115,57 +115,34 @@ extension CauseSearch {
     }
 }
 
-extension CommandDone {
-    private var words: [Substring] { text.split(separator: " ") }
-
-    func hasNumber(of node: NodeID) -> Bool {
-        let number = "\(node.rawValue)"
-        return words.dropFirst().contains { $0 == number }
+extension Command {
+    /// The way in which the command stops nodes; `nil` if it stops none.
+    fileprivate var crash: CrashKind? {
+        switch self {
+        case .nodes(.kill, _): .kill
+        case .nodes(.power, _): .power
+        case .nodes(.wipe, _), .reset: .wipe
+        default: nil
+        }
     }
-
-    /// Whether it has no arguments. `free-timer`, for example, then affects all nodes.
-    var isForAll: Bool { !text.contains(" ") }
-
-    /// Whether one of its arguments is `leader`.
-    var namesLeader: Bool { words.dropFirst().contains("leader") }
 
     /// Whether it affects the link from `from` to `to`: it names this link, or no link at all.
     func names(from: NodeID, to: NodeID) -> Bool {
-        let links = words.dropFirst().compactMap(LinkWord.init)
-        return links.isEmpty || links.contains { $0.means(from, to) }
+        let links = meaning.links
+        return links.isEmpty
+            || links.contains { $0.mayLead(from: from, to: to) || $0.isBothWays && $0.mayLead(from: to, to: from) }
     }
 
-    /// Whether this command made a client send `call`.
+    /// Whether this command made a client send `call`. A dashboard has cut the call's very long values.
     func asks(_ call: ClientCall) -> Bool {
-        let request = call.request.line
-        guard text.hasPrefix(request) else { return false }
-        let rest = text.dropFirst(request.count)
-        guard rest.isEmpty || rest.hasPrefix(" ") else { return false }
-        // A command without `as` comes from the default client.
-        let words = rest.split(separator: " ")
-        guard let name = words.firstIndex(of: "as").map({ words[($0 + 1)...] })?.first else { return true }
-        return name == Word.quoted(Bytes(call.client.utf8))
+        guard case .client(let command) = self else { return false }
+        return command.client == call.client && command.request.shortened == call.request.shortened
     }
+}
 
-    /// A link as it is written in a command: `1-3` for both directions, `leader>2` for one.
-    private struct LinkWord {
-        let from: Substring
-        let to: Substring
-        let isBothWays: Bool
-
-        init?(_ word: Substring) {
-            guard let middle = word.firstIndex(where: { $0 == "-" || $0 == ">" }) else { return nil }
-            (from, to) = (word[..<middle], word[word.index(after: middle)...])
-            isBothWays = word[middle] == "-"
-        }
-
-        func means(_ from: NodeID, _ to: NodeID) -> Bool {
-            isNamed(self.from, from) && isNamed(self.to, to)
-                || isBothWays && isNamed(self.from, to) && isNamed(self.to, from)
-        }
-
-        private func isNamed(_ word: Substring, _ node: NodeID) -> Bool {
-            word == "leader" || word == "\(node.rawValue)"
-        }
+extension LinkReference {
+    /// Whether it can mean this direction. Any node may have been the leader.
+    fileprivate func mayLead(from sender: NodeID, to receiver: NodeID) -> Bool {
+        [.leader, .node(sender)].contains(from) && [.leader, .node(receiver)].contains(to)
     }
 }

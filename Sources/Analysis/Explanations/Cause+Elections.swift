@@ -57,7 +57,7 @@ extension CauseSearch {
     private func campaignRequest(on node: NodeID) -> Int? {
         nearest(inLifeOf: node) { index in
             if let command = command(at: index) {
-                return command.name == .timeout && isNamed(node, by: command, at: index)
+                return command.name == .timeout && isNamed(node, at: index)
             }
             return isDelivery(at: index, to: node) { $0.kind == .timeoutNow }
         }
@@ -156,7 +156,7 @@ extension CauseSearch {
             case .delivered(let delivered): return delivered.to == node && isOfThisTurn(index, on: node)
             case .command(let command):
                 return (command.name == .align || command.name == .timer || command.name == .timeout)
-                    && isNamed(node, by: command, at: index)
+                    && isNamed(node, at: index)
             case .node(node, _, .started): return true
             case .node(node, _, .raft(.persisted)), .node(node, _, .raft(.termChanged)): return isTogether(index)
             // The commit may have removed the leader from the cluster.

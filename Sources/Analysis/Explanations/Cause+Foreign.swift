@@ -13,7 +13,7 @@ extension CauseSearch {
         // The process exited by itself. The only known cause is a command that removed the member.
         case .failed:
             return nearest(inLifeOf: node) {
-                command(at: $0).map { $0.name == .remove && $0.hasNumber(of: node) } ?? false
+                command(at: $0).map { $0.name == .remove && $0.meaning.nodes.contains(.node(node)) } ?? false
             }
         case .applied(let applied):
             return commit(of: applied.index, on: node) ?? commitCause(of: applied.index, on: node, term)
@@ -128,7 +128,8 @@ extension CauseSearch {
         let index = nearest(inLifeOf: leader) { index in
             switch events[index].kind {
             case .called(let call): isFound = (call.via == nil || call.via == leader) && entry.isWrite(of: call.request)
-            case .command(let command): isFound = command.has(.changesMembers) && entry.changesMembers
+            // A remark announces that a member without its data is removed and added again.
+            case .command(let done): isFound = entry.changesMembers && done.command?.has(.changesMembers) != false
             case .node(leader, _, .started): isFound = entry.isName(of: leader)
             case .delivered:
                 isFound = isDelivery(at: index, to: leader) {

@@ -108,7 +108,7 @@ extension CauseSearch {
         let index = nearest { index in
             switch events[index].kind {
             case .command(let command):
-                (command.name == .timeout || command.name == .transfer) && isNamed(target, by: command, at: index)
+                (command.name == .timeout || command.name == .transfer) && isNamed(target, at: index)
             case .sent(let sent): sent.message.kind == .timeoutNow && sent.message.to == target
             default: false
             }

@@ -191,7 +191,7 @@ extension CauseSearch {
             case .command(let command):
                 isFound =
                     command.has(.stopsNodes)
-                    && ends.contains { isNamed($0, by: command, at: index) && !up.contains($0) }
+                    && ends.contains { isNamed($0, at: index) && !up.contains($0) }
             default: break
             }
             return isFound || up.count == 2

@@ -106,8 +106,7 @@ extension CauseSearch {
                 case .snapshot(let earlier)?: return earlier.stage == .began
                 default: break
                 }
-                guard let command = command(at: index), command.name == .snapshot else { return false }
-                return isNamed(node, by: command, at: index)
+                return command(at: index)?.name == .snapshot && isNamed(node, at: index)
             }
             guard let index, command(at: index) != nil else { return applied }
             return index

@@ -166,7 +166,7 @@ extension CauseSearch {
         if step.stage == .began {
             // If the leader decided this by itself, it reported the reason in the same turn.
             return nearestInTurn { observation(at: $0, on: node)?.isReasonToHandOver ?? false }
-                ?? nearestCommand { $0.name == .transfer && $0.hasNumber(of: step.target) }
+                ?? nearestCommand { $0.name == .transfer && $0.meaning.nodes.contains(.node(step.target)) }
         }
         return nearestObservation(on: node) {
             switch $0 {

@@ -157,11 +157,15 @@ extension RunningCluster {
 /// Why a command can't be carried out, as one sentence for the user.
 package struct CommandError: Error, Hashable, Sendable, CustomStringConvertible {
     package let description: String
+    /// True if the command needs a leader, and there is none.
+    package let lacksLeader: Bool
 
-    package init(_ description: String) { self.description = description }
+    package init(_ description: String, lacksLeader: Bool = false) {
+        self.description = description
+        self.lacksLeader = lacksLeader
+    }
 
-    /// The command needs a leader, and there is none.
-    package static let noLeader = CommandError("there is no leader")
+    package static let noLeader = CommandError("there is no leader", lacksLeader: true)
 
     static let alreadyFrozen = CommandError("the clock is already frozen")
 

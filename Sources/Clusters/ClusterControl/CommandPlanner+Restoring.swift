@@ -27,10 +27,8 @@ extension CommandPlanner {
 }
 
 extension Command {
-    /// Whether the command only undoes faults, so it has no effect in a restored cluster.
-    package var isDoneByRestoring: Bool {
-        if case .disk(_, .ok) = self { true } else { name.traits.contains(.repair) }
-    }
+    /// Whether the command has no effect in a restored cluster. Restoring repairs everything but stopped nodes.
+    package var isDoneByRestoring: Bool { isRepair && !has(.startsNodes) }
 }
 
 extension SettingsChanged {

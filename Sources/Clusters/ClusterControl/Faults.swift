@@ -116,14 +116,3 @@ extension LinkState {
         return changes
     }
 }
-
-extension Command {
-    /// True for the commands of ``Faults/commands(from:)`` that make a cluster worse.
-    package var causesFault: Bool {
-        switch self {
-        case .nodes(let action, _): [.kill, .wipe, .pause].contains(action)
-        case .links, .disk: !isDoneByRestoring
-        default: false
-        }
-    }
-}

@@ -5,8 +5,8 @@ import RaftEvents
 /// report their own.
 package struct OpenCommands: Sendable {
     package struct Outcome: Hashable, Sendable {
-        /// The command's text, and the sequence number of its event.
-        package let command: String
+        package let command: Command
+        /// The sequence number of the command's event.
         package let sequence: UInt64
         package let text: String
         package let isFailure: Bool
@@ -19,7 +19,7 @@ package struct OpenCommands: Sendable {
     }
 
     private struct Open: Sendable {
-        let command: String
+        let command: Command
         let sequence: UInt64
         var aim: Aim
         /// The leader when the command was given.
@@ -37,15 +37,14 @@ package struct OpenCommands: Sendable {
 
     package init() {}
 
-    /// The texts of the commands that have no outcome yet.
-    package var texts: [String] { open.map { $0.command } }
+    /// The commands that have no outcome yet.
+    package var commands: [Command] { open.map { $0.command } }
 
     /// Returns the outcomes that an event decides. `state` includes the event.
     package mutating func apply(_ event: Event, given state: ClusterState) -> [Outcome] {
         if case .began = event.kind { open = [] }
-        if case .command(let command) = event.kind, !state.isForeign, let aim = OpenCommands.aim(of: command, state) {
-            let new = Open(command: command.text, sequence: event.sequence, aim: aim, leader: state.leader)
-            open = open.suffix(OpenCommands.openMax - 1) + [new]
+        if case .command(let done) = event.kind, let command = done.command, !state.isForeign {
+            begin(command, sequence: event.sequence, state)
         }
         var outcomes: [Outcome] = []
         for index in open.indices.reversed() {
@@ -56,17 +55,18 @@ package struct OpenCommands: Sendable {
         return outcomes
     }
 
-    /// Events have a command only as its text, such as `add 4 remove leader`.
-    private static func aim(of command: CommandDone, _ state: ClusterState) -> Aim? {
-        func nodes(_ words: ArraySlice<Substring>) -> [NodeID] {
-            words.compactMap { $0 == "leader" ? state.leader?.id : UInt8($0).flatMap { NodeID(rawValue: $0) } }
+    private mutating func begin(_ command: Command, sequence: UInt64, _ state: ClusterState) {
+        let aim: Aim
+        switch command {
+        case .transfer(let reference):
+            guard let target = state.node(reference) else { return }
+            aim = .leader(target, isTold: false)
+        case .members(let added, let removed):
+            aim = .members(adding: NodeSet(added), removing: NodeSet(removed.compactMap(state.node)))
+        default: return
         }
-        guard let name = command.name, names.contains(name) else { return nil }
-        let words = command.text.split(separator: " ")
-        let named = nodes(words.prefix { $0 != "remove" })
-        return name == .transfer
-            ? named.first.map { .leader($0, isTold: false) }
-            : .members(adding: NodeSet(named), removing: NodeSet(nodes(words.drop { $0 != "remove" })))
+        let new = Open(command: command, sequence: sequence, aim: aim, leader: state.leader)
+        open = open.suffix(OpenCommands.openMax - 1) + [new]
     }
 
     private static func ending(of open: inout Open, after event: Event, _ state: ClusterState) -> Ending? {

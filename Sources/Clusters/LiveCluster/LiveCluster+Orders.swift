@@ -35,7 +35,7 @@ extension LiveCluster {
                 throw error
             }
         }
-        let done = CommandDone(text: command.description, takesBack: planner.takenBack)
+        let done = CommandDone(command, takesBack: planner.takenBack)
         announce([.command(done)], with: orders)
         var call: UInt64?
         for order in orders {

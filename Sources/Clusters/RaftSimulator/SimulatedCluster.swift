@@ -100,8 +100,8 @@ package final class SimulatedCluster: Cluster {
     @discardableResult
     package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
         let orders = try planner.orders(for: command, given: clusterState)
-        let done = CommandDone(text: command.description, takesBack: planner.takenBack)
-        // A value is in the text, in the request, and in each node's log file and store.
+        let done = CommandDone(command, takesBack: planner.takenBack)
+        // A value is in the event, in the request, and in each node's log file and store.
         let bytes = planner.bytes + 2 * (1 + members.count) * done.text.utf8.count
         return change(bytes: bytes) { [planner] cluster in
             cluster.planner = planner

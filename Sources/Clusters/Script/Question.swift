@@ -1,4 +1,5 @@
 import ClusterControl
+import RaftEvents
 
 /// A question to the audience: a prediction, an election, or the choice of a command.
 package struct Question: Hashable, Sendable {

@@ -244,7 +244,7 @@ extension Statement.Kind {
         switch self {
         case .title, .source, .cluster, .boot, .tolerate, .say, .display, .when, .forbid, .once, .guidance: true
         case .ask(let question): question.commands.isEmpty
-        case .command(let command): command.name.traits.contains(.preparesNodes)
+        case .command(let command): command.has(.preparesNodes)
         case .sleep, .wait, .expect, .shorthand: false
         }
     }

@@ -3,6 +3,7 @@ import HTTP
 import NIOCore
 import Platform
 import RaftEvents
+import Script
 
 /// Reads one node's event stream, and reconnects when the connection is lost. Everything here runs on one event loop.
 final class NodeReader {
@@ -70,7 +71,7 @@ final class NodeReader {
                 guard let event = try? decoder.decode(Event.self, from: Data(record.data)) else {
                     return leave(.refused("unknown events: use the same version of raft-tui everywhere"))
                 }
-                events.append(.stream(source, .event(event)))
+                events.append(.stream(source, .event(event.parsingCommand)))
             }
             if !inbox.put(events: events) { leave(.skipped) }
         case .refused(let reason): verdict = .refused(reason)

@@ -12,7 +12,7 @@ import RaftEvents
 
 /// A command that was sent to nodes.
 struct SentCommand {
-    let text: String
+    let done: CommandDone
     /// When it was sent.
     let at: Instant
     /// The number of nodes that haven't answered yet.
@@ -52,7 +52,7 @@ extension WatchedCluster {
             parts.append((line, address))
         }
         lastCommand += 1
-        commands[lastCommand] = SentCommand(text: command.description, at: timeOfDay, open: parts.count)
+        commands[lastCommand] = SentCommand(done: CommandDone(command), at: timeOfDay, open: parts.count)
         for (line, address) in parts { send(line, to: address, lastCommand) }
     }
 
@@ -74,7 +74,7 @@ extension WatchedCluster {
             refuse(refusal)
         } else if !command.isEmitted {
             command.isEmitted = true
-            emit(.command(CommandDone(text: command.text)), at: command.at)
+            emit(.command(command.done), at: command.at)
         }
         commands[number] = command.open > 0 ? command : nil
     }
@@ -93,7 +93,7 @@ extension WatchedCluster {
         }
         if !call.request.isRead { writeNames[call.client] = name }
         let now = timeOfDay
-        emit(.command(CommandDone(text: Command.client(call).description)), at: now)
+        emit(.command(CommandDone(.client(call))), at: now)
         let begun = ClientCall(
             client: call.client, call: number, request: call.request, via: via, isRetry: call.isRetry)
         emit(.called(begun), at: now)

@@ -142,7 +142,7 @@ extension EtcdCluster {
             return refuse("\(node) lost its data: revive \(node.rawValue) adds it again, while other nodes run")
         }
         let text = "remove \(node.rawValue), add \(node.rawValue): to etcd, a member without its data is a new one"
-        observer.emit(.command(CommandDone(text: text)))
+        observer.emit(.command(CommandDone(remark: text)))
         // The old data can't be used any more.
         if let aside = setAside.removeValue(forKey: node), directory.isTemporary {
             try? FileManager.default.removeItem(atPath: aside)

@@ -39,7 +39,7 @@ extension EtcdCluster {
         let orders = try planned.orders(for: command, given: clusterState)
         planner = planned
         observer.advance(to: clock.now)
-        observer.emit(.command(CommandDone(text: command.description, takesBack: planned.takenBack)))
+        observer.emit(.command(CommandDone(command, takesBack: planned.takenBack)))
         var call: UInt64?
         for order in orders {
             if case .call(let client, let via) = order { call = startCall(client, via: via) } else { carryOut(order) }

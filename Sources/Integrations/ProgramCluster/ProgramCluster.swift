@@ -167,7 +167,7 @@ package final class ProgramCluster: RunningCluster {
         if let refusal = refusal(of: command.capability(isFirst: !hasStarted)) { throw refusal }
         if command.capability == .clock, hasOwnClock { throw ProgramCluster.ownClock }
         let orders = try planner.orders(for: command, given: clusterState)
-        let done = CommandDone(text: command.description, takesBack: planner.takenBack)
+        let done = CommandDone(command, takesBack: planner.takenBack)
         act { $0.observer.emit(.command(done)) }
         return carryOut(orders)
     }

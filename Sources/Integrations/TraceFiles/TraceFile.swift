@@ -6,6 +6,7 @@ import Platform
 import RaftAudit
 import RaftCore
 import RaftEvents
+import Script
 import Shell
 import Synchronization
 
@@ -59,7 +60,7 @@ package struct TraceReader {
         DispatchQueue.concurrentPerform(iterations: count) { part in
             let decoder = JSONDecoder()
             let events = lines.dropFirst(part * partSize).prefix(partSize).map { line in
-                Result { try decoder.decode(Event.self, from: Data(line)) }
+                Result { try decoder.decode(Event.self, from: Data(line)).parsingCommand }
             }
             parts.withLock { $0[part] = events }
         }

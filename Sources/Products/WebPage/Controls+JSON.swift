@@ -53,7 +53,8 @@ extension JSON {
             list: buttons.map {
                 JSON(fields: [
                     "name": JSON($0.name), "effect": JSON($0.effect), "action": $0.action.map { JSON($0) },
-                    "line": $0.line.map { JSON($0) }, "isEnabled": JSON($0.isEnabled), "isPrimary": JSON($0.isPrimary),
+                    "line": $0.command.map { JSON($0.description) }, "isEnabled": JSON($0.isEnabled),
+                    "isPrimary": JSON($0.isPrimary),
                 ])
             })
     }

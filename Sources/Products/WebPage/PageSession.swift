@@ -184,7 +184,7 @@ final class PageSession: EffectRunner {
         case .save(let name):
             download(script(named: name, isPinned: true), as: name)
             if workbench == nil, let warning = model.run.chronicle.transcript.incompleteness {
-                update(.refused("\(name) is offered as a download, \(warning)"))
+                update(.refused(CommandError("\(name) is offered as a download, \(warning)")))
             }
         case .screen(.copy(let text)): frames.copied = text
         case .screen(.redraw): frames.forget()

@@ -88,6 +88,11 @@ package struct ClusterState: Sendable {
         links[LinkID(from: from, to: to)] ?? LinkState(from: from, to: to)
     }
 
+    /// Returns the node that a command means; `nil` for the leader while there is none.
+    package func node(_ reference: NodeReference) -> NodeID? {
+        if case .node(let node) = reference { node } else { leader?.id }
+    }
+
     /// Whether a node is paused, its timer held or its disk faulty, or a link cut. Stopped nodes don't count, because
     /// they may be down for other reasons.
     package var hasFaults: Bool {

@@ -1,4 +1,4 @@
-/// The name of a command, which is the first word of its text. Events contain commands only as text.
+/// The name of a command, which is the first word of its text.
 ///
 /// The help lists the commands in this order.
 package enum CommandName: String, Hashable, Sendable, CaseIterable {
@@ -13,12 +13,10 @@ package enum CommandName: String, Hashable, Sendable, CaseIterable {
     case undo, reset
     case compact, defragment
 
-    /// A fact about all commands of a name.
+    /// A fact about all commands of a name. ``Command/meaning`` has the facts that depend on the arguments.
     package enum Trait: Hashable, Sendable {
-        /// They cause faults. With the argument `ok` or `0%`, they undo them.
-        case fault
-        /// They only undo faults.
-        case repair
+        /// They may disturb the cluster, so they are suggested only for a close misspelling.
+        case mayHarm
         /// They may start the nodes that they name.
         case startsNodes
         case stopsNodes
@@ -37,39 +35,31 @@ package enum CommandName: String, Hashable, Sendable, CaseIterable {
 
     package var traits: Set<Trait> {
         switch self {
-        case .kill, .power, .wipe: [.fault, .stopsNodes]
-        case .pause, .disk: [.fault]
-        case .cut, .partition, .isolate: [.fault, .cutsLinks, .changesLinks]
-        case .loss: [.fault, .changesLinks]
-        case .hold: [.fault, .changesLinks, .preparesNodes]
+        case .kill, .power, .wipe: [.mayHarm, .stopsNodes]
+        case .pause, .disk, .drop: [.mayHarm]
+        case .cut, .partition, .isolate: [.mayHarm, .cutsLinks, .changesLinks]
+        case .loss: [.mayHarm, .changesLinks]
+        case .hold: [.mayHarm, .changesLinks, .preparesNodes]
         case .latency: [.changesLinks, .preparesNodes]
-        case .heal, .release: [.repair, .changesLinks]
-        case .resume: [.repair]
-        case .undo: [.repair, .cutsLinks, .changesLinks]
+        case .heal, .release: [.changesLinks]
+        case .undo: [.cutsLinks, .changesLinks]
         case .reset: [.stopsNodes, .cutsLinks, .changesLinks, .changesClock]
         case .revive: [.startsNodes]
         case .add: [.startsNodes, .changesMembers, .changesLinks]
-        case .remove: [.changesMembers]
-        case .salvage: [.fault, .startsNodes, .changesMembers, .decidesLeader]
-        case .timeout, .transfer, .align, .timer: [.decidesLeader]
+        case .remove: [.mayHarm, .changesMembers]
+        case .salvage: [.mayHarm, .startsNodes, .changesMembers, .decidesLeader]
+        case .timeout: [.mayHarm, .decidesLeader]
+        case .transfer, .align, .timer, .freeTimer: [.decidesLeader]
         case .holdTimer: [.decidesLeader, .preparesNodes]
-        case .freeTimer: [.repair, .decidesLeader]
         case .freeze, .thaw, .speed: [.changesClock]
         case .rule, .option: [.preparesNodes]
-        case .set, .get, .del, .incr, .cas, .keys, .load, .snapshot, .noop, .deliver, .drop, .duplicate, .step,
-            .compact,
-            .defragment:
+        case .set, .get, .del, .incr, .cas, .keys, .load, .resume, .snapshot, .noop, .deliver, .duplicate, .step,
+            .compact, .defragment:
             []
         }
     }
 }
 
-extension CommandDone {
-    /// The command's name; `nil` if it is unknown, as in a trace of a later version.
-    package var name: CommandName? { CommandName(rawValue: String(text.prefix { $0 != " " })) }
-
-    package func has(_ trait: CommandName.Trait) -> Bool { name?.traits.contains(trait) == true }
-
-    /// Whether the command caused a fault.
-    package var isFault: Bool { has(.fault) && !text.hasSuffix(" ok") && !text.hasSuffix(" 0%") }
+extension Command {
+    package func has(_ trait: CommandName.Trait) -> Bool { name.traits.contains(trait) }
 }

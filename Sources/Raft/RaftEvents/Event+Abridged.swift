@@ -44,7 +44,7 @@ extension Event.Kind {
 
     private var contentWeight: Int {
         switch self {
-        case .command(let command): command.text.utf8.count
+        case .command(let done): done.weight
         case .printed(let printed): printed.line.utf8.count
         case .node(_, _, .raft(.appended(let appended))): appended.entries.weight
         case .node(_, _, .started(let started)): started.entries?.weight ?? 0
@@ -61,6 +61,12 @@ extension Event.Kind {
             }
         default: 0
         }
+    }
+}
+
+extension CommandDone {
+    fileprivate var weight: Int {
+        if case .client(let client) = command { client.request.weight } else { text.utf8.count }
     }
 }
 

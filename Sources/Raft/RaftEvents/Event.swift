@@ -46,7 +46,7 @@ package struct Event: Hashable, Sendable {
         /// A client that isn't observed changed a key.
         case foreignWrite(ForeignWrite)
         /// A command was executed.
-        case command(CommandDone)
+        indirect case command(CommandDone)
         /// The audit found that the events up to this one violate a property. The sentence is the evidence, with the
         /// nodes, entries or calls involved.
         case violation(property: String, sentence: String)
@@ -306,18 +306,5 @@ package struct ForeignWrite: Hashable, Sendable {
     package init(key: Bytes, revision: UInt64) {
         self.key = key
         self.revision = revision
-    }
-}
-
-/// A command was executed.
-package struct CommandDone: Hashable, Sendable, Codable {
-    /// The command in its standard spelling, which can differ from what was typed.
-    package var text: String
-    /// The command that this one undid; `nil` unless this one is `undo`.
-    package var takesBack: String?
-
-    package init(text: String, takesBack: String? = nil) {
-        self.text = text
-        self.takesBack = takesBack
     }
 }

@@ -96,3 +96,19 @@ extension NodeKeyframe.Pair: Codable {
         value = try bytes(fields["value"], "value")
     }
 }
+
+extension CommandDone: Codable {
+    private struct Form: Codable {
+        let text: String
+        let takesBack: String?
+    }
+
+    package init(from decoder: any Decoder) throws {
+        let form = try Form(from: decoder)
+        self.init(remark: form.text, takesBack: form.takesBack)
+    }
+
+    package func encode(to encoder: any Encoder) throws {
+        try Form(text: text, takesBack: takesBack).encode(to: encoder)
+    }
+}

@@ -20,7 +20,7 @@ extension EffectRunner {
             guard let call = try nodes.perform(command.withClient(timeout: Client.callTimeout), given: state) else {
                 continue
             }
-            calls.append(.called(call, line: command.description))
+            calls.append(.called(call, by: command))
         }
         if !dashboard.moment.canBranch || dashboard.isAfterLetter {
             let slot: SuspensionSlot = dashboard.moment.canBranch ? .typing : .real

@@ -161,7 +161,7 @@ extension EffectRunner {
     /// - Parameter onlyRepairs: True to leave out the faults that have ended since.
     package func revert(to faults: Faults, onlyRepairs: Bool = false) {
         settle()
-        attempt(faults.commands(from: Faults(present)).filter { !onlyRepairs || !$0.causesFault })
+        attempt(faults.commands(from: Faults(present)).filter { !onlyRepairs || !$0.isFault })
     }
 
     /// Stops the clock, and returns the state before that.

@@ -76,7 +76,7 @@ extension EffectRunner {
             case .session(let effect): try carryOut(effect)
             }
         } catch {
-            update(.refused(error.description))
+            update(.refused(error))
         }
     }
 
@@ -92,7 +92,7 @@ extension EffectRunner {
         if let call = try cluster.perform(
             command.withClient(timeout: timeout, isPatient: dashboard != nil), given: present)
         {
-            update(.called(call, line: command.description))
+            update(.called(call, by: command))
         }
     }
 

@@ -79,7 +79,7 @@ package struct Presenter {
         guard !isOver else { return [] }
         let step = player.advance(on: cluster, given: auditedState)
         cluster.releaseWatched()
-        var messages = (player.warnings + player.refusals).map { DashboardMessage.refused($0) }
+        var messages = (player.warnings + player.refusals).map { DashboardMessage.refused(CommandError($0)) }
         // The screen shows events in the place of the other lines.
         _ = player.takeLines()
         var ending: Notice?

@@ -4,6 +4,7 @@ import Futures
 import Moment
 import Platform
 import RaftCore
+import RaftEvents
 import RealNode
 import Shell
 

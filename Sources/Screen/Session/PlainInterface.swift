@@ -86,8 +86,8 @@ final class PlainInterface: UserInterface {
                 if !answer.result.isAnswer { problemCount += 1 }
             }
             if hasResponse(in: events) { openCall = nil }
-        case .refused(let reason):
-            print([Plain.error(reason)])
+        case .refused(let error):
+            print([Plain.error(error.description)])
             openChange = nil
         case .done(let sentence): Console.print(sentence)
         case .called(let call, _):
@@ -186,7 +186,7 @@ final class PlainInterface: UserInterface {
 
     /// Returns true while a command such as `transfer` may still be the first to fail.
     private func awaitsOutcome() -> Bool {
-        guard endsWithCount, problemCount == 0, let command = plain.openCommands.texts.first, clusterState.rate > 0
+        guard endsWithCount, problemCount == 0, let command = plain.openCommands.commands.first, clusterState.rate > 0
         else { return false }
         let deadline = outcomeDeadline ?? RealTime.now + PlainInterface.changeWaitMaxNanoseconds
         outcomeDeadline = deadline

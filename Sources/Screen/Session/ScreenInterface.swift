@@ -201,7 +201,7 @@ final class ScreenInterface: UserInterface {
         isStale = false
         do { try recorder?.record(canvas, model.setup.display.theme) } catch {
             (recorder, writeError) = (nil, error as? WriteError)
-            show(.refused("recording stopped: \(error)"))
+            show(.refused(CommandError("recording stopped: \(error)")))
         }
     }
 

@@ -2,6 +2,7 @@ import ClusterControl
 import Moment
 import Phones
 import RaftCore
+import RaftEvents
 import Script
 import Shell
 

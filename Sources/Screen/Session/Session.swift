@@ -136,7 +136,7 @@ package final class Session: @MainActor EffectRunner {
         if let launch = options.launch, launch.resumed == nil, !options.isPlain, LastRun.isRecent {
             update(.done("to continue your previous run, press q, and start with --resume"))
         }
-        if let warning = options.warning { update(.refused(warning)) }
+        if let warning = options.warning { update(.refused(CommandError(warning))) }
         if let http = options.http, let cluster { update(.done(http.sentence(nodes: cluster.members.count))) }
         if let run = options.launch?.resumed {
             try resume(run, ignoring: options.launch?.ignoredLesson)
@@ -187,11 +187,11 @@ package final class Session: @MainActor EffectRunner {
         if events.count >= Session.busyCount { busyUntil = .now + .seconds(1) }
         httpServers?.handle(events)
         update(.events(events, now: cluster.now))
-        for refusal in cluster.takeRefusals() { update(.refused(refusal.description)) }
-        for sentence in httpServers?.takeErrors() ?? [] { update(.refused(sentence)) }
+        for refusal in cluster.takeRefusals() { update(.refused(refusal)) }
+        for sentence in httpServers?.takeErrors() ?? [] { update(.refused(CommandError(sentence))) }
         do { try trace?.write(events, interface.auditedState.audit) } catch {
             (trace, traceError) = (nil, error)
-            update(.refused("the trace has stopped: \(error)"))
+            update(.refused(CommandError("the trace has stopped: \(error)")))
         }
     }
 
@@ -218,7 +218,7 @@ package final class Session: @MainActor EffectRunner {
             saveError = nil
             if let workbench = stage.workbench { return update(.done(try Saving.save(workbench, to: path))) }
             let sentence = try Saving.save(interface.transcript, of: engine, in: auditedState, to: path)
-            update(interface.transcript.incompleteness == nil ? .done(sentence) : .refused(sentence))
+            update(interface.transcript.incompleteness == nil ? .done(sentence) : .refused(CommandError(sentence)))
         } catch let error as WriteError {
             saveError = error
             throw error
@@ -267,7 +267,9 @@ package final class Session: @MainActor EffectRunner {
 
     package func keep(_ script: String, ofTask name: String) -> Bool {
         do { try ProgressFiles.keep(script, ofTask: name) } catch {
-            if !hasLostProgress { update(.refused("your steps won't be kept when you leave, so use save: \(error)")) }
+            if !hasLostProgress {
+                update(.refused(CommandError("your steps won't be kept when you leave, so use save: \(error)")))
+            }
             hasLostProgress = true
             return false
         }

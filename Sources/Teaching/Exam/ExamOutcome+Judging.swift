@@ -1,4 +1,3 @@
-import ClusterControl
 import KeyValue
 import OutsideView
 import ProgramCluster

@@ -1,4 +1,5 @@
 import ClusterControl
+import RaftEvents
 import Script
 
 /// The text of a student's script while it is written by touch, with the way back through its earlier versions.

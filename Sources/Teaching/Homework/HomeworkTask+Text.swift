@@ -1,5 +1,6 @@
 import ClusterControl
 import Lessons
+import RaftEvents
 import Script
 
 // A task as its students read it.

@@ -2,6 +2,7 @@ import Basics
 import ClusterControl
 import KeyValue
 import RaftCore
+import RaftEvents
 import Script
 
 /// Other nodes, keys and values for a task, which a teacher's word determines.

@@ -1,4 +1,3 @@
-import ClusterControl
 import RaftAudit
 import RaftEvents
 import Script

@@ -3,6 +3,7 @@ import Effort
 import Lessons
 import LiveCluster
 import RaftCore
+import RaftEvents
 import RaftSimulator
 import Script
 import Testing

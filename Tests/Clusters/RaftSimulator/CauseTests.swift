@@ -255,11 +255,12 @@ struct ChainTests {
         let delivered = Event.Kind.delivered(MessageDelivered(number: 7, from: n2, to: n1))
         #expect(cause(of: appended, after: [sent, delivered]) == 2)
         #expect(cause(of: appended, after: [sent, delivered, started]) == nil)
-        #expect(cause(of: stopped, after: [.command(CommandDone(text: "kill 1"))]) == 1)
-        #expect(cause(of: stopped, after: [.command(CommandDone(text: "kill 2"))]) == nil)
-        #expect(cause(of: stopped, after: [.command(CommandDone(text: "power 1"))]) == nil)
+        #expect(cause(of: stopped, after: [.command(CommandDone(.nodes(.kill, [.node(NodeID(1))])))]) == 1)
+        #expect(cause(of: stopped, after: [.command(CommandDone(.nodes(.kill, [.node(NodeID(2))])))]) == nil)
+        #expect(cause(of: stopped, after: [.command(CommandDone(.nodes(.power, [.node(NodeID(1))])))]) == nil)
         let revived = [
-            .command(CommandDone(text: "kill 1")), stopped, .command(CommandDone(text: "revive 1")), started,
+            .command(CommandDone(.nodes(.kill, [.node(NodeID(1))]))), stopped,
+            .command(CommandDone(.nodes(.revive, [.node(NodeID(1))]))), started,
         ]
         #expect(cause(of: stopped, after: revived) == nil)
         #expect(cause(of: stopped, after: [revived[0], revived[2], started]) == nil, "its stop is no longer kept")

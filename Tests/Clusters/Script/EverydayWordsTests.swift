@@ -66,7 +66,8 @@ struct EverydayWordsTests {
             Vocabulary.name(of: "\($0)")
         }
         let name = suggestion.flatMap { CommandName(rawValue: $0) }
-        #expect(name?.traits.isDisjoint(with: [.fault, .stopsNodes, .changesMembers]) ?? true, "\(error(word + " 1"))")
+        #expect(
+            name?.traits.isDisjoint(with: [.mayHarm, .stopsNodes, .changesMembers]) ?? true, "\(error(word + " 1"))")
     }
 
     @Test("a misspelt name is suggested", arguments: [("kil", "kill"), ("partiton", "partition"), ("delet", "delete")])

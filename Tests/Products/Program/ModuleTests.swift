@@ -54,7 +54,7 @@ struct ModuleTests {
     }
 
     @Test(
-        "the engine knows no commands, no sentences and no clients over HTTP",
+        "the engine knows no planner, no sentences and no clients over HTTP",
         arguments: ["RealNode", "RaftTransport"])
     func engine(module: String) throws {
         let imports = Dictionary(grouping: try sources(), by: \.module).mapValues { $0.flatMap(\.imports) }

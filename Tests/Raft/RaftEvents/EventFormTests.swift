@@ -127,7 +127,7 @@ struct EventFormTests {
             .stepped(ClockStepped(from: n1, to: n2, message: 17)), .stepped(ClockStepped(from: n1)),
             .stepped(ClockStepped()),
             .load(Load(rate: 1_000, clients: 32)), .load(nil),
-            .command(CommandDone(text: "kill 1")),
+            .command(CommandDone(remark: "kill 1")),
             .dropped(count: 5), .dropped(count: 1, reason: "unknown type"),
             .printed(PrintedLine("\u{1b}x", by: NodeID(2))),
             .foreignWrite(ForeignWrite(key: [0xff], revision: 9)),
@@ -172,7 +172,7 @@ struct EventFormTests {
         let text = String(String.UnicodeScalarView((0..<0x200).compactMap(Unicode.Scalar.init))) + "\u{2028}🙂"
         let rates = [0, 1, 1e-7, 0.001, 1e21, 1.0 / 3].map { Event.Kind.clock(rate: $0) }
         let writer = JSONWriter()
-        for kind in Self.kinds + rates + [.command(CommandDone(text: text)), .dropped(count: .min)] {
+        for kind in Self.kinds + rates + [.command(CommandDone(remark: text)), .dropped(count: .min)] {
             let event = Event(at: Instant(nanoseconds: 0), sequence: .max, kind: kind)
             writer.bytes = []
             try writer.write(event)

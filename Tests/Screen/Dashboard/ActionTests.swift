@@ -1,6 +1,6 @@
 import Canvas
-import ClusterControl
 import Effort
+import RaftEvents
 import Testing
 
 @testable import Dashboard

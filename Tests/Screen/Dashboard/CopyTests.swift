@@ -54,7 +54,7 @@ struct CopyTests {
     @Test("copied text contains no control characters")
     func hostile() {
         var stage = Stage(3)
-        stage.emit(.command(CommandDone(text: "kill 1\u{1b}]52;c;\u{7}\n2")))
+        stage.emit(.command(CommandDone(remark: "kill 1\u{1b}]52;c;\u{7}\n2")))
         guard case .session(.screen(.copy(let text)))? = stage.type("y").first else {
             return #expect(Bool(false), "nothing is copied")
         }

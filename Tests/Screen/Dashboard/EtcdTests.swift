@@ -100,7 +100,7 @@ struct EtcdTests {
         let chain = try Self.chain(EtcdStage.scene().events) {
             if case .node(_, _, .raft(.roleChanged(let change))) = $0.kind { change.role == .leader } else { false }
         }
-        #expect(chain.last?.kind == .command(CommandDone(text: "kill leader")))
+        #expect(chain.last?.kind == .command(CommandDone(.nodes(.kill, [.leader]))))
     }
 
     @Test("the causes of a follower's commit lead back to the client's call")

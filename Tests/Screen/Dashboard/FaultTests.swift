@@ -1,6 +1,5 @@
 import TestSupport
 import Canvas
-import ClusterControl
 import KeyValue
 import RaftCore
 import RaftEvents

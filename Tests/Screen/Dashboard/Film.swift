@@ -89,7 +89,7 @@ struct Film {
 
     private mutating func update(_ message: DashboardMessage) {
         for case .perform(let command) in model.update(message) {
-            do { try cluster.perform(command, given: model.present) } catch { update(.refused(error.description)) }
+            do { try cluster.perform(command, given: model.present) } catch { update(.refused(error)) }
         }
     }
 }

@@ -140,7 +140,7 @@ struct KeyTests {
     @Test("events can be scrolled and filtered", .long)
     func events() {
         var stage = stage()
-        for number in 0..<50 { stage.emit(.command(CommandDone(text: "number \(number)"))) }
+        for number in 0..<50 { stage.emit(.command(CommandDone(remark: "number \(number)"))) }
         #expect(stage.screen.contains("» number 49"))
         stage.press(.pageUp)
         #expect(!stage.screen.contains("» number 49"))
@@ -189,7 +189,7 @@ struct PromptTests {
         #expect(
             stage.type(":set x \"1 2\"\n")
                 == [.screen(.remember("set x \"1 2\"")), .perform(.client(ClientCommand(request)))])
-        stage.update(.called(9, line: "set x \"1 2\""))
+        stage.update(.called(9, by: .client(ClientCommand(request, isBackground: true))))
         #expect(stage.screen.contains("set x \"1 2\" …"))
         stage.emit(.returned(ClientReturn(client: "c1", call: 8, result: .unknown)))
         stage.emit(.returned(ClientReturn(client: "c1", call: 9, result: .ok)))
@@ -245,7 +245,7 @@ struct PromptTests {
     @Test("a rejected command shows the reason")
     func refused() {
         var stage = stage()
-        stage.update(.refused("n1 is already down"))
+        stage.update(.refused(CommandError("n1 is already down")))
         #expect(stage.screen.contains("n1 is already down"))
     }
 
@@ -340,7 +340,7 @@ struct HostileTextTests {
                 stage.act {
                     _ = $0.perform(.set(key: text.bytes, value: (text + text).bytes), sequence: UInt64(index + 1))
                 }
-                stage.emit(.command(CommandDone(text: text)))
+                stage.emit(.command(CommandDone(remark: text)))
                 stage.emit(.returned(ClientReturn(client: text, call: 1, result: .error(.other(text)))))
             }
             for _ in 0..<5 {

@@ -1,5 +1,4 @@
 import Canvas
-import ClusterControl
 import Effort
 import Lessons
 import Picture

@@ -1,7 +1,6 @@
 import Effort
 import TestSupport
 import Canvas
-import ClusterControl
 import ClusterTime
 import Essentials
 import KeyValue
@@ -224,7 +223,7 @@ struct PageTests {
     @Test("e explains the last event before what a program has printed")
     func printed() {
         var stage = Stage.scene(rows: 60, columns: 120)
-        stage.emit(.command(CommandDone(text: "cut n1 n2")))
+        stage.emit(.command(CommandDone(remark: "cut n1 n2")))
         stage.emit(.printed(PrintedLine("--- FAIL: TestX")))
         stage.type("e")
         #expect(stage.page != nil && !stage.screen.contains("  the test prints"))
@@ -235,7 +234,7 @@ struct PageTests {
     func wide() {
         var stage = Stage.scene(rows: 60, columns: 200)
         let text = "partition " + (1...40).map { "word\($0)" }.joined(separator: " ")
-        stage.emit(.command(CommandDone(text: text)))
+        stage.emit(.command(CommandDone(remark: text)))
         stage.type("e")
         stage.press(.down, .down, .down)
         let line = stage.screen.split(separator: "\n").first { $0.contains("▌") && $0.contains("word40") }

@@ -1,3 +1,4 @@
+import RaftEvents
 import TestSupport
 import Canvas
 import ClusterControl

@@ -104,7 +104,9 @@ struct SceneTests {
     @Test("a link offers the cuts that it lacks, and a cut link offers to heal")
     func links() {
         var stage = Stage(3)
-        func lines() -> [String?] { stage.model.moment.buttons(forLinkOf: NodeID(1), and: NodeID(2)).map(\.line) }
+        func lines() -> [String?] {
+            stage.model.moment.buttons(forLinkOf: NodeID(1), and: NodeID(2)).map(\.command?.description)
+        }
         #expect(lines() == ["cut 1-2", "cut 1>2", "cut 2>1"])
         stage.emit(.link(1, 2, isCut: true))
         #expect(lines() == ["heal 1-2", "cut 1-2"])

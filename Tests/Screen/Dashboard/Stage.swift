@@ -138,7 +138,7 @@ extension Stage {
                 _ = bench.perform(.set(key: "k\(number % 3)".bytes, value: "\(number)".bytes), sequence: number)
             }
         }
-        stage.emit(.command(CommandDone(text: "kill 5")))
+        stage.emit(.command(CommandDone(.nodes(.kill, [.node(NodeID(5))]))))
         stage.act { $0.crash(nodes[4]) }
         stage.act { bench in
             bench.now = bench.now + .milliseconds(400)

@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import RaftCore
+import RaftEvents
 import TestSupport
 
 @testable import Dashboard

@@ -1,5 +1,4 @@
 import Canvas
-import ClusterControl
 import Effort
 import RaftCore
 import RaftEvents

@@ -141,7 +141,7 @@ enum View: String, CaseIterable {
         let write = ClientCall(client: "c1", call: 1, request: .write(.set(key: "x".bytes, value: "1".bytes)))
         stage.emit(.called(write))
         stage.emit(.returned(ClientReturn(client: "c1", call: 1, result: .ok)))
-        stage.emit(.command(CommandDone(text: "kill leader")))
+        stage.emit(.command(CommandDone(.nodes(.kill, [.leader]))))
         stage.act { $0.crash(NodeID(3)) }
         stage.act { $0.now = $0.now + .milliseconds(250) }
         stage.emit(

@@ -111,7 +111,7 @@ struct LongPastTests {
         }
         #expect(session.present.nodes.allSatisfy { $0.store[key] == value.abridged })
         session.command("incr x")
-        // The command's own text has the value once.
+        // The command's event has the value once.
         #expect(session.model.run.chronicle.timeline.bytes - before < 2 * value.count)
         #expect(session.model.run.audit.findings.isEmpty && session.model.run.audit.clients.checked == 3)
     }

@@ -47,7 +47,7 @@ struct TranscriptTests {
         }
 
         mutating func done(_ milliseconds: Int64, _ text: String) {
-            emit(milliseconds, .command(CommandDone(text: text)))
+            emit(milliseconds, .command(CommandDone(remark: text).parsed))
         }
 
         /// A client's write, which is answered at the time `answered`, or never.

@@ -1,4 +1,5 @@
 import ClusterControl
+import RaftEvents
 
 extension Command {
     /// Parses a command.

@@ -1,4 +1,3 @@
-import ClusterControl
 import KeyValue
 import RaftCore
 import RaftEvents

@@ -91,7 +91,7 @@ package enum Vocabulary {
         guard name == main || name.count > 4 else { return false }
         guard let command = CommandName(rawValue: main) else { return true }
         if [.reset, .wipe, .salvage].contains(command) { return false }
-        guard command.traits.contains(.fault) || [.remove, .drop, .timeout].contains(command) else { return true }
+        guard command.traits.contains(.mayHarm) else { return true }
         return word.first == name.first && word.count >= 3 && Set(word).isSubset(of: Set(name))
     }
 }

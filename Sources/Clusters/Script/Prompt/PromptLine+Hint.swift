@@ -1,5 +1,5 @@
-import ClusterControl
 import KeyValue
+import RaftEvents
 
 extension PromptLine {
     /// The line as the screen reads it: `keys user*` means `keys user`, as in redis-cli. Events and saved scripts have

@@ -1,6 +1,6 @@
-import ClusterControl
 import Futures
 import RaftCore
+import RaftEvents
 
 /// A line at the prompt.
 package enum PromptLine: Hashable, Sendable {

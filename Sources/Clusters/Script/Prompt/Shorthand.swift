@@ -116,11 +116,6 @@ extension NodeState {
 }
 
 extension ClusterState {
-    /// Returns the node that a command means; `nil` for the leader while there is none.
-    package func node(_ reference: NodeReference) -> NodeID? {
-        if case .node(let node) = reference { node } else { leader?.id }
-    }
-
     /// Returns a node and its nearest neighbours on the ring: as many as leave the others a majority.
     package func minority(around centre: NodeID) -> NodeSet {
         let ring = nodes.filter { $0.id == centre || !$0.hasLeft && !$0.isOutside }.map { $0.id }

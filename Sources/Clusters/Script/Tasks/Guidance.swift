@@ -1,5 +1,5 @@
-import ClusterControl
 import RaftCore
+import RaftEvents
 
 /// A line of a task that helps its students. No grade depends on it.
 package indirect enum Guidance: Hashable, Sendable {

@@ -1,10 +1,10 @@
-import ClusterControl
 import ClusterTime
 import HTTP
 import KeyValue
 import NIOCore
 import Platform
 import RaftCore
+import RaftEvents
 
 /// A response from a running cluster, or its failure to respond.
 enum MemberAnswer: Sendable {

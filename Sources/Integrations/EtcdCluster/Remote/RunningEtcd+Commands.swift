@@ -56,7 +56,7 @@ extension RunningEtcd {
 
     private func note(_ command: Command) {
         observer.advance(to: clock.now)
-        observer.emit(.command(CommandDone(text: command.description)))
+        observer.emit(.command(CommandDone(command)))
     }
 
     /// Throws an error that asks the user to enter the command again, unless this is the second time.
@@ -155,7 +155,7 @@ extension RunningEtcd {
     private func node(_ reference: NodeReference) throws(CommandError) -> NodeID {
         switch reference {
         case .leader:
-            guard let leader = observer.clusterState.leader?.id else { throw CommandError("there is no leader") }
+            guard let leader = observer.clusterState.leader?.id else { throw .noLeader }
             return leader
         case .node(let node):
             guard roster.members[node] != nil else { throw CommandError("\(node) is not a member") }

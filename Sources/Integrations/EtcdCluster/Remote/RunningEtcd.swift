@@ -142,7 +142,7 @@ package final class RunningEtcd: ObservedEtcd {
             if let failure {
                 refuse(failure)
             } else {
-                observer.emit(.command(CommandDone(text: "\(command): done")))
+                observer.emit(.command(CommandDone(remark: "\(command): done")))
             }
         }
     }

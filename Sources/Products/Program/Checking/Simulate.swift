@@ -1,7 +1,7 @@
 import ArgumentParser
-import ClusterControl
 import Platform
 import RaftCore
+import RaftEvents
 import RaftSimulator
 import Script
 import Shell

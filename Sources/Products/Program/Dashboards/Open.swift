@@ -6,6 +6,7 @@ import EtcdCluster
 import LiveCluster
 import ProgramCluster
 import RaftCore
+import RaftEvents
 import RaftSimulator
 import Script
 import ScriptPlayer

@@ -3,6 +3,7 @@ import ClusterControl
 import HTTP
 import Platform
 import RaftCore
+import RaftEvents
 import RaftStorage
 import RaftTransport
 import Script

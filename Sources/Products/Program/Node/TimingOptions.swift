@@ -1,6 +1,6 @@
 import ArgumentParser
-import ClusterControl
 import RaftCore
+import RaftEvents
 import Script
 
 /// Raft's timing on the command line of a node. All nodes of a cluster should have the same.

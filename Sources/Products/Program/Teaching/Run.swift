@@ -122,15 +122,15 @@ struct Run: ParsableCommand {
     private func countFailedCommands(
         of player: Player, on cluster: any Cluster, _ writer: TraceWriter?, _ signals: SignalPipe
     ) throws -> Int {
-        guard !player.openCommands.texts.isEmpty, player.clusterState.rate > 0 else { return player.failedCommands }
+        guard !player.openCommands.commands.isEmpty, player.clusterState.rate > 0 else { return player.failedCommands }
         var player = player
         let end = cluster.now + .seconds(10)
         try cluster.run(until: signals) { events in
             player.handle(events)
             try writer?.write(events, player.auditedState.audit)
-            return player.openCommands.texts.isEmpty || cluster.now >= end ? .finished(()) : .waiting(until: end)
+            return player.openCommands.commands.isEmpty || cluster.now >= end ? .finished(()) : .waiting(until: end)
         }
-        Console.print(player.takeLines() + player.openCommands.texts.map { "\($0) → not finished in 10 s" })
-        return player.failedCommands + player.openCommands.texts.count
+        Console.print(player.takeLines() + player.openCommands.commands.map { "\($0) → not finished in 10 s" })
+        return player.failedCommands + player.openCommands.commands.count
     }
 }

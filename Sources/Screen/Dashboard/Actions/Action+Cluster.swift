@@ -18,7 +18,7 @@ extension Action {
             .label(.task) { $0.killOrReviveLabel }
             .label(.help) { "\($0.killOrRevive.rawValue.asTitle) \($0.selected)" }
             .label(.nodeBar) { $0.killOrRevive.rawValue }
-            .button(.nodeMenu) { $0.menuItem($0.killOrRevive.rawValue) },
+            .button(.nodeMenu) { $0.menuItem($0.killOrRevive) },
         Action("kill-leader", keys: "X", needs: .faults, does: "Kill the leader.") {
             $0.order(.nodes(.kill, [.leader]))
         }
@@ -30,10 +30,8 @@ extension Action {
         .label(.help) { $0.isPast ? "What if the leader had died here?" : "Kill the leader" }
         .button(.browser) { Button("kill the leader", isEnabled: $0.clusterState.leader != nil) },
         command("revive-all", on: .browser) { moment in
-            let down = moment.clusterState.nodes.filter { $0.standing == .down && !$0.hasLeft }.map {
-                " \($0.id.rawValue)"
-            }
-            return Button("revive", line: "revive" + down.joined(), isEnabled: !down.isEmpty)
+            let down = moment.clusterState.nodes.filter { $0.standing == .down && !$0.hasLeft }
+            return Button("revive", command: .nodes(.revive, down.map { .node($0.id) }), isEnabled: !down.isEmpty)
         },
         onNode(
             "power", key: "P", needs: .powerCuts, does: "Cut the node's power. Writes that were not synced are lost."
@@ -42,16 +40,16 @@ extension Action {
             .wipe
         }
         .label(.bar) { $0.isAdvised(.wipe) && $0.selectedNode?.isWiped == false ? "wipe \($0.selected)" : nil }
-        .button(.nodeMenu) { $0.isAdvised(.wipe) ? $0.menuItem("wipe", as: "wipe its disk") : nil },
+        .button(.nodeMenu) { $0.isAdvised(.wipe) ? $0.menuItem(.wipe, as: "wipe its disk") : nil },
         onNode("pause", key: "z", does: "Pause the node, or resume it.") { $0.pauseOrResume }
             .label(.nodeBar) { $0.selectedNode?.isRunning == true ? $0.pauseOrResume.rawValue : nil }
-            .button(.nodeMenu) { $0.selectedNode?.isRunning == true ? $0.menuItem($0.pauseOrResume.rawValue) : nil },
+            .button(.nodeMenu) { $0.selectedNode?.isRunning == true ? $0.menuItem($0.pauseOrResume) : nil },
         onNode("elect", key: "t", does: "Start an election at the node now.") { _ in .timeout }
             .button(.task) { Button("elect \($0.selected)", isEnabled: $0.canCampaign) }
             .label(.bar) { $0.isLive && $0.canCampaign ? "elect \($0.selected)" : nil }
             .label(.help) { "Start an election at \($0.selected)" }
             .label(.nodeBar) { $0.canCampaign ? "election" : nil }
-            .button(.nodeMenu) { $0.canCampaign ? $0.menuItem("timeout", as: "start an election") : nil },
+            .button(.nodeMenu) { $0.canCampaign ? $0.menuItem(.timeout, as: "start an election") : nil },
         Action("resize", keys: "#", shownAs: "# 1-9", does: "Start a new cluster of this many nodes.") {
             $0.resize(to: nil)
         }
@@ -92,7 +90,7 @@ extension Action {
         .giving { .isolate(.node($0.selected)) }
         .label(.bar) { $0.isLive && !$0.clusterState.groups.contains([$0.selected]) ? "isolate \($0.selected)" : nil }
         .label(.nodeBar) { $0.clusterState.groups.contains([$0.selected]) ? nil : "isolate" }
-        .button(.nodeMenu) { $0.menuItem("isolate", as: "cut all its links") },
+        .button(.nodeMenu) { Button("cut all its links", command: .isolate(.node($0.selected))) },
         Action("heal", keys: "H", needs: .faults, does: "Heal all links.") { $0.order(.links(.heal, [])) }
             .giving { _ in .links(.heal, []) }
             .button(.task) { Button("heal", isEnabled: $0.hasCutLink) }
@@ -145,7 +143,9 @@ extension Action {
         .label(.help) { $0.offeredReadText.asTitle }
         .label(.task) { $0.offeredReadText }
         .label(.nodeMenu) { $0.isNodeAwake ? $0.offeredReadText : nil },
-        command("read", on: .browser) { _ in Button("read x", line: "get x &") },
+        command("read", on: .browser) {
+            Button("read x", command: $0.call(.get(key: Bytes("x".utf8), .readindex), at: nil))
+        },
     ]
 
     /// Returns an action for each digit. It selects the node, and marks the choice if a question is open.
@@ -214,37 +214,40 @@ extension Moment {
 
     /// Returns the buttons whose commands aren't forbidden.
     private func allowed(_ buttons: [Button]) -> [Button] {
-        buttons.filter { (try? Command.reading($0.line ?? "", nodes: nil)).map { allows($0) } ?? true }
+        buttons.filter { $0.command.map { allows($0) } ?? true }
     }
 
-    /// Returns the button of a command for the selected node.
-    fileprivate func menuItem(_ command: String, as label: String? = nil) -> Button {
-        Button(label ?? command, line: "\(command) \(selected.rawValue)")
+    /// Returns the button of an action on the selected node.
+    fileprivate func menuItem(_ action: NodeAction, as label: String? = nil) -> Button {
+        Button(label ?? action.rawValue, command: .nodes(action, [.node(selected)]))
     }
 
     /// Returns a browser's menu for the link between two nodes.
     package func buttons(forLinkOf one: NodeID, and other: NodeID) -> [Button] {
         let ways = [(one, other), (other, one)].filter { !clusterState.link(from: $0, to: $1).isCut }
-        let both = "\(one.rawValue)-\(other.rawValue)"
+        let both = [LinkReference(from: .node(one), to: .node(other))]
         guard ways.count == 2 else {
             return allowed(
-                [Button("heal", line: "heal \(both)")]
-                    + ways.map { _ in Button("cut both ways", line: "cut \(both)") })
+                [Button("heal", command: .links(.heal, both))]
+                    + ways.map { _ in Button("cut both ways", command: .links(.cut, both)) })
         }
-        return allowed(
-            [Button("cut", line: "cut \(both)")]
-                + ways.map { Button("cut only \($0) → \($1)", line: "cut \($0.rawValue)>\($1.rawValue)") })
+        let oneWayCuts = ways.map { from, to in
+            let link = LinkReference(from: .node(from), to: .node(to), isBothWays: false)
+            return Button("cut only \(from) → \(to)", command: .links(.cut, [link]))
+        }
+        return allowed([Button("cut", command: .links(.cut, both))] + oneWayCuts)
     }
 
     /// Returns a browser's menu for a message, which may cover its link.
     package func buttons(forMessage number: UInt64, from: NodeID, to: NodeID) -> [Button] {
         let link = buttons(forLinkOf: min(from, to), and: max(from, to)).prefix(1).map {
-            Button("\($0.effect) its link", line: $0.line)
+            Button("\($0.effect) its link", command: $0.command)
         }
         // A lesson repeats an earlier step with other numbers.
         guard clusterState.inFlight[number] != nil, !repeatsStepInPast || !isPast else { return link }
         // A click finishes a task's move first, and the message is gone by then.
         guard activity.task?.progress.phase != .moving else { return link }
-        return allowed(["drop", "deliver", "duplicate"].map { Button("\($0) it", line: "\($0) #\(number)") }) + link
+        let actions: [MessageAction] = [.drop, .deliver, .duplicate]
+        return allowed(actions.map { Button("\($0.rawValue) it", command: .messages($0, .numbered(number))) }) + link
     }
 }

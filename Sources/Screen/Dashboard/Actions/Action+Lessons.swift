@@ -1,6 +1,7 @@
 import ClusterControl
 import Lessons
 import Moment
+import RaftEvents
 import Script
 
 // The actions of a lesson, and of its audience.

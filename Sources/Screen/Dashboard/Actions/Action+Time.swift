@@ -1,6 +1,7 @@
 import ClusterControl
 import Moment
 import Picture
+import RaftEvents
 import Script
 
 // The actions on the clock, and the way through the past.

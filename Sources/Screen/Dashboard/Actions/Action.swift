@@ -2,6 +2,7 @@ import Canvas
 import ClusterControl
 import Moment
 import Picture
+import RaftEvents
 import Script
 
 /// Something that the user can do, with its keys, its condition, its effect, and its label on each ``Surface``.
@@ -102,7 +103,7 @@ struct Action: Sendable {
         // The clock's buttons have fixed places, and a task hides its own.
         if let command, surface != .clock, !moment.allows(command(moment)) { return nil }
         button.effect = moment.run.spokenNames.put(into: button.effect)
-        guard button.line == nil else { return button }
+        guard button.command == nil else { return button }
         if button.name.isEmpty { button.name = name }
         // The button of the view on the screen would close that view.
         if surface != .views || !button.isPrimary { button.action = id }
@@ -118,15 +119,16 @@ package struct Button: Hashable, Sendable {
     /// The ID of the action that a click triggers; `nil` if it triggers none.
     package fileprivate(set) var action: String?
     /// The command that a click carries out instead. Unlike a toggle, it still means the same when the cluster has changed.
-    package let line: String?
+    package let command: Command?
     package let isEnabled: Bool
     /// True for the button that stands out in its row.
     package let isPrimary: Bool
 
-    init(_ effect: String, name: String = "", line: String? = nil, isEnabled: Bool = true, isPrimary: Bool = false) {
+    init(_ effect: String, name: String = "", command: Command? = nil, isEnabled: Bool = true, isPrimary: Bool = false)
+    {
         self.effect = effect
         self.name = name
-        self.line = line
+        self.command = command
         self.isEnabled = isEnabled
         self.isPrimary = isPrimary
     }

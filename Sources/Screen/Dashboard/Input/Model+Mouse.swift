@@ -1,5 +1,4 @@
 import Canvas
-import ClusterControl
 import Futures
 import Moment
 import Picture

@@ -1,4 +1,3 @@
-import ClusterControl
 import Picture
 import RaftCore
 import RaftEvents

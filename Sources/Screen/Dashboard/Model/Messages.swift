@@ -21,9 +21,9 @@ package enum DashboardMessage: Sendable {
     case events([Event], now: Instant)
     case resized(Size)
     /// A client command of the user has started. Its call has this number.
-    case called(UInt64, line: String)
+    case called(UInt64, by: Command)
     /// An action failed for this reason.
-    case refused(String)
+    case refused(CommandError)
     /// An action without an event succeeded, such as saving a file. The text describes it.
     case done(String)
     /// Simulated nodes continue from the moment on the screen. They lack these capabilities.

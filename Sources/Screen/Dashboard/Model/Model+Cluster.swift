@@ -13,9 +13,7 @@ extension Model {
     /// Carries out a line whose command depends on the cluster's state.
     mutating func order(_ shorthand: Shorthand) {
         if shorthand == .automaticPace { return resumeAutomaticPace() }
-        do { order(try shorthand.command(in: run.clusterState, speed: setup.speed)) } catch {
-            reject(run.spokenNames.put(into: error.description))
-        }
+        do { order(try shorthand.command(in: run.clusterState, speed: setup.speed)) } catch { reject(error) }
     }
 
     /// Carries out a command. The console, and a screen without a history, show its effect.
@@ -37,9 +35,8 @@ extension Model {
             say(overlays.hasConsole ? effect ?? "accepted" : isToldElsewhere ? "" : notice)
         }
         if OpenCommands.names.contains(command.name) {
-            run.awaitedCommands[command.description] = min(
-                run.awaitedCommands[command.description] ?? .max, run.clusterState.sequence)
-            if overlays.hasConsole { run.console.awaitOutcome(of: command.description) }
+            run.awaitedCommands[command] = min(run.awaitedCommands[command] ?? .max, run.clusterState.sequence)
+            if overlays.hasConsole { run.console.awaitOutcome(of: command) }
         }
         perform(command)
     }
@@ -84,7 +81,7 @@ extension Model {
         run.presentation?.isDisturbed = true
         var needed: [Effect] = present.rate == 0 && !command.actsOnMessages ? [.perform(.thaw)] : []
         // After a fault, the audience wants to see an election. Timers that the lesson holds would prevent it.
-        if CommandDone(text: command.description).isFault, present.nodes.contains(where: { $0.isTimerHeld }) {
+        if command.isFault, present.nodes.contains(where: { $0.isTimerHeld }) {
             needed.append(.perform(.nodes(.freeTimer, [])))
         }
         effects += needed.filter { !effects.contains($0) }

@@ -102,7 +102,7 @@ extension Model {
             // The failure of a write at that node would replace the advice at once.
             run.openCall = nil
         case .node(_, _, .raft(.roleChanged(let change))) where change.role == .leader:
-            if run.notice.text.hasPrefix(CommandError.noLeader.description) { say("") }
+            if run.notice.awaitsLeader { say("") }
         case .command(let command):
             guard let before = command.takesBack, overlays.hasConsole || !isAtPrompt && !showsHistory else { return }
             say("\(command.text): reverts \(before)")
@@ -133,7 +133,7 @@ extension Model {
         run.awaitedCommands[outcome.command] = nil
         let notice = Notice(run.spokenNames.put(into: outcome.text), isTrouble: outcome.isFailure)
         run.console.end(outcome.command, with: notice)
-        if !overlays.hasConsole { show(notice, asEndOf: outcome.command) }
+        if !overlays.hasConsole { show(notice, asEndOf: outcome.command.description) }
     }
 
     /// Shows the result of an earlier line above the keys.

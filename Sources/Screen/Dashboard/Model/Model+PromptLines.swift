@@ -31,9 +31,11 @@ extension Model {
     }
 
     /// Shows that a command of the user has started a call.
-    mutating func noteCall(_ call: UInt64, line: String) {
+    mutating func noteCall(_ call: UInt64, by command: Command) {
+        guard case .client(var client) = command else { return }
         // The prompt runs every command in the background, so the notice omits the `&`.
-        let line = line.hasSuffix(" &") ? String(line.dropLast(2)) : line
+        client.isBackground = false
+        let line = client.description
         run.openCall = (call, line, run.console.add(call: call, line: line))
         if !overlays.hasConsole, !showsHistory { say("\(line) …") }
     }

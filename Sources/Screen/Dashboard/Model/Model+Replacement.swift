@@ -1,6 +1,7 @@
 import ClusterControl
 import Moment
 import Picture
+import RaftEvents
 
 // Replacing the cluster by another one, setting it aside, and bringing it back.
 

@@ -3,6 +3,7 @@ import ClusterControl
 import Moment
 import Picture
 import RaftCore
+import RaftEvents
 import Script
 import ScriptPlayer
 

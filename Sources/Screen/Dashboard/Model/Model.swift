@@ -83,7 +83,7 @@ package struct Model: Sendable {
         case .newCluster(let limits): adoptNewCluster(limits: limits)
         case .events(let events, let now): apply(events, at: now)
         case .resized(let size): setup.size = size
-        case .called(let call, let line): noteCall(call, line: line)
+        case .called(let call, let command): noteCall(call, by: command)
         case .done(let sentence): say(sentence)
         case .branched(let limits, let isFrozen): adoptBranch(limits: limits, isFrozen: isFrozen)
         case .beganTask: beginTask()
@@ -97,21 +97,13 @@ package struct Model: Sendable {
         case .planned(let plan): classroom.plan = plan
         case .presenting(let script, let start): begin(Presentation(start, script: script))
         case .progress(let progress): apply(progress)
-        case .refused(let reason):
+        case .refused(let error):
             keyboard.letters.noteRefusal()
-            reject(run.spokenNames.put(into: explained(reason)))
-            run.chronicle.log.add(reason, at: run.presentNow, weight: .normal)
+            reject(error)
+            run.chronicle.log.add(error.description, at: run.presentNow, weight: .normal)
         }
         run.updateLens()
         return effects
-    }
-
-    /// Commands don't take a node for the leader once half of the nodes are in a later term, but its card still says so.
-    private func explained(_ refusal: String) -> String {
-        guard refusal == CommandError.noLeader.description, let old = run.clusterState.leaders.first else {
-            return refusal
-        }
-        return "\(refusal) in the latest term: \(old.id) is still in term \(old.term)"
     }
 
     /// Shows a notice: in the console while that is open, and otherwise above the keys. An empty one removes the last.
@@ -123,6 +115,16 @@ package struct Model: Sendable {
 
     /// Shows why a key or a command has no effect.
     mutating func reject(_ reason: String) { show(Notice(reason, isTrouble: true)) }
+
+    /// Shows why a command was refused, with the user's names for the nodes.
+    mutating func reject(_ error: CommandError) {
+        var text = error.description
+        // Commands don't take a node for the leader once half of the nodes are in a later term, but its card still says so.
+        if error.lacksLeader, let old = run.clusterState.leaders.first {
+            text += " in the latest term: \(old.id) is still in term \(old.term)"
+        }
+        show(Notice(run.spokenNames.put(into: text), isTrouble: true, awaitsLeader: error.lacksLeader))
+    }
 
     /// Goes back by some events, or says why that isn't possible.
     mutating func goBack(by count: Int) {

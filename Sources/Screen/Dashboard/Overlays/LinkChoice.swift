@@ -1,5 +1,4 @@
 import Canvas
-import ClusterControl
 import Moment
 import RaftCore
 import RaftEvents

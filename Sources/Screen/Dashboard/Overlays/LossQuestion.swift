@@ -1,6 +1,6 @@
 import Canvas
-import ClusterControl
 import Moment
+import RaftEvents
 import ScriptPlayer
 
 /// The question before a lesson or a reset deletes data that no undo brings back.

@@ -2,6 +2,7 @@ import Canvas
 import ClusterControl
 import Moment
 import Painter
+import RaftEvents
 import Script
 import Views
 

@@ -23,7 +23,8 @@ extension EffectRunner {
         if let longer = workbench.draft.archive, longer != archive { _ = keep(longer, ofTask: workbench.archiveName) }
         showMessages(of: workbench)
         if isFromOtherWindow {
-            update(.refused("another window has changed this task, so here are its moves: go on from them"))
+            update(
+                .refused(CommandError("another window has changed this task, so here are its moves: go on from them")))
         } else if workbench.draft.hasMoves {
             let advice = dashboard?.setup.display.hasButtons == true ? "" : ": r r starts again"
             update(.done("your earlier moves are back" + advice))

@@ -180,7 +180,7 @@ package final class Workbench {
         playback = Playback(referee, watching: events, from: playback.end)
         guard case .client(let typed) = commands[0] else { return }
         for case .called(let call) in events.lazy.map({ $0.kind }) where call.request == typed.request {
-            return messages.append(.called(call.call, line: commands[0].description))
+            return messages.append(.called(call.call, by: commands[0]))
         }
     }
 

@@ -66,7 +66,7 @@ package struct LectureStory: Sendable {
             chapters[last].elections += 1
             chapters[last].highestTerm = max(chapters[last].highestTerm, term)
         case .node(_, _, .stopped) where !isResetting: chapters[last].stops += 1
-        case .command(let command) where command.text == "reset": isResetting = true
+        case .command(let done) where done.command == .reset: isResetting = true
         case .began: isResetting = false
         case .called(let call) where !call.request.isRead: openWrites.insert(call.call)
         case .returned(let answer) where openWrites.remove(answer.call) != nil:

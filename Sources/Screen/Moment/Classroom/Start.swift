@@ -1,8 +1,8 @@
-import ClusterControl
 import Futures
 import KeyValue
 import Lessons
 import RaftCore
+import RaftEvents
 import Script
 
 /// All that is needed to start an activity on a fresh cluster.

@@ -2,6 +2,7 @@ import KeyValue
 import Picture
 import RaftAudit
 import RaftCore
+import RaftEvents
 
 /// The commands of the console with their answers, and the user's calls from elsewhere.
 package struct ConsoleLog: Sendable {
@@ -16,10 +17,14 @@ package struct ConsoleLog: Sendable {
         package var isTrouble: Bool = false
         /// The number of the call while it has no answer.
         package var openCall: UInt64?
-        /// The text of a command that ends later, until it has its outcome.
-        fileprivate var openCommand: String?
+        /// A command that ends later, until it has its outcome. It isn't stored, because it ends with its run.
+        fileprivate var openCommand: Command?
         /// The call's place in a task's script; `nil` outside a task.
         fileprivate var place: Place?
+
+        private enum CodingKeys: CodingKey {
+            case line, result, detail, hint, isTrouble, openCall, place
+        }
     }
 
     /// The number of lines in a task's script before a call was added, and when the call got its answer.
@@ -124,14 +129,14 @@ package struct ConsoleLog: Sendable {
     }
 
     /// Notes that the command that was just entered ends later.
-    package mutating func awaitOutcome(of command: String) {
+    package mutating func awaitOutcome(of command: Command) {
         if isAnswering { entries[entries.count - 1].openCommand = command }
     }
 
     /// Completes the entry of such a command, and moves it to the end.
-    package mutating func end(_ command: String, with outcome: Notice) {
+    package mutating func end(_ command: Command, with outcome: Notice) {
         let index = entries.lastIndex { $0.openCommand == command && !$0.isTrouble }
-        begin(index.map { entries.remove(at: $0).line } ?? command)
+        begin(index.map { entries.remove(at: $0).line } ?? command.description)
         add(outcome)
         endAnswer()
     }

@@ -38,7 +38,7 @@ package struct Run: Sendable {
     package var openCall: (call: UInt64, line: String, hint: String?)?
     package var openCommands: OpenCommands = OpenCommands()
     /// The user's commands that end later, each with the sequence number of the last event before it.
-    package var awaitedCommands: [String: UInt64] = [:]
+    package var awaitedCommands: [Command: UInt64] = [:]
     package var console: ConsoleLog = ConsoleLog()
     /// The number that a key has written last.
     package var lastWritten: Int64 = 0
@@ -161,10 +161,13 @@ package struct Notice: Hashable, Sendable {
     package let text: String
     /// Whether something has failed.
     package let isTrouble: Bool
+    /// True for the refusal of a command that needs a leader. The next election outdates it.
+    package let awaitsLeader: Bool
 
-    package init(_ text: String, isTrouble: Bool = false) {
+    package init(_ text: String, isTrouble: Bool = false, awaitsLeader: Bool = false) {
         self.text = text
         self.isTrouble = isTrouble
+        self.awaitsLeader = awaitsLeader
     }
 }
 

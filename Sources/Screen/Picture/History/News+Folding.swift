@@ -8,7 +8,8 @@ extension News {
 
     /// Whether this says what a command has done, so that the command needs no line of its own.
     func describes(_ command: News) -> Bool {
-        guard case .command(let name, _) = command else { return false }
+        // A remark has no name, and always keeps its line.
+        guard case .command(let name?, _) = command else { return false }
         return switch self {
         case .fault: !isBreakdown && name != .add && name != .remove
         case .lost(_, _, _, _, let isChosen): isChosen

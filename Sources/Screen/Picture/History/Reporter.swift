@@ -150,25 +150,24 @@ struct Reporter: Sendable {
 }
 
 extension CommandDone {
-    /// False for the commands of clients and of the clock.
+    /// False for the commands of clients and of the clock, and for those that act on single messages.
     var changesCluster: Bool {
-        name == .snapshot || name?.traits.subtracting([.changesClock]).isEmpty == false
+        guard let command else { return false }
+        if command.isFault || command.isRepair || command.name == .snapshot { return true }
+        return !command.name.traits.isSubset(of: [.changesClock, .mayHarm])
     }
 }
 
 extension News {
     /// Returns `nil` for the commands of clients and of the clock, and for those of a script before the nodes start.
-    fileprivate init?(_ command: CommandDone, in state: ClusterState) {
+    fileprivate init?(_ done: CommandDone, in state: ClusterState) {
         guard state.nodes.contains(where: { !$0.isStarting }) else { return nil }
-        switch command.name {
-        case .set, .get, .del, .incr, .cas, .keys, .load, .freeze, .thaw, .step, .speed: return nil
-        case .timeout, .transfer, .add, .remove, .snapshot, .noop, .align, .timer:
-            let words = command.text.split(separator: " ").map { word in
-                if word == "leader", let leader = state.leader { return "\(leader.id)" }
-                return UInt8(word) == nil ? String(word) : "n\(word)"
-            }
-            self = .command(command.name, words.joined(separator: " "))
-        default: self = .command(command.name, command.text)
+        switch done.command {
+        case .client, .load, .freeze, .thaw, .step, .speed: return nil
+        case .nodes(.timeout, _), .nodes(.snapshot, _), .transfer, .members, .noop, .align, .timer:
+            let text = done.command?.text { state.node($0)?.description ?? $0.description }
+            self = .command(done.name, text ?? done.text)
+        default: self = .command(done.name, done.text)
         }
     }
 }

@@ -231,10 +231,13 @@ extension TimeDiagram.Role {
 }
 
 extension CommandDone {
-    /// Whether the command causes a fault, or changes links, members, disks or rules.
+    /// Whether the command causes a fault, or changes links, members, disks or rules. Remarks are shown, too.
     fileprivate var isOnDiagram: Bool {
-        name != .reset
-            && (has(.changesLinks) || has(.changesMembers) || isFault || name == .disk || name == .rule)
+        switch command {
+        case nil, .disk, .rule: true
+        case .reset: false
+        case let command?: command.isFault || command.has(.changesLinks) || command.has(.changesMembers)
+        }
     }
 }
 

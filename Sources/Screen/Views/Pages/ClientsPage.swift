@@ -1,5 +1,4 @@
 import Canvas
-import ClusterControl
 import KeyValue
 import Moment
 import RaftAudit

@@ -2,6 +2,7 @@ import Canvas
 import ClusterControl
 import Moment
 import RaftCore
+import RaftEvents
 
 /// A list of lines about one subject. Each drawing computes them again, from the moment on the screen.
 package enum Page: Hashable, Sendable {

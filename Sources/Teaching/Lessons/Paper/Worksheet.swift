@@ -1,6 +1,7 @@
 import ClusterControl
 import Explanations
 import RaftCore
+import RaftEvents
 import Script
 import ScriptPlayer
 

@@ -1,4 +1,3 @@
-import ClusterControl
 import RaftCore
 import RaftEvents
 import Script

@@ -37,7 +37,7 @@ struct RepeatedElections {
                 let hasHeldTimers = end < steps.count ? steps[end].hasHeldTimers : transcript.hasHeldTimers
                 let isFree =
                     transcript.began?.engine == nil && !hasHeldTimers
-                    && !between.contains { $0.hasHeldTimers || $0.command.name.traits.contains(.decidesLeader) }
+                    && !between.contains { $0.hasHeldTimers || $0.command.has(.decidesLeader) }
                 let all = begin < 0 ? (transcript.began?.nodes ?? 0).nodes : steps[begin].running
                 let held = isFree ? all.filter { $0 != winner } : []
                 elections[begin] = Election(end: end, winner: winner, held: held)

@@ -215,7 +215,7 @@ private struct TranscriptWriter {
         }
         // A new leader refuses a change of members until it has committed an entry.
         if election != nil, case .members = next?.command { sleep(.zero, atLeast: .milliseconds(200)) }
-        if let next, next.command.namesLeader, !isPinned { waitForLeader() }
+        if let next, next.command.meaning.namesLeader, !isPinned { waitForLeader() }
     }
 
     private mutating func waitForLeader() {

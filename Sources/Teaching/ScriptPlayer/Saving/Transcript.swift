@@ -163,7 +163,7 @@ package struct Transcript: Sendable {
         }
         now = max(now, event.at)
         switch event.kind {
-        case .command(let done): apply(done, given: clusterState)
+        case .command(let done): if let command = done.command { apply(command, given: clusterState) }
         case .link(let state) where steps.isEmpty: latency = state.latencyMin...state.latencyMax
         case .called(let call): note(call)
         case .delivered(let delivered): if steps.last?.progress != nil { note(delivered) }
@@ -182,8 +182,7 @@ package struct Transcript: Sendable {
         }
     }
 
-    private mutating func apply(_ done: CommandDone, given clusterState: ClusterState) {
-        guard case .command(let command)? = try? Statement.Kind(parsing: done.text, nodes: nil) else { return }
+    private mutating func apply(_ command: Command, given clusterState: ClusterState) {
         switch command {
         // The speed is chosen when the script is played.
         case .speed: return
@@ -208,7 +207,7 @@ package struct Transcript: Sendable {
             running: running,
             hasHeldTimers: hasHeldTimers, areAllTimersHeld: clusterState.nodes.allSatisfy { $0.isTimerHeld },
             timeout: clusterState.settings?.electionTimeout.last ?? .zero)
-        step.interferes = done.isFault || Transcript.otherInterferences.contains(command.name)
+        step.interferes = command.isFault || Transcript.otherInterferences.contains(command.name)
         if case .messages(let action, .numbered(let number)) = command {
             guard let sent = clusterState.inFlight[number]?.sent else { return }
             describe(action, of: sent, in: &step, given: clusterState)

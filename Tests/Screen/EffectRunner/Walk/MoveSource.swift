@@ -23,14 +23,25 @@ struct MoveSource {
     static let callForms: [String] = LineWriter.forms.filter { $0.contains("KEY") }
 
     static func forms(with traits: Set<CommandName.Trait>) -> [String] {
-        LineWriter.forms.filter { traits.contains(where: CommandDone(text: $0).has) }
+        forms(of: CommandName.allCases.filter { !$0.traits.isDisjoint(with: traits) })
+    }
+
+    private static func forms(of names: [CommandName]) -> [String] {
+        LineWriter.forms.filter { form in names.contains { $0.rawValue == form.prefix { $0 != " " } } }
     }
 
     init(seed: UInt64) {
         random = Generator(seed: seed)
         writer = LineWriter(seed: ~seed)
-        let kinds: [Set<CommandName.Trait>] = [[.fault], [.cutsLinks], [.repair], [.decidesLeader, .changesMembers]]
-        let pools = kinds.map(MoveSource.forms) + [MoveSource.callForms, MoveSource.callForms, LineWriter.forms]
+        let pools = [
+            MoveSource.forms(of: [
+                .kill, .power, .wipe, .pause, .salvage, .disk, .cut, .partition, .isolate, .loss, .hold,
+            ]),
+            MoveSource.forms(with: [.cutsLinks]),
+            MoveSource.forms(of: [.heal, .release, .resume, .undo, .freeTimer]),
+            MoveSource.forms(with: [.decidesLeader, .changesMembers]),
+            MoveSource.callForms, MoveSource.callForms, LineWriter.forms,
+        ]
         favourites = pools.map { random.choice($0) }
     }
 

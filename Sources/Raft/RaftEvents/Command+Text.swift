@@ -1,25 +1,26 @@
 import KeyValue
 import RaftCore
-import RaftEvents
 
-// Commands as text. The parser of scripts reads this text. Events contain it, because their module doesn't know
-// ``Command``.
+// Commands as text, which is their stored form. The module `Script` parses it.
 
 extension Command: CustomStringConvertible {
-    package var description: String {
+    package var description: String { text { $0.description } }
+
+    /// Returns the command's text, with these words for the nodes that it lists. Links and groups keep their numbers.
+    package func text(naming word: (NodeReference) -> String) -> String {
         if case .client(let command) = self { return command.description }
-        let (name, arguments) = words
+        let (name, arguments) = words(naming: word)
         return ([name.rawValue] + arguments).joined(separator: " ")
     }
 
     /// The name that the command's text begins with.
-    package var name: CommandName { words.name }
+    package var name: CommandName { words { _ in "" }.name }
 
-    /// The words of the command's text. A client's command has only its name here.
-    private var words: (name: CommandName, arguments: [String]) {
+    /// Returns the words of the command's text. A client's command has only its name here.
+    private func words(naming word: (NodeReference) -> String) -> (name: CommandName, arguments: [String]) {
         switch self {
         case .client(let command): (command.request.name, [])
-        case .nodes(let action, let nodes): (CommandName(action), nodes.map { $0.description })
+        case .nodes(let action, let nodes): (CommandName(action), nodes.map(word))
         case .links(.cut, let links): (.cut, links.map { $0.description })
         case .links(.heal, let links): (.heal, links.map { $0.description })
         case .links(.hold, let links): (.hold, links.map { $0.description })
@@ -29,21 +30,21 @@ extension Command: CustomStringConvertible {
         case .links(.loss(let share), let links): (.loss, links.map { $0.description } + [PercentText.text(of: share)])
         case .partition(let groups):
             (.partition, [groups.map { $0.map { $0.description }.joined(separator: ",") }.joined(separator: " | ")])
-        case .isolate(let node): (.isolate, ["\(node)"])
+        case .isolate(let node): (.isolate, [word(node)])
         case .messages(let action, let messages): (CommandName(action), ["\(messages)"])
-        case .members([], let removed): (.remove, removed.map { $0.description })
+        case .members([], let removed): (.remove, removed.map(word))
         case .members(let added, let removed):
             (
                 .add,
-                added.map { "\($0.rawValue)" } + (removed.isEmpty ? [] : ["remove"] + removed.map { $0.description })
+                added.map { word(.node($0)) } + (removed.isEmpty ? [] : ["remove"] + removed.map(word))
             )
-        case .transfer(let node): (.transfer, ["\(node)"])
+        case .transfer(let node): (.transfer, [word(node)])
         case .compact(let revision): (.compact, revision.map { ["\($0)"] } ?? [])
-        case .defragment(let node): (.defragment, ["\(node)"])
-        case .noop(let node, let count): (.noop, [node.description] + (count == 1 ? [] : ["\(count)"]))
-        case .timer(let node, let delay): (.timer, [node.description, DurationText.text(of: delay)])
-        case .align(let nodes): (.align, nodes.map { $0.description })
-        case .disk(let node, let condition): (.disk, ["\(node)", condition.rawValue])
+        case .defragment(let node): (.defragment, [word(node)])
+        case .noop(let node, let count): (.noop, [word(node)] + (count == 1 ? [] : ["\(count)"]))
+        case .timer(let node, let delay): (.timer, [word(node), DurationText.text(of: delay)])
+        case .align(let nodes): (.align, nodes.map(word))
+        case .disk(let node, let condition): (.disk, [word(node), condition.rawValue])
         case .rule(let rule, let isOn): (.rule, [rule.name, OnOff.text(of: isOn)])
         case .option(let change): (.option, ["\(change)"])
         case .freeze: (.freeze, [])
@@ -146,9 +147,9 @@ extension OptionChange: CustomStringConvertible {
     }
 }
 
-enum OnOff {
+package enum OnOff {
     /// `on` or `off`.
-    static func text(of isOn: Bool) -> String { isOn ? "on" : "off" }
+    package static func text(of isOn: Bool) -> String { isOn ? "on" : "off" }
 }
 
 /// Formats durations.

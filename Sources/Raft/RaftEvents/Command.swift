@@ -1,6 +1,5 @@
 import KeyValue
 import RaftCore
-import RaftEvents
 
 /// A command that changes or queries a cluster. Keys, lines at the prompt and lines of scripts are translated to
 /// commands.
@@ -59,23 +58,7 @@ extension Command {
     package var needsLeader: Bool {
         switch self {
         case .members, .transfer: true
-        default: namesLeader
-        }
-    }
-
-    /// Whether the command names the leader by role, not by number.
-    package var namesLeader: Bool {
-        func isLeader(_ link: LinkReference) -> Bool { link.from == .leader || link.to == .leader }
-        return switch self {
-        case .client(let client): client.via == .leader
-        case .nodes(_, let nodes), .members(_, let nodes), .align(let nodes): nodes.contains(.leader)
-        case .timer(let node, _), .noop(let node, _): node == .leader
-        case .links(_, let links): links.contains(where: isLeader)
-        case .partition(let groups): groups.contains { $0.contains(.leader) }
-        case .isolate(let node), .disk(let node, _), .transfer(let node), .defragment(let node): node == .leader
-        case .messages(_, .oldest(let link, _)), .messages(_, .newest(let link)): isLeader(link)
-        case .messages(_, .numbered), .rule, .option, .freeze, .thaw, .step, .speed, .load, .compact, .undo, .reset:
-            false
+        default: meaning.namesLeader
         }
     }
 }
