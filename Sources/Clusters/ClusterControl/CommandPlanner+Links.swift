@@ -18,18 +18,18 @@ extension CommandPlanner {
         case .heal: objection = "no such link is cut"
         case .hold: objection = "already held"
         case .release: objection = "no such link is held"
-        case .latency, .loss: return changeAndRemember(ids, change)
+        case .latency, .loss: return self.change(ids, change)
         }
         let affected = ids.filter { !isInEffect(change, on: $0) }
         guard !affected.isEmpty else { throw CommandError("\(command) has no effect: \(objection)") }
-        return changeAndRemember(affected, change)
+        return self.change(affected, change)
     }
 
     /// Cuts all links of `node`.
     mutating func isolate(_ node: NodeID) throws(CommandError) -> [Order] {
         let open = allLinks.filter { ($0.from == node || $0.to == node) && !link($0).isCut }
         guard !open.isEmpty else { throw CommandError("\(node) is already isolated") }
-        return changeAndRemember(open, .cut)
+        return change(open, .cut)
     }
 
     /// Whether the link is already as `change` would make it.
@@ -40,39 +40,7 @@ extension CommandPlanner {
     }
 
     mutating func change(_ ids: [ClusterState.LinkID], _ change: LinkChange) -> [Order] {
-        ids.map { id in
-            var state = link(id)
-            state.apply(change)
-            links[id] = state
-            return .node(id.from, .link(to: id.to, change))
-        }
-    }
-
-    /// Changes links, and remembers how to undo it if it is a fault. A repair isn't undone: that would restore the
-    /// fault.
-    private mutating func changeAndRemember(_ ids: [ClusterState.LinkID], _ change: LinkChange) -> [Order] {
-        let isFault =
-            switch change {
-            case .cut, .hold: true
-            case .heal, .release: false
-            case .latency(let range): range != untouchedLatency && range != restoredLatency
-            case .loss(let share): share != 0
-            }
-        if isFault { remember(.links(ids.map { undo($0, change) })) }
-        return self.change(ids, change)
-    }
-
-    /// Returns the inverse of a change that is about to be made.
-    private func undo(_ id: ClusterState.LinkID, _ change: LinkChange) -> LinkUndo {
-        let before = link(id)
-        let inverse: LinkChange =
-            switch change {
-            case .cut, .heal: before.isCut ? .cut : .heal
-            case .latency: .latency(before.latencyMin...before.latencyMax)
-            case .loss: .loss(before.loss)
-            case .hold, .release: before.isHeld ? .hold : .release
-            }
-        return LinkUndo(id: id, done: change, inverse: inverse)
+        ids.map { order(.link(to: $0.to, change), to: $0.from) }
     }
 
     mutating func partition(_ groups: [[NodeReference]], _ names: Names) throws(CommandError) -> [Order] {
@@ -89,7 +57,6 @@ extension CommandPlanner {
         guard !cut.isEmpty || !healed.isEmpty else {
             throw CommandError("the cluster is already partitioned like this")
         }
-        remember(.links(cut.map { undo($0, .cut) } + healed.map { undo($0, .heal) }))
         return change(cut, .cut) + change(healed, .heal)
     }
 

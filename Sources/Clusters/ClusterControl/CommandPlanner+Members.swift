@@ -45,7 +45,7 @@ extension CommandPlanner {
             throw CommandError("\(node) is already a learner: it becomes a voter when it has the log")
         }
         if nodes.contains(node) {
-            guard standing[node] == .up else {
+            guard faults[node].isAwake else {
                 throw CommandError("\(node) isn't running, so it can't receive the log: revive it first")
             }
             return []
@@ -61,6 +61,7 @@ extension CommandPlanner {
             restoredLatency != untouchedLatency && !allLinks.isEmpty
             && allLinks.allSatisfy { isInEffect(.latency(restoredLatency), on: $0) }
         nodes.append(node)
+        layLinks(of: node)
         let newLinks = isRestored ? allLinks.filter { $0.from == node || $0.to == node } : []
         return [.create(node)] + change(newLinks, .latency(restoredLatency)) + start(node)
     }

@@ -9,54 +9,33 @@ extension CommandPlanner {
     /// They don't start nodes that are down, and don't undo changes of members or of the clock. The screen shows these,
     /// with the keys that undo them.
     package var restoringCommands: [Command] {
-        var commands = SettingsChanged(restoredSettings).commands(changing: SettingsChanged(settings))
-        if load != nil { commands.append(.load(nil)) }
-        commands += nodes.filter { disks[$0, default: .ok] != .ok }.map { .disk(.node($0), .ok) }
-        let links = allLinks.map(link)
-        if links.contains(where: { $0.latencyMin...$0.latencyMax != restoredLatency }) {
-            commands.append(.links(.latency(restoredLatency), []))
+        let settings = SettingsChanged(restoredSettings).commands(changing: SettingsChanged(settings))
+        let repairs = faults.restored(latency: restoredLatency).singleCommands(from: faults)
+        let paused = repairs.filter { $0.name == .resume }.flatMap { $0.meaning.nodes }
+        var joined: [Command] = []
+        for repair in repairs {
+            let command: Command =
+                switch repair {
+                case .links(let change, _): .links(change, [])
+                case .nodes(.resume, _): .nodes(.resume, paused)
+                // Some clusters can release timers only all together.
+                case .nodes(.freeTimer, _): .nodes(.freeTimer, [])
+                default: repair
+                }
+            if !joined.contains(command) { joined.append(command) }
         }
-        if links.contains(where: { $0.loss > 0 }) { commands.append(.links(.loss(0), [])) }
-        if links.contains(where: { $0.isCut }) { commands.append(.links(.heal, [])) }
-        if links.contains(where: { $0.isHeld }) { commands.append(.links(.release, [])) }
-        let paused = nodes.filter { standing[$0] == .paused }
-        if !paused.isEmpty { commands.append(.nodes(.resume, paused.map { .node($0) })) }
-        if !heldTimers.isEmpty { commands.append(.nodes(.freeTimer, [])) }
-        return commands
+        let first = joined.filter { !CommandPlanner.lastRepairs.contains($0.name) }
+        let last = CommandPlanner.lastRepairs.flatMap { name in joined.filter { $0.name == name } }
+        return settings + (load == nil ? [] : [.load(nil)]) + first + last
     }
+
+    /// The order of the last repairs: links work before their messages move, and timers run only in a whole cluster.
+    private static let lastRepairs: [CommandName] = [.latency, .loss, .heal, .release, .resume, .freeTimer]
 }
 
 extension Command {
     /// Whether the command has no effect in a restored cluster. Restoring repairs everything but stopped nodes.
     package var isDoneByRestoring: Bool { isRepair && !has(.startsNodes) }
-}
-
-extension SettingsChanged {
-    /// Returns the commands that change a cluster's settings from `former` to these.
-    package func commands(changing former: SettingsChanged) -> [Command] {
-        let switches: [(name: String, change: (Bool) -> OptionChange)] = [
-            ("prevote", OptionChange.preVote), ("checkquorum", OptionChange.checkQuorum), ("noop", OptionChange.noop),
-            ("lease", OptionChange.lease), ("stay-candidate", OptionChange.stayCandidate),
-            ("back-by-one", OptionChange.backByOne),
-        ]
-        var changes: [OptionChange] = []
-        for (name, change) in switches where options.contains(name) != former.options.contains(name) {
-            changes.append(change(options.contains(name)))
-        }
-        if electionTimeout != former.electionTimeout, let low = electionTimeout.first, let high = electionTimeout.last,
-            low <= high
-        {
-            changes.append(.electionTimeout(low...high))
-        }
-        if heartbeat != former.heartbeat { changes.append(.heartbeat(heartbeat)) }
-        if snapshotEvery != former.snapshotEvery { changes.append(.snapshotEvery(snapshotEvery)) }
-        if snapshotTrailing != former.snapshotTrailing, let snapshotTrailing {
-            changes.append(.snapshotTrailing(snapshotTrailing))
-        }
-        if entriesPerMessage != former.entriesPerMessage { changes.append(.entriesPerMessage(entriesPerMessage)) }
-        let rules = Rule.allCases.filter { rulesOff.contains($0.name) != former.rulesOff.contains($0.name) }
-        return changes.map { .option($0) } + rules.map { .rule($0, isOn: !rulesOff.contains($0.name)) }
-    }
 }
 
 extension ClusterState {

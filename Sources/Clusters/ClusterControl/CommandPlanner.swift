@@ -19,16 +19,11 @@ package struct CommandPlanner: Sendable {
     package var restoredLatency: ClosedRange<Interval>
     /// The clock's rate while it isn't frozen.
     package private(set) var speed: Double
-    package private(set) var isFrozen = false
     /// The latency of links that no command has changed.
     package let untouchedLatency: ClosedRange<Interval>
 
-    var standing: [NodeID: RunState] = [:]
-    var heldTimers: Set<NodeID> = []
-    var disks: [NodeID: DiskCondition] = [:]
-    /// The nodes whose disk was wiped, and that have neither got it back nor started since.
-    var wiped: Set<NodeID> = []
-    var links: [ClusterState.LinkID: LinkState] = [:]
+    /// The faults that the orders so far lead to, with the state of each link.
+    var faults = Faults()
     /// The faults that can be undone, the latest last. Each element has everything that one command did.
     package var undoable: [Fault] = []
     /// The command that the latest `undo` reverted; `nil` if the latest command wasn't `undo`.
@@ -36,36 +31,7 @@ package struct CommandPlanner: Sendable {
     private var lastWrites: [String: Request] = [:]
     package private(set) var load: Load?
 
-    /// A node's state, according to the orders so far.
-    enum RunState {
-        case up
-        case down
-        case paused
-    }
-
-    /// A fault that can be undone. The file of `--resume` stores it.
-    package struct Fault: Codable, Sendable {
-        /// The steps that undo it: everything that one command did.
-        var undos: [Undo]
-        /// The command that caused it.
-        var text = ""
-    }
-
-    /// A step that undoes a fault.
-    enum Undo: Codable, Sendable {
-        case revive(NodeID)
-        case unwipe(NodeID, revives: Bool)
-        case resume(NodeID)
-        case links([LinkUndo])
-        case disk(NodeID)
-    }
-
-    /// A change of a link, and its inverse. Undoing a cut, for example, leaves the link's latency as it is.
-    struct LinkUndo: Codable, Sendable {
-        let id: ClusterState.LinkID
-        let done: LinkChange
-        let inverse: LinkChange
-    }
+    package var isFrozen: Bool { faults.isFrozen }
 
     /// Seconds of cluster time per real second; zero while frozen.
     package var rate: Double { isFrozen ? 0 : speed }
@@ -81,6 +47,7 @@ package struct CommandPlanner: Sendable {
         restoredLatency = latency
         self.speed = speed
         untouchedLatency = latency
+        for node in nodes { layLinks(of: node) }
     }
 
     /// Returns the orders that carry out `command`, in order.
@@ -93,10 +60,7 @@ package struct CommandPlanner: Sendable {
         var copy = self
         copy.takenBack = nil
         let orders = try copy.carryOut(command, Names(clusterState: clusterState, nodes: nodes))
-        for index in copy.undoable.indices.dropFirst(undoable.count) {
-            copy.undoable[index].text = command.description
-        }
-        copy.forgetOldFaults()
+        copy.remember(command, carriedOutBy: orders, after: faults)
         self = copy
         return orders
     }
@@ -105,7 +69,15 @@ package struct CommandPlanner: Sendable {
     package mutating func startAll() -> [Order] { nodes.flatMap { start($0) } }
 
     /// Marks a node as down, because it failed without being ordered to stop.
-    package mutating func noteFailure(of node: NodeID) { standing[node] = .down }
+    package mutating func noteFailure(of node: NodeID) {
+        if !faults[node].isDown { faults.apply(.stop(.kill), to: node) }
+    }
+
+    /// Returns an order to a node, and plans with its effect from now on.
+    mutating func order(_ intervention: Intervention, to node: NodeID) -> Order {
+        faults.apply(intervention, to: node)
+        return .node(node, intervention)
+    }
 
     /// Takes over the nodes' present settings, which another process may have changed.
     mutating func adopt(_ changed: SettingsChanged) {
@@ -121,8 +93,14 @@ package struct CommandPlanner: Sendable {
     }
 
     /// Returns the present state of a link.
-    package func link(_ id: ClusterState.LinkID) -> LinkState {
-        links[id] ?? untouchedLink(id)
+    package func link(_ id: ClusterState.LinkID) -> LinkState { faults[id.from, id.to] }
+
+    /// Adds the links of a new node to ``faults``.
+    mutating func layLinks(of node: NodeID) {
+        for peer in nodes where peer != node {
+            faults[node, peer] = untouchedLink(ClusterState.LinkID(from: node, to: peer))
+            faults[peer, node] = untouchedLink(ClusterState.LinkID(from: peer, to: node))
+        }
     }
 
     /// The initial states of all links; empty if links have no latency at first, because events needn't report that.
@@ -143,7 +121,6 @@ package struct CommandPlanner: Sendable {
         case .client(let client): return try call(client, names)
         case .nodes(.freeTimer, []): return try freeAllTimers()
         case .nodes(let action, let references):
-            let count = undoable.count
             var orders: [Order] = []
             var done = NodeSet()
             for reference in references {
@@ -153,7 +130,6 @@ package struct CommandPlanner: Sendable {
                 }
                 done.insert(node)
             }
-            joinUndos(after: count)
             return orders
         case .members(let added, let removed): return try changeMembers(adding: added, removing: removed, names)
         case .transfer(let reference): return try transfer(to: try names.node(reference), names)
@@ -190,9 +166,9 @@ package struct CommandPlanner: Sendable {
         var fresh = CommandPlanner(nodes: firstNodes, settings: settings, speed: speed, latency: untouchedLatency)
         fresh.restoredSettings = restoredSettings
         fresh.restoredLatency = restoredLatency
-        fresh.isFrozen = isFrozen
+        fresh.faults.isFrozen = isFrozen
         self = fresh
-        for node in nodes { standing[node] = .up }
+        for node in nodes { faults.apply(.start, to: node) }
         return [.restart]
     }
 
@@ -200,7 +176,7 @@ package struct CommandPlanner: Sendable {
         guard freezes != isFrozen else {
             throw isFrozen ? .alreadyFrozen : CommandError("the clock is already running")
         }
-        isFrozen = freezes
+        faults.isFrozen = freezes
         return [.clock(rate: rate)]
     }
 

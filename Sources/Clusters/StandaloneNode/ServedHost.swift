@@ -3,6 +3,7 @@ import KeyValue
 import NIOCore
 import NodeForHTTP
 import RaftCore
+import RaftEvents
 import RaftReplica
 import RealNode
 
@@ -56,7 +57,12 @@ package struct ServedHost: ServedNode {
     package func isReadingDisk() async -> Bool { (try? await host.submit { $0.replica.isReadingDisk }.get()) ?? false }
 
     package func faults() async -> [LastingFault] {
-        (try? await host.submit { $0.replica.lastingFaults }.get()) ?? []
+        guard let (present, first) = try? await host.submit({ ($0.replica.faults, $0.replica.firstFaults) }).get()
+        else { return [] }
+        // Both lists have the same differences in the same order. Changed settings count as faults.
+        return zip(present.singleCommands(from: first), first.singleCommands(from: present)).map {
+            LastingFault(command: $0.description, undo: $1.description)
+        }
     }
 
     /// Returns the node's events, starting with its complete state. A standalone node first emits its settings and

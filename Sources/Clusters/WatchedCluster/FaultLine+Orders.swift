@@ -12,18 +12,14 @@ extension FaultLine {
         for orders: [Order], of command: Command, among nodes: [NodeID]
     ) throws(CommandError) -> [FaultLine] {
         var lines: [FaultLine] = []
-        var unwiped = NodeSet()
         for order in orders {
             switch order {
             case .settings: lines += nodes.map { FaultLine(node: $0, text: command.description) }
-            case .node(let node, .unwipe):
-                // On `undo`, a process restores its wiped disk, and restarts the node if it was running.
-                unwiped.insert(node)
-                lines.append(FaultLine(node: node, text: Command.undo.description))
-            case .node(let node, .start) where unwiped.contains(node): break
+            // On `undo`, a process restores its wiped disk, and restarts the node if it was running.
+            case .node(let node, .start) where orders.contains(.node(node, .unwipe)): break
             case .node(let node, let intervention):
-                lines.append(
-                    FaultLine(node: node, text: try FaultLine.command(for: intervention, on: node).description))
+                guard let part = intervention.command(for: node) else { throw impossible }
+                lines.append(FaultLine(node: node, text: part.description))
             case .create(let node):
                 throw CommandError(
                     "watch hasn't found \(node): start \(node), and if its address is missing, restart watch with that, too"
@@ -32,28 +28,6 @@ extension FaultLine {
             }
         }
         return lines
-    }
-
-    private static func command(for intervention: Intervention, on node: NodeID) throws(CommandError) -> Command {
-        let itself = [NodeReference.node(node)]
-        return switch intervention {
-        case .start: .nodes(.revive, itself)
-        case .stop(.kill): .nodes(.kill, itself)
-        case .stop(.power): .nodes(.power, itself)
-        case .stop(.wipe): .nodes(.wipe, itself)
-        case .pause: .nodes(.pause, itself)
-        case .resume: .nodes(.resume, itself)
-        case .campaign: .nodes(.timeout, itself)
-        case .snapshot: .nodes(.snapshot, itself)
-        case .holdTimer(let isHeld): .nodes(isHeld ? .holdTimer : .freeTimer, itself)
-        case .disk(let condition): .disk(.node(node), condition)
-        case .transfer(let target): .transfer(.node(target))
-        case .changeMembers(let added, let removed):
-            .members(adding: Array(added), removing: removed.map { .node($0) })
-        case .link(let peer, let change):
-            .links(change, [LinkReference(from: .node(node), to: .node(peer), isBothWays: false)])
-        case .unwipe, .salvage, .setTimer, .startTimer, .appendNoops, .messages: throw impossible
-        }
     }
 
     /// The error for commands that node processes don't support.

@@ -23,7 +23,7 @@ struct Source: Sendable {
     private var lastNumber: UInt64 = 0
     /// The node's faults according to the events shown so far, and as the node has reported them since it was
     /// connected.
-    private var (shown, reported) = (InjectedFaults(), InjectedFaults())
+    private var (shown, reported) = (Faults(), Faults())
 
     /// An event to show, with its timestamp.
     typealias Shown = (kind: Event.Kind, at: Instant)
@@ -34,7 +34,7 @@ struct Source: Sendable {
     mutating func handle(_ news: StreamNews, at now: Instant) -> [Shown] {
         switch news {
         case .reached:
-            (isReached, isTried, isFollowed, reported) = (true, true, false, InjectedFaults())
+            (isReached, isTried, isFollowed, reported) = (true, true, false, Faults())
             return []
         case .lost(let reason):
             defer { refusal = nil }
@@ -56,16 +56,16 @@ struct Source: Sendable {
     private mutating func end(_ stopped: NodeStopped, isNew: Bool, at now: Instant) -> [Shown] {
         (isReached, isTried, isFollowed, wasLost) = (false, true, false, true)
         guard isNew, let node else { return [] }
-        shown.note(.node(node, term, .stopped(NodeStopped(how: .kill))))
+        shown.apply(.node(node, term, .stopped(NodeStopped(how: .kill))))
         return [(.node(node, term, .stopped(stopped)), now)]
     }
 
     /// Handles an event after the node has sent its state.
     private mutating func follow(_ event: Event) -> [Event.Kind] {
         let before = shown
-        shown.note(event.kind)
+        shown.apply(event.kind)
         // A node reports its standing faults again whenever any reader connects to its event stream.
-        if event.kind.isInjectedFault, shown == before { return [] }
+        if event.kind.reportsFault, shown.events(from: before, in: term).isEmpty { return [] }
         if case .node(_, let term, let nodeEvent) = event.kind {
             self.term = term
             // The state is for another reader that has connected. It has fewer keys than are known here.
@@ -76,7 +76,7 @@ struct Source: Sendable {
 
     /// Handles an event before the node has sent its state. Until then, it reports its standing faults.
     private mutating func begin(_ event: Event) -> [Event.Kind] {
-        reported.note(event.kind)
+        reported.apply(event.kind)
         if case .node(let node, _, _) = event.kind { self.node = node }
         switch event.kind {
         case .settings: return [event.kind]
@@ -109,11 +109,24 @@ struct Source: Sendable {
     /// Starts to show the node's events. Returns `kinds`, and an event for each fault that has changed since the last
     /// event shown.
     private mutating func open(_ kinds: [Event.Kind]) -> [Event.Kind] {
-        guard let node else { return kinds }
-        for kind in kinds { shown.note(kind) }
-        let changes = reported.changes(from: shown, of: node, in: term)
+        for kind in kinds { shown.apply(kind) }
+        let changes = reported.events(from: shown, in: term)
         shown = reported
         (isFollowed, wasLost, hasSkipped, refusal) = (true, false, false, nil)
         return kinds + changes
+    }
+}
+
+extension Event.Kind {
+    /// Whether the event starts or ends a standing fault.
+    fileprivate var reportsFault: Bool {
+        if case .link = self { return true }
+        guard case .node(_, _, let event) = self else { return false }
+        switch event {
+        case .paused, .resumed, .timerHeld, .timerFreed, .disk: return true
+        case .raft, .started, .stopped, .unwiped, .failed, .hungUp, .applied, .snapshot, .state, .reported, .salvaged,
+            .excluded, .ignores:
+            return false
+        }
     }
 }

@@ -93,10 +93,11 @@ package struct ClusterState: Sendable {
         if case .node(let node) = reference { node } else { leader?.id }
     }
 
-    /// Whether a node is paused, its timer held or its disk faulty, or a link cut. Stopped nodes don't count, because
-    /// they may be down for other reasons.
+    /// Whether a node or a link has a fault, or a timer is held. Stopped nodes don't count, because they may be down for
+    /// other reasons.
     package var hasFaults: Bool {
-        nodes.contains { $0.isPaused || $0.isTimerHeld || $0.disk != .ok } || links.values.contains { $0.isCut }
+        let faults = Faults(nodes: nodes.map { $0.faults }, links: Array(links.values))
+        return faults != faults.restored()
     }
 
     /// Updates the state with the next event.

@@ -12,9 +12,7 @@ package struct NodeState: Hashable, Sendable {
     package private(set) var hasLeft = false
     /// True while its process answers, but sends this viewer no events.
     package private(set) var isUnseen = false
-    package private(set) var isPaused = false
-    package private(set) var isTimerHeld = false
-    package private(set) var disk = DiskCondition.ok
+    package private(set) var faults: NodeFaults
     /// Its state before its disk was wiped, until it starts with another disk. An array, because a struct can't contain
     /// itself.
     private var beforeWipe: [NodeState] = []
@@ -79,7 +77,12 @@ package struct NodeState: Hashable, Sendable {
         self.id = id
         self.term = term
         self.isStarting = isStarting
+        faults = NodeFaults(id, isDown: !isStarting)
     }
+
+    package var isPaused: Bool { faults.isPaused }
+    package var isTimerHeld: Bool { faults.isTimerHeld }
+    package var disk: DiskCondition { faults.disk }
 
     /// The node's state in one word, as shown on the screen and used in conditions.
     package var standing: StateWord {
@@ -112,6 +115,7 @@ package struct NodeState: Hashable, Sendable {
     /// - Parameter isForeign: True if the node runs another program. Its store is then observed apart from its log.
     mutating func apply(_ event: NodeEvent, term: Term, isForeign: Bool) {
         self.term = term
+        faults.apply(event)
         defer { if isUnseen { store = .unknown } }
         if !isForeign, changesStoreUnseen(event) { store = .unknown }
         switch event {
@@ -123,18 +127,13 @@ package struct NodeState: Hashable, Sendable {
             if !isForeign, snapshot != nil { store = .unknown }
         case .stopped(let stopped): stop(stopped)
         case .unwiped: restoreDisk()
-        case .paused: isPaused = true
-        case .resumed: isPaused = false
-        case .timerHeld: isTimerHeld = true
-        case .timerFreed: isTimerHeld = false
-        case .disk(let condition): disk = condition
         case .failed(let reason):
             failure = reason
             // Entries that weren't on disk are lost with its memory.
             if isRunning { log.truncate(from: durable.next) }
             (isRunning, isStarting) = (false, false)
         case .excluded(let reason): exclusion = reason
-        case .hungUp, .ignores, .salvaged: break
+        case .paused, .resumed, .timerHeld, .timerFreed, .disk, .hungUp, .ignores, .salvaged: break
         case .reported(let report): self.report = report
         case .applied(let applied): apply(applied)
         case .snapshot(let step): apply(step)
@@ -168,9 +167,9 @@ package struct NodeState: Hashable, Sendable {
         if let snapshot { (commit, applied) = (snapshot.index, snapshot.index) }
     }
 
-    /// Copies what a restart doesn't change: the faults of its timer and disk, and its last report.
+    /// Copies what a restart doesn't reset: its faults, which already follow the event, and its last report.
     private mutating func keepSurroundings(of before: NodeState) {
-        (isTimerHeld, disk, report) = (before.isTimerHeld, before.disk, before.report)
+        (faults, report) = (before.faults, before.report)
     }
 
     private mutating func stop(_ stopped: NodeStopped) {

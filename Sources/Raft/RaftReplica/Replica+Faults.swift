@@ -5,20 +5,32 @@ import RaftEvents
 // The faults that commands have injected into this node, and that last until a command undoes them.
 
 extension Replica {
-    /// The links that were used or changed, each as it is and as it was at first.
-    package var usedLinks: [(present: LinkState, first: LinkState)] {
-        links.all.map { ($0.link.state(from: id, to: $0.peer), links.untouched.state(from: id, to: $0.peer)) }
+    /// The node's faults and settings, with the links that were used or changed.
+    package var faults: Faults {
+        var node = NodeFaults(id, isDown: !isRunning && !isReadingDisk)
+        if isPaused { node.apply(.pause) }
+        node.apply(.holdTimer(isTimerHeld))
+        node.apply(.disk(disk))
+        let used = links.all.map { $0.link.state(from: id, to: $0.peer) }
+        return Faults(nodes: [node], links: used, settings: SettingsChanged(settings))
     }
 
-    /// Emits the node's settings, the links that were used or changed, the condition of the disk, and whether the timer
-    /// is held or the node is paused.
+    /// The same before any command.
+    package var firstFaults: Faults {
+        let used = links.all.map { links.untouched.state(from: id, to: $0.peer) }
+        return Faults(nodes: [NodeFaults(id)], links: used, settings: SettingsChanged(firstSettings))
+    }
+
+    /// Emits the node's settings, its faults, and the links that were used or changed.
     package mutating func emitSettingsAndFaults() {
         emitSettings()
-        for link in usedLinks { turn.events.append(.link(link.present)) }
+        for link in faults.links { turn.events.append(.link(link)) }
         // Emit this even if the disk works, because for a stopped node it may be the only event that names the node.
         emit(.disk(disk))
-        if isTimerHeld { emit(.timerHeld) }
-        if isPaused { emit(.paused) }
+        var reported = faults
+        reported[id] = NodeFaults(id)
+        reported[id].apply(.disk(disk))
+        for case .node(_, _, let event) in faults.events(from: reported, in: .zero) { emit(event) }
     }
 
     /// Emits the node's settings.

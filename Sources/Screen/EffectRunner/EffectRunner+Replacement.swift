@@ -161,7 +161,10 @@ extension EffectRunner {
     /// - Parameter onlyRepairs: True to leave out the faults that have ended since.
     package func revert(to faults: Faults, onlyRepairs: Bool = false) {
         settle()
-        attempt(faults.commands(from: Faults(present)).filter { !onlyRepairs || !$0.isFault })
+        var now = Faults(present)
+        // A node that seems to be down may be starting, because its first event comes later.
+        for node in faults.downNodes where now[node].isDown && !now[node].isWiped { now.apply(.start, to: node) }
+        attempt(faults.commands(from: now).filter { !onlyRepairs || !$0.isFault })
     }
 
     /// Stops the clock, and returns the state before that.

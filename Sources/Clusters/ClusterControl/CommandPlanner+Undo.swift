@@ -1,0 +1,115 @@
+import RaftCore
+import RaftEvents
+
+// Undoes the latest command whose fault is still present.
+//
+// The steps that undo a command follow from its orders. A step counts only while ``CommandPlanner/faults`` still has its
+// fault, because other commands may have repaired that.
+
+extension CommandPlanner {
+    /// A command that can be undone. The file of `--resume` stores it.
+    package struct Fault: Codable, Sendable {
+        /// The steps that undo it: everything that the command did.
+        fileprivate var undos: [Undo]
+        fileprivate let text: String
+    }
+
+    /// A step that undoes a fault.
+    fileprivate enum Undo: Codable, Sendable {
+        case revive(NodeID)
+        case unwipe(NodeID, revives: Bool)
+        case resume(NodeID)
+        case links([LinkUndo])
+        case disk(NodeID)
+    }
+
+    /// A change of a link, and its inverse. Undoing a cut, for example, leaves the link's latency as it is.
+    fileprivate struct LinkUndo: Codable, Sendable {
+        let id: ClusterState.LinkID
+        let done: LinkChange
+        let inverse: LinkChange
+
+        init(_ change: LinkChange, of before: LinkState) {
+            id = ClusterState.LinkID(from: before.from, to: before.to)
+            done = change
+            inverse =
+                switch change {
+                case .cut, .heal: before.isCut ? .cut : .heal
+                case .latency: .latency(before.latencyMin...before.latencyMax)
+                case .loss: .loss(before.loss)
+                case .hold, .release: before.isHeld ? .hold : .release
+                }
+        }
+    }
+
+    private static let undoableMax = 100
+
+    // MARK: - Remembering
+
+    /// Remembers how to undo a command. A repair isn't undone: that would restore the fault.
+    mutating func remember(_ command: Command, carriedOutBy orders: [Order], after before: Faults) {
+        guard command.isFault || setsUnusualLatency(command) else { return }
+        var undos: [Undo] = []
+        var links: [LinkUndo] = []
+        for case .node(let node, let intervention) in orders {
+            switch intervention {
+            case .stop(.wipe): undos.append(.unwipe(node, revives: !before[node].isDown))
+            case .stop: undos.append(.revive(node))
+            case .pause: undos.append(.resume(node))
+            case .disk: undos.append(.disk(node))
+            case .link(let peer, let change): links.append(LinkUndo(change, of: before[node, peer]))
+            case .start, .unwipe, .salvage, .resume, .campaign, .snapshot, .appendNoops, .changeMembers, .transfer,
+                .holdTimer, .setTimer, .startTimer, .messages:
+                break
+            }
+        }
+        if !links.isEmpty { undos.append(.links(links)) }
+        guard !undos.isEmpty else { return }
+        undoable = undoable.suffix(CommandPlanner.undoableMax - 1) + [Fault(undos: undos, text: command.description)]
+    }
+
+    private func setsUnusualLatency(_ command: Command) -> Bool {
+        guard case .links(.latency(let range), _) = command else { return false }
+        return range != untouchedLatency && range != restoredLatency
+    }
+
+    /// Notes that a node starts with its new disk, so that the wiped one can't be restored any more.
+    mutating func forgetWipedDisk(of node: NodeID) {
+        for index in undoable.indices {
+            undoable[index].undos.removeAll { if case .unwipe(node, _) = $0 { true } else { false } }
+        }
+    }
+
+    // MARK: - Undoing
+
+    /// True if `undo` would revert a fault.
+    package var canUndo: Bool { undoable.contains { $0.undos.contains(where: isStanding) } }
+
+    mutating func takeBack() throws(CommandError) -> [Order] {
+        while let last = undoable.last, !last.undos.contains(where: isStanding) { undoable.removeLast() }
+        guard let last = undoable.popLast() else { throw CommandError("there is no fault to undo") }
+        takenBack = last.text
+        return last.undos.reversed().filter(isStanding).flatMap { takeBack($0) }
+    }
+
+    private mutating func takeBack(_ undo: Undo) -> [Order] {
+        switch undo {
+        case .revive(let node): start(node)
+        case .unwipe(let node, let revives): [order(.unwipe, to: node)] + (revives ? start(node) : [])
+        case .resume(let node): [order(.resume, to: node)]
+        case .links(let changes):
+            changes.filter { isInEffect($0.done, on: $0.id) }.flatMap { change([$0.id], $0.inverse) }
+        case .disk(let node): [order(.disk(.ok), to: node)]
+        }
+    }
+
+    private func isStanding(_ undo: Undo) -> Bool {
+        switch undo {
+        case .revive(let node), .unwipe(let node, _): faults[node].isDown
+        case .resume(let node): faults[node].isPaused && !faults[node].isDown
+        // A partition also heals links. Once its cuts are healed, no fault is left.
+        case .links(let changes): changes.contains { $0.done != .heal && isInEffect($0.done, on: $0.id) }
+        case .disk(let node): faults[node].disk != .ok
+        }
+    }
+}
