@@ -1,4 +1,3 @@
-import Lessons
 import Canvas
 import ClusterControl
 import Futures
@@ -105,7 +104,7 @@ package final class Moment: Sendable {
         context.chosenEntry = run.viewport.chosenEntry
         context.keepsVotes = activity.isScript || activity.isTask
         context.keepsSecrets = keepsSecrets
-        context.hidesComparisons = Course.tests.contains { $0 == presentation?.name }
+        context.hidesComparisons = presentation?.isTest == true
         context.findings = run.audit.findings.filter(isShown)
         context.staleReads = run.staleReads.map { $0.call }
         context.removalsSince = presentation.flatMap { $0.isSilent || $0.isDisturbed ? nil : $0.indexOfChanges }

@@ -26,6 +26,8 @@ package struct LecturePlan: Sendable {
     package let chosen: [Part]
     /// The items that the cluster can play, in the order of the course.
     private let lessons: [Part]
+    /// True if the cluster can play the answers to frequent questions, which need raft-tui's own nodes.
+    package let hasAnswers: Bool
     private var finished: Set<String>
     /// The items that were finished in earlier sessions. A lecture presents them again.
     private let finishedEarlier: Set<String>
@@ -50,7 +52,8 @@ package struct LecturePlan: Sendable {
         self.encores = encores
         self.finished = []
         finishedEarlier = chosen.isEmpty ? finished : []
-        guard lessons.contains(where: { Course.firstLessons.contains($0.name) }) else {
+        hasAnswers = lessons.contains { Course.firstLessons.contains($0.name) }
+        guard hasAnswers else {
             self.lessons = lessons.map { Part(name: $0.name, title: $0.title) }
             return
         }
@@ -70,9 +73,6 @@ package struct LecturePlan: Sendable {
         let names = Set(chosen.map { $0.name })
         return chosen + lessons.filter { !names.contains($0.name) }
     }
-
-    /// True if the cluster can play the answers to frequent questions, which need raft-tui's own nodes.
-    package var hasAnswers: Bool { lessons.contains { Course.firstLessons.contains($0.name) } }
 
     private var order: [Part] { chosen.isEmpty ? lessons : chosen }
 

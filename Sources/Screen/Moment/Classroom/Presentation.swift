@@ -12,6 +12,10 @@ package struct Presentation: Sendable {
     /// The subject's name; empty if it has none.
     package let name: String
     package let title: String
+    /// The name under which the course lists it, if the course has it.
+    let courseItem: String
+    /// Whether it is a chapter's test, in which the picture must not give answers away.
+    let isTest: Bool
     /// Whether clients call the cluster in this lesson.
     package let hasCalls: Bool
     /// All slides of the lesson, with the answers to its questions.
@@ -49,6 +53,8 @@ package struct Presentation: Sendable {
         self.start = start
         self.script = script
         name = start.subject.name ?? ""
+        courseItem = if case .story(let story, _) = start.subject { Course.name(ofStory: story.rule) } else { name }
+        isTest = Course.tests.contains(name)
         hiddenSteps = min(start.step, Lesson.firstStep(of: name)) - 1
         let line = if case .givenLogs(let board) = start.subject { board.given.line } else { name }
         title = script.title ?? line

@@ -11,10 +11,7 @@ import Script
 
 extension Moment {
     /// The name of the lesson, story or task on the screen.
-    package var courseItem: String? {
-        if case .story(let story, _) = presentation?.subject { return Course.name(ofStory: story.rule) }
-        return activity.task?.item?.name ?? presentation?.name
-    }
+    package var courseItem: String? { activity.task?.item?.name ?? presentation?.courseItem }
 
     /// The item of the course that follows it.
     package var nextItem: LecturePlan.Part? { courseItem.flatMap(plan.part(after:)) }
