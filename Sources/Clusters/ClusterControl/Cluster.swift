@@ -116,6 +116,9 @@ package protocol RunningCluster: Cluster {
     /// - Throws: ``CommandError`` if the state at that moment isn't kept.
     func branch(at point: BranchPoint, given clusterState: ClusterState) throws(CommandError) -> any RunningCluster
 
+    /// True if the audience's phones are the nodes.
+    var hasPhones: Bool { get }
+
     /// True if the cluster has ports or a directory that the user has chosen, so that its successor needs them.
     var hasFixedPlace: Bool { get }
 
@@ -146,6 +149,7 @@ extension RunningCluster {
         throw .foreignPast
     }
 
+    package var hasPhones: Bool { false }
     package var hasFixedPlace: Bool { false }
     package func vacate() throws(CommandError) {}
     package func reoccupy() throws(CommandError) {}

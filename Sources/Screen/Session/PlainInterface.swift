@@ -49,9 +49,9 @@ final class PlainInterface: UserInterface {
     private static let requestedStepsMax = 1_000
     private static let changeWaitMaxNanoseconds: Int64 = 10_000_000_000
 
-    init(for cluster: any RunningCluster, _ signals: SignalPipe, endsWithCount: Bool) {
-        self.endsWithCount = endsWithCount
-        plain = Plain(lessons: Engine(of: cluster).lessons)
+    init(_ options: Session.Options, _ signals: SignalPipe) {
+        endsWithCount = options.countsProblems
+        plain = Plain(lessons: options.lessons)
         self.signals = signals
     }
 

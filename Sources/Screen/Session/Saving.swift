@@ -2,7 +2,6 @@ import ClusterControl
 import EffectRunner
 import Homework
 import Platform
-import ProgramCluster
 import RaftAudit
 import Script
 import ScriptPlayer
@@ -13,15 +12,14 @@ enum Saving {
     /// Writes the script. Returns a message for the user.
     ///
     /// - Throws: ``Failure`` if the file can't be written, or exists and isn't a saved script.
-    static func save(_ transcript: Transcript, of engine: Engine, in state: AuditedState, to path: String) throws
+    static func save(_ transcript: Transcript, on guest: Guest?, in state: AuditedState, to path: String) throws
         -> String
     {
         try write(to: path) { transcript.text(for: path, savedAt: $0, endingIn: state, isPinned: true) }
         if let warning = transcript.incompleteness ?? transcript.doubt(endingIn: state.clusterState) {
             return "saved to \(path), \(warning)"
         }
-        let option = if case .program(let command) = engine { command.quoted } else { "\(engine)" }
-        return "saved to \(path). Replay it with raft-tui run \(path)\(engine == .raft ? "" : " --on \(option)")"
+        return "saved to \(path). Replay it with raft-tui run \(path)" + (guest.map { " --on \($0.argument)" } ?? "")
     }
 
     /// Writes the script of a task. Returns a message for the user.

@@ -1,7 +1,6 @@
 import Canvas
 import ClusterControl
 import Dashboard
-import EtcdCluster
 import Moment
 import Phones
 import Platform
@@ -19,13 +18,13 @@ final class ScreenInterface: UserInterface {
     private let terminal: Terminal
     private var model: Model
     private let history = HistoryFile()
-    /// Commands for an etcd cluster that runs already may contain secrets, so they aren't saved in the history.
     private let savesHistory: Bool
     private var recorder: Recorder?
     private(set) var writeError: WriteError?
     /// The audience's web page; `nil` while it is closed.
     private var audience: AudienceHost?
     private let seats: PhoneSeats
+    private let replay: Replay?
     private var isTraceOver = true
     /// Whether something has changed since the last drawing.
     private var isStale = true
@@ -48,7 +47,8 @@ final class ScreenInterface: UserInterface {
     ///
     /// - Parameter asciiReason: Why the terminal shows only ASCII; `nil` if it shows all characters.
     init(for cluster: any RunningCluster, _ options: Session.Options, _ asciiReason: String?) throws {
-        savesHistory = !(cluster is RunningEtcd)
+        savesHistory = options.savesHistory
+        replay = options.replay
         seats = options.seats
         var display = options.display
         terminal = try Terminal(theme: display.theme, measuresSymbols: !options.isASCII && asciiReason == nil)
@@ -66,7 +66,7 @@ final class ScreenInterface: UserInterface {
         setup.frameBytes = { $0.frame(number: $1) }
         setup.slowsTo = options.slowsTo
         setup.hasAutomaticPace = options.hasAutomaticPace
-        model = Model(setup, activity: cluster is Replay ? .trace : .freeUse)
+        model = Model(setup, activity: replay == nil ? .freeUse : .trace)
     }
 
     var auditedState: AuditedState { model.auditedState }
@@ -121,7 +121,7 @@ final class ScreenInterface: UserInterface {
 
     func takeInput(_ standardInput: Int16, in situation: InputContext) throws -> [UserInput] {
         var inputs: [UserInput] = []
-        if let replay = situation.cluster as? Replay {
+        if let replay {
             if replay.isOver, !isTraceOver { inputs.append(.message(.done(Replay.end))) }
             isTraceOver = replay.isOver
         }

@@ -1,4 +1,6 @@
 import ClusterControl
+import Lessons
+import LiveCluster
 import Moment
 import Phones
 import RaftCore
@@ -8,6 +10,9 @@ import Shell
 
 /// Opens a cluster. If it can't replace the present one, it throws an error with the reason.
 package typealias ClusterSource = (ClusterRequest) throws -> any RunningCluster
+
+/// Opens a cluster whose nodes are the phones on these seats.
+package typealias PhoneSource = (PhoneSeats, ClusterBeginning) throws -> any RunningCluster
 
 /// The cluster that a session needs.
 package struct ClusterRequest {
@@ -47,7 +52,16 @@ extension Session {
 
     /// The cluster to open, the scripts to present, and the output.
     package struct Options {
-        package var open: ClusterSource
+        let open: ClusterSource
+        let openPhones: PhoneSource
+        /// The Raft that the nodes of ``open`` run; `nil` for this program's own.
+        package var guest: Guest?
+        /// Returns the disks and ports behind a cluster of ``open``; `nil` unless its nodes are real, and in this process.
+        package var realNodes: (any RunningCluster) -> LiveCluster? = { _ in nil }
+        /// The cluster of ``open``, if that plays a trace.
+        package var replay: Replay?
+        /// Whether the prompt's lines are saved for later sessions.
+        package var savesHistory = true
         /// True for lines of text instead of a screen.
         package var isPlain = false
         /// Whether a refusal or a problem in those lines makes the exit status 1.
@@ -93,6 +107,12 @@ extension Session {
         package var launch: Launch?
         let seats = PhoneSeats()
 
-        package init(open: @escaping ClusterSource) { self.open = open }
+        package init(open: @escaping ClusterSource, openPhones: @escaping PhoneSource) {
+            self.open = open
+            self.openPhones = openPhones
+        }
+
+        /// The lessons that the nodes can play.
+        var lessons: [Lesson] { guest?.lessons ?? Lesson.all }
     }
 }

@@ -63,7 +63,7 @@ extension Session {
     func resume(_ run: LastRun, ignoring lesson: String?) throws {
         let remark = lesson.map { "--resume continues the last run: leave it out to start \($0)" }
         defer { if let remark, dashboard?.run.activity.acceptsInput != false { update(.done(remark)) } }
-        guard let saved = run.cluster, engine == .raft else {
+        guard let saved = run.cluster, options.guest == nil else {
             if let step = run.step { try begin(Start(Subject(named: step.lesson), step: step.number)) }
             return
         }
@@ -80,7 +80,7 @@ extension Session {
         revert(to: saved.faults)
         settle()
         if let failure = present.nodes.compactMap(\.failure).first { throw Failure(failure) }
-        if let undoStack = saved.undoStack { (stage.cluster as? LiveCluster)?.undoStack = undoStack }
+        if let undoStack = saved.undoStack { realNodes?.undoStack = undoStack }
         update(message)
         if let step = run.step { execute(.lesson(step)) }
     }
@@ -134,14 +134,15 @@ extension Session {
         var own = ownCluster
         // After a reset, a data directory has the disks of the new cluster.
         if let first = stage.replaced.first,
-            let directory = (stage.suspended[first]?.cluster as? LiveCluster)?.directory, !directory.isTemporary
+            let directory = stage.suspended[first]?.cluster.flatMap(options.realNodes)?.directory,
+            !directory.isTemporary
         {
             Console.report("the disks from before the reset are in \(directory.path), as n1.wiped-N and so on")
             own = stage.suspended[.own] ?? mainCluster
             own?.view.run.console = ConsoleLog()
         }
         guard var own else { return nil }
-        let (run, live) = (own.view.run, own.cluster as? LiveCluster)
+        let (run, live) = (own.view.run, own.cluster.flatMap(options.realNodes))
         own.faults.isFrozen = false
         let contents =
             try live.map { try Session.contents(of: $0, wiped: own.faults.wipedNodes) }

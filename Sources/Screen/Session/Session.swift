@@ -6,7 +6,6 @@ import LiveCluster
 import Moment
 import Phones
 import Platform
-import ProgramCluster
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -26,13 +25,9 @@ package final class Session: @MainActor EffectRunner {
     package var stage: Stage
     private var cluster: (any RunningCluster)? { stage.cluster }
     private let interface: any UserInterface
-    private let open: ClusterSource
+    let options: Options
     /// The scripts of the lecture that the program was started with, by name: lessons, and the user's own scripts.
     private let scripts: [String: Script]
-    /// The implementation of the nodes, apart from phones.
-    let engine: Engine
-    private let seats: PhoneSeats
-    private let wantsPhones: Bool
     /// The number of devices that show the audience's page.
     private var devices = 0
     private var trace: TraceWriter?
@@ -70,10 +65,10 @@ package final class Session: @MainActor EffectRunner {
             let signals = options.isPlain ? SignalPipe() : nil
             let cluster = try options.open(options.firstRequest())
             let interface: any UserInterface =
-                if let signals { PlainInterface(for: cluster, signals, endsWithCount: options.countsProblems) } else {
+                if let signals { PlainInterface(options, signals) } else {
                     try ScreenInterface(for: cluster, options, lettering?.reason)
                 }
-            try Session(options, cluster, interface, trace).run(options)
+            try Session(options, cluster, interface, trace).run()
         }
     }
 
@@ -85,19 +80,19 @@ package final class Session: @MainActor EffectRunner {
         self.trace = trace
         stage.isPaperMode = options.isPaperMode
         stage.boardSetup = options.boardSetup
-        (open, engine, seats, wantsPhones) = (options.open, Engine(of: cluster), options.seats, options.wantsPhones)
+        self.options = options
         scripts = Dictionary(options.lecture.map { ($0.name, $0.script) }) { first, _ in first }
-        httpServers = options.http.map { HTTPServers($0, of: cluster as? LiveCluster) }
+        httpServers = options.http.map { HTTPServers($0, of: options.realNodes(cluster)) }
     }
 
-    private func run(_ options: Options) throws {
+    private func run() throws {
         defer {
             interface.close()
             httpServers?.close()
             if let launch = options.launch, !isStarting { keepRun(launch) }
             stage.close()
         }
-        try begin(options)
+        try begin()
         var standardInput: Int16 = 0
         while true {
             try handleEvents()
@@ -127,11 +122,12 @@ package final class Session: @MainActor EffectRunner {
     }
 
     /// Starts the cluster or the lecture, and what else the options ask for.
-    private func begin(_ options: Options) throws {
+    private func begin() throws {
         let parts = options.lecture.map { LecturePlan.Part(name: $0.name, title: $0.script.title ?? $0.name) }
         let plan = LecturePlan(
-            options.isPlan ? parts : [], among: engine.lessons, encores: options.encores,
-            finished: engine == .raft && !options.isPlain ? ProgressFiles.finished : [], hasExercises: trace == nil)
+            options.isPlan ? parts : [], among: options.lessons, encores: options.encores,
+            finished: options.guest == nil && !options.isPlain ? ProgressFiles.finished : [], hasExercises: trace == nil
+        )
         update(.planned(plan))
         if let launch = options.launch, launch.resumed == nil, !options.isPlain, LastRun.isRecent {
             update(.done("to continue your previous run, press q, and start with --resume"))
@@ -149,10 +145,11 @@ package final class Session: @MainActor EffectRunner {
         if let file = options.recordingPath { execute(.screen(.record(file))) }
         if options.listsCourse { update(.action("lessons")) }
         if options.opensAudience { update(.action("audience")) }
-        if wantsPhones, stage.presenter == nil || isAboutPhones { execute(.session(.openSeats)) }
+        if options.wantsPhones, stage.presenter == nil || isAboutPhones { execute(.session(.openSeats)) }
     }
 
-    private var hasPhones: Bool { (cluster as? ProgramCluster)?.hasPhones == true }
+    var realNodes: LiveCluster? { cluster.flatMap(options.realNodes) }
+    private var hasPhones: Bool { cluster?.hasPhones == true }
     private var isAboutPhones: Bool { stage.presenter?.subject == .lesson(Lesson.onPhones.name) }
 
     // MARK: - Events
@@ -217,7 +214,7 @@ package final class Session: @MainActor EffectRunner {
         do {
             saveError = nil
             if let workbench = stage.workbench { return update(.done(try Saving.save(workbench, to: path))) }
-            let sentence = try Saving.save(interface.transcript, of: engine, in: auditedState, to: path)
+            let sentence = try Saving.save(interface.transcript, on: options.guest, in: auditedState, to: path)
             update(interface.transcript.incompleteness == nil ? .done(sentence) : .refused(CommandError(sentence)))
         } catch let error as WriteError {
             saveError = error
@@ -244,7 +241,7 @@ package final class Session: @MainActor EffectRunner {
     package var auditedState: AuditedState { interface.auditedState }
     package var pace: Double? { interface.pace }
     package var dashboard: Model? { interface.dashboard }
-    package var hasSlowMotion: Bool { engine == .raft && !hasPhones }
+    package var hasSlowMotion: Bool { options.guest == nil && !hasPhones }
 
     package func show(_ message: DashboardMessage) -> [Effect] {
         if case .audience(let status) = message { devices = status?.present ?? 0 }
@@ -256,7 +253,9 @@ package final class Session: @MainActor EffectRunner {
         case .save(let path): try refusing { try save(to: Files.expanded(path)) }
         case .openSeats: try refusing(openSeats)
         case .freeSeat(let node):
-            guard seats.free(node) else { throw CommandError("the seat of \(node) is free: select another node") }
+            guard options.seats.free(node) else {
+                throw CommandError("the seat of \(node) is free: select another node")
+            }
             update(.done("another phone can take the seat of \(node), with its log"))
         case .quit: isOver = true
         case .screen(let effect): try refusing { try interface.carryOut(effect) }
@@ -281,9 +280,10 @@ package final class Session: @MainActor EffectRunner {
             if isOnPhones(name) { return try Lesson.onPhones.script() }
             if let script = scripts[name] { return script }
             // Without a lecture or an audience, the lesson speaks to one student, as in a browser.
-            guard engine == .raft, let moment = dashboard?.moment, moment.plan.chosen.isEmpty, moment.audience == nil,
+            guard options.guest == nil, let moment = dashboard?.moment, moment.plan.chosen.isEmpty,
+                moment.audience == nil,
                 let lesson = Lesson(named: name)
-            else { return try Lesson.read(name, on: engine) }
+            else { return try Lesson.read(name, on: options.guest) }
             return try Script(parsing: lesson.textForStudent, nodes: nil)
         }
     }
@@ -296,9 +296,9 @@ package final class Session: @MainActor EffectRunner {
             if case .lesson(let name) = activity, isOnPhones(name) { return try refusing(openPhones) }
             (request.isForScript, request.needsOtherPorts) = (true, isBesideOwn)
         case .resize: if !hasPhones, let reason = cluster?.limits[.reset] { throw CommandError(reason) }
-        case .reset: request.inheritsDirectory = (cluster as? LiveCluster)?.directory.isTemporary == false
+        case .reset: request.inheritsDirectory = realNodes?.directory.isTemporary == false
         }
-        return try refusing { try open(request) }
+        return try refusing { try options.open(request) }
     }
 
     package func adoptCluster(after former: (any RunningCluster)?) {
@@ -306,9 +306,9 @@ package final class Session: @MainActor EffectRunner {
         if [.own, .questioned, .real].contains(where: { stage.suspended[$0] != nil }) {
             httpServers?.refuseRequests()
         } else {
-            httpServers?.adopt(cluster as? LiveCluster, running: running)
+            httpServers?.adopt(realNodes, running: running)
         }
-        let hadPhones = (former as? ProgramCluster)?.hasPhones == true
+        let hadPhones = former?.hasPhones == true
         if let cluster, !cluster.hasStarted, hadPhones || hasPhones {
             update(.phones(hasPhones, limits: cluster.limits))
         }
@@ -323,7 +323,7 @@ package final class Session: @MainActor EffectRunner {
 
     /// Returns true for the lesson on phones, if there is one for each of its five nodes.
     private func isOnPhones(_ lesson: String) -> Bool {
-        lesson == Lesson.onPhones.name && (hasPhones || wantsPhones && devices >= 5)
+        lesson == Lesson.onPhones.name && (hasPhones || options.wantsPhones && devices >= 5)
     }
 
     /// Replaces the nodes by phones. The lesson about them begins again, and any other one ends.
@@ -336,9 +336,7 @@ package final class Session: @MainActor EffectRunner {
         cluster?.start()
     }
 
-    private func openPhones() throws -> ProgramCluster {
-        var options = try ProgramCluster.Options(phones: seats)
-        options.beginning = (present.sequence + 1, cluster?.now ?? present.now)
-        return try ProgramCluster(options)
+    private func openPhones() throws -> any RunningCluster {
+        try options.openPhones(options.seats, (present.sequence + 1, cluster?.now ?? present.now))
     }
 }

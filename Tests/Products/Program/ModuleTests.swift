@@ -66,6 +66,12 @@ struct ModuleTests {
         }
     }
 
+    @Test("the screen imports no module of other programs' nodes")
+    func guests() throws {
+        let guests: Set = ["EtcdCluster", "ProgramCluster"]
+        #expect(try sources().filter { $0.layer == "Screen" && !guests.isDisjoint(with: $0.imports) }.map(\.name) == [])
+    }
+
     @Test("the architecture's diagram has the layers of the package, in their order and with their modules")
     func diagram() throws {
         let package = try String(contentsOf: Self.root.appending(path: "Package.swift"), encoding: .utf8)

@@ -1,6 +1,30 @@
 import ArgumentParser
+import ClusterControl
+import Lessons
+import Phones
 import ProgramCluster
 import Session
+
+/// The Raft implementation that a cluster's nodes run.
+enum Engine: Hashable, Sendable, CustomStringConvertible {
+    /// This program's own Raft.
+    case raft
+    /// Real etcd.
+    case etcd
+    /// The user's own program.
+    case program(ProgramCommand)
+
+    var description: String { guest?.name ?? "raft-tui" }
+
+    /// What a session needs to know of it; `nil` for this program's own Raft.
+    var guest: Guest? {
+        switch self {
+        case .raft: nil
+        case .etcd: Guest(name: "etcd", argument: "etcd", lessons: Lesson.onEtcd)
+        case .program(let command): Guest(name: command.text, argument: command.quoted, lessons: Lesson.onPrograms)
+        }
+    }
+}
 
 /// The option `--on`.
 struct EngineOption: ParsableArguments {
@@ -21,10 +45,17 @@ extension ProgramCluster {
             return try ProgramCluster(chosen)
         }
     }
+
+    /// Opens a cluster whose nodes are phones.
+    static func open(on seats: PhoneSeats, at beginning: ClusterBeginning) throws -> any RunningCluster {
+        var options = try Options(phones: seats)
+        options.beginning = beginning
+        return try ProgramCluster(options)
+    }
 }
 
 extension Engine: ExpressibleByArgument {
-    package init?(argument: String) { try? self.init(argument) }
+    init?(argument: String) { try? self.init(argument) }
 
     /// - Throws: `ValidationError` if the text names neither an engine nor a program.
     init(_ text: String) throws {

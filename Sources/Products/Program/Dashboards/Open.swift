@@ -74,6 +74,8 @@ struct DashboardOptions: ParsableArguments {
             }
         var options = screen.session(on: source, trace: trace)
         (options.lecture, options.firstStep) = (lecture, step)
+        options.guest = on.guest
+        options.realNodes = { $0 as? LiveCluster }
         options.firstItem = item
         options.listsCourse = listsCourse && launch?.resumed == nil
         options.dataDirectory = clusterOptions.dataDir

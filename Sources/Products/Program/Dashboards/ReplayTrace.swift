@@ -43,13 +43,15 @@ struct ReplayTrace: ParsableCommand {
             screen.plain
             ? events.last?.sequence : (audit.firstFinding(besides: [])?.sequence ?? events.lastMoment?.sequence)
         let rate = screen.plain ? 1 : speed?.rate ?? (ReplayTrace.isSlow(events) ? 1 : 0.1)
-        let source: ClusterSource = { [events] request in
+        let replay = Replay(events, stoppingAt: stop, speed: rate)
+        let source: ClusterSource = { request in
             guard request.beginning == nil else {
                 throw Failure("a replay has no lessons: start raft-tui without a trace")
             }
-            return Replay(events, stoppingAt: stop, speed: rate)
+            return replay
         }
         var options = screen.session(on: source)
+        options.replay = replay
         (options.speed, options.warning) = (rate, trace.cut)
         options.hasAutomaticPace = speed?.rate == nil
         try Session.run(options)

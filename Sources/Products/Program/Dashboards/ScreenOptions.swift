@@ -2,6 +2,7 @@ import ArgumentParser
 import Canvas
 import Moment
 import Platform
+import ProgramCluster
 import Session
 import TraceFiles
 
@@ -32,7 +33,7 @@ struct ScreenOptions: ParsableArguments {
 
     /// Returns the options of a session with this screen.
     func session(on source: @escaping ClusterSource, trace: TraceOption? = nil) -> Session.Options {
-        var options = Session.Options(open: source)
+        var options = Session.Options(open: source, openPhones: ProgramCluster.open)
         options.isPlain = plain
         (options.isStrict, options.countsProblems) = (strict, strict)
         options.isASCII = ascii

@@ -29,11 +29,13 @@ struct Etcd: ParsableCommand {
     func validate() throws { try remote.check(against: cluster, flags) }
 
     func run() throws {
-        let source =
-            if let running = try remote.options() { RunningEtcd.source(running) } else {
-                EtcdCluster.source(try cluster.options(flags))
-            }
-        try Session.run(screen.session(on: source, trace: trace))
+        let running = try remote.options()
+        let source = try running.map(RunningEtcd.source) ?? EtcdCluster.source(cluster.options(flags))
+        var options = screen.session(on: source, trace: trace)
+        options.guest = Engine.etcd.guest
+        // Commands for a cluster that runs already may contain secrets.
+        options.savesHistory = running == nil
+        try Session.run(options)
     }
 }
 

@@ -25,7 +25,7 @@ struct FAQ: DashboardCommand {
             guard let answer = FrequentQuestion.all.first(where: { $0.number == number })?.answer else {
                 throw Failure("there is no question \(number): raft-tui faq lists them")
             }
-            let script = try Lesson.read(answer.name, on: dashboard.on)
+            let script = try Lesson.read(answer.name, on: dashboard.on.guest)
             return try dashboard.open([(answer.name, script)], from: answer.firstStep)
         }
         let questions = FrequentQuestion.matching(query)

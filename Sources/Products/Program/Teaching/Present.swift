@@ -27,7 +27,7 @@ struct PresentLecture: DashboardCommand {
     var lessonNames: [String] { parts }
 
     func run() throws {
-        let defaultParts = dashboard.on == .raft ? Lesson.plan : dashboard.on.lessons.map(\.name)
+        let defaultParts = dashboard.on.guest?.lessons.map(\.name) ?? Lesson.plan
         let chosen = try dashboard.read(parts.isEmpty ? defaultParts : parts, with: part)
         let encores = parts.isEmpty && dashboard.on == .raft ? Lesson.encores : []
         if notes { return try Console.print(page: Script.lectureNotes(on: chosen + encores.map(part))) }
@@ -41,7 +41,7 @@ struct PresentLecture: DashboardCommand {
             name,
             isFile
                 ? try .read(Files.expanded(name), nodes: LiveCluster.defaultSize)
-                : try Lesson.read(name, on: dashboard.on)
+                : try Lesson.read(name, on: dashboard.on.guest)
         )
     }
 }
@@ -86,8 +86,8 @@ struct PresentLesson: DashboardCommand {
         let name = lessonNames.joined(separator: " ")
         if let item = Course.item(named: name), item.kind != .lesson { return try open(item) }
         guard Lesson(named: name) != nil else { throw Failure(Course.unknown(name)) }
-        if printsScript { return try Console.print(page: Lesson.find(name, on: dashboard.on).text) }
-        let script = try Lesson.read(name, on: dashboard.on)
+        if printsScript { return try Console.print(page: Lesson.find(name, on: dashboard.on.guest).text) }
+        let script = try Lesson.read(name, on: dashboard.on.guest)
         if try paper.print(script, lesson: name) { return }
         try dashboard.open([(name, script)], from: start.checked(for: script))
     }

@@ -77,7 +77,7 @@ struct Run: ParsableCommand {
     }
 
     private func readScript() throws -> Script {
-        if let lesson { return try Lesson.read(lesson, on: engine.on) }
+        if let lesson { return try Lesson.read(lesson, on: engine.on.guest) }
         return try Script.read(
             file ?? "-", nodes: clusterOptions.nodes ?? (clusterOptions.dataDir == nil ? LiveCluster.defaultSize : nil))
     }
