@@ -4,6 +4,7 @@ import Dashboard
 import Homework
 import Lessons
 import Moment
+import RaftEvents
 import Script
 import WebPicture
 
