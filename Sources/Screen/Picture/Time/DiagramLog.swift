@@ -78,7 +78,7 @@ package struct DiagramLog: Sendable {
             notePhase(of: node, after: nodeEvent, at: moment)
             if case .raft(let report) = nodeEvent { note(report, of: node, at: moment) }
         case .settings: skippedRules = []
-        case .command(let command) where command.isOnDiagram:
+        case .command(let command) where command.isOnDiagram(in: state):
             let short = command.text.count > 20 ? String(command.text.prefix { $0 != " " }) : command.text
             mark([command.text, short], isFault: command.isFault || command.name == .rule, at: moment)
         case .printed(let printed) where printed.reportsFailure: mark(["the test fails"], isFault: true, at: moment)
@@ -231,10 +231,12 @@ extension TimeDiagram.Role {
 }
 
 extension CommandDone {
-    /// Whether the command causes a fault, or changes links, members, disks or rules. Remarks are shown, too.
-    fileprivate var isOnDiagram: Bool {
+    /// Whether the command causes a fault, or changes links, members, disks or rules.
+    fileprivate func isOnDiagram(in state: ClusterState) -> Bool {
         switch command {
-        case nil, .disk, .rule: true
+        // A remark says that etcd replaces a member. On a cluster that runs already, it only says "done".
+        case nil: !state.isOnlyAsked
+        case .disk, .rule: true
         case .reset: false
         case let command?: command.isFault || command.has(.changesLinks) || command.has(.changesMembers)
         }
