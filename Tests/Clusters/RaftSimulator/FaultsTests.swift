@@ -83,6 +83,15 @@ struct FaultsTests {
         #expect(nodes.faults == before)
     }
 
+    @Test("a lossy or held link counts as a fault, and a slow one doesn't")
+    func remaining() throws {
+        for (line, isFault) in [("loss 1>2 1%", true), ("hold 1>2", true), ("latency 1>2 1s", false)] {
+            let nodes = Observed()
+            try nodes.perform(line)
+            #expect(nodes.state.hasFaults == isFault, "\(line)")
+        }
+    }
+
     @Test("faults that follow the events are those of the cluster's state")
     func following() {
         for seed in Effort.rounds(200, thorough: 2_000) {

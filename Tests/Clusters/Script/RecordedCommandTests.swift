@@ -58,6 +58,7 @@ struct RecordedCommandTests {
     func names() throws {
         let (one, two) = (NodeReference.node(NodeID(1)), NodeReference.node(NodeID(2)))
         #expect(try meaning("noop 1 3").nodes == [one])
+        #expect(try Command.reading("noop 1 3", nodes: 5).text { "n\($0)" } == "noop n1 3")
         #expect(try meaning("set leader 1 via 2").nodes == [two])
         #expect(try meaning("partition 1 | leader,2").nodes == [one, .leader, two])
         #expect(try meaning("add 6 remove 1").nodes == [.node(NodeID(6)), one])
