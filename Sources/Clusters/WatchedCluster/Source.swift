@@ -65,7 +65,7 @@ struct Source: Sendable {
         let before = shown
         shown.apply(event.kind)
         // A node reports its standing faults again whenever any reader connects to its event stream.
-        if event.kind.reportsFault, shown.events(from: before, in: term).isEmpty { return [] }
+        if event.kind.reportsFault, shown == before { return [] }
         if case .node(_, let term, let nodeEvent) = event.kind {
             self.term = term
             // The state is for another reader that has connected. It has fewer keys than are known here.

@@ -111,31 +111,25 @@ package struct Faults: Codable, Hashable, Sendable {
         return changes
     }
 
-    /// Returns the events that report the way from `shown` to these faults, except those of starts and stops. A link that
-    /// only one of the two values knows is intact in the other.
+    /// Returns the events that report the way from `shown` to these faults, except those of starts and stops.
+    ///
+    /// Each link that `shown` doesn't know is reported. A link that only `shown` knows is reported as intact.
     package func events(from shown: Faults, in term: Term) -> [Event.Kind] {
-        var (new, old) = (self, shown)
-        for link in links + shown.links {
-            new[link.from, link.to] = self[link.from, link.to]
-            old[link.from, link.to] = shown[link.from, link.to]
-        }
-        var events: [Event.Kind] = []
-        for (node, intervention) in new.changes(from: old) {
-            let event: Event.Kind
+        let ofNodes: [Event.Kind] = changes(from: shown).compactMap { node, intervention in
             switch intervention {
-            case .pause: event = .node(node, term, .paused)
-            case .resume: event = .node(node, term, .resumed)
-            case .holdTimer(let isHeld): event = .node(node, term, isHeld ? .timerHeld : .timerFreed)
-            case .disk(let condition): event = .node(node, term, .disk(condition))
-            case .link(let peer, _): event = .link(self[node, peer])
-            case .start, .stop, .unwipe, .salvage, .campaign, .snapshot, .appendNoops, .changeMembers, .transfer,
+            case .pause: .node(node, term, .paused)
+            case .resume: .node(node, term, .resumed)
+            case .holdTimer(let isHeld): .node(node, term, isHeld ? .timerHeld : .timerFreed)
+            case .disk(let condition): .node(node, term, .disk(condition))
+            case .link, .start, .stop, .unwipe, .salvage, .campaign, .snapshot, .appendNoops, .changeMembers, .transfer,
                 .setTimer, .startTimer, .messages:
-                continue
+                nil
             }
-            // One event has all changes of a link.
-            if event != events.last { events.append(event) }
         }
-        return events
+        // An event has the whole state of a link.
+        let changed = links.filter { shown.knownLink(from: $0.from, to: $0.to) != $0 }
+        let forgotten = shown.links.filter { knownLink(from: $0.from, to: $0.to) == nil }
+        return ofNodes + (changed + forgotten.map { self[$0.from, $0.to] }).map { .link($0) }
     }
 }
 
