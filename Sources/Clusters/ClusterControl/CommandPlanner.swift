@@ -47,7 +47,7 @@ package struct CommandPlanner: Sendable {
         restoredLatency = latency
         self.speed = speed
         untouchedLatency = latency
-        for node in nodes { layLinks(of: node) }
+        faults = Faults(links: allLinks.map(untouchedLink))
     }
 
     /// Returns the orders that carry out `command`, in order.

@@ -23,6 +23,7 @@ extension Replica {
 
     /// Emits the node's settings, its faults, and the links that were used or changed.
     package mutating func emitSettingsAndFaults() {
+        let faults = faults
         emitSettings()
         for link in faults.links { turn.events.append(.link(link)) }
         // Emit this even if the disk works, because for a stopped node it may be the only event that names the node.

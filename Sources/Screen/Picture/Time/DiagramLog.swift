@@ -79,8 +79,9 @@ package struct DiagramLog: Sendable {
             if case .raft(let report) = nodeEvent { note(report, of: node, at: moment) }
         case .settings: skippedRules = []
         case .command(let command) where command.isOnDiagram(in: state):
-            let short = command.text.count > 20 ? String(command.text.prefix { $0 != " " }) : command.text
-            mark([command.text, short], isFault: command.isFault || command.name == .rule, at: moment)
+            let text = command.text
+            let short = text.count > 20 ? String(text.prefix { $0 != " " }) : text
+            mark([text, short], isFault: command.isFault || command.name == .rule, at: moment)
         case .printed(let printed) where printed.reportsFailure: mark(["the test fails"], isFault: true, at: moment)
         case .dropped where marks.last?.words != DiagramLog.gap: mark(DiagramLog.gap, isFault: false, at: moment)
         case .called(let call) where Load.number(of: call.client) == nil:
