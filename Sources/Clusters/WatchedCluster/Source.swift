@@ -34,7 +34,10 @@ struct Source: Sendable {
     mutating func handle(_ news: StreamNews, at now: Instant) -> [Shown] {
         switch news {
         case .reached:
-            (isReached, isTried, isFollowed, reported) = (true, true, false, Faults())
+            isReached = true
+            isTried = true
+            isFollowed = false
+            reported = Faults()
             return []
         case .lost(let reason):
             defer { refusal = nil }
@@ -54,7 +57,10 @@ struct Source: Sendable {
 
     /// Handles the end of a connection. Returns its event, unless that was shown already.
     private mutating func end(_ stopped: NodeStopped, isNew: Bool, at now: Instant) -> [Shown] {
-        (isReached, isTried, isFollowed, wasLost) = (false, true, false, true)
+        isReached = false
+        isTried = true
+        isFollowed = false
+        wasLost = true
         guard isNew, let node else { return [] }
         shown.apply(.node(node, term, .stopped(NodeStopped(how: .kill))))
         return [(.node(node, term, .stopped(stopped)), now)]
@@ -112,7 +118,10 @@ struct Source: Sendable {
         for kind in kinds { shown.apply(kind) }
         let changes = reported.events(from: shown, in: term)
         shown = reported
-        (isFollowed, wasLost, hasSkipped, refusal) = (true, false, false, nil)
+        isFollowed = true
+        wasLost = false
+        hasSkipped = false
+        refusal = nil
         return kinds + changes
     }
 }
