@@ -2,8 +2,8 @@ import RaftCore
 
 /// The faults and the settings of a cluster at one moment: what is broken, and how to get from one such state to another.
 ///
-/// A planner's faults follow its orders, and those of an observer follow the events. ``changes(from:)`` is the only
-/// comparison of two states. `Faults+Commands.swift` words its result as commands, and ``events(from:in:)`` as events.
+/// A planner's faults follow its orders, and those of an observer follow the events. ``changes(from:)`` compares two
+/// states. `Faults+Commands.swift` turns its result into commands, and ``events(from:in:)`` turns it into events.
 /// The file of `--resume` stores this value.
 package struct Faults: Codable, Hashable, Sendable {
     /// The nodes whose state is known, in ascending order.

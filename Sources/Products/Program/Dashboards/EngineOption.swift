@@ -16,7 +16,7 @@ enum Engine: Hashable, Sendable, CustomStringConvertible {
 
     var description: String { guest?.name ?? "raft-tui" }
 
-    /// What a session needs to know of it; `nil` for this program's own Raft.
+    /// The engine's name and lessons, for a session; `nil` for this program's own Raft.
     var guest: Guest? {
         switch self {
         case .raft: nil
