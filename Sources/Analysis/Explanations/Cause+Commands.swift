@@ -128,6 +128,9 @@ extension Command {
 
     /// Whether it affects the link from `from` to `to`: it names this link, or no link at all.
     func names(from: NodeID, to: NodeID) -> Bool {
+        if name == .latency || name == .loss, case .node(let node)? = meaning.nodes.first {
+            return node == from || node == to
+        }
         let links = meaning.links
         return links.isEmpty
             || links.contains { $0.mayLead(from: from, to: to) || $0.isBothWays && $0.mayLead(from: to, to: from) }

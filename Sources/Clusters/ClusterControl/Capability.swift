@@ -38,6 +38,8 @@ package enum Capability: Hashable, Sendable, CaseIterable {
     case armedCommands
     /// Commands can start a steady load of client writes.
     case load
+    /// `chaos` can cause random faults, because this program has started the nodes.
+    case chaos
     /// Commands can make etcd compact the history of its keys, and defragment its database.
     case maintenance
     /// `reset` can restart the cluster with empty disks.
@@ -76,6 +78,7 @@ extension CommandName {
         switch self {
         case .set, .get, .del, .incr, .cas, .keys: .calls
         case .load: .load
+        case .chaos: .chaos
         case .kill, .wipe, .revive, .pause, .resume, .timeout, .cut, .heal, .partition, .isolate, .latency, .loss,
             .undo:
             .faults

@@ -25,9 +25,12 @@ extension CommandPlanner {
         return self.change(affected, change)
     }
 
+    /// Returns the links from and to a node.
+    func links(of node: NodeID) -> [ClusterState.LinkID] { allLinks.filter { $0.from == node || $0.to == node } }
+
     /// Cuts all links of `node`.
     mutating func isolate(_ node: NodeID) throws(CommandError) -> [Order] {
-        let open = allLinks.filter { ($0.from == node || $0.to == node) && !link($0).isCut }
+        let open = links(of: node).filter { !link($0).isCut }
         guard !open.isEmpty else { throw CommandError("\(node) is already isolated") }
         return change(open, .cut)
     }

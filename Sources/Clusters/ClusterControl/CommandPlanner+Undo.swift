@@ -69,8 +69,11 @@ extension CommandPlanner {
     }
 
     private func setsUnusualLatency(_ command: Command) -> Bool {
-        guard case .links(.latency(let range), _) = command else { return false }
-        return range != untouchedLatency && range != restoredLatency
+        switch command {
+        case .links(.latency(let range), _), .latency(_, let range):
+            range != untouchedLatency && range != restoredLatency
+        default: false
+        }
     }
 
     /// Notes that a node starts with its new disk, so that the wiped one can't be restored any more.

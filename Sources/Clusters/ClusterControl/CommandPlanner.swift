@@ -140,6 +140,8 @@ package struct CommandPlanner: Sendable {
         case .disk(let reference, let condition): return try setDisk(of: try names.node(reference), condition)
         case .links(let change, let links):
             return try changeLinks(links.isEmpty ? allLinks : try names.links(links), change, for: command)
+        case .latency(let node, let range): return change(links(of: try names.node(node)), .latency(range))
+        case .loss(let node, let share): return change(links(of: try names.node(node)), .loss(share))
         case .partition(let groups): return try partition(groups, names)
         case .isolate(let reference): return try isolate(try names.node(reference))
         case .messages(let action, let reference): return try handleMessages(action, reference, names)
@@ -159,6 +161,7 @@ package struct CommandPlanner: Sendable {
         case .load(let load): return try setLoad(load)
         case .undo: return try takeBack()
         case .reset: return reset()
+        case .chaos: throw CommandError("chaos works only at the prompt of raft-tui, and in scripts")
         }
     }
 

@@ -19,7 +19,7 @@ package enum Catalogue {
     /// The headings above commands, each with the first command below it.
     private static let headings: KeyValuePairs<String, CommandName> = [
         "Clients": .set, "Nodes": .kill, "Links and messages": .cut, "The clock": .freeze, "Rules and options": .rule,
-        "Undo": .undo, "Maintenance of etcd": .compact,
+        "Undo": .undo, "Random faults": .chaos, "Maintenance of etcd": .compact,
     ]
 
     /// The words that can follow a client's command.
@@ -174,8 +174,10 @@ extension CommandName {
                 "partition": "Cut the leader and its neighbours off from the majority.",
             ]
         case .isolate: ["isolate N": "Cut all links of a node."]
-        case .latency: ["latency [LINK] 10ms..30ms": "Set how long messages take, on a link or on all."]
-        case .loss: ["loss [LINK] 20%": "Set how many messages are lost, on a link or on all."]
+        case .latency:
+            ["latency [LINK|N] 10ms..30ms": "Set how long messages take: on a link, on the links of a node, or on all."]
+        case .loss:
+            ["loss [LINK|N] 20%": "Set how many messages are lost: on a link, on the links of a node, or on all."]
         case .hold: ["hold LINK…": "Hold the messages on a link."]
         case .release: ["release [LINK…]": "Release held messages. Without a link: all."]
         case .deliver:
@@ -217,6 +219,11 @@ extension CommandName {
             ]
         case .undo: ["undo": "Undo the last fault."]
         case .reset: ["reset": "Start the same cluster again, with empty disks."]
+        case .chaos:
+            [
+                "chaos on": "Kill, pause or cut off nodes at random every few seconds, and repair each fault later.",
+                "chaos off": "End the chaos, and repair its fault.",
+            ]
         case .compact:
             [
                 "compact [REVISION]":

@@ -47,6 +47,7 @@ extension WatchedCluster {
         case .load: CommandError("load doesn't work on node processes: write over HTTP")
         case .preparedDisks: CommandError("only the process has its disk: stop it, and run raft-tui salvage")
         case .armedCommands: CommandError("scripts don't work on node processes: run raft-tui run")
+        case .chaos: CommandError("chaos works only on nodes that this program has started: use kill or partition")
         case .maintenance: .onlyEtcd
         case .goingBack: CommandError("node processes can't go back: start raft-tui with --simulated")
         case .faults, .members, .powerCuts, .diskFaults, .snapshots, .timers, .firstTimers, .rules, .options:

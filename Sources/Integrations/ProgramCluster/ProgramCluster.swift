@@ -138,7 +138,7 @@ package final class ProgramCluster: RunningCluster {
     package func refusal(of capability: Capability) -> CommandError? {
         switch capability {
         case .load where hasPhones: CommandError("the logs of phones are too short for a load")
-        case .clock where hasPhones || isSimulated, .calls, .faults, .messages, .load, .reset: nil
+        case .clock where hasPhones || isSimulated, .calls, .faults, .messages, .load, .chaos, .reset: nil
         case .members: CommandError("the protocol of such nodes has no changes of members")
         case .powerCuts, .diskFaults, .preparedDisks: CommandError("the disks of such nodes can't be seen")
         case .snapshots: CommandError("the program decides when it takes snapshots")

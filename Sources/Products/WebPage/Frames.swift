@@ -96,5 +96,5 @@ struct Frames {
 
 extension Moment {
     /// True while a pane of the terminal has replaced the browser's picture, outside the details.
-    fileprivate var isInPane: Bool { !run.viewport.isPlain && lens == nil && !showsEvents }
+    fileprivate var isInPane: Bool { run.viewport.needsPanes && lens == nil && !showsEvents }
 }

@@ -49,11 +49,13 @@ extension Command {
             case .loss(let share): Meaning(share > 0 ? .fault : .repair, links: links)
             case .latency: Meaning(.setting, links: links)
             }
+        case .latency(let node, _): Meaning(.setting, nodes: [node])
+        case .loss(let node, let share): Meaning(share > 0 ? .fault : .repair, nodes: [node])
         case .partition(let groups): Meaning(.fault, nodes: groups.flatMap { $0 })
         case .isolate(let node): Meaning(.fault, nodes: [node])
         case .disk(let node, let condition): Meaning(condition == .ok ? .repair : .fault, nodes: [node])
         case .undo: Meaning(.repair)
-        case .rule, .option, .freeze, .thaw, .speed, .load: Meaning(.setting)
+        case .rule, .option, .freeze, .thaw, .speed, .load, .chaos: Meaning(.setting)
         case .messages(_, .oldest(let link, _)), .messages(_, .newest(let link)): Meaning(.action, links: [link])
         case .members(let added, let removed): Meaning(.action, nodes: added.map { .node($0) } + removed)
         case .transfer(let node), .defragment(let node), .timer(let node, _), .noop(let node, _):

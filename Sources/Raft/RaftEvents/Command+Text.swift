@@ -28,6 +28,8 @@ extension Command: CustomStringConvertible {
         case .links(.latency(let range), let links):
             (.latency, links.map { $0.description } + [DurationText.text(of: range)])
         case .links(.loss(let share), let links): (.loss, links.map { $0.description } + [PercentText.text(of: share)])
+        case .latency(let node, let range): (.latency, [word(node), DurationText.text(of: range)])
+        case .loss(let node, let share): (.loss, [word(node), PercentText.text(of: share)])
         case .partition(let groups):
             (.partition, [groups.map { $0.map { $0.description }.joined(separator: ",") }.joined(separator: " | ")])
         case .isolate(let node): (.isolate, [word(node)])
@@ -56,6 +58,7 @@ extension Command: CustomStringConvertible {
             (.load, ["\(load.rate)/s"] + (load.clients == Load.defaultClients ? [] : ["\(load.clients)"]))
         case .undo: (.undo, [])
         case .reset: (.reset, [])
+        case .chaos(let isOn): (.chaos, [OnOff.text(of: isOn)])
         }
     }
 }

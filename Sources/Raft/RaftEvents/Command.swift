@@ -10,6 +10,10 @@ package enum Command: Hashable, Sendable {
     case nodes(NodeAction, [NodeReference])
     /// Changes these links; all links if the list is empty.
     case links(LinkChange, [LinkReference])
+    /// Sets the latency of all links of a node.
+    case latency(NodeReference, ClosedRange<Interval>)
+    /// Sets the share of messages that all links of a node lose.
+    case loss(NodeReference, Double)
     /// Partitions the cluster: cuts all links between different groups, and restores those within a group. Nodes that
     /// aren't named form a group of their own.
     case partition([[NodeReference]])
@@ -47,6 +51,8 @@ package enum Command: Hashable, Sendable {
     case speed(Double)
     /// Sets the steady load of client writes; `nil` ends it.
     case load(Load?)
+    /// Starts or stops random faults. No cluster gets this command, only the faults and their repairs.
+    case chaos(isOn: Bool)
     /// Undoes the last command that caused a fault which is still present.
     case undo
     /// Restarts the cluster with its original nodes and empty disks.

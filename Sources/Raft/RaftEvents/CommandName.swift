@@ -10,7 +10,7 @@ package enum CommandName: String, Hashable, Sendable, CaseIterable {
     case cut, heal, partition, isolate, latency, loss, hold, release, deliver, drop, duplicate
     case freeze, thaw, step, speed
     case rule, option
-    case undo, reset
+    case undo, reset, chaos
     case compact, defragment
 
     /// A fact about all commands of a name. ``Command/meaning`` has the facts that depend on the arguments.
@@ -36,7 +36,7 @@ package enum CommandName: String, Hashable, Sendable, CaseIterable {
     package var traits: Set<Trait> {
         switch self {
         case .kill, .power, .wipe: [.mayHarm, .stopsNodes]
-        case .pause, .disk, .drop: [.mayHarm]
+        case .pause, .disk, .drop, .chaos: [.mayHarm]
         case .cut, .partition, .isolate: [.mayHarm, .cutsLinks, .changesLinks]
         case .loss: [.mayHarm, .changesLinks]
         case .hold: [.mayHarm, .changesLinks, .preparesNodes]

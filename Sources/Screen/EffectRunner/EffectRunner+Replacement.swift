@@ -131,7 +131,8 @@ extension EffectRunner {
     func suspend(_ occupant: Stage.Occupant, with faults: Faults, in slot: SuspensionSlot) {
         guard let view = dashboard.map({ SuspendedRun($0.moment) }) else { return }
         stage.put(
-            Stage.SuspendedCluster(occupant: occupant, presenter: stage.presenter, faults: faults, view: view),
+            Stage.SuspendedCluster(
+                occupant: occupant, presenter: stage.presenter, chaos: stage.chaos, faults: faults, view: view),
             in: slot)
     }
 
@@ -150,6 +151,7 @@ extension EffectRunner {
         let former = stage.cluster
         stage.replace(by: frozen.occupant)
         stage.presenter = frozen.presenter
+        stage.chaos = frozen.chaos
         update(.broughtBack(frozen.view, from: slot))
         adoptCluster(after: former)
         guard slot == .real else { return try thaw(to: frozen.faults) }

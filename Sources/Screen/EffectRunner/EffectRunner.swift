@@ -84,6 +84,10 @@ extension EffectRunner {
         if command == .reset, dashboard?.run.isWhatIf == true { return try resetRealNodes() }
         guard let cluster = stage.cluster else { return try carryOut(.move([command])) }
         if command == .reset, try resetByReplacing() { return }
+        if case .chaos(let isOn) = command {
+            return try stage.chaos.turn(
+                on: isOn, cluster, given: present, isBroken: auditedState.audit.firstFinding != nil)
+        }
         if command == .undo, dashboard?.run.activity.isFreeUse == true, let slot = stage.slotToUndo {
             return try bringBack(from: slot)
         }
@@ -113,12 +117,24 @@ extension EffectRunner {
     package func takeEvents() -> [Event] {
         let events = stage.cluster?.takeEvents() ?? []
         stage.presenter?.handle(events, after: auditedState)
+        stage.chaos.handle(events, given: present)
         return events
     }
 
-    /// Plays the lesson as far as possible.
+    /// Repairs the random fault that the cluster has, and causes no further one.
+    package func endChaos() {
+        guard stage.chaos.isOn else { return }
+        execute(.perform(.chaos(isOn: false)))
+        settle()
+    }
+
+    /// Plays the lesson as far as possible, and causes the random fault or repair that is due.
     package func advanceLesson() {
         guard let cluster = stage.cluster else { return }
+        if stage.chaos.isOn {
+            stage.chaos.advance(on: cluster, given: present, isBroken: auditedState.audit.firstFinding != nil)
+            if !stage.chaos.isOn { reportStage() }
+        }
         let messages = stage.presenter?.advance(on: cluster, given: auditedState) ?? []
         for message in messages { update(message) }
         // The dashboard may have turned the page, and no event follows while the clock is frozen.

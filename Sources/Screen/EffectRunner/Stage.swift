@@ -16,6 +16,8 @@ package struct Stage {
 
     package private(set) var occupant: Occupant
     package internal(set) var presenter: Presenter?
+    /// The random faults that the user has asked for on this cluster.
+    var chaos = Chaos()
     /// The clusters that are set aside.
     package private(set) var suspended: [SuspensionSlot: SuspendedCluster] = [:]
     /// True if the user has asked for the paper's Raft.
@@ -34,6 +36,7 @@ package struct Stage {
     package struct SuspendedCluster {
         package let occupant: Occupant
         let presenter: Presenter?
+        var chaos = Chaos()
         /// The state before it was frozen.
         package var faults: Faults
         package var view: SuspendedRun
@@ -58,13 +61,18 @@ package struct Stage {
     /// - Parameter pace: The rate at which a task's moves are shown.
     package func delay(at rate: Double, pace: Double?) -> Int64? {
         guard let cluster else { return workbench?.delay(at: (pace ?? 1) / Double(slowdown)) }
-        return [cluster.delay, presenter?.delay(at: cluster.now, rate: rate / Double(slowdown))].compactMap { $0 }.min()
+        let rate = rate / Double(slowdown)
+        let fault = chaos.deadline.flatMap {
+            rate > 0 ? Int64(max(0, Double(($0 - cluster.now).nanoseconds) / rate)) : nil
+        }
+        return [cluster.delay, presenter?.delay(at: cluster.now, rate: rate), fault].compactMap { $0 }.min()
     }
 
     /// Continues with another cluster. The present one is closed unless it is in a slot.
     mutating func replace(by other: Occupant) {
         slowdown = 1
         forgotten = 0
+        chaos = Chaos()
         if !suspended.values.contains(where: { $0.cluster === cluster }) { cluster?.close() }
         occupant = other
     }
@@ -97,6 +105,7 @@ package struct Stage {
         var summary = StageSummary()
         for (slot, frozen) in suspended { summary.suspended[slot] = StageSummary.Cluster(frozen.view) }
         (summary.replaced, summary.undoesReplacement) = (replaced, slotToUndo != nil)
+        summary.hasChaos = chaos.isOn
         return summary
     }
 

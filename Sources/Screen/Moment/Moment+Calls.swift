@@ -41,8 +41,13 @@ extension Moment {
         return max(run.lastWritten, numbers.max() ?? 0) + 1
     }
 
-    /// The read that a task's hints advise, or else an ordinary one of the key that is written.
-    package var offeredRead: Request { activity.task?.guide.read ?? .get(key: nextWrite.key, .readindex) }
+    /// A read of a node's own copy of the key that was written last. In a task: the read that its hints advise, or else an
+    /// ordinary one of the key that is written.
+    package var offeredRead: Request {
+        if let task = activity.task { return task.guide.read ?? .get(key: nextWrite.key, .readindex) }
+        let write = run.shownCalls.operations.last { !$0.call.request.isRead }
+        return .get(key: write?.call.request.singleKey ?? Self.writtenKey, .local)
+    }
 
     /// `read x at n1`, with a warning if Raft doesn't vouch for the answer.
     package var offeredReadText: String {

@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import Futures
+import KeyValue
 import Picture
 import RaftAudit
 import RaftCore
@@ -114,6 +115,11 @@ package final class Moment: Sendable {
         context.boardOpening = run.prologueEnd > 0 ? run.chronicle.firstMoment : nil
         context.names = run.names
         context.electionInput = isPast ? nil : electionInput
+        if run.shownRecent.demand.hasTraffic(at: run.now) {
+            let measured = run.chronicle.service.lastSecond(before: run.now).answered
+            context.callsPerSecond = clusterState.load.map { min($0.rate, max(measured, 4 * $0.clients)) } ?? measured
+            context.isFast = !isInLesson && Double(clusterState.load?.rate ?? 10) * clusterState.rate >= 2
+        }
         addFocus(to: &context)
         if context.chosenEntry != nil { context.heldLogs = nil }
         // While a message is chosen, the picture labels the other messages, too.

@@ -137,7 +137,8 @@ extension News {
 
     fileprivate var isTurningPoint: Bool {
         switch self {
-        case .fault, .won, .elections, .campaignedInVain, .splitVote, .steppedDown, .changedVoters, .skipped: true
+        case .fault, .won, .elections, .campaignedInVain, .splitVote, .steppedDown, .changedVoters, .skipped, .outage:
+            true
         default: false
         }
     }

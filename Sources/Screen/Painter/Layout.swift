@@ -4,9 +4,10 @@ import Picture
 /// The places of the panes. They depend on the size and the number of nodes, so nothing jumps while the cluster runs.
 ///
 /// Cluster is at the top, with Logs and Store side by side below it. History is beside Cluster in a wide window, and
-/// otherwise at the bottom. The panes get frames, and the history more room, only if the cards stay whole.
+/// otherwise at the bottom. The panes get frames, and the history more room, only if the cards stay whole. Clients is
+/// below all others. Where that would crowd the ring, a strip of nodes takes its place.
 package struct Layout {
-    let area: Rect
+    private(set) var area: Rect
     package let headline: Rect
     package let isFramed: Bool
     /// The place of each pane that has one, with its frame. A history below the logs may have ``historyRows`` instead.
@@ -16,6 +17,8 @@ package struct Layout {
     private(set) var ring: Ring?
     /// The place of the list that replaces the ring and the logs in a small window.
     package private(set) var list: Rect?
+    /// The place of the strip of nodes that replaces the ring above Clients.
+    private(set) var strip: Rect?
     /// The place of the table of nodes.
     package private(set) var table: Rect?
     /// The number of rows of each log.
@@ -29,6 +32,7 @@ package struct Layout {
         package var hasHeadline: Bool = true
         package var history: HistoryShare = .full
         package var hasTable: Bool = false
+        package var hasClients: Bool = false
         /// The width beyond which a store without a frame would take room from the logs in vain.
         package var storeWidthMax: Int = .max
 
@@ -53,8 +57,56 @@ package struct Layout {
     private static let ampleRingRows = 22
 
     package init(_ area: Rect, _ needs: Needs) {
-        self = Layout.best(for: area, needs)
-        addTable(needs)
+        guard needs.hasClients else {
+            self = Layout.best(for: area, needs)
+            addTable(needs)
+            return
+        }
+        self = Layout.aboveClients(area, needs) ?? Layout(area, needs, stripRows: area.size.rows >= 17 ? 3 : 2)
+    }
+
+    /// Returns the framed panes with Clients below them; `nil` if the cards wouldn't stay whole.
+    private static func aboveClients(_ area: Rect, _ needs: Needs) -> Layout? {
+        let isWide = area.size.columns >= columnsForHistory
+        let historyRows = needs.history == .none || isWide ? 0 : 5
+        let heights = ChartPainter.heights(nodes: needs.nodes)
+        // The headline, a ring of 11 rows, the logs with their heading, and three frames.
+        let spare = area.size.rows - (1 + 11 + needs.nodes + 1 + 6) - historyRows
+        guard area.size.columns >= framedSizeMin.columns, spare >= heights.lowerBound else { return nil }
+        let chartRows = min(heights.upperBound, (heights.lowerBound + spare + 1) / 2)
+        var rest = area
+        let top = rest.takeTop(area.size.rows - chartRows - 2)
+        let column = isWide && needs.history != .none ? min(72, area.size.columns / 3) : 0
+        var layout = Layout(top, needs, isFramed: true, historyRows: historyRows, historyColumns: column)
+        guard layout.cardSize.rows >= 2 else { return nil }
+        layout.area = area
+        layout.historyRows = 0
+        layout.panes[.clients] = rest
+        layout.addTable(needs)
+        return layout
+    }
+
+    /// A layout without frames, in which Clients has most of the room.
+    private init(_ area: Rect, _ needs: Needs, stripRows: Int) {
+        self.area = area
+        isFramed = false
+        var rest = area
+        headline = rest.takeTop(needs.hasHeadline ? 1 : 0)
+        let heights = ChartPainter.heights(nodes: needs.nodes)
+        let hasTable = needs.hasTable && rest.size.rows >= needs.nodes + 8
+        let nodes = rest.takeTop(hasTable ? needs.nodes + 1 : stripRows)
+        panes[.cluster] = nodes
+        if hasTable { table = nodes } else { strip = nodes }
+        let historyMin = needs.history == .none || rest.size.rows < 12 ? 0 : 1
+        if !hasTable, rest.size.rows >= needs.nodes + 1 + heights.lowerBound + 1 + 3 {
+            var records = rest.takeTop(needs.nodes + 1)
+            panes[.logs] = records.takeLeft(area.size.columns - Layout.storeWidth(in: area.size.columns))
+            panes[.store] = records
+        }
+        let room = rest.size.rows - 1
+        panes[.clients] = rest.takeTop(
+            1 + min(heights.upperBound, room - historyMin, max(heights.lowerBound, room - 3)))
+        historyRows = rest.size.rows
     }
 
     /// A layout with only one pane.
@@ -158,8 +210,7 @@ package struct Layout {
         guard needs.hasTable || isAmple && needs.history == .full || isEmpty else { return }
         var rest = network
         if spareRows >= max(10, needs.nodes + 3) {
-            // Three more rows are for the charts.
-            network = rest.takeTop(spareRows - (spareRows >= 18 ? 3 : 0))
+            network = rest.takeTop(spareRows)
             _ = rest.takeTop(1)
         } else {
             let width = max(Layout.tableWidths.least, min(Layout.tableWidths.whole, rest.size.columns - 64))

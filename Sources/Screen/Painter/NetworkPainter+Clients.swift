@@ -8,20 +8,24 @@ extension NetworkPainter {
 
     mutating func drawClients() {
         for client in picture.clients {
-            guard let card = cards[client.node] else { continue }
+            let card = client.node.flatMap { cards[$0] }
             // The lines above the answer, the best form first. No size depends on the answer, so a tag stays in place.
             let title = "client: \(client.request)"
             let forms: [(lines: [String], width: Int)] = [
                 ([title], min(title.width + 2, NetworkPainter.tagWidthMax)), (["client", client.request], 11),
                 ([client.request], 11), ([], 20),
             ]
-            let places = forms.enumerated().compactMap { rank, form in
-                tagPlace(for: Size(rows: form.lines.count + 1, columns: form.width), at: card).map {
-                    (lines: form.lines, rect: $0.rect, cost: $0.cost + 2 * Double(rank * rank))
-                }
+            func best(by search: (Size) -> (rect: Rect, cost: Double)?) -> (lines: [String], rect: Rect, cost: Double)?
+            {
+                forms.enumerated().compactMap { rank, form in
+                    search(Size(rows: form.lines.count + 1, columns: form.width)).map {
+                        (lines: form.lines, rect: $0.rect, cost: $0.cost + 2 * Double(rank * rank))
+                    }
+                }.min { $0.cost < $1.cost }
             }
-            // Without room, the headline or the history still shows the call.
-            guard let best = places.min(by: { $0.cost < $1.cost }) else { continue }
+            let touching = card.flatMap { card in best { tagPlace(for: $0, at: card) } }
+            // Only a full network has no room. The headline or the history still shows the call then.
+            guard let best = touching ?? best(by: { freePlace(for: $0, near: card) }) else { continue }
             var place = best.rect
             for line in best.lines {
                 write(line.centred(in: best.rect.size.columns), at: place.takeTop(1), style: .plain.reversed)
@@ -37,6 +41,17 @@ extension NetworkPainter {
         case .waiting: Style(.grey, isReversed: true)
         case .answered, .redirected: .plain.bold.reversed
         case .stale, .failed: .fault.reversed
+        }
+    }
+
+    /// Returns the free place that is nearest to a card, if possible on its side of the wall. Without a card, it is nearest
+    /// to the middle.
+    private func freePlace(for size: Size, near card: Rect?) -> (rect: Rect, cost: Double)? {
+        let target = (card ?? Rect(row: 0, column: 0, size: room.size)).centre
+        let own = wall.side(row: target.row, column: target.column)
+        return room.place(for: size, near: target, reach: room.size.columns / 2) { row, column, use in
+            if use == .wall { return nil }
+            return card == nil || wall.side(row: row, column: column) == own ? 0 : 4
         }
     }
 

@@ -19,7 +19,7 @@ extension Painter {
     ///
     /// - Parameter messages: The numbers of the messages that can be chosen. The others belong to their links.
     package func target(row: Int, column: Int, messages: [UInt64] = []) -> Target? {
-        if let node = node(atRow: row) { return .node(node) }
+        if let node = node(atRow: row) ?? node(inStripAt: row, column: column) { return .node(node) }
         guard let ring = layout.ring, layout.network.contains(row: row, column: column) else { return nil }
         let point = Point(row: row - layout.network.row, column: column - layout.network.column)
         var network = NetworkPainter(picture, ring, options)

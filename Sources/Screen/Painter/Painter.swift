@@ -38,6 +38,7 @@ package struct Painter {
             canvas.draw(network.paint(), row: layout.network.row, column: layout.network.column)
         }
         if let list = layout.list { drawList(in: list, on: &canvas) }
+        if let strip = layout.strip { drawStrip(strip, on: &canvas) }
         guard layout.enlarged == nil, let logs = layout.inside(.logs) else { return }
         if !layout.isFramed { canvas.drawRule(titled: Pane.logs.title, above: logs) }
         let held = picture.heldLogs?.logs

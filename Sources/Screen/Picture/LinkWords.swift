@@ -7,6 +7,8 @@ package struct LinkWords: Hashable, Sendable, CustomStringConvertible {
     private let count: Int
     /// The number of links in words.
     private let number: String
+    /// The words for a chart: `n1–n2`, `n2's links`, `4 links`.
+    let label: String
 
     /// - Parameter areFurther: True if other links were named before, so that a number means "more".
     init(_ links: Set<ClusterState.LinkID>, in state: ClusterState, areFurther: Bool = false) {
@@ -16,24 +18,25 @@ package struct LinkWords: Hashable, Sendable, CustomStringConvertible {
             .map { "\($0.from)\(links.contains($0.back) ? "–" : "→")\($0.to)" }.sorted()
         count = names.count
         number = areFurther ? count.of("more link", "more links") : count.of("link", "links")
+        let common = senders.first { node in links.allSatisfy { $0.from == node || $0.to == node } }
+        let hub = links.count == 2 * (state.nodes.count - 1) ? common : nil
+        let many = links.count == state.nodes.count * (state.nodes.count - 1) ? "all links" : number
+        label = count == 1 ? names[0] : common.map { "\($0)'s links" } ?? many
         if senders.count == 1 || receivers.count == 1 {
             description = "the \(count == 1 ? "link" : "links") from \(senders.inWords) to \(receivers.inWords)"
         } else if count == 1 {
             description = "the link between \(senders.inWords)"
-        } else if links.count == 2 * (state.nodes.count - 1),
-            let hub = senders.first(where: { node in links.allSatisfy { $0.from == node || $0.to == node } })
-        {
+        } else if let hub {
             description = "the links of \(hub)"
-        } else if count == 2 {
-            description = "the links \(names[0]) and \(names[1])"
         } else {
-            description = links.count == state.nodes.count * (state.nodes.count - 1) ? "all links" : number
+            description = count == 2 ? "the links \(names[0]) and \(names[1])" : many
         }
     }
 
     private init(count: Int, number: String) {
         self.count = count
         self.number = number
+        label = number
         description = number
     }
 

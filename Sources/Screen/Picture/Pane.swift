@@ -1,6 +1,6 @@
 /// The panes of the screen, in the order in which Tab visits them.
 package enum Pane: Int, CaseIterable, Sendable {
-    case cluster, logs, store, history
+    case cluster, logs, store, history, clients
 
     package var title: String {
         switch self {
@@ -8,6 +8,7 @@ package enum Pane: Int, CaseIterable, Sendable {
         case .logs: "Logs"
         case .store: "Store"
         case .history: "History"
+        case .clients: "Clients"
         }
     }
 }

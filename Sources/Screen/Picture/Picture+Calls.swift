@@ -5,7 +5,8 @@ import RaftEvents
 extension Picture {
     /// A client at the node that it asks.
     package struct Client: Hashable, Sendable {
-        package let node: NodeID
+        /// `nil` while the client looks for a leader, or if its node is unknown.
+        package let node: NodeID?
         /// The request as it is typed: `set x 1`.
         package let request: String
         package let outcome: Outcome
@@ -50,7 +51,8 @@ extension ClusterView {
         }
         var clients: [Picture.Client] = []
         for record in (overwritten + current).reversed() {
-            guard let node = record.node, !clients.contains(where: { $0.node == node }) else { continue }
+            let node = record.node
+            guard !clients.contains(where: { $0.node == node }) else { continue }
             let request = record.call.request.abridged.line
             clients.append(Picture.Client(node: node, request: request, outcome: outcome(of: record)))
         }

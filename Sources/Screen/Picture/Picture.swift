@@ -70,6 +70,10 @@ package struct Picture: Sendable {
         /// True if the user goes through the events one by one. The messages that were sent last then say all they do.
         package var isStepping: Bool = false
         package var heldLogs: HeldLogs?
+        /// The rate of the traffic, in the cluster's time.
+        package var callsPerSecond: Int = 0
+        /// True if that traffic brings several entries in each second of real time.
+        package var isFast: Bool = false
 
         package init(now: Instant) { self.now = now }
     }
@@ -88,7 +92,7 @@ package struct Picture: Sendable {
         showsMessages = !state.isOnlyAsked
         logs = view.logs
         clients = view.clients
-        heldLogs = context.heldLogs
+        heldLogs = logs.isSteady ? nil : context.heldLogs
     }
 }
 

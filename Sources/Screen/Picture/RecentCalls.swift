@@ -12,6 +12,8 @@ struct RecentCalls: Sendable {
         var node: NodeID?
         /// The node that has sent the client to ``node``.
         var redirectedBy: NodeID?
+        /// True once the client has chosen a node.
+        var hasAttempt = false
         /// The entries in which leaders have appended the write, the latest last.
         var entries: [LogPosition] = []
         /// The time of the result; while the call is open, of its beginning.
@@ -41,6 +43,9 @@ struct RecentCalls: Sendable {
     }
 
     subscript(call: UInt64) -> Record? { records.last { $0.call.call == call } }
+
+    /// The latest calls, and the older writes whose entries may still be overwritten.
+    var all: [Record] { doubtful + records }
 
     /// Applies an event that `state` doesn't include yet.
     mutating func apply(_ event: Event, before state: ClusterState) {
@@ -100,6 +105,7 @@ extension RecentCalls.Record {
     /// Moves the client to a node that will work on its call. While it looks for a leader, it asks another node every
     /// 20 ms, and each of them refuses at once.
     fileprivate mutating func note(_ attempt: ClientAttempt, in state: ClusterState) {
+        hasAttempt = true
         guard let asked = state[attempt.to] else { return }
         if asked.isRunning, asked.role == .leader || asked.isPaused || call.request.isRead && asked.leader != nil {
             (node, redirectedBy) = (attempt.to, attempt.redirectedBy)

@@ -28,6 +28,7 @@ package struct RecentEvents: Sendable {
     private(set) var traffic = Traffic()
     private(set) var calls = RecentCalls()
     private(set) var retries = Retries()
+    package private(set) var demand: Demand = Demand()
 
     package private(set) var peaks: Peaks = Peaks()
     package private(set) var changedKeys: ChangedKeys = ChangedKeys()
@@ -78,6 +79,7 @@ package struct RecentEvents: Sendable {
         rules.apply(event, index: index)
         calls.apply(event, before: state)
         retries.apply(event, before: state)
+        demand.apply(event, before: state)
         guard case .node(let id, let term, let nodeEvent) = event.kind else { return }
         peaks.apply(nodeEvent, of: id, in: term, before: state)
         switch nodeEvent {

@@ -88,6 +88,7 @@ extension Session {
     /// Saves the run if it has done something, and prints how to resume it. The nodes can't be used afterwards.
     func keepRun(_ launch: Launch) {
         endDetours()
+        endChaos()
         guard let model = dashboard else { return }
         let advice = "To continue where you were:\n\(launch.command)\n"
         // The file still has the whole session that was being restored.
@@ -95,7 +96,7 @@ extension Session {
         let setup = model.setup
         var run = LastRun(
             arguments: launch.arguments, workingDirectory: FileManager.default.currentDirectoryPath,
-            step: step(at: model.moment), speed: setup.speedWithoutPhones ?? setup.slowsTo ?? setup.speed,
+            step: step(at: model.moment), speed: setup.usualSpeed,
             hasAutomaticPace: setup.hasAutomaticPace, theme: setup.display.chosenTheme?.rawValue,
             allowsTextbookTiming: launch.allowsTextbookTiming ? true : nil)
         do {

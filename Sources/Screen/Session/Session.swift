@@ -43,7 +43,7 @@ package final class Session: @MainActor EffectRunner {
     /// Until then, events are read in batches, because many have arrived.
     private var busyUntil = ContinuousClock.now
 
-    /// If `busyCount` events arrive at once, there is a pause of `busyPause` nanoseconds before each reading for the
+    /// Under traffic, or if `busyCount` events arrive at once, there is a pause of `busyPause` nanoseconds before each reading for the
     /// next second. Without it, the program would wake up for every few events.
     private static let busyCount = 50
     private static let busyPause: Int64 = 5_000_000
@@ -181,7 +181,7 @@ package final class Session: @MainActor EffectRunner {
     package func readEvents() {
         guard let cluster else { return }
         let events = takeEvents()
-        if events.count >= Session.busyCount { busyUntil = .now + .seconds(1) }
+        if events.count >= Session.busyCount || dashboard?.run.hasTraffic == true { busyUntil = .now + .seconds(1) }
         httpServers?.handle(events)
         update(.events(events, now: cluster.now))
         for refusal in cluster.takeRefusals() { update(.refused(refusal)) }

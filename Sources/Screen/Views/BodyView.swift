@@ -31,6 +31,10 @@ package enum MouseTarget: Hashable, Sendable {
     case pane(Pane)
     /// A column of the timeline bar, by the timeline index of the last event that had happened by then.
     case moment(Int)
+    /// A time in the chart of Clients.
+    case time(Instant)
+    /// A call below that chart, counted from the newest.
+    case call(Int)
     /// A line of the top overlay, by its index.
     case line(Int)
 }

@@ -18,6 +18,9 @@ extension View {
     var viewport: Viewport { moment.run.viewport }
     var audit: Audit { moment.run.audit }
     var now: Instant { moment.run.now }
+
+    /// Returns the time until a moment; zero if it has passed.
+    func milliseconds(until moment: Instant) -> String { "\(max(.zero, moment - now).nanoseconds / 1_000_000) ms" }
 }
 
 extension Moment {

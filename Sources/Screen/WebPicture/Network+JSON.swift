@@ -19,7 +19,8 @@ extension JSON {
         }
         let clients = picture.clients.map { client in
             JSON(fields: [
-                "node": JSON(client.node), "request": JSON(client.request), "look": JSON(lookOf: client.outcome),
+                "node": client.node.map { JSON($0) }, "request": JSON(client.request),
+                "look": JSON(lookOf: client.outcome),
                 "answer": JSON(strings: client.words),
             ])
         }

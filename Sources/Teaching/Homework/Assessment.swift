@@ -1,4 +1,5 @@
 import ClusterControl
+import RaftEvents
 import Script
 
 /// The result of a student's script with several seeds, so that luck is not enough.
@@ -62,6 +63,7 @@ package struct Assessment: Sendable {
 
 extension Script {
     private static let armedMax = 30
+    static let chaosInTask = "a task needs your own faults, not random ones: use kill, pause or partition"
 
     /// Returns the lines of a student's script that this task doesn't allow, each with the reason.
     package func offences(in student: Script) -> [String] {
@@ -75,6 +77,9 @@ extension Script {
             if case .cluster(let count) = statement.kind, let nodes, count != nodes {
                 return "line \(statement.line): \(statement.kind): this task is for a cluster of \(nodes)"
             }
+            if statement.kind.commands.contains(where: { $0.name == .chaos }) {
+                return "line \(statement.line): \(statement.kind): \(Script.chaosInTask)"
+            }
             guard let rule = forbidden.first(where: { $0.matches(statement.kind) }) else { return nil }
             return "line \(statement.line): \(statement.kind): this task forbids \(rule.form)"
         }
@@ -87,6 +92,17 @@ extension Script {
             case .boot, .command, .shorthand, .when, .wait: false
             default: true
             }
+        }
+    }
+}
+
+extension Statement.Kind {
+    /// The commands that the line may give.
+    fileprivate var commands: [Command] {
+        switch self {
+        case .command(let command), .when(_, let command): [command]
+        case .ask(let question): question.commands
+        default: []
         }
     }
 }

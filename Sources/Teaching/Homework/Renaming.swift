@@ -134,6 +134,8 @@ struct Renaming {
             return .client(client)
         case .nodes(let action, let nodes): return .nodes(action, self(nodes))
         case .links(let change, let links): return .links(change, links.map { self($0) })
+        case .latency(let id, let range): return .latency(self(id), range)
+        case .loss(let id, let share): return .loss(self(id), share)
         case .partition(let groups): return .partition(groups.map { self($0) })
         case .isolate(let id): return .isolate(self(id))
         case .messages(let action, .oldest(let link, let count)):
@@ -146,7 +148,8 @@ struct Renaming {
         case .timer(let node, let delay): return .timer(self([node])[0], delay)
         case .align(let nodes): return .align(self(nodes))
         case .disk(let id, let condition): return .disk(self(id), condition)
-        case .messages(_, .numbered), .compact, .rule, .option, .freeze, .thaw, .step, .speed, .load, .undo, .reset:
+        case .messages(_, .numbered), .compact, .rule, .option, .freeze, .thaw, .step, .speed, .load, .undo, .reset,
+            .chaos:
             return command
         }
     }

@@ -82,6 +82,7 @@ package struct Player {
     private var expectations = 0
     var state = State.ready
     private var armed = ArmedLines()
+    private var chaos = Chaos()
     /// The command that the audience has chosen, until it is carried out.
     var chosen: Command?
     var tolerated: Set<Property> = []
@@ -138,6 +139,7 @@ package struct Player {
 
     /// Processes the cluster's events.
     package mutating func handle(_ events: [Event]) {
+        chaos.handle(events, given: auditedState.clusterState)
         for event in events {
             auditedState.apply(event)
             performance?.apply(event)
@@ -156,6 +158,7 @@ package struct Player {
     /// - Parameter auditedState: The host's state before these events.
     package mutating func handle(_ events: [Event], after auditedState: @autoclosure () -> AuditedState) {
         guard !armed.waiting.isEmpty else {
+            chaos.handle(events, given: auditedState().clusterState)
             for event in events {
                 performance?.apply(event)
                 noteAnswer(event)
@@ -203,7 +206,23 @@ package struct Player {
             if cluster.isWatched, armed.isEmpty, cluster.isSettled { cluster.isWatched = false }
             fire(on: cluster)
             direct(cluster)
-            if let step = advanceOnce(on: cluster) { return step }
+            if chaos.isOn {
+                let state = auditedState
+                chaos.advance(on: cluster, given: state.clusterState, isBroken: state.audit.firstFinding != nil)
+            }
+            if let step = advanceOnce(on: cluster) { return stirred(step, on: cluster) }
+        }
+    }
+
+    /// Ends a wait in time for the next random fault. Chaos ends with the script.
+    private mutating func stirred(_ step: Step, on cluster: any Cluster) -> Step {
+        guard let deadline = chaos.deadline else { return step }
+        switch step {
+        case .waiting(let moment):
+            return clusterState.rate > 0 ? .waiting(until: min(moment ?? deadline, deadline)) : step
+        case .finished(let outcome):
+            if case .passed = outcome { chaos.end(on: cluster, given: auditedState.clusterState) }
+            return step
         }
     }
 
@@ -418,6 +437,11 @@ package struct Player {
     /// Runs a command of the script, and notes whether the script has frozen the clock.
     @discardableResult
     private mutating func order(_ command: Command, on cluster: any Cluster) throws(CommandError) -> UInt64? {
+        if case .chaos(let isOn) = command {
+            let isBroken = auditedState.audit.firstFinding != nil
+            try chaos.turn(on: isOn, cluster, given: auditedState.clusterState, isBroken: isBroken)
+            return nil
+        }
         // Before `perform`, which throws if the presenter has thawed the clock already.
         if command == .thaw { hasFrozenClock = false }
         let given =

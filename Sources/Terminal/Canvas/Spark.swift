@@ -13,6 +13,14 @@ package enum Spark {
         }.joined()
     }
 
+    /// Returns the cells of a vertical bar with `share` (0 to 1) of `rows`, from the bottom. It is never empty.
+    package static func column(_ share: Double, rows: Int, isASCII: Bool) -> [String] {
+        guard rows > 0 else { return [] }
+        let letters = isASCII ? ["_", "_", "_", "=", "=", "=", "#", "#"] : heights
+        let eighths = max(1, Int((min(max(share, 0), 1) * Double(8 * rows)).rounded()))
+        return stride(from: eighths, to: 0, by: -8).map { letters[min($0, 8) - 1] }
+    }
+
     /// Returns a bar of `width` cells, of which `share` (0 to 1) is filled.
     package static func gauge(_ share: Double, width: Int, isASCII: Bool) -> (filled: String, empty: String) {
         let filled = Int((min(max(share, 0), 1) * Double(width)).rounded(.up))

@@ -375,7 +375,7 @@ await on(phone, linkTo('title "<img src=x>"\nwait leader\nload 10000/s\nsleep 36
     await tab.until("$('note').open && $('noteScript').textContent.includes('<img')")
     assert.equal(await tab.evaluate("engine.ask('spoken')"), null)
     await tab.tapButton('Start it')
-    await tab.sees(/<img src=x>[^]*★ LEADER/)
+    await tab.sees(/<img src=x>[^]*n\d leads term 1/)
     assert.match(await tab.evaluate("$('banner').hidden || $('banner').innerText"), /somebody else/)
     await tab.tapButton('Stop')
     await tab.until("state.link === 'v1' && $('banner').hidden")

@@ -32,7 +32,7 @@ let slowAnswer
 await served('the first second has the title, the two ways and the progress, and an early choice counts', phone,
   response => (slowAnswer = response).write(page.subarray(0, firstSecond)), async (tab, open) => {
     await open('/')
-    await tab.sees(/Raft, running in your browser[^]*Learn Raft[^]*Loading 3 MB/)
+    await tab.sees(/Raft, running in your browser[^]*Learn Raft[^]*Loading 4 MB/)
     await tab.until("document.querySelector('#progress')?.offsetWidth")
     await tab.tapButton('Learn Raft')
     slowAnswer.write(page.subarray(firstSecond, page.length / 2))

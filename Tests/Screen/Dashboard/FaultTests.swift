@@ -50,8 +50,8 @@ struct FaultTests {
         }
         stage.emit(.called(ClientCall(client: "c1", call: 3, request: .get(key: key, .readindex))))
         stage.emit(.returned(ClientReturn(client: "c1", call: 3, result: .value("1".bytes))))
-        stage.type("a")
-        #expect(stage.screen.contains("linearizability: c1"))
+        stage.type("a+")
+        #expect(stage.screen.contains("BROKEN: linearizability"))
         let lines = stage.screen.split(separator: "\n")
         #expect(lines.count { $0.contains("!c1") } == 1)
         #expect(lines.first { $0.contains("!c1") }?.contains("get x") == true)

@@ -119,11 +119,11 @@ struct FirstMinuteTests {
         #expect(cells.filter { $0.style.isUnderlined }.map { $0.text }.joined() == argument)
     }
 
-    @Test("the help begins with the dozen keys of the README")
+    @Test("the help begins with the keys of the README")
     func lectureKeys() throws {
         let file = URL(filePath: #filePath).appending(path: "../../../../README.md").standardized
         let rows = try String(contentsOf: file, encoding: .utf8).matches(of: /(?m)^\| `\\?([^`]+)` \|/)
-        #expect(ActionList().buttons(at: stage().model.moment).prefix(12).map(\.name) == rows.map { String($0.1) })
+        #expect(ActionList().buttons(at: stage().model.moment).prefix(13).map(\.name) == rows.map { String($0.1) })
     }
 
     @Test("the help opens on one screen of actions, and Enter does the one that an arrow has chosen")
@@ -131,7 +131,7 @@ struct FirstMinuteTests {
         var stage = stage()
         stage.type("2?")
         #expect(ActionList().buttons(at: stage.model.moment).allSatisfy { stage.screen.contains($0.effect) })
-        #expect(commands(stage.press(.down, .down, .down, .down, .enter)) == ["kill 2"])
+        #expect(commands(stage.press(.down, .down, .down, .down, .down, .enter)) == ["kill 2"])
         #expect(stage.type("?\n").isEmpty && !stage.model.screen.isAnythingOpen)
         #expect(stage.type("?set\n").isEmpty && !stage.model.screen.isAnythingOpen, "letters search")
         stage.press(.character("?"), .tab)

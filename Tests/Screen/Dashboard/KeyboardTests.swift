@@ -1,10 +1,11 @@
-import Effort
-import TestSupport
 import Canvas
 import ClusterControl
+import Effort
+import Picture
 import RaftCore
 import RaftEvents
 import Script
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -136,7 +137,7 @@ struct KeyboardTests {
         typist.type("a")
         typist.wait(3_000)
         typist.type("set x 1\n")
-        #expect(typist.commands == ["set x 1"] && typist.stage.page == .operations)
+        #expect(typist.commands == ["set x 1"] && typist.stage.model.run.viewport.focus == .clients)
     }
 
     @Test(

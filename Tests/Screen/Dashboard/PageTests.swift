@@ -134,7 +134,7 @@ struct PageTests {
         #expect(!stage.screen.contains(" wiped "))
     }
 
-    @Test("the page of client calls shows the counts at the moment on the screen")
+    @Test("the pane Clients shows the counts at the moment on the screen")
     func promisedThen() {
         var stage = Stage(3, rows: 40, columns: 120)
         stage.act { $0.elect(NodeID(1)) }
@@ -144,15 +144,14 @@ struct PageTests {
         let asked = stage.model.run.chronicle.timeline.endIndex - 1
         stage.emit(.returned(ClientReturn(client: "c1", call: 1, result: .ok)))
         stage.type("a")
-        #expect(stage.screen.contains("1 write ") && !stage.screen.contains("no leader for"))
+        #expect(stage.screen.contains("1 write acknowledged"))
         stage.press(.escape)
         stage.press(.home)
         stage.type("a")
-        #expect(stage.screen.contains("0 writes ") && stage.screen.contains("no leader for"))
-        stage.press(.escape)
+        #expect(stage.screen.contains("0 writes acknowledged"))
         stage.showMoment(after: asked)
-        stage.type("a")
-        #expect(stage.screen.contains("0 writes ") && stage.screen.contains("1 call "))
+        stage.type("+")
+        #expect(stage.screen.contains("0 writes acknowledged") && stage.screen.contains(/set x 1 +waits/))
     }
 
     @Test("Enter in the cluster pane lists the messages, which can be delivered, dropped, duplicated or held")
@@ -190,21 +189,6 @@ struct PageTests {
         #expect(stage.press(.down, .enter) == [.perform(.option(.checkQuorum(false)))])
         #expect(stage.press(.down, .down, .down, .down, .down, .enter) == [])
         #expect(stage.screen.contains(":option election-timeout"))
-    }
-
-    @Test("the page of client calls shows results, faults, acknowledged writes and the time without a leader")
-    func operations() {
-        var stage = View.clients.stage(rows: 40, columns: 120)
-        #expect(stage.screen.contains("250 ms so far"))
-        stage.press(.escape)
-        stage.act { bench in
-            bench.now = bench.now + .milliseconds(350)
-            bench.deliver()
-            bench.elect(NodeID(2))
-        }
-        stage.type("a")
-        #expect(stage.screen.contains("there is a leader"))
-        #expect(stage.screen.contains("600 ms"), "the time that the fault has cost")
     }
 
     @Test("e shows an event and its causes, and Enter goes to the moment of one")

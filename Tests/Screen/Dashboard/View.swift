@@ -66,7 +66,7 @@ enum View: String, CaseIterable {
         case .messages: ["#18", "#21"]
         case .message: ["prevLogIndex", "leaderCommit"]
         case .entries: ["set x 5"]
-        case .clients: ["set x 1", "kill leader"]
+        case .clients: ["set x 1", "n3 killed", "1 write acknowledged"]
         case .options: ["prevote", "election-timeout"]
         case .rules: ["votes once per term"]
         case .why: ["because"]
@@ -146,7 +146,7 @@ enum View: String, CaseIterable {
         stage.act { $0.now = $0.now + .milliseconds(250) }
         stage.emit(
             .called(ClientCall(client: "c2", call: 2, request: .get(key: "x".bytes, .readindex), via: NodeID(2))))
-        stage.type("a")
+        stage.type("a+")
     }
 
     /// A lesson on five nodes that have elected n2.

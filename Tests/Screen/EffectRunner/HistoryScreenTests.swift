@@ -173,11 +173,14 @@ struct HistoryScreenTests {
         #expect(!session.model.moment.isPast)
     }
 
-    @Test("a waiting call and the rate of a load stay in sight, whatever the headline has room for")
+    @Test(
+        "without the pane Clients, a waiting call and the rate of a load stay in sight, whatever the headline has room for"
+    )
     func notes() {
         let session = session()
         session.command("option checkquorum off", "kill 2", "pause 3", "disk 4 stall", "cut 5>1", "load 100/s")
         session.command("set y 1 via 1")
+        session.type("aa")
         #expect(rows(of: session)[1].contains(/\+\d more/), "\(session.screen)")
         #expect(session.screen.contains("set y 1 at n1  waits") && session.screen.contains("load 100/s"))
     }

@@ -66,10 +66,16 @@ package enum HistoryWitness {
                     return change.role == .leader && nodes.contains(node) && term == lost.upperBound
                 }
             case .fate(let fate) where fate.outcome == .lost && fate.retry == nil:
-                return events.contains { event in
-                    guard case .node(_, _, .raft(.committed(let commit))) = event.kind else { return false }
-                    return commit.to >= fate.entry.index && event.at < line.at
+                // A write is lost at the commit of another entry, or else when a node overwrites it.
+                let isOverwritten = events.contains { event in
+                    guard case .node(_, _, .raft(.truncated(let truncated))) = event.kind else { return false }
+                    return (truncated.first...truncated.last).contains(fate.entry.index) && event.at == line.at
                 }
+                return !isOverwritten
+                    && events.contains { event in
+                        guard case .node(_, _, .raft(.committed(let commit))) = event.kind else { return false }
+                        return commit.to >= fate.entry.index && event.at < line.at
+                    }
             case .fate(let fate) where fate.outcome == .kept:
                 let commits = events.compactMap { event -> (node: NodeID, term: Term)? in
                     guard case .node(let node, let term, .raft(.committed(let commit))) = event.kind else { return nil }

@@ -210,6 +210,14 @@ package struct Truth {
             return row.commit == nil && row.store == nil && !isFilled
         }
         let raft = node.raft
+        if logs.isSteady {
+            let areValuesTrue = zip(logs.keys, row.store?.values ?? []).allSatisfy { key, value in
+                node.machine.store[Array(key.utf8)].map { Word.shown($0) } ?? "·" == value.text
+            }
+            return areValuesTrue && row.last == raft.log.lastIndex && row.commit == raft.commitIndex
+                && row.cells[0].entry?.term ?? .zero == raft.log.last.term
+                && row.remark.map { holds($0, of: raft) } == true
+        }
         let areCellsTrue = zip(logs.columns, row.cells).allSatisfy { column, cell in
             switch cell {
             case .empty: return column.index > raft.log.lastIndex
@@ -274,6 +282,11 @@ package struct Truth {
             leaders.contains { leader in
                 guard case .leader(let leadership) = leader.role else { return false }
                 return leadership.peers.contains { $0.peer == raft.id && $0.next == next && $0.match == match }
+            }
+        case .lag(let lag):
+            // The committed entries that the log has, and its other entries, make up the whole log.
+            replicas.values.compactMap { $0.node?.raft.commitIndex }.allSatisfy {
+                Int($0.rawValue) - lag.missing <= Int(raft.log.lastIndex.rawValue) - lag.uncommitted
             }
         case .receivesSnapshot: raft.incoming != nil
         case .unsyncedRemoval: false

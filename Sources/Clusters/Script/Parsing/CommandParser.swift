@@ -75,6 +75,7 @@ extension LineParser {
         case .option: try .option(option())
         case .undo: .undo
         case .reset: .reset
+        case .chaos: try .chaos(isOn: onOff())
         case .compact: try .compact(next == nil ? nil : number("a revision"))
         case .defragment: try .defragment(nodeReference())
         }
@@ -318,17 +319,25 @@ extension LineParser {
         return link
     }
 
+    /// Reads a node if a single amount follows it. A number alone is the amount itself.
+    private mutating func nodeBeforeAmount() throws(ScriptError) -> NodeReference? {
+        guard wordsLeft == 2, let next, next.isNode || node(named: next.text) != nil else { return nil }
+        return try nodeReference()
+    }
+
     private mutating func latency() throws(ScriptError) -> Command {
-        let links = try linkReferenceIfAny()
+        let node = try nodeBeforeAmount()
+        let links = try node == nil ? linkReferenceIfAny() : []
         let start = column
         let range = try durations("a latency")
         guard range.upperBound <= Command.latencyMax else {
             throw ScriptError("a latency is at most \(DurationText.text(of: Command.latencyMax))", column: start)
         }
-        return .links(.latency(range), links)
+        return node.map { .latency($0, range) } ?? .links(.latency(range), links)
     }
 
     private mutating func loss() throws(ScriptError) -> Command {
+        if let node = try nodeBeforeAmount() { return .loss(node, try percentage("a loss")) }
         let links = try linkReferenceIfAny()
         return .links(.loss(try percentage("a loss")), links)
     }

@@ -114,7 +114,11 @@ struct Rephrasing {
             if name.name == "latency", arguments.count == 1, Int(arguments[0].name) != nil {
                 arguments = [Token(arguments[0].name + "ms", at: arguments[0].column)]
             }
-            guard nodes == 2, arguments[0].isNode, arguments[1].isNode else { return }
+            // In `latency 2 50`, the second number is an amount without its unit.
+            let hasAmount = name.name == "latency" || name.name == "loss"
+            guard nodes == 2, arguments.count > (hasAmount ? 2 : 1), arguments[0].isNode, arguments[1].isNode else {
+                return
+            }
             let link = Token("\(arguments[0].name)-\(arguments[1].name)", at: arguments[0].column)
             arguments.replaceSubrange(0...1, with: [link])
         default: break

@@ -39,7 +39,7 @@ package enum Vocabulary {
         "incr x -5 subtracts": ["decr", "decrby", "decrement"],
         "a command has one key, and there are no transactions": ["multi", "exec", "mget", "mset"],
         "faq lists the frequent questions": ["f"],
-        "the key a lists the clients' calls, and Up recalls earlier lines": ["history", "clients"],
+        "the key a shows the pane Clients, and Up recalls earlier lines": ["history", "clients"],
         "to check what has happened, type expect safe and linearizable": ["check", "verify"],
         "transfer 2 hands the leadership to n2": ["stepdown", "resign", "promote"],
         "the store has keys and values: set x 1, get x, del x, keys": ["select", "insert", "update"],
@@ -47,7 +47,7 @@ package enum Vocabulary {
         "display checks shows the checks of the last decision, and so does the key C": ["checks"],
         "set x 1 sends a write to the leader": ["request", "propose", "append", "submit", "send", "client", "commit"],
         "get x reads a key, and the screen shows each node's store": ["watch"],
-        "raft-tui soak runs nodes under random faults": ["nemesis", "chaos"],
+        "chaos on causes random faults, and chaos off ends them": ["nemesis"],
         "for two leaders, press M, and then | twice": ["two"],
         "kill 2 turns a node off, and revive 2 on": ["turn"],
     ]

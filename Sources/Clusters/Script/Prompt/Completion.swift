@@ -74,6 +74,7 @@ package struct Completion: Hashable, Sendable {
         case .heal: return links(in: clusterState, where: { $0.isCut })
         case .latency: return ["0", "10ms..30ms", "100ms"] + (isFirst ? links(nodes) : [])
         case .loss: return ["0%", "20%"] + (isFirst ? links(nodes) : [])
+        case .chaos: return isFirst ? ["on", "off"] : []
         case .speed: return isFirst ? ["auto", "1/100", "1/10", "1/3", "1", "4"] : []
         case .partition: return nodes + ["|"]
         case .load, .freeze, .thaw, .step, .undo, .reset, .compact, .defragment: return []

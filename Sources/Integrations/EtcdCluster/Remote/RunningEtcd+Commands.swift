@@ -17,7 +17,7 @@ extension RunningEtcd {
         case .clock, .steps: CommandError("a running cluster can't be stopped or slowed down")
         case .goingBack: CommandError("a running cluster can't go back")
         case .reset, .preparedDisks, .armedCommands, .faults, .powerCuts, .diskFaults, .snapshots, .timers,
-            .firstTimers, .timeouts, .messages, .rules, .options:
+            .firstTimers, .timeouts, .messages, .rules, .options, .chaos:
             CommandError("this can't be done to a running cluster: raft-tui etcd starts one to try things on")
         }
     }

@@ -135,13 +135,20 @@ extension Action {
         .label(.help) { "Write the next value of x at \($0.selected)" }
         .label(.nodeBar) { $0.isNodeAwake ? "write here" : nil }
         .label(.nodeMenu) { $0.isNodeAwake ? "write \($0.nextWriteText) here" : nil },
-        Action("read-here", keys: "<", does: "In a task: read at the selected node.", while: { $0.activity.isTask }) {
+        Action(
+            "read-here", keys: "<", needs: .calls,
+            does:
+                "Read the selected node's own copy of the last written key, skipping Raft's check. A task has its own read."
+        ) {
+            let text = $0.run.spokenNames.put(into: $0.moment.offeredReadText)
             $0.order($0.moment.call($0.moment.offeredRead, at: $0.moment.selected))
+            if !$0.run.activity.isTask, !$0.run.notice.isTrouble { $0.say(text) }
         }
         .giving { $0.call($0.offeredRead, at: $0.selected) }
         .label(.bar) { $0.isAdvised(.get) ? $0.offeredReadText : nil }
         .label(.help) { $0.offeredReadText.asTitle }
         .label(.task) { $0.offeredReadText }
+        .label(.nodeBar) { $0.isNodeAwake ? "read its copy" : nil }
         .label(.nodeMenu) { $0.isNodeAwake ? $0.offeredReadText : nil },
         command("read", on: .browser) {
             Button("read x", command: $0.call(.get(key: Bytes("x".utf8), .readindex), at: nil))

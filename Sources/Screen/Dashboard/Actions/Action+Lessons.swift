@@ -129,7 +129,7 @@ extension Action {
             "end-lesson", keys: "q q",
             does:
                 "Leave a what-if or a lesson for your own cluster. If you have none, keep the lesson's. n returns to the lesson.",
-            while: { $0.exit != .quit },
+            while: { $0.exit != .quit && !$0.isInClients },
             warning: {
                 if $0.exit == .newCluster { return "press q again to leave the task; s returns to it" }
                 if $0.exit != .freeUse { return "press q again to return to \($0.destination)" }

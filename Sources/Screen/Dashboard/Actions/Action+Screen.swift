@@ -10,7 +10,7 @@ import Views
 
 extension Action {
     static let screen: [Action] = [
-        onPanes("next-pane", key: "Tab", does: "Go to the next pane: Cluster, Logs, Store or History.") {
+        onPanes("next-pane", key: "Tab", does: "Go to the next pane: Cluster, Logs, Store, History or Clients.") {
             $0.run.viewport.changeFocus(by: 1, stopsAtMessages: $0.setup.display.showsDetails)
         },
         onPanes("previous-pane", key: "Shift-Tab", does: "Go to the previous pane.") {
@@ -35,7 +35,13 @@ extension Action {
         ) {
             if $0.moment.isPast { return $0.run.returnToPresent() }
             if $0.moment.lens != nil { return $0.run.show(nil) }
-            guard $0.run.viewport.isPlain else { return $0.run.viewport.leavePanes() }
+            let viewport = $0.run.viewport
+            // Under traffic, the terminal's usual screen has the pane Clients.
+            let keepsClients = $0.run.hasTraffic && !$0.setup.display.hasButtons
+            if viewport.showsClients, !keepsClients, viewport.isPlain || viewport.focus == .clients {
+                return $0.run.viewport.showClients(false)
+            }
+            guard viewport.isPlain else { return $0.run.viewport.leavePanes() }
             // The start button of many remotes sends Esc, so Esc doesn't end the lesson.
             if $0.run.isWhatIf {
                 $0.say("q q leaves the what-if")
@@ -50,6 +56,7 @@ extension Action {
             does: "Show or hide the details: a table of nodes in Cluster, and every event in History."
         ) {
             $0.setup.display.showsDetails = $0.moment.isPictureChosen
+            if $0.setup.display.hasButtons { $0.run.viewport.showClients(false) }
             $0.setup.display.showsDetails ? $0.run.viewport.show(nil) : $0.run.show(nil)
         }
         .label(.bar) { $0.isPictureChosen ? "details" : "picture" }
@@ -114,7 +121,7 @@ extension Action {
             id, keys: key, shownAs: "Up or Down",
             does: "Choose a node, or a line in History. Scroll the enlarged Store."
         ) {
-            let hasLines = $0.run.viewport.focus == .history || $0.moment.listsKeys
+            let hasLines = $0.run.viewport.focus == .history || $0.moment.listsKeys || $0.moment.callList != nil
             if hasLines, $0.moment.lens == nil { return $0.scroll($0.run.viewport.focus, by: step) }
             $0.run.viewport.selectNext(step, among: $0.run.clusterState.nodes)
             $0.run.showsNodeActions = $0.moment.lens != .futures && $0.run.viewport.focus == .cluster
@@ -130,7 +137,7 @@ extension Moment {
     var digitRange: String { "1-\(min(9, clusterState.highestNodeNumber))" }
 
     fileprivate var isPictureChosen: Bool {
-        let isInPane = display.hasButtons && !run.viewport.isPlain
+        let isInPane = display.hasButtons && run.viewport.needsPanes
         return run.viewport.lens == nil && !showsEvents && !isInPane
     }
 }

@@ -56,7 +56,8 @@ extension Action {
         }
         .label(.barEnd, text: "help"),
         Action(
-            "quit", keys: "q", does: "Quit. raft-tui --resume continues where you were.", while: { $0.exit == .quit },
+            "quit", keys: "q", does: "Quit. raft-tui --resume continues where you were.",
+            while: { $0.exit == .quit && !$0.isInClients },
             warning: {
                 // Nodes in separate processes keep running after this program ends.
                 guard $0.run.audit.isMidway, !$0.activity.isTrace, $0.run.present.hasFaults else { return nil }

@@ -35,16 +35,18 @@ extension Action {
                 "Go back in time by one event. A fault or a write there starts a what-if. In Logs, Left, Right, Home and End scroll."
         ) {
             if $0.moment.lens?.isChecks == true { return $0.run.goToEarlierDecision() }
+            if $0.moment.isInClients { return $0.goToIncident(isEarlier: true) }
             $0.run.viewport.focus == .logs ? $0.run.scrollLogs(by: -1) : $0.goBack(by: 1)
         }
         .label(.bar) {
-            // In Logs, the key scrolls, and the pane names it.
-            guard $0.run.viewport.focus != .logs else { return nil }
+            // In Logs and Clients, the key has another meaning, and the pane names it.
+            guard $0.run.viewport.focus != .logs, !$0.isInClients else { return nil }
             if $0.isPast || $0.lens != nil { return "back" }
             return $0.activity.isScript ? nil : "back in time"
         }
         .label(.help) {
             if $0.run.viewport.focus == .logs { return "Scroll to an older entry" }
+            if $0.isInClients { return "Go to the previous fault or outage" }
             if $0.isPast || $0.activity.isTrace { return "Go back by one event" }
             return $0.hasOwnNodes ? "Go back in time, and ask \"what if?\"" : "Go back in time"
         }
@@ -54,6 +56,7 @@ extension Action {
             does: "Go forward by one event. In the present, with the clock frozen: run the next step."
         ) {
             if $0.run.viewport.focus == .logs { return $0.run.scrollLogs(by: 1) }
+            if $0.moment.isInClients { return $0.goToIncident(isEarlier: false) }
             if !$0.moment.isPast, $0.moment.isFrozen { return $0.perform(.step(1)) }
             guard $0.moment.isPast else {
                 let canStep = $0.setup.limits[.steps] == nil && !$0.run.activity.isTask
@@ -62,7 +65,7 @@ extension Action {
             $0.moment.lens?.isChecks == true ? $0.run.goToLaterDecision() : $0.goForward()
         }
         .label(.bar) {
-            guard $0.run.viewport.focus != .logs else { return nil }
+            guard $0.run.viewport.focus != .logs, !$0.isInClients else { return nil }
             return $0.isPast ? "forward" : $0.activity.isTrace ? "next event" : nil
         }
         .label(.help) { $0.isPast ? "Go forward by one event" : "Go to the next event" }

@@ -48,9 +48,6 @@ extension Action {
                 """, while: { $0.lens != .futures }
         ) { $0.inspect() }
         .label(.nodeBar, .nodeMenu, text: "details"),
-        opening(
-            "clients", key: "a", does: "Show the clients' calls and answers, and how long the cluster was unavailable."
-        ) { $0.overlays.open(.operations) },
         opening("rules", key: "!", does: "Show the safety rules, and when each last mattered. x breaks or keeps one.") {
             $0.overlays.open(.rules)
         },

@@ -38,14 +38,14 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         case .bar where moment.lens == nil && moment.isOpenPast:
             Surface.pastBar + Surface.usualBar.filter { !Surface.pastBar.contains($0) }
         case .bar: moment.lens == nil ? Surface.usualBar : Surface.lensBar
-        case .barEnd: ["help", "end-lesson", "quit"]
+        case .barEnd: ["help", "close-clients", "end-lesson", "quit"]
         case .upperBar: ["next-node"]
-        case .nodeBar: ["kill", "pause", "isolate", "elect", "write-here", "cut", "inspect"]
+        case .nodeBar: ["kill", "pause", "isolate", "elect", "write-here", "read-here", "cut", "inspect"]
         case .statusLine: ["now", "next", "freeze"]
         case .help: Surface.help(at: moment)
         case .browser:
             [
-                "write", "read", "console", "kill-leader", "revive-all", "partition", "heal", "old-cluster",
+                "write", "read", "traffic", "console", "kill-leader", "revive-all", "partition", "heal", "old-cluster",
                 "continue-lesson",
             ]
         case .futures: ["futures"] + Surface.futuresBar
@@ -61,7 +61,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
 
     /// The keys from "console" to "cut" are always there in free use, so that they keep their places.
     private static let usualBar = [
-        "answer", "next", "back", "futures", "console", "write", "kill", "partition", "cut", "heal", "message", "mode",
+        "answer", "next", "back", "futures", "console", "write", "kill", "partition", "cut", "heal", "traffic", "chaos",
+        "message", "mode",
         "lessons", "resize", "freeze", "earlier", "later", "first", "now", "earlier-sentence", "picture", "diagram",
         "slower", "faster", "reset", "filter", "undo", "node-view", "checks", "command",
     ]
@@ -86,12 +87,13 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         "slower", "faster",
     ]
 
-    /// The dozen keys that a lecture needs. The README lists the same ones.
+    /// The keys that a lecture needs. The README lists the same ones.
     private static let lectureKeys = [
-        "write", "console", "next-node", "kill", "kill-leader", "partition", "heal", "mode", "freeze", "earlier",
+        "write", "traffic", "console", "next-node", "kill", "kill-leader", "partition", "heal", "mode", "freeze",
+        "earlier",
         "explain", "lessons",
     ]
-    private static let notInLessons = ["mode", "resize", "freeze", "slower", "earlier"]
+    private static let notInLessons = ["traffic", "chaos", "mode", "resize", "freeze", "slower", "earlier"]
 
     private static func help(at moment: Moment) -> [String] {
         var ids = !moment.activity.isScript ? [] : ["next", "back", "repeat"]
@@ -113,7 +115,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             ids += (lectureKeys + ["cut", "resize", "slower"]).filter { !isLesson || !notInLessons.contains($0) }
             if moment.isFrozen, !moment.isStaged { ids.append("message") }
             // The key bar offers this key when it matters: with two leaders, and after a node was selected.
-            ifRoom = ["write-here"]
+            ifRoom = ["write-here"] + (isLesson ? [] : ["chaos", "read-here"])
         }
         let others = [
             "explain", "lessons", "futures", "questions", "diagram", "history", "node-view", "checks", "picture",
@@ -125,7 +127,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
 extension Action {
     /// The table of all actions outside overlays, in the order of the help and the manual.
     static let groups: [(title: String, actions: [Action])] = [
-        ("Nodes", nodes), ("Links", links), ("Writes", writes), ("Time", time), ("Why", lenses), ("Futures", futures),
+        ("Nodes", nodes), ("Links", links), ("Writes", writes), ("Clients", clients), ("Time", time), ("Why", lenses),
+        ("Futures", futures),
         ("Pages", pages),
         ("Lessons", lessons), ("Screen", screen), ("Session", session),
     ]

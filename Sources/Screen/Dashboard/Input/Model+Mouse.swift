@@ -66,6 +66,7 @@ extension Model {
     private mutating func click(_ target: MouseTarget?) {
         // The console stays open in the past.
         if case .historyLine(let index) = target, overlays.hasConsole { return showLine(at: index) }
+        if case .time(let time) = target, overlays.hasConsole { return showMoment(at: time) }
         // A click doesn't interrupt typing, or a choice.
         if let top = overlays.top, screen.footer.isAsking { return top.click(target, in: &self) }
         say("")
@@ -78,6 +79,9 @@ extension Model {
             run.viewport.focus = .history
             run.showMoment(after: index)
         case .historyLine(let index): showLine(at: index)
+        case .time(let time): showMoment(at: time)
+        case .call(run.viewport.chosenCall): inspect()
+        case .call(let position): run.viewport.chosenCall = position
         case .headline: run.viewport.enlarge(.history)
         case .key(let key): if overlays.top == nil { press(key) }
         case .title(run.viewport.focus): run.viewport.isZoomed.toggle()
@@ -106,6 +110,8 @@ extension Model {
         case .pane(.logs), .title(.logs), .node(_, .logs): run.scrollLogs(by: step * Mouse.wheelLines)
         case .pane(.store), .title(.store), .node(_, .store): scroll(.store, by: step * Mouse.wheelLines)
         case .moment: step < 0 ? goBack(by: 1) : run.goForward(by: 1)
+        case .time, .pane(.clients), .title(.clients): zoomChart(by: step)
+        case .call: scroll(.clients, by: step)
         case .line: overlays.top?.scroll(by: step, in: &self)
         case .node, .future, .pane, .link, .message, .wall, .headline, .key, .title, nil: break
         }

@@ -44,6 +44,8 @@ extension Command {
             return "the frozen clock will run at \(RateText.text(of: rate)) times real time"
         case .speed(1): return "the clock runs in real time"
         case .speed(let rate): return "the clock runs at \(RateText.text(of: rate)) times real time"
+        case .chaos(isOn: true): return "a random fault every few seconds, each repaired later"
+        case .chaos(isOn: false): return "the random faults are over, and your own faults stay"
         case .reset: return "the nodes start again with empty disks"
         default: return nil
         }
@@ -54,7 +56,7 @@ extension Command {
     /// Whether the effect has advice or a warning that neither the history nor the first line shows.
     func needsRemark(in state: ClusterState) -> Bool {
         switch self {
-        case .align, .timer, .nodes(.wipe, _), .reset, .speed: true
+        case .align, .timer, .nodes(.wipe, _), .reset, .speed, .chaos: true
         case .nodes(let action, let references):
             references.compactMap { state.node($0).flatMap { state[$0] } }.contains { node in
                 node.halted != nil && action != .kill || action == .timeout && node.standing == .leader

@@ -41,9 +41,9 @@ extension Model {
         perform(command)
     }
 
-    /// Carries out a command at the moment on the screen. Commands for the clock's rate act on the present.
+    /// Carries out a command at the moment on the screen. Those for the clock's rate and for chaos act on the present.
     mutating func perform(_ command: Command) {
-        if run.past != nil, !command.isOfClock { return performInPast(command) }
+        if run.past != nil, !command.isOfPresent { return performInPast(command) }
         if admit(command) { effects.append(.perform(command)) }
     }
 
@@ -93,6 +93,7 @@ extension Model {
         if let paceRefusal = moment.paceRefusal { return reject(paceRefusal) }
         order(.speed(Performance.defaultPace))
         setup.hasAutomaticPace = true
+        setup.speedBeforeTraffic = nil
         say("speed auto \(moment.symbols.arrow) the clock slows down while something happens")
     }
 }
@@ -101,6 +102,9 @@ extension Command {
     /// Whether the command changes the clock's rate. Such a command acts on the present, whatever moment is on the
     /// screen.
     package var isOfClock: Bool { capability == .clock }
+
+    /// Whether the command never begins a what-if. A what-if gets only the faults of chaos.
+    fileprivate var isOfPresent: Bool { isOfClock || name == .chaos }
 
     var actsOnMessages: Bool { if case .messages = self { true } else { false } }
 

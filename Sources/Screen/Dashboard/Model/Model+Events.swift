@@ -27,6 +27,7 @@ extension Model {
             if run.presentation?.isPreparing == false { classroom.plan.story.apply(event) }
         }
         run.noteStaleReads(among: events)
+        run.followTraffic()
         if run.audit.findings.count > run.reportedFindings { return reportFindings() }
         run.reportedFindings = run.audit.findings.count
         run.viewport.selectExisting(among: run.clusterState.nodes)
@@ -45,6 +46,7 @@ extension Model {
             let index = run.chronicle.timeline.lastIndex { $0.sequence == finding.sequence && !$0.isAboutClock }
             run.chronicle.log.add("\(finding)", at: run.presentNow, weight: .alarming, index: index)
             run.chronicle.bar.addViolation(at: run.presentNow)
+            run.chronicle.service.markViolation(at: present.now)
             if run.activity.isScript {
                 classroom.plan.story.apply(finding, isRuleOff: present.settings?.rulesOff.isEmpty == false)
             }
@@ -93,7 +95,7 @@ extension Model {
             reject(event.explanation.line)
         case .node(let node, _, .raft(.roleChanged(let change)))
         where change.reason == .majorityLost && moment.canKeepTwoLeaders && present.groups.count > 1
-            && !overlays.isTyping:
+            && !overlays.isTyping && !run.hasTraffic && !classroom.stage.hasChaos:
             let node = run.spokenNames.put(into: "\(node)")
             say(
                 setup.display.hasButtons
@@ -121,6 +123,7 @@ extension Model {
             if setup.hasAutomaticPace, run.activity.isFreeUse, !present.isForeign {
                 setup.slowsTo = setup.slowsTo ?? setup.speed
             }
+            if let speed = setup.speedBeforeTraffic.take() { setup.slowsTo = speed }
         // In a replay, this is the replay's rate, not the recorded one. Lessons and tasks have their own rates, so keep
         // the user's choice.
         case .clock(let rate) where rate > 0 && !run.activity.isScript && !run.activity.isTask: setup.speed = rate

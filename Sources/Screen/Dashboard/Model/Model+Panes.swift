@@ -7,10 +7,16 @@ import Views
 
 extension Moment {
     /// False while Page Up and Page Down are the keys of a presenter's clicker.
-    var scrollsByPages: Bool { !activity.isScript && (plan.origin == nil || run.viewport.focus != .cluster) }
+    var scrollsByPages: Bool {
+        guard !activity.isScript else { return isInClients && presentation?.isSilent == true }
+        return plan.origin == nil || run.viewport.focus != .cluster
+    }
 
     /// True while the store is enlarged.
     var listsKeys: Bool { lens == nil && BodyView(self).picture.layout.enlarged == .store }
+
+    /// The calls in the enlarged pane Clients; `nil` unless the screen shows them.
+    var callList: CallList? { isInClients ? BodyView(self).picture.clients?.calls : nil }
 }
 
 extension Model {
@@ -25,11 +31,15 @@ extension Model {
             guard let last = BodyView(moment).picture.lastPageOfKeys else { return run.viewport.enlarge(.store) }
             run.viewport.firstKey = max(0, min(run.viewport.firstKey + step, last))
         case .cluster, .history: scrollHistory(by: step)
+        case .clients:
+            let last = (moment.callList?.count ?? 0) - 1
+            run.viewport.chosenCall = max(0, min(run.viewport.chosenCall + step, last))
         }
     }
 
     mutating func scrollPage(by step: Int) {
         let pane = run.viewport.focus
+        guard pane != .clients else { return zoomChart(by: step) }
         scroll(pane, by: step * (BodyView(moment).picture.pageLength(of: pane) ?? 10))
     }
 
@@ -48,6 +58,11 @@ extension Model {
         case .cluster where run.viewport.isOnMessages: overlays.open(.messages)
         case .cluster, .store: overlays.open(.node(run.viewport.selected))
         case .logs: overlays.open(.entries)
+        case .clients:
+            guard let calls = moment.callList else { return run.viewport.enlarge(.clients) }
+            guard let index = calls.chosenEvent else { return say("there is no call to explain: = writes a value") }
+            guard run.chronicle.timeline.indices.contains(index) else { return say("the cause is no longer kept") }
+            overlays.open(.why(WhyPage(moment).causes(of: index)))
         case .history where moment.showsEvents: explain()
         case .history: if let line = moment.chosenHistoryLine { showLine(at: line.index) }
         }

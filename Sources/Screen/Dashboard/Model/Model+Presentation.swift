@@ -35,7 +35,8 @@ extension Model {
     mutating func leaveCluster() {
         classroom.countCluster()
         run = Run()
-        (setup.speed, setup.slowsTo) = (setup.slowsTo ?? setup.speed, nil)
+        (setup.speed, setup.slowsTo) = (setup.speedBeforeTraffic ?? setup.slowsTo ?? setup.speed, nil)
+        setup.speedBeforeTraffic = nil
         keyboard.forgetScreen()
         overlays.closeAllButPrompt()
     }

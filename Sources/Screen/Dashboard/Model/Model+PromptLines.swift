@@ -45,8 +45,12 @@ extension Model {
         say("")
         switch line {
         case .command(let command):
-            if case .speed = command, !moment.isInLesson { setup.hasAutomaticPace = false }
+            if case .speed = command, !moment.isInLesson {
+                setup.hasAutomaticPace = false
+                setup.speedBeforeTraffic = nil
+            }
             order(command)
+            if effects.contains(.perform(.load(nil))) { restoreSpeedAfterTraffic() }
         case .shorthand(let shorthand): order(shorthand)
         case .status(nil): say(run.spokenNames.put(into: run.clusterState.summary(after: run.shownRecent)))
         case .status(let node?):

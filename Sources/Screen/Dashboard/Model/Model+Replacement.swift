@@ -35,7 +35,8 @@ extension Model {
     mutating func replaceNodes(byPhones: Bool, limits: [Capability: String]) {
         classroom.countCluster()
         closePresentation(at: 0)
-        let usual = setup.speedWithoutPhones ?? setup.slowsTo ?? setup.speed
+        let usual = setup.usualSpeed
+        setup.speedBeforeTraffic = nil
         setup.limits = limits
         setup.speedWithoutPhones = byPhones ? usual : nil
         (setup.speed, setup.slowsTo) = (byPhones ? 1 : usual, nil)
@@ -78,6 +79,7 @@ extension Model {
         setup.limits = suspended.setup.limits
         (setup.speed, setup.slowsTo) = (suspended.setup.speed, suspended.setup.slowsTo)
         setup.speedWithoutPhones = nil
+        setup.speedBeforeTraffic = suspended.setup.speedBeforeTraffic
         keyboard.forgetScreen()
         overlays.closeAllButPrompt()
         switch slot {

@@ -36,7 +36,7 @@ package struct Model: Sendable {
         let traits = overlays.top?.traits
         let lens = traits?.choosesNodes == true ? nil : run.viewport.lens
         // A browser's own picture has no focus, and no enlarged pane.
-        let isInPane = setup.display.hasButtons && !run.viewport.isPlain
+        let isInPane = setup.display.hasButtons && run.viewport.needsPanes
         let hasDetails = setup.display.showsDetails || !run.viewport.filter.isEmpty
         let needsCells = overlays.needsCells ?? ((hasDetails || isInPane) && lens == nil)
         return Moment(

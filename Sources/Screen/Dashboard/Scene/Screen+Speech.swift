@@ -18,7 +18,7 @@ extension Screen {
         }
         let isCovered = overlays.visible != nil || moment.lens != nil || !moment.isLargeEnough
         let picture = BodyView(moment).picture
-        if !isCovered, !moment.showsEvents, picture.layout.enlarged == nil {
+        if !isCovered, !moment.showsEvents, picture.layout.enlarged == nil, picture.layout.panes[.clients] == nil {
             let area = picture.area
             let history = moment.history
             return lines(0..<area.row, 0..<moment.size.columns) + [spokenHeadline].compactMap { $0 }

@@ -69,8 +69,11 @@ struct KeyBar {
 }
 
 extension Button {
-    /// "revive" is longer than "kill", and must not shift the keys after it.
-    fileprivate var spareWidth: Int { action == "kill" && effect.hasPrefix("kill ") ? 2 : 0 }
+    /// "revive" is longer than "kill", and "traffic" than "stop". Neither must shift the keys after it.
+    fileprivate var spareWidth: Int {
+        if action == "traffic" { return "traffic".count - effect.count }
+        return action == "kill" && effect.hasPrefix("kill ") ? 2 : 0
+    }
 
     fileprivate var width: Int { Glyph.width(of: name) + (effect.isEmpty ? 0 : 1 + Glyph.width(of: effect)) }
 }

@@ -50,6 +50,7 @@ package struct Screen: View {
     /// The selected line of the top overlay or of the history; `nil` if there is none.
     package var chosenLine: String? {
         overlays.top?.chosenLine(at: moment) ?? moment.chosenHistoryLine.map(moment.history.text)
+            ?? moment.callList?.chosenText
     }
 
     /// Returns the button at a cell.

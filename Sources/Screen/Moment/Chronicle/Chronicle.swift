@@ -13,8 +13,7 @@ package struct Chronicle: Sendable {
     package var log: EventLog = EventLog()
     /// The latest events, from which earlier states can be rebuilt.
     package private(set) var timeline: Timeline = Timeline()
-    /// The clients' calls, the entries that nodes removed from their logs, and the time that the cluster took to
-    /// recover from faults.
+    /// The latest calls of clients, without those of a load.
     private(set) var calls = CallHistory()
     /// What the picture needs to know of the past.
     package private(set) var recent: RecentEvents = RecentEvents()
@@ -25,7 +24,8 @@ package struct Chronicle: Sendable {
     package var bar: TimelineMarks = TimelineMarks()
     /// The commands since the cluster's start or last reset, as a script that repeats them.
     package var transcript: Transcript = Transcript()
-    package private(set) var statistics: Statistics = Statistics()
+    /// The source of the chart in the pane Clients.
+    @Indirect package var service: ServiceLog = ServiceLog()
     /// The parts of the time diagram, and the nodes' decisions; `nil` while no view needs them.
     private(set) var diagramLog: DiagramLog?
     /// The number of findings that ``diagramLog`` has.
@@ -112,6 +112,7 @@ package struct Chronicle: Sendable {
         if timeline.isChapterFull { timeline.beginChapter(after: checkpoint) }
         let lines = narrator.apply(event, index: timeline.endIndex, before: auditedState.clusterState, recent)
         stops.add(lines, before: auditedState.clusterState)
+        if !lines.isEmpty { service.mark(lines) }
         return lines
     }
 
@@ -119,14 +120,14 @@ package struct Chronicle: Sendable {
     /// clock at every step.
     mutating func fold(_ event: Event, isInLesson: Bool) {
         let index = timeline.append(event)
-        calls.noteRemovals(by: event, given: auditedState.clusterState)
+        service.apply(event, before: recent)
         recent.apply(event, index: index, before: auditedState.clusterState)
         auditedState.apply(event)
         transcript.apply(event, given: auditedState.clusterState)
-        calls.apply(event, index: index, given: auditedState.clusterState)
+        calls.apply(event, index: index)
         if !isInLesson || !event.isAboutClock { log.apply(event, index: index, given: auditedState.clusterState) }
         rulesAtWork.apply(event, index: index)
-        statistics.apply(event)
+        service.noteNodes(in: auditedState.clusterState, after: event)
         bar.apply(event)
     }
 }

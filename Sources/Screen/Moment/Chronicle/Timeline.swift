@@ -107,10 +107,9 @@ package struct Timeline: RandomAccessCollection, Sendable {
         var narrator = chapter.before.narrator
         for (index, event) in zip(chapter.first...index, chapter.events) {
             narrator.apply(event, index: index, before: clusterState, recent)
-            calls.noteRemovals(by: event, given: clusterState)
             recent.apply(event, index: index, before: clusterState)
             clusterState.apply(event)
-            calls.apply(event, index: index, given: clusterState)
+            calls.apply(event, index: index)
         }
         if let change = roleChange(dueAfter: index, in: clusterState) { clusterState.apply(change) }
         return Past(

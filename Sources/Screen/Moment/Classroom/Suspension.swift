@@ -42,6 +42,8 @@ package struct StageSummary: Equatable, Sendable {
     package var replaced: [SuspensionSlot] = []
     /// True if the next undo brings a replaced cluster back, because no fault has followed the replacement.
     package var undoesReplacement: Bool = false
+    /// True while the cluster on the screen gets random faults.
+    package var hasChaos: Bool = false
 
     package init() {}
 }

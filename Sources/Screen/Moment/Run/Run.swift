@@ -49,6 +49,8 @@ package struct Run: Sendable {
     package var hasOwnWrite: Bool = false
 
     @Indirect package var activity: Activity = .freeUse
+    /// True if traffic was running after the latest events.
+    var hadTraffic = false
     /// The lesson that ended last. Page Down leads on from there.
     @Indirect package var ended: EndedLesson?
     /// The timeline index at which the latest lesson ended. Earlier events belong to a cluster with the lesson's faults
@@ -74,7 +76,7 @@ package struct Run: Sendable {
 
     /// The cluster's state at the moment on the screen.
     package var clusterState: ClusterState { past?.clusterState ?? present }
-    /// The clients' calls and the availability at the moment on the screen.
+    /// The clients' calls at the moment on the screen.
     package var shownCalls: CallHistory { past?.calls ?? chronicle.calls }
     package var shownRecent: RecentEvents { past?.recent ?? chronicle.recent }
     /// The cluster's time at the moment on the screen.

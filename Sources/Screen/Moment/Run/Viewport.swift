@@ -25,6 +25,12 @@ package struct Viewport: Sendable {
     package var chosenEntry: LogIndex?
     /// The position of the first key in the enlarged store.
     package var firstKey: Int = 0
+    /// True while the screen has the pane Clients.
+    package private(set) var showsClients: Bool = false
+    /// The level of zoom of its chart, as an index of ``ServiceChart/zooms``.
+    package var chartZoom: Int = 0
+    /// The chosen call in the enlarged pane, counted from the newest.
+    package var chosenCall: Int = 0
     /// The view that the user has opened.
     private var chosenLens: Lens?
     /// The view that the lesson's step has called up, until the user closes it.
@@ -67,7 +73,7 @@ package struct Viewport: Sendable {
     package var isScrolled: Bool { eventsBack > 0 || chosenLine != nil || chosenEntry != nil }
 
     /// True if Page Down has something to scroll.
-    package var canScrollOn: Bool { focus == .store || focus != .cluster && isScrolled }
+    package var canScrollOn: Bool { focus == .store || focus == .clients || focus != .cluster && isScrolled }
 
     /// True for the usual screen, to which Esc leads.
     package var isPlain: Bool {
@@ -82,6 +88,7 @@ package struct Viewport: Sendable {
         filter = ""
         chosenEntry = nil
         firstKey = 0
+        chosenCall = 0
         followHistory()
     }
 
@@ -96,11 +103,20 @@ package struct Viewport: Sendable {
         isZoomed = true
     }
 
+    /// True if a browser needs the terminal's panes instead of its own picture.
+    package var needsPanes: Bool { !isPlain || showsClients }
+
+    package mutating func showClients(_ isShown: Bool) {
+        showsClients = isShown
+        if !isShown, focus == .clients { leavePanes() }
+    }
+
     package mutating func changeFocus(by step: Int, stopsAtMessages: Bool) {
-        let count = Pane.allCases.count + (stopsAtMessages ? 1 : 0)
-        let next = Pane(rawValue: ((isOnMessages ? Pane.allCases.count : focus.rawValue) + step + count) % count)
-        focus = next ?? .cluster
-        isOnMessages = next == nil
+        let panes = Pane.allCases.filter { $0 != .clients || showsClients }
+        let count = panes.count + (stopsAtMessages ? 1 : 0)
+        let next = ((isOnMessages ? panes.count : focus.rawValue) + step + count) % count
+        focus = next < panes.count ? panes[next] : .cluster
+        isOnMessages = next == panes.count
         chosenLine = nil
     }
 

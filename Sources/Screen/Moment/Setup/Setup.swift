@@ -32,11 +32,16 @@ package struct Setup: Sendable {
     package var hasAutomaticPace: Bool = false
     /// The clock rate of the ordinary nodes while phones replace them; `nil` without phones.
     package var speedWithoutPhones: Double?
+    /// The clock rate from before the key for traffic has set real time; `nil` without that traffic.
+    package var speedBeforeTraffic: Double?
 
     package init(size: Size, speed: Double) {
         self.size = size
         self.speed = speed
     }
+
+    /// The rate to which the clock returns after phones, traffic, or the first election.
+    package var usualSpeed: Double { speedWithoutPhones ?? speedBeforeTraffic ?? slowsTo ?? speed }
 
     /// True while students' phones are the nodes.
     package var hasPhones: Bool { speedWithoutPhones != nil }

@@ -1,4 +1,5 @@
 import Canvas
+import ClusterControl
 import KeyValue
 import Lessons
 import Picture

@@ -10,6 +10,7 @@ struct LogPainter {
 
     /// Draws the indices. A bar runs through those that are committed in the cluster.
     func drawHeading(row: Int, on canvas: inout Canvas) {
+        guard !logs.isSteady else { return LagPainter(in: layout, box).drawHeading(row: row, on: &canvas) }
         let committed = layout.slots.filter { $0.last <= logs.committed }
         let barEnd = layout.end(of: committed)
         canvas.fill(box.isASCII ? "=" : "━", row: row, columns: layout.boxes.lowerBound..<barEnd, style: .faint)
@@ -41,6 +42,7 @@ struct LogPainter {
     }
 
     func draw(_ log: Picture.Row, at row: Int, on canvas: inout Canvas) {
+        guard !logs.isSteady else { return LagPainter(in: layout, box).draw(log, at: row, on: &canvas) }
         let own = layout.slots.filter { $0.first <= log.last }
         var compacted: Range<Int>?
         for slot in own {
@@ -90,7 +92,7 @@ struct LogPainter {
         let style: Style =
             switch remark {
             case .removed, .unsyncedRemoval: .fault
-            case .receivesSnapshot, .copies, .progress: .plain.bold
+            case .receivesSnapshot, .copies, .progress, .lag: .plain.bold
             }
         canvas.write(text, row: row, column: start + 1, style: style)
     }

@@ -19,12 +19,15 @@ struct StorePainter {
         self.isFramed = isFramed
         let stores = logs.rows.compactMap { $0.store }
         var rest = area.columns.dropFirst()
-        let sizeWidth = stores.reduce("2 keys".count) { max($0, $1.size.count) } + 1
-        let hasSizes = logs.keys.isEmpty || !isFramed && rest.count >= sizeWidth + 3
+        let sizeWidth =
+            logs.isSteady ? "1000 behind ".count : stores.reduce("2 keys".count) { max($0, $1.size.count) } + 1
+        let hasSizes = logs.keys.isEmpty || logs.isSteady || !isFramed && rest.count >= sizeWidth + 3
         sizes = rest.prefix(hasSizes ? sizeWidth : 0)
         rest = rest.dropFirst(sizes.count)
         for (place, key) in logs.keys.enumerated() {
-            let longest = stores.reduce(key.width) { max($0, $1.values[place].text.width + 1) }
+            let longest =
+                logs.isSteady
+                ? max(6, key.width) : stores.reduce(key.width) { max($0, $1.values[place].text.width + 1) }
             let width = min(longest, max(StorePainter.textMax, rest.count / 2))
             guard width <= rest.count || place == 0 else { break }
             keys.append(rest.prefix(width + 1))
@@ -59,7 +62,7 @@ struct StorePainter {
         for (value, columns) in zip(store.values, keys) { canvas.write(value, row: row, columns: columns) }
         canvas.write(store.size, row: row, column: sizes.lowerBound, style: .faint, limit: sizes.count)
         // The number of keys stands for the values that have no room.
-        if let behind = store.values.firstIndex(where: { $0.isBehind }), behind >= keys.count {
+        if !logs.isSteady, let behind = store.values.firstIndex(where: { $0.isBehind }), behind >= keys.count {
             canvas.write(
                 "*" + store.size, row: row, column: area.column, style: .plain.bold.reversed, limit: 1 + sizes.count)
         }

@@ -49,7 +49,7 @@ extension News {
     /// `nil` for an outcome.
     var topicOfStep: Topic? {
         switch self {
-        case .reached(_, _, _, let call): .request(call)
+        case .remembered(_, _, let call), .reached(_, _, _, let call): .request(call)
         case .sent, .stored, .askedAgain, .retried, .committed(_, _, _, _, isStep: true), .forwardedRead,
             .checkedLeadership, .confirmedLeader:
             .call

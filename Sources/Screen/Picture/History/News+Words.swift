@@ -20,7 +20,9 @@ extension News {
         case .skipped(let node, let rule): "\(node) skipped the rule \"\(RuleLine.sentence(ofRule: rule))\"."
         case .load(let rate?): "A load of \(rate.of("write", "writes")) a second began."
         case .load(nil): "The load ended."
+        case .outage(let outage): "For \(outage.lengthText), clients got no answer."
         case .step(let step): step.text
+        case .remembered(let call, let node, _): "The client remembered \(node) as the leader, and sent it \(call)."
         case .reached(let call, let node, .direct, _): "\(call) reached the leader \(node)."
         case .reached(let call, let node, .atReplacedLeader, _): "\(call) reached the replaced leader \(node)."
         case .reached(let call, let node, .redirected(let origin), _): "\(origin) redirected \(call) to \(node)."
@@ -84,7 +86,8 @@ extension News {
     /// The parts of the text that come from a user.
     var quotes: [String] {
         switch self {
-        case .reached(let words, _, _, _), .sent(_, _, let words), .stored(_, let words, _), .retried(_, let words),
+        case .remembered(let words, _, _), .reached(let words, _, _, _), .sent(_, _, let words),
+            .stored(_, let words, _), .retried(_, let words),
             .askedAgain(_, let words), .committed(_, _, let words, _, _), .committedOlder(_, _, let words),
             .overwritten(_, let words?, _), .lost(let words, _, _, _, _), .duplicated(let words, _, _),
             .forwardedRead(let words, _, _), .checkedLeadership(_, let words), .step(.got(_, let words, _)),

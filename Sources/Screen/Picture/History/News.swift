@@ -18,9 +18,13 @@ package enum News: Hashable, Sendable {
     case skipped(NodeID, rule: String)
     /// The writes per second of a load; `nil` at its end.
     case load(Int?)
+    /// A time without an answer under traffic, when it has ended.
+    case outage(Outage)
     case step(StepNews)
 
     // Writes (paper §5.3).
+    /// A client has begun with the node that answered its last call, although that node can't serve it any more.
+    case remembered(String, NodeID, call: UInt64)
     case reached(String, leader: NodeID, Arrival, call: UInt64)
     case sent(NodeID, LogPosition, String)
     case stored(NodeID, String, leader: NodeID)

@@ -81,6 +81,13 @@ extension Reporter {
         }
     }
 
+    func news(in attempt: ClientAttempt, _ state: ClusterState, _ calls: RecentCalls) -> [News] {
+        guard let record = calls[attempt.call], !record.hasAttempt, calls.rememberedLeader(for: record) == attempt.to,
+            state.leader?.id != attempt.to || state[attempt.to]?.isAwake != true
+        else { return [] }
+        return [.remembered(record.call.request.brief, attempt.to, call: attempt.call)]
+    }
+
     func news(in answer: ClientReturn, _ state: ClusterState, _ calls: RecentCalls) -> [News] {
         guard Load.number(of: answer.client) == nil,
             let call = state.openCalls.first(where: { $0.call == answer.call && $0.client == answer.client })
@@ -174,6 +181,17 @@ extension RecentCalls {
     fileprivate func openRead(at nodes: NodeSet, in state: ClusterState) -> ClientCall? {
         let reads = records.filter { $0.result == nil && $0.call.request.isRead }
         return reads.last { $0.node.map(nodes.contains) ?? (state.isForeign || state.isWatched) }?.call
+    }
+
+    /// Returns the leader that has answered the previous call of a record's client (paper §8).
+    fileprivate func rememberedLeader(for record: Record) -> NodeID? {
+        let call = record.call
+        let earlier = records.filter { $0.call.client == call.client && $0.call.via == nil && $0.call.call < call.call }
+        guard let previous = earlier.last, previous.result?.isAnswer == true, call.request.readMode != .local else {
+            return nil
+        }
+        // A follower may have answered a read.
+        return earlier.contains { $0.node == previous.node && !$0.entries.isEmpty } ? previous.node : nil
     }
 
     /// Whether a later call of the same kind is open.

@@ -70,8 +70,9 @@ struct Reporter: Sendable {
             _ = fates.apply(event, before: state, recent)
             return [news]
         }
+        let outage = recent.demand.outage(endedBy: event).flatMap { $0.isUnderTraffic ? [News.outage($0)] : nil } ?? []
         let news =
-            faultNews(in: event, state) + raftNews(in: event, before: state, recent)
+            outage + faultNews(in: event, state) + raftNews(in: event, before: state, recent)
             + fates.apply(event, before: state, recent).map { .fate($0) }
         guard step?.isTold == false, !state.isForeign else { return news }
         step?.isTold = !news.isEmpty
@@ -111,6 +112,7 @@ struct Reporter: Sendable {
         case .node(let id, _, .raft(.skipped(let skipped))):
             return recent.rules.firstSkips[skipped.rule] == nil ? [.skipped(id, rule: skipped.rule)] : []
         case .lost(let lost) where !isLoaded || lost.reason == .dropped: return news(in: lost, at: event.at, state)
+        case .attempted(let attempt): return news(in: attempt, state, calls)
         case .returned(let answer): return news(in: answer, state, calls)
         case .sent(let sent) where !isLoaded:
             let message = sent.message
@@ -163,7 +165,7 @@ extension News {
     fileprivate init?(_ done: CommandDone, in state: ClusterState) {
         guard state.nodes.contains(where: { !$0.isStarting }) else { return nil }
         switch done.command {
-        case .client, .load, .freeze, .thaw, .step, .speed: return nil
+        case .client, .load, .chaos, .freeze, .thaw, .step, .speed: return nil
         case .nodes(.timeout, _), .nodes(.snapshot, _), .transfer, .members, .noop, .align, .timer:
             let text = done.command?.text { state.node($0)?.description ?? $0.description }
             self = .command(done.name, text ?? done.text)

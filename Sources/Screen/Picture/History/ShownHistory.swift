@@ -49,7 +49,7 @@ package struct ShownHistory: Sendable {
     package func tone(of line: History.Line) -> Tone {
         switch line.news {
         case .fault(let fault): fault.isRepair ? .plain : .fault
-        case .skipped: .fault
+        case .skipped, .outage: .fault
         case .won(_, let term, _), .elections(_, _, let term): .term(term)
         case let news where staleCount(in: news) > 0: .fault
         case let news: news.topicOfStep == nil ? .plain : .step

@@ -44,7 +44,7 @@ package struct WriteFate: Hashable, Sendable {
     }
 }
 
-/// The writes that were open or just answered when a fault came, and their fates.
+/// The writes that were open or just answered when a fault came, those that a node overwrites, and their fates.
 struct WriteFates: Sendable {
     private struct Watch: Sendable {
         let call: UInt64
@@ -57,14 +57,31 @@ struct WriteFates: Sendable {
 
     /// The oldest first.
     private var watches: [Watch] = []
+    /// The first entries of the latest writes whose fates were told.
+    private var told: [LogPosition] = []
+
+    private static let toldMax = 64
 
     /// The number of heartbeats for which an answered write counts as overtaken. The picture shows its client as long.
     private static let heartbeatsAfterAnswer: Int64 = 10
 
     /// Applies an event that `state` and `recent` don't include yet. Returns the fates that it decides.
     mutating func apply(_ event: Event, before state: ClusterState, _ recent: RecentEvents) -> [WriteFate] {
+        let fates = fates(in: event, before: state, recent)
+        if !fates.isEmpty { told = (told + fates.map { $0.entry }).suffix(WriteFates.toldMax) }
+        return fates
+    }
+
+    private mutating func fates(in event: Event, before state: ClusterState, _ recent: RecentEvents) -> [WriteFate] {
         let calls = recent.calls
         switch event.kind {
+        case .node(let id, _, .raft(.truncated(let truncated))) where !state.isForeign:
+            guard let log = state[id]?.log, state.settings?.rulesOff.isEmpty == true else { break }
+            return calls.all.filter { record in
+                record.entries.first.map {
+                    truncated.range.contains($0.index) && log.term(at: $0.index) == $0.term && !told.contains($0)
+                } ?? false
+            }.compactMap { fate(ofOverwritten: $0, state) }
         case .command(let command) where command.changesCluster || command.name == .drop:
             watches.removeAll { $0.fate != nil || $0.wasCommitted && state.leader != nil || calls[$0.call] == nil }
             let isThreat = command.isFault || command.has(.decidesLeader) || command.name == .drop
@@ -78,13 +95,21 @@ struct WriteFates: Sendable {
             }
             let known = recent.committed(in: state)
             return watches.indices.compactMap { index in
-                calls[watches[index].call].flatMap {
+                calls.all.last { $0.call.call == watches[index].call }.flatMap {
                     decide(index, $0, by: leader, committing: committed.to, after: known)
                 }
             }
         default: break
         }
         return []
+    }
+
+    /// Returns the fate of a write that a node removes. If no commit has decided it yet, it is watched (paper §5.4.2).
+    private mutating func fate(ofOverwritten record: RecentCalls.Record, _ state: ClusterState) -> WriteFate? {
+        watches.removeAll { $0.call == record.call.call }
+        watches.append(Watch(call: record.call.call))
+        guard let leader = state.leader else { return nil }
+        return decide(watches.count - 1, record, by: leader, committing: leader.commit, after: .zero)
     }
 
     private mutating func watch(_ recent: RecentEvents, at time: Instant, _ state: ClusterState) {

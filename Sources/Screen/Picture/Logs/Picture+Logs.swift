@@ -18,6 +18,8 @@ extension Picture {
         package var keys: [String] = []
         /// The entry that the user has scrolled to.
         package var chosen: LogIndex?
+        /// True under traffic. Each log is then one band, with its ``Lag`` as the remark.
+        package var isSteady: Bool = false
     }
 
     /// The logs from before the news that is being told. Painters keep their columns, so that nothing jumps meanwhile.
@@ -118,6 +120,7 @@ extension Picture {
         case copies(Int, of: Int)
         /// The leader's nextIndex and matchIndex for this follower (paper, Figure 2).
         case progress(next: LogIndex, match: LogIndex)
+        case lag(Lag)
 
         /// The remark in several lengths, the longest first.
         package var words: [String] {
@@ -128,6 +131,7 @@ extension Picture {
                     "its disk may still have \(entries.inWords)", "may still have \(entries.inWords)", "disk unknown",
                     "?",
                 ]
+            case .lag(let lag): lag.words
             case .receivesSnapshot(let share): ["snapshot \(share) %", "\(share) %"]
             case .copies(let count, let all):
                 [
@@ -164,7 +168,7 @@ extension Picture.Logs {
 }
 
 extension ClusterView {
-    var logs: Picture.Logs { logs(of: state.nodes, isOwn: false) }
+    var logs: Picture.Logs { isUnderTraffic ? steadyLogs : logs(of: state.nodes, isOwn: false) }
 
     /// Returns a table with one node's log, which depends on no other node.
     func ownLog(of node: NodeState) -> Picture.Logs { logs(of: [node], isOwn: true) }

@@ -7,7 +7,7 @@ extension Picture {
     package struct Store: Hashable, Sendable {
         /// A value for each of ``Logs/keys``.
         package let values: [Value]
-        /// The number of keys in words.
+        /// The number of keys in words; under traffic, how far the store is behind.
         package let size: String
     }
 
@@ -77,6 +77,13 @@ package struct StoreComparison {
             if let key = (changed + newest.someKeys + store.someKeys).first(where: differs) { keys.append(key) }
         }
         return keys
+    }
+
+    /// Returns these keys, and then the first ones in ascending order.
+    func steadyKeys(after preferred: [Bytes]) -> [Bytes] {
+        let first = preferred.filter(exists)
+        let others = newest?.keys(limit: StoreComparison.columnsMax / 2) ?? []
+        return first + others.filter { !first.contains($0) }
     }
 
     /// All keys that are known on any node, the most recently changed first.

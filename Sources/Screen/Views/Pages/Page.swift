@@ -13,8 +13,6 @@ package enum Page: Hashable, Sendable {
     case message(UInt64, sentAt: Int?)
     /// The entries of all logs, and the nodes that have them.
     case entries
-    /// The clients' calls and their answers.
-    case operations
     /// The keys of the store that a client listed last.
     case keys
     /// The options of the protocol.
@@ -83,8 +81,7 @@ package enum Page: Hashable, Sendable {
         case .message(let number, let index):
             MessagePages(moment: moment).lines(of: number, sentAt: index, columns: columns)
         case .entries: EntriesPage(moment: moment).lines
-        case .operations: ClientsPage(moment: moment).lines(columns: columns)
-        case .keys: ClientsPage(moment: moment).keysLines
+        case .keys: KeysPage(moment: moment).lines
         case .options:
             (moment.setup.limits[.options].map { [Line($0, .faint)] } ?? []) + OptionsPage(moment: moment).lines
         case .rules: RulesPage(moment: moment).lines
@@ -98,13 +95,24 @@ package enum Page: Hashable, Sendable {
         text + String(repeating: " ", count: max(1, width - Glyph.width(of: text)))
     }
 
+    /// Returns `text`, cut or padded to exactly `width` columns, of which at least the last one is blank.
+    static func fitted(_ text: String, to width: Int) -> String {
+        var fitted = ""
+        var taken = 0
+        for glyph in Glyph.all(in: text) {
+            guard taken + glyph.width < width else { break }
+            fitted += glyph.text
+            taken += glyph.width
+        }
+        return fitted + String(repeating: " ", count: width - taken)
+    }
+
     package var title: String {
         switch self {
         case .node(let node): "\(node)"
         case .messages: "Messages in flight"
         case .message(let number, _): "Message #\(number)"
         case .entries: "Entries"
-        case .operations: "Clients"
         case .keys: "Keys"
         case .options: "Options"
         case .rules: "Rules"
@@ -119,7 +127,6 @@ package enum Page: Hashable, Sendable {
         switch self {
         case .node: "open"
         case .messages, .message: "details"
-        case .operations: "the cause"
         case .keys: "read its value"
         case .options: "change"
         case .rules: "last use"

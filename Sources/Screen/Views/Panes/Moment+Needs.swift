@@ -18,6 +18,7 @@ extension Moment {
         let isCrowded = hasLessonText && size.rows < 26 || needs.hasTable && size.rows == 2 * needs.nodes + 3
         needs.hasHeadline = display.hasSentence && !isCrowded
         needs.history = historyShare
+        needs.hasClients = run.viewport.showsClients
         needs.storeWidthMax = storeWidthMax
         return needs
     }

@@ -5,7 +5,7 @@ import Picture
 import RaftCore
 import RaftEvents
 
-/// The table of nodes in the pane Cluster, in the words of their cards. Below it are charts, where there is room.
+/// The table of nodes in the pane Cluster, in the words of their cards.
 struct NodeTable: View {
     let moment: Moment
     let cards: [Picture.Card]
@@ -71,10 +71,6 @@ struct NodeTable: View {
             _ = write(columns.map { $0.values[place] }, row: row, style: node.isRunning ? .plain : .faint, on: &canvas)
             canvas.write(status(of: card, node, width: room), row: row, column: start, limit: room, cutMark: "…")
         }
-        // In the past, a chart's last bar would count later events.
-        if area.size.rows >= cards.count + 4, !moment.isPast {
-            drawCharts(row: area.row + cards.count + 2, on: &canvas)
-        }
     }
 
     /// Returns the card's timer and its fact. If only one fits, a follower that has nothing unusual keeps its timer.
@@ -97,20 +93,6 @@ struct NodeTable: View {
         return isCalm ? timer : [(card.factWords.fitting(width) ?? "", style)]
     }
 
-    /// Draws commits per second and elections as small bar charts.
-    private func drawCharts(row: Int, on canvas: inout Canvas) {
-        let width = min(60, area.size.columns - 20)
-        let statistics = moment.run.chronicle.statistics
-        let rate = RateText.plain((statistics.perSecond({ $0.commits }, at: now) * 10).rounded() / 10)
-        let commits = Spark.line(statistics.series({ $0.commits }, width, until: now), isASCII: symbols.isASCII)
-        let elections = Spark.line(statistics.series({ $0.elections }, width, until: now), isASCII: symbols.isASCII)
-        let lines: [StyledText] = [
-            [("commits/s ", .faint), ("\(commits) \(rate)", .plain)], [("elections ", .faint), (elections, .faint)],
-        ]
-        for (row, line) in zip(row..., lines) {
-            canvas.write(line, row: row, column: area.column + 1, limit: area.size.columns - 1)
-        }
-    }
 }
 
 extension Picture.Card {

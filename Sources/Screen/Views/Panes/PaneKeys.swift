@@ -20,6 +20,9 @@ struct PaneKeys {
         let isOnOwnRule = layout.isFramed || viewport.focus == .history
         if !isAtHome, !isOnOwnRule { owner = viewport.isOnMessages ? " Messages:" : " \(viewport.focus.title):" }
         let turnsPages = layout.enlarged != nil && !moment.activity.isScript
+        let zoom = viewport.chartZoom > 0 ? ("Page Down", "zoom in") : ("Page Up", "zoom out")
+        var ofChart: [(name: String, effect: String)] = [("Left", "earlier fault")]
+        if moment.presentation?.isSilent != false { ofChart.append(zoom) }
         let own: [(name: String, effect: String)] =
             switch viewport.focus {
             case .cluster where viewport.isOnMessages: [("Enter", "list them")]
@@ -27,6 +30,9 @@ struct PaneKeys {
             case .logs where viewport.chosenEntry?.rawValue == moment.run.firstEntry: []
             case .logs: [(turnsPages ? "Page Up" : "Left", "older")]
             case .store: layout.enlarged == nil ? [] : [("Down", "scroll"), ("End", "last")]
+            case .clients where layout.enlarged != nil && !moment.run.shownCalls.operations.isEmpty:
+                [("Down", "older call"), ("Enter", "why")] + ofChart
+            case .clients: ofChart
             case .history: [("Up", "older"), ("Enter", moment.showsEvents ? "why" : "go there")]
             }
         keys += own

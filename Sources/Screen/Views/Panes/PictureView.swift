@@ -20,9 +20,14 @@ package struct PictureView: View {
         self.room = room
         area = Rect(
             row: room.row, column: 0, size: Size(rows: room.size.rows - moment.counterRows, columns: room.size.columns))
-        let needs = moment.needs(in: area.size)
-        let usual = Layout(area, needs)
+        var needs = moment.needs(in: area.size)
+        var usual = Layout(area, needs)
         let viewport = moment.run.viewport
+        // In a small window, the chart gives way while the user looks at the ring or at the messages of the past.
+        if needs.hasClients, !usual.isFramed, moment.needsRing || moment.isPast && viewport.focus != .clients {
+            needs.hasClients = false
+            usual = Layout(area, needs)
+        }
         let hasPlace = usual.panes[viewport.focus] != nil || viewport.focus == .history && usual.historyRows > 0
         let isEnlarged = (viewport.isZoomed || !hasPlace) && !(moment.needsRing && viewport.focus != .cluster)
         let headlineRows = isEnlarged && viewport.focus == .history ? moment.wholeHeadlineRows(in: area.size) : 0
@@ -57,8 +62,11 @@ package struct PictureView: View {
         }
         if moment.historyShare == .none { notes[.history] = "is hidden: S shows it" }
         drawFrames(notes: notes, on: &canvas)
+        clients?.draw(titleStyle: titleStyle(of: .clients), on: &canvas)
         if moment.counterRows > 0 { drawPromises(row: area.rows.upperBound - layout.historyRows, on: &canvas) }
     }
+
+    package var clients: ClientsPane? { ClientsPane(moment, layout, options) }
 
     private func table(of picture: Picture) -> NodeTable? {
         layout.table.map { NodeTable(moment: moment, cards: picture.cards, area: $0) }
@@ -97,6 +105,7 @@ package struct PictureView: View {
             return key
         }
         if row == place.row, layout.isFramed || pane != .cluster { return .title(pane) }
+        if pane == .clients { return clients?.target(row: row, column: column) ?? .pane(pane) }
         return item(in: pane, row: row, column: column) ?? .pane(pane)
     }
 
@@ -167,19 +176,5 @@ extension Moment {
         presentation?.promises.map { $0.count(at: run.past?.index ?? .max) }.map {
             "promised \($0.promised), lost \($0.lost)"
         }
-    }
-
-    /// The target rate of the load (steady writes by clients), and its actual rate.
-    package var loadNote: String {
-        guard let load = clusterState.load else { return "" }
-        let through = Int(run.chronicle.statistics.perSecond({ $0.loaded }, at: run.now).rounded())
-        return "load \(load.rate.grouped)/s: \(through.grouped)/s done"
-    }
-}
-
-extension Int {
-    /// The number with separated thousands: `10,000`.
-    fileprivate var grouped: String {
-        self < 1_000 ? "\(self)" : (self / 1_000).grouped + "," + String("\(1_000 + self % 1_000)".dropFirst())
     }
 }

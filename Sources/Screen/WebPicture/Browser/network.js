@@ -99,8 +99,8 @@ class NetworkView {
         htmlOf('span', 'unseen', `The side of ${nodes.join(', ')}: `), htmlOf('b', '', share), ' ', verdict)
       place(label, area => ring.sideCost(area, nodes))
     }
-    for (const { node, request, look, answer } of clients.filter(({ node }) => ring.places.has(node))) {
-      const tag = htmlOf('p', `client ${look}`, htmlOf('small', '', `client at ${node}`), htmlOf('span', '', request), htmlOf('b', '', wordsWithin(answer, 10)))
+    for (const { node, request, look, answer } of clients) {
+      const tag = htmlOf('p', `client ${look}`, htmlOf('small', '', node ? `client at ${node}` : 'client'), htmlOf('span', '', request), htmlOf('b', '', wordsWithin(answer, 10)))
       // A screen reader has the list of calls.
       tag.setAttribute('aria-hidden', true)
       place(tag, area => ring.tagCost(area, node))

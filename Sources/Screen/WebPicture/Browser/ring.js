@@ -100,6 +100,8 @@ class Ring {
   tagCost(area, node) {
     const gapTo = ({ x, y }) => Math.hypot(Math.max(0, Math.abs(x - area.x) - area.halfX), Math.max(0, Math.abs(y - area.y) - area.halfY))
     const own = this.places.get(node), { em } = this
+    // A client that looks for a leader stays near all nodes.
+    if (!own) return [...this.places.values()].reduce((sum, place) => sum + gapTo(place) ** 2, 0)
     if (gapTo(own) > this.radius + 4 * em) return Infinity
     const crossings = this.seats.filter(other => other !== node).flatMap(other =>
       [.2, .5].filter(share => gapTo(pointBetween(...this.way(node, other), share)) < em))

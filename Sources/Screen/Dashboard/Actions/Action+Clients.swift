@@ -1,0 +1,118 @@
+import ClusterControl
+import KeyValue
+import Moment
+import Picture
+import RaftCore
+import RaftEvents
+import Views
+
+// Traffic, chaos, and the pane that shows what they cost the clients.
+
+extension Action {
+    static let clients: [Action] = [
+        Action(
+            "traffic", keys: "&", needs: .load,
+            does: "Start steady traffic in real time, or stop it and return to the earlier pace.",
+            while: { !$0.activity.isTask }
+        ) { $0.toggleTraffic() }
+        .label(.bar) { !$0.isLive ? nil : $0.run.present.load == nil ? "traffic" : "stop" }
+        .label(.help) { $0.run.present.load == nil ? "Start traffic, and see what faults cost it" : "Stop the traffic" }
+        .label(.browser) { $0.run.present.load == nil ? "traffic" : "stop traffic" },
+        Action(
+            "chaos", keys: "%", needs: .chaos, does: "Start or stop chaos: a random fault every few seconds.",
+            while: { !$0.activity.isTask }
+        ) { $0.order(.chaos(isOn: !$0.classroom.stage.hasChaos)) }
+        .label(.bar) { $0.classroom.stage.hasChaos ? "end chaos" : $0.isLive && $0.run.hasTraffic ? "chaos" : nil }
+        .label(.help) {
+            $0.classroom.stage.hasChaos ? "End the chaos" : "Start chaos: a random fault every few seconds"
+        },
+        opening(
+            "clients", key: "a",
+            does: """
+                Go to the pane Clients, or close it. There, Left and Right go from one fault to the next, Page Up and \
+                Page Down zoom, and + lists the calls.
+                """
+        ) { $0.toggleClients() },
+        Action("close-clients", keys: "q", while: { $0.isInClients }) { $0.run.viewport.showClients(false) }
+            .label(.barEnd, text: "close"),
+    ]
+}
+
+extension Moment {
+    /// True while the pane Clients has the focus.
+    var isInClients: Bool { lens == nil && run.viewport.focus == .clients }
+}
+
+extension Model {
+    /// A rate at which the past keeps more than a minute.
+    private static let traffic = Load(rate: 40)
+
+    /// Traffic belongs to the present, so the key begins no what-if.
+    fileprivate mutating func toggleTraffic() {
+        guard present.load == nil else {
+            effects.append(.perform(.load(nil)))
+            return restoreSpeedAfterTraffic()
+        }
+        run.returnToPresent()
+        order(.load(Model.traffic))
+        guard effects.contains(.perform(.load(Model.traffic))) else { return }
+        run.viewport.showClients(true)
+        guard setup.limits[.clock] == nil else { return }
+        setup.speedBeforeTraffic = setup.speedBeforeTraffic ?? setup.slowsTo ?? setup.speed
+        setSpeed(1)
+        if present.rate == 0, !effects.contains(.perform(.thaw)) { perform(.thaw) }
+    }
+
+    mutating func restoreSpeedAfterTraffic() {
+        if let speed = setup.speedBeforeTraffic.take() { setSpeed(speed) }
+    }
+
+    private mutating func setSpeed(_ rate: Double) {
+        setup.speed = rate
+        setup.slowsTo = nil
+        effects.append(.perform(.speed(rate)))
+    }
+
+    fileprivate mutating func toggleClients() {
+        guard !moment.isInClients else { return run.viewport.showClients(false) }
+        run.show(nil)
+        run.viewport.showClients(true)
+        run.viewport.focus = .clients
+    }
+
+    /// Shows a moment that the user has chosen in the chart. A fault or a repair within a column of it takes its place.
+    mutating func showMoment(at time: Instant) {
+        func distance(to other: Instant) -> Double { abs((other - time).seconds) }
+        let marks = run.chronicle.service.marks(since: time - ServiceLog.slotLength).map { $0.at }
+        let near = marks.filter { distance(to: $0) < ServiceLog.slotLength.seconds }
+        guard run.showMoment(at: near.min { distance(to: $0) < distance(to: $1) } ?? time) else {
+            return reject("that moment is no longer kept: choose one where the time axis has a line")
+        }
+        noteChosenMoment()
+    }
+
+    mutating func goToIncident(isEarlier: Bool) {
+        if !isEarlier {
+            guard moment.isPast else { return say(Run.presentNotice) }
+            run.goToLaterIncident()
+        } else if !run.goToEarlierIncident() {
+            return say("no earlier fault or outage is kept")
+        }
+        noteChosenMoment()
+    }
+
+    private mutating func noteChosenMoment() {
+        guard moment.isPast else { return }
+        run.viewport.isZoomed = false
+        guard !overlays.hasConsole else { return }
+        let keepsFilling = run.hasTraffic && present.rate > 0 && setup.limits[.clock] == nil
+        say(") steps on from here" + (keepsFilling ? "; Space freezes the traffic, which pushes this moment out" : ""))
+    }
+
+    /// Shows a longer time for a negative step, and otherwise a shorter one.
+    mutating func zoomChart(by step: Int) {
+        run.viewport.chartZoom = max(0, min(run.viewport.chartZoom - step.signum(), ServiceChart.zooms.count - 1))
+        let column = ServiceLog.slotLength * Int64(ServiceChart.zooms[run.viewport.chartZoom])
+        if !overlays.hasConsole { say("a column of the chart is \(column.inWords)") }
+    }
+}

@@ -1,0 +1,289 @@
+import Canvas
+import ClusterControl
+import Effort
+import EffectRunner
+import KeyValue
+import Painter
+import RaftCore
+import RaftEvents
+import ScreenSupport
+import Testing
+import Views
+
+@testable import Dashboard
+@testable import Moment
+@testable import Picture
+
+struct ClientsPaneTests {
+    private static let large = Size(rows: 40, columns: 120)
+
+    /// Returns a session in which the leader was killed a second ago, under traffic.
+    private func failover(size: Size = large) -> SimulatedSession {
+        let session = SimulatedSession(size: size)
+        session.type("&X", every: 1)
+        return session
+    }
+
+    @Test("one key starts traffic in real time, and brings the earlier pace back")
+    func trafficKey() {
+        let session = SimulatedSession(isPaced: true)
+        session.type("&", every: 1)
+        #expect(session.present.load?.rate == 40 && session.present.rate == 1 && session.model.slowdown == 1)
+        #expect(session.screen.contains(/Clients +\d\d writes acknowledged, none lost/))
+        session.type("&", every: 0.2)
+        #expect(session.present.load == nil && session.present.rate == 0.1 && session.screen.contains("AUTO"))
+        #expect(session.screen.contains("Clients"), "the chart stays for the discussion")
+        session.press(.escape, andWait: 0.1)
+        #expect(!session.screen.contains("Clients"))
+    }
+
+    @Test(
+        "load off also ends the key's real time, and a typed speed stays",
+        arguments: [([String](), 0.1), (["speed 2"], 2.0)])
+    func typedEnd(lines: [String], rate: Double) {
+        let session = SimulatedSession(isPaced: true)
+        session.type("&", every: 0.3)
+        for line in lines + ["load off"] { session.type(":\(line)\n") }
+        #expect(session.present.load == nil && session.present.rate == rate)
+    }
+
+    @Test("a typed load keeps the pace, and a lesson or a reset during the key's traffic gets the earlier one")
+    func pace() {
+        let typed = SimulatedSession(isPaced: true)
+        typed.command("load 20/s")
+        #expect(typed.present.rate == 0.1 && typed.screen.contains("Clients"))
+        for line in ["lesson election", "reset"] {
+            let session = SimulatedSession(isPaced: true)
+            session.type("&", every: 0.3)
+            session.type(":\(line)\n")
+            if session.model.overlays.top != nil { session.press(.enter) }
+            session.wait(1)
+            #expect(session.present.load == nil && session.model.setup.usualSpeed == 0.1, "\(session.screen)")
+        }
+    }
+
+    @Test(
+        "the chart's rates, waits and outages equal those computed from the events", .long,
+        arguments: Effort.rounds(4, thorough: 20))
+    func arithmetic(seed: UInt64) throws {
+        let session = SimulatedSession(seed: seed, nodes: seed.isMultiple(of: 2) ? 3 : 5)
+        session.command("latency 12ms")
+        session.type("&%", every: 10)
+        let run = session.model.run
+        var starts: [UInt64: Instant] = [:]
+        var answers: [(start: Instant, end: Instant)] = []
+        for event in run.chronicle.timeline {
+            if case .called(let call) = event.kind { starts[call.call] = event.at }
+            guard case .returned(let answer) = event.kind, answer.result == .ok else { continue }
+            answers.append((try #require(starts[answer.call]), event.at))
+        }
+        let chart = ServiceChart(
+            run.chronicle.service, run.chronicle.recent, now: run.now, shown: nil, width: 200, zoom: 0)
+        for (index, column) in chart.columns.enumerated() {
+            let waits = answers.filter { (chart.time(at: index)..<chart.time(at: index + 1)).contains($0.end) }
+                .map { 1_000 * ($0.end - $0.start).seconds }
+            #expect(chart.rate(at: index) == Double(4 * waits.count))
+            #expect(abs((column.calls.wait ?? 0) * Double(waits.count) - waits.reduce(0, +)) < 0.001)
+        }
+        // At 40 calls a second, the next call begins at most 25 ms after an answer.
+        let gaps = zip(answers, answers.dropFirst()).map { (end: $1.end, length: ($1.end - $0.end).seconds) }
+        let outages = chart.outages.dropLast(chart.isOutageOpen ? 1 : 0)
+        #expect(Set(gaps.filter { $0.length > 0.2 }.map(\.end)).isSubset(of: outages.map(\.end)))
+        for outage in outages {
+            let gap = try #require(gaps.first { $0.end == outage.end })
+            #expect(outage.length.seconds > 0.174 && (0...0.0251).contains(gap.length - outage.length.seconds))
+        }
+        let told = run.chronicle.narrator.history.lines.compactMap {
+            if case .outage(let one) = $0.news { one } else { nil }
+        }
+        #expect(told == Array(outages) && answers.count > 600)
+    }
+
+    @Test("an outage has its length while it lasts, and then a line in the history")
+    func outage() {
+        let session = SimulatedSession(nodes: 3, size: Self.large)
+        session.type("&", every: 0.5)
+        session.type(":kill 1 2\n")
+        session.wait(1.5)
+        #expect(session.screen.contains(/no answer for 1\.5 s so far/), "\(session.screen)")
+        #expect(session.screen.contains("n1,n2 killed") && session.screen.contains(/n2 .*down/))
+        session.command("revive 1")
+        session.wait(0.5)
+        #expect(session.screen.contains(/For [12]\.\d s, clients got no/) && !session.screen.contains("so far"))
+    }
+
+    @Test("idle time, slow links and a write that only a cut-off node has failed are no outage")
+    func noOutage() {
+        let session = SimulatedSession(nodes: 3)
+        session.command("option checkquorum off", "isolate \(session.leader)")
+        let old = session.model.present.leaders.last?.id.rawValue ?? 0
+        session.command("load 1/s")
+        session.wait(0.4)
+        session.type(":set x 1 via \(old)\n")
+        session.wait(3)
+        session.command("load off", "heal", "option election-timeout 1s..2s", "latency 150ms", "set y 1")
+        session.wait(1)
+        let run = session.model.run
+        let lengths = run.chronicle.service.outages(since: .zero).map(\.length.seconds)
+        #expect(lengths.allSatisfy { $0 < 0.15 } && run.present.acknowledgedWrites >= 4, "\(lengths)")
+    }
+
+    @Test("clients that have given up end an outage, and no stale read does")
+    func givingUp() {
+        let session = SimulatedSession(nodes: 3)
+        session.command("kill 1 2", "set x 1", "get x local via 3")
+        session.wait(8)
+        #expect(session.model.run.chronicle.service.outages(since: .zero).map(\.lengthText) == ["5.0 s"])
+    }
+
+    @Test("at 120x40 all panes fit, and at 80x24 roles, terms and commit indices stay in sight")
+    func layout() throws {
+        let wide = failover()
+        #expect(Set(BodyView(wide.model.moment).picture.layout.panes.keys) == Set(Pane.allCases))
+        let small = failover(size: Size(rows: 24, columns: 80))
+        let leader = try #require(small.present.leader)
+        for words in [
+            "\(leader.id) ★ LEADER", "term \(leader.term)", "commit \(leader.commit) ", "killed", "no answer",
+        ] {
+            #expect(small.screen.contains(words), "\(small.screen)")
+        }
+    }
+
+    @Test("on a phone's screen, the roles are shortened to words that can still be read")
+    func narrowStrip() {
+        let screen = failover(size: Size(rows: 30, columns: 44)).screen
+        for role in ["LEAD", "foll", "down"] { #expect(screen.contains(" \(role) "), "\(screen)") }
+    }
+
+    @Test("the pane draws at any size, in ASCII too", .long, arguments: [1, 5, 9])
+    func sizes(nodes: Int) {
+        let session = SimulatedSession(nodes: nodes)
+        session.type("&%", every: 2)
+        session.model.setup.isASCII = true
+        for keys in ["a", "+", "+b", "("] {
+            session.type(keys)
+            for rows in [12, 13, 17, 24, 30, 40, 70] {
+                for columns in [40, 59, 80, 107, 120, 220] {
+                    session.send(.resized(Size(rows: rows, columns: columns)))
+                    #expect(
+                        session.screen.contains("Clients") && session.screen.allSatisfy(\.isASCII), "\(session.screen)")
+                }
+            }
+        }
+    }
+
+    @Test("a click on an outage, or a and Left, lead to the fault, from where the steps reach the election")
+    func past() throws {
+        for usesMouse in [true, false] {
+            let session = failover()
+            if usesMouse {
+                let rows = session.screen.split(separator: "\n", omittingEmptySubsequences: false)
+                let row = try #require(rows.firstIndex { $0.contains("▲no answer") })
+                let column = rows[row].prefix { $0 != "▲" }.count + 3
+                session.press(.mouse(Mouse(.press, row: row, column: column)))
+            } else {
+                session.type("a")
+                session.press(.left)
+            }
+            #expect(session.model.moment.isPast && session.model.moment.clusterState.leader == nil, "\(session.screen)")
+            for _ in 1...20 where session.model.moment.clusterState.leader == nil { session.type(")") }
+            #expect(session.model.moment.isPast && session.model.moment.clusterState.leader != nil)
+        }
+    }
+
+    @Test("an outage of a minute ago can still be opened", .long)
+    func minute() {
+        let session = failover()
+        session.wait(65)
+        session.type("a")
+        session.press(.left)
+        #expect(session.model.moment.isPast && session.screen.contains("▲no answer"), "\(session.screen)")
+    }
+
+    @Test("a what-if has the chart up to its beginning, and the real nodes keep theirs")
+    func whatIf() {
+        let session = failover()
+        session.type("a")
+        session.press(.left)
+        session.press(.tab)
+        session.press(.left)
+        session.command("pause 2")
+        #expect(session.model.run.isWhatIf && session.screen.contains("n2 paused"), "\(session.screen)")
+        session.press(.escape, andWait: 0.1)
+        session.type("qq", every: 0.5)
+        let marks = session.model.run.chronicle.service.marks(since: .zero)
+        #expect(marks.count == 1 && marks[0].words[0].hasSuffix("killed"))
+    }
+
+    @Test("under traffic the columns of Logs and Store keep their places, and say how far a node is behind")
+    func steadyPanes() {
+        let session = SimulatedSession(size: Self.large)
+        session.type("&", every: 3)
+        let follower = session.leader % 5 + 1
+        session.command("isolate \(follower)")
+        var shapes: Set<[String]> = []
+        for _ in 1...10 {
+            session.wait(0.05)
+            let rows = session.screen.split(separator: "\n").filter { $0.contains(/keeps up|behind|load-/) }
+            shapes.insert(rows.map { $0.replacing(/\d/, with: "0").replacing(/[▌ ]/, with: "_") + "" })
+        }
+        #expect(shapes.count == 1 && shapes.first?.count == 6)
+        let lag =
+            (session.present.leader?.commit.rawValue ?? 0) - (session.present[NodeID(follower)]?.log.last.rawValue ?? 0)
+        #expect(lag > 30 && session.screen.contains(" \(lag) behind"), "\(session.screen)")
+        session.type(" ", every: 0.1)
+        #expect(!session.screen.contains("keeps up"), "a frozen screen has the entries")
+    }
+
+    @Test("the enlarged pane lists the calls, and Enter explains the chosen one")
+    func calls() {
+        let session = SimulatedSession()
+        session.command("set colour blue", "get colour")
+        session.type("a+")
+        #expect(session.screen.contains(/▌c1 +get colour +ok blue/), "\(session.screen)")
+        session.press(.down)
+        #expect(session.model.screen.chosenLine?.contains("set colour blue") == true)
+        session.press(.enter)
+        #expect(session.screen.contains("Why") && session.screen.contains("set colour blue"))
+        session.press(.escape, andWait: 0.1)
+        session.type("q", every: 0.5)
+        #expect(!session.hasQuit && !session.screen.contains("Clients"))
+    }
+
+    @Test("the load's rate is in a corner while the pane is closed")
+    func corner() {
+        let session = SimulatedSession(size: Self.large)
+        session.type("&", every: 1.5)
+        #expect(!session.screen.contains("/s done"))
+        session.type("aa", every: 0.5)
+        #expect(session.screen.contains("load 40/s: 40/s done"), "\(session.screen)")
+    }
+
+    @Test("< reads the selected node's own copy of the last key, and the client's box says that it is stale")
+    func staleRead() {
+        let session = SimulatedSession(nodes: 3)
+        let follower = session.leader % 3 + 1
+        session.command("set colour blue", "isolate \(follower)", "set colour red")
+        session.type("\(follower)<", every: 0.1)
+        #expect(session.screen.contains("read colour at n\(follower), skipping Raft's check"), "\(session.screen)")
+        #expect(
+            session.screen.contains("→ blue: STALE") || session.screen.contains(/client.*\n.*STALE/),
+            "\(session.screen)")
+    }
+
+    @Test("a client says that it remembers a replaced leader, and the write that it sent there gets its fate")
+    func remembered() {
+        let session = SimulatedSession(size: Self.large)
+        session.command("option checkquorum off", "set a 1")
+        let old = session.leader
+        session.command("isolate \(old)", "set b 1 via \(old) as c2")
+        session.type(":set a 2\n")
+        session.wait(0.1)
+        func texts() -> [String] { session.model.run.chronicle.narrator.history.lines.map(\.news.text) }
+        #expect(texts().contains("The client remembered n\(old) as the leader, and sent it set a 2."), "\(texts())")
+        session.wait(1)
+        session.command("heal")
+        #expect(texts().count { $0.hasPrefix("b←1 was lost") } == 1, "\(texts())")
+        #expect(texts().count { $0.hasPrefix("The first a←2 didn't survive") } == 1, "\(texts())")
+    }
+}
