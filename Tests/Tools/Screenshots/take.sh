@@ -56,6 +56,18 @@ wait_for 'recording saved'
 Tests/Tools/Screenshots/animate.py "$recording" assets/dashboard.gif
 rm "$recording"
 
+# The README's demo of traffic: a follower dies, then the leader, and then a third node.
+open_dashboard 120 40
+press '&'
+sleep 4
+for line in 'kill 5' 'kill leader' 'kill leader' 'revive 5'; do
+    type_line "$line"
+    sleep 3.5
+done
+sleep 2
+type_line "screenshot $PWD/assets/clients.svg"
+wait_for 'screenshot saved to'
+
 # The panes with long logs, several keys, and a node that is behind.
 open_dashboard 120 40 --speed 1
 keys=(x alice bob y z carol)
