@@ -1,3 +1,4 @@
+import CSupport
 import ClusterControl
 import EffectRunner
 import Dashboard
@@ -42,11 +43,13 @@ package final class Session: @MainActor EffectRunner {
     private var hasLostProgress = false
     /// Until then, events are read in batches, because many have arrived.
     private var busyUntil = ContinuousClock.now
+    private var nextTrim = ContinuousClock.now
 
-    /// Under traffic, or if `busyCount` events arrive at once, there is a pause of `busyPause` nanoseconds before each reading for the
-    /// next second. Without it, the program would wake up for every few events.
+    /// Under traffic, or if `busyCount` events arrive at once, there is a pause of `busyPause` nanoseconds before each
+    /// reading for the next second. Without it, the program would wake up for every few events.
     private static let busyCount = 50
     private static let busyPause: Int64 = 5_000_000
+    private static let trimInterval = Duration.seconds(5)
 
     /// Opens a cluster, and runs until the user quits.
     ///
@@ -108,6 +111,7 @@ package final class Session: @MainActor EffectRunner {
                 if stage.workbench != nil { try interface.show() }
             }
             if isOver { break }
+            trimMemory()
             standardInput = wait()
         }
         let hasProblems = interface.finish()
@@ -166,6 +170,14 @@ package final class Session: @MainActor EffectRunner {
         let delays = [interface.delay, stage.delay(at: present.rate, pace: pace)]
         return RealTime.wait(
             forReadable: descriptors + [cluster?.eventDescriptor ?? -1], nanoseconds: delays.compactMap { $0 }.min())[0]
+    }
+
+    /// Returns free memory to the system. Under traffic, the dropped parts of the past leave ever more holes in the heap.
+    private func trimMemory() {
+        let now = ContinuousClock.now
+        guard now < busyUntil, now >= nextTrim else { return }
+        allocator_trim()
+        nextTrim = now + Session.trimInterval
     }
 
     package func settle() {

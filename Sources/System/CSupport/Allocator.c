@@ -15,6 +15,10 @@ bool allocator_keep_little(void) {
     int isGivenBack = mallopt(M_TRIM_THRESHOLD, 256 << 10);
     return areFew && areApart && isGivenBack;
 }
+
+void allocator_trim(void) { malloc_trim(0); }
 #else
 bool allocator_keep_little(void) { return false; }
+
+void allocator_trim(void) {}
 #endif
