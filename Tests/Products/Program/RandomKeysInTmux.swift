@@ -57,7 +57,8 @@ struct RandomKeysInTmux {
         try settle(tmux)
         // The screen may be read while it is drawn, or while a lesson starts.
         return try tmux.wait("the picture or the panes") { screen in
-            let hasPanes = screen.contains(" Logs ") || screen.contains("last commit")
+            // The keys may have started traffic, whose chart can take the room of the logs.
+            let hasPanes = [" Logs ", "last commit", " Clients  "].contains { screen.contains($0) }
             return hasPanes && showsWayOut(screen)
         }
     }
