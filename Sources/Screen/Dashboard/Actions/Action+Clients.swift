@@ -58,7 +58,7 @@ extension Model {
         guard effects.contains(.perform(.load(Model.traffic))) else { return }
         run.viewport.showClients(true)
         guard setup.limits[.clock] == nil else { return }
-        setup.speedBeforeTraffic = setup.speedBeforeTraffic ?? setup.slowsTo ?? setup.speed
+        setup.speedBeforeTraffic = setup.speedWithoutTraffic
         setSpeed(1)
         if present.rate == 0, !effects.contains(.perform(.thaw)) { perform(.thaw) }
     }

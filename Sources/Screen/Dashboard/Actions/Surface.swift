@@ -62,9 +62,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     /// The keys from "console" to "cut" are always there in free use, so that they keep their places.
     private static let usualBar = [
         "answer", "next", "back", "futures", "console", "write", "kill", "partition", "cut", "heal", "traffic", "chaos",
-        "message", "mode",
-        "lessons", "resize", "freeze", "earlier", "later", "first", "now", "earlier-sentence", "picture", "diagram",
-        "slower", "faster", "reset", "filter", "undo", "node-view", "checks", "command",
+        "message", "mode", "lessons", "resize", "freeze", "earlier", "later", "first", "now", "earlier-sentence",
+        "picture", "diagram", "slower", "faster", "reset", "filter", "undo", "node-view", "checks", "command",
     ]
 
     private static let pastBar = ["kill-leader", "kill", "message", "earlier", "later", "earlier-sentence"]
@@ -90,8 +89,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     /// The keys that a lecture needs. The README lists the same ones.
     private static let lectureKeys = [
         "write", "traffic", "console", "next-node", "kill", "kill-leader", "partition", "heal", "mode", "freeze",
-        "earlier",
-        "explain", "lessons",
+        "earlier", "explain", "lessons",
     ]
     private static let notInLessons = ["traffic", "chaos", "mode", "resize", "freeze", "slower", "earlier"]
 

@@ -35,7 +35,7 @@ extension Model {
     mutating func leaveCluster() {
         classroom.countCluster()
         run = Run()
-        (setup.speed, setup.slowsTo) = (setup.speedBeforeTraffic ?? setup.slowsTo ?? setup.speed, nil)
+        (setup.speed, setup.slowsTo) = (setup.speedWithoutTraffic, nil)
         setup.speedBeforeTraffic = nil
         keyboard.forgetScreen()
         overlays.closeAllButPrompt()

@@ -40,8 +40,11 @@ package struct Setup: Sendable {
         self.speed = speed
     }
 
-    /// The rate to which the clock returns after phones, traffic, or the first election.
-    package var usualSpeed: Double { speedWithoutPhones ?? speedBeforeTraffic ?? slowsTo ?? speed }
+    /// The rate to which the clock returns after traffic, or after the first election.
+    package var speedWithoutTraffic: Double { speedBeforeTraffic ?? slowsTo ?? speed }
+
+    /// The same rate, or the one from before phones became the nodes.
+    package var usualSpeed: Double { speedWithoutPhones ?? speedWithoutTraffic }
 
     /// True while students' phones are the nodes.
     package var hasPhones: Bool { speedWithoutPhones != nil }

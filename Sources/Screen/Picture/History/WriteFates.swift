@@ -57,7 +57,7 @@ struct WriteFates: Sendable {
 
     /// The oldest first.
     private var watches: [Watch] = []
-    /// The first entries of the latest writes whose fates were told.
+    /// The log positions of the writes that were reported last, so that no write is reported twice.
     private var told: [LogPosition] = []
 
     private static let toldMax = 64
