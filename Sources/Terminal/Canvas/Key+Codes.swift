@@ -69,8 +69,8 @@ extension Key {
         return !letter.isASCII || "|@#[]{}\\~^`$&*<>;".contains(letter)
     }
 
-    /// True if the key edits a line when it is pressed with Alt.
-    var editsWithAlt: Bool { [.alt("b"), .alt("f"), .alt("d"), .control("w")].contains(withAlt) }
+    /// True if a terminal may send the key with Alt as an escape character and the key itself.
+    var mayHaveAlt: Bool { withAlt != nil }
 
     /// Returns an arrow, Home or End together with modifiers; `nil` if that means nothing.
     private func modified(by modifiers: Modifiers) -> Key? {

@@ -63,10 +63,10 @@ extension KeyDecoder {
     }
 
     /// Decodes an escape character that arrived together with other input. tmux holds Esc back until the next key comes,
-    /// so it is a key of its own, unless Alt or AltGr has a meaning with that key.
+    /// so only the dashboard can tell it from Alt: by whether a line is being typed.
     private static func escape(before meaning: Meaning, length: Int) -> (Meaning, Int) {
         guard length > 0 else { return (.nothing, 0) }
-        guard case .key(let key) = meaning, key.editsWithAlt || key.mayNeedAltGr else { return (.key(.escape), 1) }
+        guard case .key(let key) = meaning, key.mayHaveAlt else { return (.key(.escape), 1) }
         return (.key(.escaped(key)), length + 1)
     }
 

@@ -175,7 +175,7 @@ package struct KeyDecoder: Sendable {
         }
         if hasEscapeActed { return pending.dropFirst().map { .character(Character(Unicode.Scalar($0))) } }
         if isAfterEscape, pending.count == 2 { return [.escape, .character(Character(Unicode.Scalar(pending[1])))] }
-        if let key = keyAfterEscape { return key.mayNeedAltGr ? [.escaped(key)] : [.escape, key] }
+        if let key = keyAfterEscape { return [.escaped(key)] }
         // A lone letter of an older character set, such as Latin-1.
         guard pending[0] != KeyDecoder.escape else { return [] }
         return pending.map { .character(Character(Unicode.Scalar($0))) }

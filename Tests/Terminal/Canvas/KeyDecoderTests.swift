@@ -21,7 +21,7 @@ struct KeyDecoderTests {
             [.character("0"), .character("8"), .character("1"), .enter, .character("+")]
         ),
         // With Alt, with Control, and with both.
-        ("\u{1b}x\u{1b}b\u{1b}é", [.escape, .character("x"), .escaped(.character("b")), .escaped(.character("é"))]),
+        ("\u{1b}x\u{1b}b\u{1b}é", [.escaped(.character("x")), .escaped(.character("b")), .escaped(.character("é"))]),
         ("\u{1b}\u{7f}\u{1b}\r", [.escaped(.backspace), .escape, .enter]),
         (
             "\u{1b}[1;5D\u{1b}[1;3C\u{1b}Od\u{1b}\u{1b}[C\u{1b}[1;5A",
@@ -107,7 +107,7 @@ struct KeyDecoderTests {
         #expect(decoder.decode(":".utf8, at: 71) == [.escape, .character(":")], "typed by a program")
         #expect(decoder.decode("\u{1b}\u{1b}\u{1b}".utf8, at: 72) == [.escape])
         #expect(decoder.decode("x".utf8, at: 73) == [.escape, .escape, .character("x")])
-        #expect(decoder.decode("\u{1b}:x".utf8, at: 74) == [.escape, .character(":"), .character("x")])
+        #expect(decoder.decode("\u{1b}:x".utf8, at: 74) == [.escaped(.character(":")), .character("x")])
         #expect(decoder.decode([0x1b], at: 80) == [])
         #expect(decoder.decode("[".utf8, at: 81) == [])
         #expect(decoder.deadline.map { decoder.decode([], at: $0) } == [.escape, .character("[")])
@@ -132,7 +132,7 @@ struct KeyDecoderTests {
     @Test("the terminal's own codes count first")
     func ownCodes() {
         var decoder = KeyDecoder(codes: [Array("\u{1b}A".utf8): .up, [0x0b]: .up])
-        #expect(decoder.decode("\u{1b}A\u{b}\u{1b}B".utf8, at: 0) == [.up, .up, .escape, .character("B")])
+        #expect(decoder.decode("\u{1b}A\u{b}\u{1b}B".utf8, at: 0) == [.up, .up, .escaped(.character("B"))])
     }
 
     @Test("no unknown sequence acts as other keys", arguments: Effort.sample(of: 1...200))

@@ -39,6 +39,7 @@ extension Model {
         }
         // Deleting one word too many must not close the line.
         let deletesWord = isAtPrompt && [.backspace, .character("d")].contains(key)
+        // In a half-typed line, an Alt key without a meaning does nothing.
         guard let edit = key.withAlt, hasText || deletesWord else { return [.escape, key] }
         return [edit]
     }
