@@ -85,7 +85,7 @@ extension JSON {
     fileprivate init(_ ruler: Ruler) {
         let bands = ruler.bands.map { JSON(fields: ["place": JSON($0.place), "ink": JSON(inkOf: $0.term)]) }
         let marks = ruler.marks.map {
-            JSON(fields: ["place": JSON($0.place), "sign": JSON($0.sign), "isFault": JSON($0.isFault)])
+            JSON(fields: ["place": JSON($0.place), "sign": JSON($0.sign)])
         }
         self.init(fields: [
             "places": JSON(Ruler.places), "place": JSON(ruler.place), "bands": JSON(list: bands),

@@ -39,9 +39,10 @@ extension Moment {
         return ShownHistory(lines, later: later, names: run.spokenNames, staleReads: run.staleReads.map { $0.call })
     }
 
-    /// Leaves out what has set up a typed board. A lesson may ask for a write's fate, and tells it in its own words.
+    /// Leaves out what has set up a typed board or a resumed cluster. A lesson may ask for a write's fate, and tells
+    /// it in its own words.
     private func visible(_ lines: [History.Line]) -> [History.Line] {
-        let (first, isStaged) = (run.prologueEnd, isStaged)
+        let (first, isStaged) = (max(run.prologueEnd, run.chronicle.resumeEnd), isStaged)
         guard first > 0 || isStaged else { return lines }
         return lines.filter { $0.index >= first && !(isStaged && $0.news.isFate) }
     }

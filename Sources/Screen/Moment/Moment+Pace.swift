@@ -1,3 +1,4 @@
+import Canvas
 import ClusterControl
 import Picture
 import RaftCore
@@ -42,18 +43,19 @@ extension Moment {
     }
 
     /// Seconds of the cluster's time in a second of real time, with slow motion.
-    package var actualRate: Double {
-        let rate = activity.isBetweenMoves ? 0 : activity.isTask ? setup.speed : clusterState.rate
-        return rate / Double(run.pace.slowdown)
-    }
+    package var actualRate: Double { baseRate / Double(run.pace.slowdown) }
 
-    /// The running clock in the first line: `AUTO 1/60×`, `LIVE 1×`.
+    private var baseRate: Double { activity.isBetweenMoves ? 0 : activity.isTask ? setup.speed : clusterState.rate }
+
+    /// The running clock in the first line: `slow motion`, `LIVE 1×`. The automatic pace doesn't change it.
     package var rateText: String {
-        let fixed = activity.isTrace ? "REPLAY" : run.isWhatIf ? "SPEED" : "LIVE"
-        let source = paceControl == .none ? fixed : activity.isTrace ? "REPLAY AUTO" : "AUTO"
-        guard run.pace.slowdown > 1 else { return "\(source) \(RateText.text(of: actualRate))×" }
-        let rounded = actualRate < 0.5 ? 1 / (1 / actualRate).rounded() : (actualRate * 10).rounded() / 10
-        return run.pace.isWaiting ? "\(source) waits" : "\(source) \(RateText.text(of: rounded))×"
+        guard paceControl != .none else {
+            let source = activity.isTrace ? "REPLAY" : run.isWhatIf ? "SPEED" : "LIVE"
+            return "\(source) \(RateText.text(of: baseRate))×"
+        }
+        let isUsual = isInLesson || setup.speed == Performance.defaultPace
+        let pace = size.columns < 60 ? "slow" : isUsual ? "slow motion" : "at most \(RateText.text(of: baseRate))×"
+        return activity.isTrace ? "REPLAY \(pace)" : pace
     }
 
     /// Whether the screen changes by itself as time passes: a timer drains, a message is on its way, or a card glides.

@@ -27,11 +27,14 @@ package final class Moment: Sendable {
     package let needsCells: Bool
     /// True while the console is open.
     package let hasConsole: Bool
+    /// True while the user chooses one of the selected node's links.
+    package let choosesLink: Bool
 
     package init(
         _ setup: Setup, _ classroom: Classroom, _ run: Run, lens: Lens?, plannedSide: NodeSet?,
-        chosenMessage: UInt64?, needsCells: Bool, hasConsole: Bool
+        chosenMessage: UInt64?, needsCells: Bool, hasConsole: Bool, choosesLink: Bool
     ) {
+        self.choosesLink = choosesLink
         self.hasConsole = hasConsole
         self.setup = setup
         self.classroom = classroom
@@ -62,6 +65,16 @@ package final class Moment: Sendable {
     package var isFrozen: Bool { run.present.rate == 0 }
 
     package var hasCutLink: Bool { clusterState.links.values.contains { $0.isCut } }
+
+    /// The nodes that `|` cuts off at first: the leader, and the neighbours that a majority can spare.
+    package var offeredSide: NodeSet {
+        let centre = clusterState.leader?.id ?? selected
+        let all = NodeSet(clusterState.nodes.map { $0.id })
+        func leavesMajority(_ side: NodeSet) -> Bool { clusterState.tally(of: all.subtracting(side)).isMajority }
+        let usual = clusterState.minority(around: centre)
+        guard leavesMajority([centre]) else { return usual }
+        return usual.reduce([centre]) { leavesMajority($0.with($1)) ? $0.with($1) : $0 }
+    }
 
     /// Whether a leader without a majority steps down, and `M` can change that.
     package var canKeepTwoLeaders: Bool {

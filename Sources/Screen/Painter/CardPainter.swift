@@ -23,7 +23,7 @@ struct CardPainter {
 
     private var border: Border {
         switch card.role {
-        case .candidate, .preCandidate: isASCII ? .strongASCII : .strong
+        case .candidate: isASCII ? .strongASCII : .strong
         case .follower: isASCII ? .ascii : .rounded
         default: isASCII ? .brokenASCII : .broken
         }
@@ -41,8 +41,10 @@ struct CardPainter {
 
     private var termStyle: Style { isFilled ? base : card.role == .down ? .faint : Style(ink, isBold: true) }
 
+    private var textStyle: Style { isFilled ? base : .plain }
+
     private func style(of fact: Picture.Fact) -> Style {
-        fact.isFault ? Style(.red, isBold: true, isReversed: isFilled) : isFilled ? base : .plain
+        fact.isFault ? Style(.red, isBold: true, isReversed: isFilled) : textStyle
     }
 
     private var terms: [String] { card.term.map { ["term \($0)", "t\($0)"] } ?? [] }
@@ -80,7 +82,7 @@ struct CardPainter {
         let inside = 1..<canvas.size.columns - 1
         let hasTerm = drawTitleAndTerm(in: inside, on: &canvas)
         // The timer needs a few columns, and the fact gets the others.
-        let hasStatus = card.timer != nil || card.condition != nil
+        let hasStatus = (card.timer != nil || card.condition != nil) && card.fact?.tally == nil
         let words = hasTerm ? card.factWords : terms
         let text = words.fitting(inside.count - (hasStatus ? 6 : 0)) ?? (isFilled ? words.fitting(inside.count) : nil)
         let style = hasTerm ? card.fact.map(style(of:)) ?? base : termStyle
@@ -93,15 +95,29 @@ struct CardPainter {
         let margin = canvas.size.columns >= 18 ? 2 : 1
         let inside = margin..<canvas.size.columns - margin
         drawTitle(in: 1..<canvas.size.columns - 1, on: &canvas)
-        let status = card.timer != nil ? 5 : card.condition?.words.last?.width ?? -1
-        let term = terms.fitting(inside.count - status - 1) ?? terms.last
+        let fact = factParts(in: canvas.size.columns - 2)
+        let needStart = canvas.size.columns - 1 - fact.need.width
+        canvas.write(fact.need, row: 1, column: needStart, style: textStyle)
+        let room = fact.need.isEmpty ? inside : margin..<max(margin, needStart - 1)
+        let status = card.timer != nil ? (fact.need.isEmpty ? 5 : 3) : card.condition?.words.last?.width ?? -1
+        let term = terms.fitting(room.count - status - 1) ?? terms.last
         let end = term.map { canvas.write($0, row: 1, column: margin, style: termStyle) + 1 } ?? margin
-        drawStatus(row: 1, columns: min(end, inside.upperBound)..<inside.upperBound, on: &canvas)
+        drawStatus(row: 1, columns: min(end, room.upperBound)..<room.upperBound, on: &canvas)
         if canvas.size.rows > 3, let text = indices.fitting(inside.count + 1) {
-            canvas.write(text, row: 2, column: margin, style: isFilled ? base : .plain)
+            canvas.write(text, row: 2, column: margin, style: textStyle)
         }
-        guard let fact = card.fact, let text = padded(card.factWords, in: canvas.size.columns - 2) else { return }
-        canvas.write(text, row: canvas.size.rows - 1, column: 1, style: style(of: fact))
+        canvas.write(fact.text, row: canvas.size.rows - 1, column: 1, style: card.fact.map(style(of:)) ?? base)
+    }
+
+    /// Returns the text of the last row, and the part of a tally that has no room there.
+    private func factParts(in columns: Int) -> (text: String, need: String) {
+        guard let fact = card.fact, let tally = fact.tally, columns >= 12 else {
+            return (padded(card.factWords, in: columns) ?? "", "")
+        }
+        if let whole = padded([card.factWords[0]], in: columns) { return (whole, "") }
+        // A question says more than the marks of its answers.
+        let alone = fact.isUnusual ? ["win? \(tally.marks[1])", fact.subject] : tally.marks
+        return (padded(tally.marks.map { "\(fact.subject) \($0)" } + alone, in: columns) ?? "", tally.need)
     }
 
     /// Returns the first text that fits, with a space on each side if there is room.
@@ -150,7 +166,7 @@ struct CardPainter {
             let label = card.role != .leader ? "" : columns.count >= 10 ? "lease " : ""
             let start = canvas.write(label, row: row, column: columns.lowerBound, style: base)
             let gauge = Spark.gauge(timer, width: columns.upperBound - start, isASCII: isASCII)
-            let end = canvas.write(gauge.filled, row: row, column: start, style: isFilled ? base : .plain)
+            let end = canvas.write(gauge.filled, row: row, column: start, style: textStyle)
             canvas.write(gauge.empty, row: row, column: end, style: isFilled ? base : .faint)
         }
     }

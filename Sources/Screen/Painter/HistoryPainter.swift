@@ -4,7 +4,8 @@ import Picture
 /// Draws the latest lines of the history, each after its time. The newest one is bold.
 ///
 /// The newest lines get a third of a column. The other rows go to faults and elections first, so that these stay in sight
-/// longest, and then to the rest. The two lines of a low window are simply the newest, unless one is a run of calls.
+/// longest, then to writes, and then to the rest. The two lines of a low window are simply the newest, unless one is a
+/// run of calls.
 package struct HistoryPainter {
     private let history: ShownHistory
     private let area: Rect
@@ -34,15 +35,17 @@ package struct HistoryPainter {
 
     private var timeWidth: Int { (history.laterLines.last ?? history.lines.last)?.time.count ?? 0 }
 
-    /// Returns the rows of a line, at most `limit`. The last one is cut if it must be.
+    /// Returns the rows of a line in its longest wording that needs at most `limit`; none if all need more.
     private func rows(of line: History.Line, limit: Int, timeWidth: Int, style: Style) -> [Row] {
         let width = area.size.columns - timeWidth - 3
-        var text = history.text(of: line)
-        if text.width > width, limit == 1 || !style.isBold { text = history.briefText(of: line) }
-        var parts = text.width <= width ? [text] : Glyph.wrapped(text, columns: width)
-        if parts.count > limit {
-            parts = parts.prefix(limit - 1) + [parts.dropFirst(limit - 1).joined(separator: " ").cut(to: width)]
+        var wordings = history.wordings(of: line)[...]
+        // Once a victory has been read, its shorter wording says as much.
+        if case .won = line.news, !style.isBold, wordings.count > 1, wordings[0].width > width {
+            wordings.removeFirst()
         }
+        if style.isBold { wordings.append("(L shows this line)") }
+        let wrapped = wordings.lazy.map { $0.width <= width ? [$0] : Glyph.wrapped($0, columns: width) }
+        let parts = wrapped.first { $0.count <= limit } ?? []
         let time = line.time
         let padded = String(repeating: " ", count: max(0, timeWidth - time.count)) + time
         let blank = String(repeating: " ", count: padded.count)
@@ -68,7 +71,7 @@ package struct HistoryPainter {
                 // In a column, an older line is shown whole or not at all.
                 let limit = isColumn && !chosen.isEmpty ? height : room
                 let rows = rows(of: lines[index], limit: limit, timeWidth: timeWidth, style: style)
-                guard rows.count <= room else { return }
+                guard !rows.isEmpty, rows.count <= room else { return }
                 chosen[index] = rows
                 room -= rows.count
             }
@@ -77,6 +80,7 @@ package struct HistoryPainter {
         let spareBelowLogs = isAfterRun ? max(0, room - 1) : 0
         choose(among: lines.indices.reversed(), leaving: isColumn ? room * 2 / 3 : spareBelowLogs)
         choose(among: lines.indices.reversed().lazy.filter { lines[$0].news.isTurningPoint })
+        choose(among: lines.indices.reversed().lazy.filter { lines[$0].news.isOutcomeOfWrite })
         choose(among: lines.indices.reversed())
         let order = chosen.keys.sorted()
         let earlier = order.flatMap { chosen[$0] ?? [] }
@@ -131,14 +135,6 @@ extension News {
     fileprivate var isManyCalls: Bool {
         switch self {
         case .calls, .load(_?): true
-        default: false
-        }
-    }
-
-    fileprivate var isTurningPoint: Bool {
-        switch self {
-        case .fault, .won, .elections, .campaignedInVain, .splitVote, .steppedDown, .changedVoters, .skipped, .outage:
-            true
         default: false
         }
     }

@@ -12,20 +12,13 @@ extension NetworkPainter {
             let centres = side.nodes.compactMap { cards[$0]?.centre }
             let count = Double(max(1, centres.count))
             let anchor = Point(x: centres.reduce(0) { $0 + $1.x } / count, y: centres.reduce(0) { $0 + $1.y } / count)
-            // A label has the same place with and without its verdict.
-            let widest = side.working * 2 > side.voters ? "majority" : "no majority"
-            let verdict = side.verdict.isEmpty ? "" : side.verdict
-            let forms: [(lines: [String], width: Int, cost: Double)] = [
-                ([side.share + (verdict.isEmpty ? "" : ": \(verdict)")], side.share.width + widest.width + 2, 0),
-                ([side.share, verdict], widest.width, 6),
-                ([verdict.isEmpty ? side.share : verdict], widest.width, 20),
-            ]
+            let forms = side.labels
             let places = forms.compactMap { form in
                 let size = Size(
                     rows: form.lines.count, columns: max(form.width, form.lines.map { $0.width }.max() ?? 0))
                 let place = room.place(for: size, near: anchor, reach: 30) { row, column, use in
                     use == .wall
-                        ? (side.working * 2 > side.voters ? nil : 1.5)
+                        ? (side.tally.isMajority || form.lines.count > 1 ? nil : 1.5)
                         : wall.side(row: row, column: column) != index ? nil : use == .line ? 6 : 0
                 }
                 return place.map { (lines: form.lines, rect: $0.rect, cost: $0.cost + form.cost) }
@@ -75,45 +68,57 @@ extension NetworkPainter {
                 let reach = (size.columns + rect.size.columns) / 2 + 8
                 // Where the leader's side has no room, the note is just behind the wall.
                 let place = room.place(for: size, near: rect.centre, reach: reach) { row, column, use in
-                    use == .wall ? nil : (use == .line ? 8 : 0) + (wall.side(row: row, column: column) == own ? 0 : 2)
+                    let gap = Rect(row: row, columns: column..<column + 1).gap(to: rect)
+                    guard use != .wall, gap.rows <= size.rows, gap.columns < 8 + size.columns else { return nil }
+                    return (use == .line ? 8 : 0) + (wall.side(row: row, column: column) == own ? 0 : 2)
                 }
-                guard var place = place?.rect, place.gap(to: rect).rows <= 1, place.gap(to: rect).columns <= 8 else {
-                    continue
-                }
+                guard var place = place?.rect else { continue }
                 for line in lines { write(line.centred(in: size.columns), at: place.takeTop(1), style: .plain) }
                 break
             }
         }
     }
 
-    /// Names the signs that have no words, in a free corner.
+    /// Names the signs that have no words. The legend has one corner, and isn't drawn while a wall crosses it.
     mutating func drawLegend() {
-        guard picture.cards.count > 1 else { return }
-        let isHeld = picture.links.contains { $0.there == .held || $0.back == .held }
-        let hasLeader = picture.cards.contains { $0.role == .leader }
-        let routine = ["► heartbeat", options.isASCII ? "+ answer" : "▷ answer"]
-        let signs = (hasLeader ? routine : []) + (isHeld ? ["‖ held"] : [])
-        let isPolling = picture.messages.contains {
-            [.sign(.preVote), .sign(.preVoteGranted), .sign(.preVoteRefused)].contains($0.content)
-        }
-        let hasOthers = picture.messages.contains { $0.content == .sign(.other) }
-        let passing = (isPolling ? ["? pre-vote  ✓ yes  ✗ no"] : []) + (hasOthers ? ["• other message"] : [])
-        let row = signs.isEmpty ? [] : [signs.joined(separator: "  ")]
-        let forms = picture.showsMessages ? [row + passing, row, signs] : [["messages", "can't be seen"]]
-        for lines in forms {
+        // The note on a replaced leader at the top needs the corner.
+        let hasNote = picture.cards.contains { $0.missedTerm != nil && cards[$0.id]?.row == 0 }
+        guard picture.cards.count > 1, !hasNote else { return }
+        let answer = options.isASCII ? "+ answer" : "▷ answer"
+        let legends = [["► heartbeat or request", "\(answer)  ✕ lost"], ["► request", answer, "✕ lost"]]
+        let seats = Array(cards.values)
+        for lines in picture.showsMessages ? legends : [["messages", "can't be seen"]] {
             let size = Size(rows: lines.count, columns: lines.map { $0.width }.max() ?? 0)
-            let corners = [0, room.size.rows - size.rows].flatMap { row in
-                [1, room.size.columns - size.columns - 1].map { Rect(row: row, column: $0, size: size) }
-            }
+            let corners = [0, room.size.rows - size.rows].map { Rect(row: $0, column: 1, size: size) }
             let free = corners.first { corner in
-                room.isApart(corner)
-                    && corner.rows.allSatisfy { row in
-                        (corner.column - 1...corner.columns.upperBound).allSatisfy { room[row, $0] == .free }
-                    }
+                seats.allSatisfy { corner.gap(to: $0).rows >= 0 || corner.gap(to: $0).columns >= 2 }
             }
             guard var place = free else { continue }
+            let isCrossed = place.rows.contains { row in
+                (place.column - 1...place.columns.upperBound).contains { room[row, $0] == .wall }
+            }
+            guard !isCrossed else { return }
             for line in lines { write(line, at: place.takeTop(1), style: .faint) }
             return
         }
+    }
+}
+
+extension Picture.Side {
+    /// The forms of the side's label, each with its cost. A label has the same size with and without its secrets.
+    fileprivate var labels: [(lines: [String], width: Int, cost: Double)] {
+        let verdictWidth = (tally.isMajority ? "majority" : "no majority").width
+        let missing = tally.showsNeed ? 0 : " needs 3".width
+        func label(_ lines: [String], cost: Double) -> (lines: [String], width: Int, cost: Double) {
+            ([verdict] + lines, lines.reduce(verdictWidth) { max($0, $1.width + missing) }, cost)
+        }
+        let bare = tally.lines(isNumbered: false)
+        let oneLine = (verdict.isEmpty ? "" : "\(verdict): ") + bare.joined(separator: ", ")
+        let oneLineWidth = bare.reduce(verdictWidth) { $0 + $1.width + missing + 2 }
+        return [
+            label(tally.lines(isNumbered: true), cost: 0), label(bare, cost: 12), ([oneLine], oneLineWidth, 14),
+            ([verdict + " " + tally.marks[1]], verdictWidth + 1 + tally.marks[1].width, 22),
+            ([verdict.isEmpty ? tally.marks[1] : verdict], verdictWidth, 30),
+        ]
     }
 }

@@ -53,8 +53,13 @@ extension NetworkPainter {
             return nil
         }
         let count = message.count > 1 && message.mark != "✕" ? " ×\(message.count)" : ""
+        let isHollow = message.isAnswer && !options.isASCII
         for words in forms.map({ message.isLatest || message.isChosen ? $0 : $0.cut(to: NetworkPainter.wordsMax) }) {
-            for text in [path.direction.pointing(words + count, gap: " "), path.direction.pointing(words)] {
+            let texts = [
+                path.direction.pointing(words + count, gap: " ", isHollow: isHollow),
+                path.direction.pointing(words, isHollow: isHollow),
+            ]
+            for text in texts {
                 guard let rect = draw(text, of: message, on: path, isSign: false) else { continue }
                 for column in [rect.column - 1, rect.columns.upperBound] where room[rect.row, column] == .line {
                     canvas.write(" ", row: rect.row, column: column)
@@ -68,13 +73,8 @@ extension NetworkPainter {
 
     private mutating func drawSign(of message: Picture.Message) {
         guard let path = path(from: message.from, to: message.to) else { return }
-        let text =
-            switch message.content {
-            case .heartbeat: path.direction.arrow
-            case .acknowledgement: options.isASCII ? "+" : path.direction.hollowArrow
-            case .sign(let sign): path.direction.pointing(sign.rawValue)
-            case .words: path.direction.pointing(Picture.Sign.other.rawValue)
-            }
+        let answer = options.isASCII ? "+" : path.direction.hollowArrow
+        let text = message.isAnswer ? answer : path.direction.arrow
         guard let rect = draw(text, of: message, on: path, isSign: true) else { return }
         room.take(Rect(row: rect.row, columns: rect.column - 1..<rect.columns.upperBound + 1))
     }
@@ -85,11 +85,7 @@ extension NetworkPainter {
         let width = text.width + mark.width
         guard let rect = place(width: width, on: path, at: share(of: message, on: path, width: width), isSign: isSign)
         else { return nil }
-        // A pre-vote asks about a term that hasn't begun, so it has no term's colour.
-        var style: Style =
-            if case .sign(let sign) = message.content, sign != .other { .plain } else {
-                Style(Ink(message.term), isBold: true)
-            }
+        var style = Style(message.ink, isBold: true)
         if message.isChosen { style = style.reversed }
         messagePlaces.append((message.number, rect))
         // The mark is at the message's front, where it ends or waits.
@@ -155,10 +151,13 @@ extension NetworkPainter {
 
     /// Marks a held link on which no message waits.
     private mutating func drawHold(_ from: NodeID, _ to: NodeID) {
-        guard let path = path(from: from, to: to),
-            let rect = place(width: 2, on: path, at: NetworkPainter.heldShare, isSign: true)
-        else { return }
-        write(path.direction == .left ? "‖◄" : path.direction.arrow + "‖", at: rect, style: .fault)
+        guard let path = path(from: from, to: to) else { return }
+        for text in ["‖ held", "‖"].map({ path.direction.pointing($0) }) {
+            guard let rect = place(width: text.width, on: path, at: NetworkPainter.heldShare, isSign: true) else {
+                continue
+            }
+            return write(text, at: rect, style: .fault)
+        }
     }
 
     /// Writes a detail below, above or beside its message. Returns its place; `nil` if there is no room.
@@ -180,6 +179,8 @@ extension NetworkPainter {
 }
 
 extension Picture.Message {
+    var ink: Ink { isPreVote ? .plain : Ink(term) }
+
     var isBlocked: Bool { if case .blocked = progress { true } else { false } }
 
     /// The sign of a message that has ended or waits; empty while it travels.

@@ -42,11 +42,11 @@ struct NetworkPainter {
         }
         drawCards()
         if options.glide == nil {
+            drawLegend()
             drawCutMarks()
             drawSideLabels()
             drawClients()
             drawMissedTerms()
-            drawLegend()
             // They would seem to pass through the wall.
             if !picture.isPreview { drawMessages() }
         }
@@ -81,45 +81,45 @@ struct NetworkPainter {
 
     // MARK: - Links
 
-    /// The links that have a line. Among more than five nodes, idle links would cover everything.
-    var drawnLinks: [Picture.Link] { picture.links.filter { picture.cards.count <= 5 || $0.isInUse || $0.isFaulty } }
+    /// The links that can be clicked. Among more than five nodes, the idle ones would cover everything.
+    var reachableLinks: [Picture.Link] {
+        picture.links.filter { picture.cards.count <= 5 || $0.isInUse || $0.isFaulty || isOffered($0) }
+    }
+
+    private func isOffered(_ link: Picture.Link) -> Bool {
+        options.offersLinks && (options.selected == link.one || options.selected == link.other)
+    }
 
     private mutating func drawLinks() {
         // Later lines cover earlier ones.
-        let lines = drawnLinks.map { (link: $0, look: look(of: $0)) }.sorted { $0.look.step > $1.look.step }
-        for (link, look) in lines {
-            guard let path = path(from: link.one, to: link.other) else { continue }
-            for piece in path.pieces {
+        let lines = reachableLinks.map { (link: $0, look: look(of: $0)) }
+        for (link, look) in lines.sorted(by: { $0.look?.step ?? 0 > $1.look?.step ?? 0 }) {
+            for piece in path(from: link.one, to: link.other)?.pieces ?? [] {
                 let start = (x: piece.start.x * 2, y: piece.start.y * 2)
                 let end = (x: piece.end.x * 2, y: piece.end.y * 2)
-                for (row, column, dots) in Braille.line(from: start, to: end, step: look.step, isThick: look.step == 0)
-                {
-                    let plain = look.step == 0 ? "x" : look.step < 3 || (row + column).isMultiple(of: 2) ? "." : " "
-                    canvas.fill(
-                        options.isASCII ? plain : dots, row: row, columns: column..<column + 1, style: look.style)
-                }
                 // Labels avoid the same cells whatever a link carries.
                 for (row, column, _) in Braille.line(from: start, to: end, step: 2) { room[row, column] = .line }
+                guard let (style, step) = look else { continue }
+                for (row, column, dots) in Braille.line(from: start, to: end, step: step, isThick: step == 0) {
+                    let plain = step == 0 ? "x" : "."
+                    canvas.fill(options.isASCII ? plain : dots, row: row, columns: column..<column + 1, style: style)
+                }
             }
         }
     }
 
-    /// Returns the style of a link's line, and the distance between its dots; 0 for a thick line.
-    private func look(of link: Picture.Link) -> (style: Style, step: Int) {
+    /// Returns the style of a link's line, and the distance between its dots, which is 0 for a thick line. An idle link
+    /// has no line.
+    private func look(of link: Picture.Link) -> (style: Style, step: Int)? {
         if link.there == .cut || link.back == .cut { return (Style(.red), 0) }
         if link.isFaulty { return (Style(.red), 2) }
-        let carried = picture.messages.first { message in
-            message.content.hasWords && [message.from, message.to].sorted() == [link.one, link.other]
-        }
-        if let carried { return (Style(Ink(carried.term)), 1) }
+        if isOffered(link) { return (.plain.bold, 1) }
+        let messages = picture.messages.filter { [$0.from, $0.to].sorted() == [link.one, link.other] }
+        if let carried = messages.first(where: { $0.content.hasWords }) { return (Style(carried.ink), 1) }
         // A line leads from each message to its sender, also if that has stepped down meanwhile.
-        let isCrossed =
-            !link.isInUse
-            && picture.messages.contains { message in
-                [message.from, message.to].sorted() == [link.one, link.other]
-                    && !(message.content.isRoutine
-                        && picture.cards.contains { $0.id == message.to && $0.role == .down })
-            }
-        return link.isInUse || isCrossed ? (.faint, 2) : (Style(.shade), 8)
+        let isCrossed = messages.contains { message in
+            !(message.content.isRoutine && picture.cards.contains { $0.id == message.to && $0.role == .down })
+        }
+        return link.isInUse || isCrossed ? (.faint, 2) : nil
     }
 }

@@ -75,12 +75,16 @@ extension Painter {
     }
 
     private func drawLabel(of side: Picture.Side, row: Int, isOnWall: Bool, on canvas: inout Canvas) {
-        let text = " ▼ \(side.share)" + (side.verdict.isEmpty ? " " : ": \(side.verdict) ")
+        let verdict = side.verdict.isEmpty ? "▼" : "▼ \(side.verdict):"
+        // The first side's label ends before the indices of the logs.
+        let room = isOnWall ? layout.size.columns : layout.size.columns >= 60 ? 40 : 24
+        let forms = side.tally.words(after: verdict).prefix(2) + ["\(verdict) \(side.tally.marks[1])"]
+        let text = " \(Array(forms).fitting(room - 2) ?? "▼ \(side.verdict)") "
         canvas.write(text, row: row, column: 0, style: side.hasMajority == false ? .fault : .plain.bold)
     }
 
     private func drawStatus(of card: Picture.Card, row: Int, columns: Range<Int>, on canvas: inout Canvas) {
-        if let timer = card.timer, card.role == .follower, card.fact?.isFault != true {
+        if let timer = card.timer, card.role == .follower, card.fact?.isUnusual != true {
             let gauge = Spark.gauge(timer, width: min(10, columns.count), isASCII: options.isASCII)
             let end = canvas.write(gauge.filled, row: row, column: columns.lowerBound)
             canvas.write(gauge.empty, row: row, column: end, style: .faint)
@@ -109,12 +113,10 @@ extension Painter {
         guard let message = arriving else { return }
         let start = canvas.write(message.mark, row: row, column: columns.lowerBound, style: .fault)
         let room = columns.upperBound - start
-        let style = Style(Ink(message.term), isBold: true)
+        let style = Style(message.ink, isBold: true)
         let text =
             switch message.content {
-            case .heartbeat: "◄"
-            case .acknowledgement: options.isASCII ? "+" : "◁"
-            case .sign(let sign): "◄" + sign.rawValue
+            case .heartbeat, .acknowledgement, .wordless: !message.isAnswer ? "◄" : options.isASCII ? "+" : "◁"
             case .words(let forms): "◄" + (forms.fitting(room - 1) ?? forms[0].cut(to: room - 1))
             }
         canvas.write(text, row: row, column: start, style: style)

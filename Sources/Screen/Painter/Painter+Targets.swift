@@ -44,7 +44,7 @@ extension Painter {
         }
         if network.wall.covers(row: point.row, column: point.column) { return .wall }
         var nearest: (distance: Double, target: Target?) = (Painter.reach, nil)
-        for link in network.drawnLinks {
+        for link in network.reachableLinks {
             guard let path = network.path(from: link.one, to: link.other) else { continue }
             for step in 0...Int(path.length) {
                 let share = Double(step) / max(1, path.length)

@@ -11,6 +11,8 @@ package struct Painter {
     package struct Options: Sendable {
         package var isASCII = false
         package var selected: NodeID?
+        /// True while the user chooses one of the selected node's links.
+        package var offersLinks: Bool = false
         /// True if the rows of the headline stay empty.
         package var isHeadlineBlank = false
         /// The seats that the cards are leaving, and the share of their way that they have covered.

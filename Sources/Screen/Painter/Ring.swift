@@ -11,6 +11,7 @@ struct Ring {
     /// network's width that it may take.
     private static let cardSizes: [(card: Size, gap: Size, share: Double)] = [
         (Size(rows: 4, columns: 26), Size(rows: 3, columns: 14), 0.22),
+        (Size(rows: 4, columns: 22), Size(rows: 2, columns: 6), 0.29),
         (Size(rows: 4, columns: 20), Size(rows: 2, columns: 6), 0.28),
         (Size(rows: 3, columns: 18), Size(rows: 2, columns: 9), 0.3),
         (Size(rows: 3, columns: 14), Size(rows: 2, columns: 6), 0.4),

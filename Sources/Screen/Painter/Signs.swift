@@ -27,11 +27,12 @@ extension Direction {
     }
 
     /// Returns a text with the arrowhead at its front.
-    func pointing(_ text: String, gap: String = "") -> String {
-        self == .left ? arrow + gap + text : text + gap + arrow
+    func pointing(_ text: String, gap: String = "", isHollow: Bool = false) -> String {
+        let head = isHollow ? hollowArrow : arrow
+        return self == .left ? head + gap + text : text + gap + head
     }
 
-    /// The arrowhead of the answer to a heartbeat.
+    /// The arrowhead of an answer.
     var hollowArrow: String {
         switch self {
         case .left: "◁"

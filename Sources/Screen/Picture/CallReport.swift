@@ -88,12 +88,11 @@ package struct CallReport: Hashable, Sendable {
             return "\(leader.id) "
                 + (isConfirmedRead && leader.readRound != nil ? "checks that it still leads" : "has the request")
         }
-        let members = leader.members ?? state.members
-        let needed = members.isJoint ? "two majorities" : "\(members.majority)"
-        let count = state.copies(of: entry.index, knownTo: leader)
+        let tally = state.copies(of: entry.index, knownTo: leader)
+        let count = tally.yes.count
         guard count > 0 || leader.disk != .ok else { return "\(leader.id) writes entry \(entry.index) to its disk" }
-        let copies = count.of("copy", "copies") + (recent.retries.contains(entry) ? " of the retry" : "")
-        let end = isCutOff ? "and \(lack(of: leader))" : "and needs \(needed)"
+        let copies = tally.copiesInWords + (recent.retries.contains(entry) ? " of the retry" : "")
+        let end = isCutOff ? "and \(lack(of: leader))" : "and needs \(tally.needInWords)"
         return "\(leader.id) knows of \(copies), \(end)"
     }
 }

@@ -105,7 +105,9 @@ extension ClusterState {
         if let leader = ableLeader {
             let reached = circle(of: leader.id)
             let side = groups.first { $0.contains(leader.id) } ?? []
-            let isWalled = voters.intersection(side) == reached
+            // Nodes that this leader doesn't count may follow the others, which are then cut off only from it.
+            let hasOutsiders = nodes.contains { $0.isAwake && !side.contains($0.id) && !members.contains($0.id) }
+            let isWalled = voters.intersection(side) == reached && !hasOutsiders
             if isWalled { return absence(outside: reached, from: .majority) }
             return absences(among: voters) { separation(of: $0.id, from: leader.id) }
         }

@@ -31,31 +31,28 @@ extension ClusterState {
     /// Whether a node can exchange messages with a majority of the members that it knows.
     func hasMajority(around id: NodeID) -> Bool {
         guard let node = self[id] else { return false }
-        return quorum(of: node, among: NodeSet(nodes.map { $0.id }.filter { isOpen(between: id, and: $0) })).isMajority
+        return tally(of: node, among: NodeSet(nodes.map { $0.id }.filter { isOpen(between: id, and: $0) })).isMajority
     }
 
-    /// The members according to one node's log, and the voters among them on which that node can count.
-    struct Quorum {
-        let members: Configuration
-        let voters: NodeSet
-
-        var isMajority: Bool { members.isMajority(voters) }
-    }
-
-    /// Returns the quorum of the node that has the best chance to lead a side of a partition. Each node uses the latest
-    /// members in its own log (paper §6), so two sides may count differently.
-    func quorum(in side: NodeSet) -> Quorum {
+    /// Returns the voters of a side of a partition, as the node with the best chance to lead it counts them. Each node
+    /// uses the latest members in its own log (paper §6), so two sides may count differently.
+    package func tally(of side: NodeSet) -> Tally {
         let candidates = nodes.filter { side.contains($0.id) && canLead($0) }.sorted { $0.log.end > $1.log.end }
-        let quorums = candidates.map { quorum(of: $0, among: side) }
-        return quorums.first { $0.isMajority } ?? quorums.first ?? Quorum(members: members, voters: [])
+        let tallies = candidates.map { node in
+            // A link that loses all messages stays broken within a side.
+            let reached = side.filter { max(link(from: node.id, to: $0).loss, link(from: $0, to: node.id).loss) < 1 }
+            return tally(of: node, among: NodeSet(reached))
+        }
+        return tallies.first { $0.isMajority } ?? tallies.first ?? Tally(members, yes: [])
     }
 
     /// A node that knows other members from a newer log refuses its vote (paper §5.4.1).
-    private func quorum(of node: NodeState, among reached: NodeSet) -> Quorum {
+    private func tally(of node: NodeState, among reached: NodeSet) -> Tally {
         let members = node.members ?? members
-        let refusing = nodes.filter { $0.members != node.members && $0.log.end > node.log.end && node.role != .leader }
-        let voters = workingNodes(among: members).intersection(reached).intersection(members.electorate)
-        return Quorum(members: members, voters: voters.subtracting(NodeSet(refusing.map { $0.id })))
+        let newer = nodes.filter { $0.members != node.members && $0.log.end > node.log.end && node.role != .leader }
+        let voters = workingNodes(among: members).intersection(reached)
+        let refusing = NodeSet(newer.map { $0.id }).intersection(voters)
+        return Tally(members, yes: voters.subtracting(refusing), no: refusing)
     }
 
     /// Whether a node leads or could be elected. A leader can commit without its own disk (thesis §10.2.1).
@@ -134,10 +131,21 @@ extension ClusterState {
     }
 
     /// Returns the voters that a leader knows to have an entry on disk. It counts itself.
-    package func copies(of index: LogIndex, knownTo leader: NodeState) -> Int {
+    package func copies(of index: LogIndex, knownTo leader: NodeState) -> Tally {
         let followers = leader.peers.values.filter { $0.isCounted && $0.match >= index }.map { $0.peer }
         let own = isForeign || leader.durable >= index ? [leader.id] : []
-        return NodeSet(followers + own).intersection((leader.members ?? members).electorate).count
+        return Tally(leader.members ?? members, yes: NodeSet(followers + own))
+    }
+
+    /// Returns the copies by which a leader commits; `nil` if they can't be named.
+    func copies(for commit: Committed, by leader: NodeState) -> Tally? {
+        let tally = copies(of: commit.to, knownTo: leader)
+        return tally.yes.count == commit.stored ? tally : nil
+    }
+
+    /// Returns the voters that have confirmed a leader for a read (thesis §6.4).
+    func confirmations(in round: ReadRoundStep, of leader: NodeState) -> Tally {
+        Tally(leader.members ?? members, yes: NodeSet(round.confirmedBy))
     }
 }
 

@@ -21,8 +21,8 @@ struct Focus {
 extension Claim {
     fileprivate var conversation: Focus.Conversation? {
         switch self {
-        case .asksForVotes(let node, _, _, _, _): (.votes, node)
-        case .waits(_, .copies(let node, _, _, _)), .repairs(let node, _), .sendsSnapshot(let node, _): (.entries, node)
+        case .asksForVotes(let node, _, _, _): (.votes, node)
+        case .waits(_, .copies(let node, _, _)), .repairs(let node, _), .sendsSnapshot(let node, _): (.entries, node)
         default: nil
         }
     }
@@ -37,9 +37,10 @@ extension News {
             .committed(let node, _, _, _, _), .committedOlder(let node, _, _), .repaired(let node, _, _),
             .overwritten(_, _, on: let node), .sentSnapshot(_, to: let node), .installedSnapshot(let node):
             (.entries, node)
-        case .forwardedRead(_, _, leader: let node), .checkedLeadership(let node, _), .confirmedLeader(let node, _, _):
+        case .forwardedRead(_, _, leader: let node), .checkedLeadership(let node, _), .confirmedLeader(let node, _):
             (.read, node)
-        case .askedForVotes(let node, _, _), .refusedOlderLog(_, candidate: let node, _), .won(let node, _, _),
+        case .askedForPreVotes(let node), .askedForVotes(let node, _, _), .refusedOlderLog(_, candidate: let node, _),
+            .won(let node, _, _),
             .handedOver(let node, _):
             (.votes, node)
         default: nil

@@ -23,12 +23,13 @@ struct MessageWording {
 
     var content: Picture.Content {
         switch message.kind {
-        case .voteRequest: .words([message.isPreVote == true ? "pre-vote?" : "vote?"])
+        case .voteRequest: .words(message.isPreVote == true ? ["can I win?", "win?"] : ["vote?"])
+        case .voteResponse where message.isPreVote == true && message.isGranted == true: .words(["you can", "yes"])
         case .voteResponse: .words([message.isGranted.map { $0 ? "yes" : "no" } ?? "answer"])
         case .append where isInRepair && !repairWords.isEmpty: .words(repairWords)
         case .append where !message.isHeartbeat: .words(entryWords)
         case .append: isForRead(at: sender) ? .words(MessageWording.readQuestion) : .heartbeat
-        case .appendResponse where isLateRefusal: .sign(.other)
+        case .appendResponse where isLateRefusal: .wordless
         case .appendResponse: message.isRejection ? .words(["no"]) : acknowledgement
         case .snapshot: message.isHeartbeat ? .heartbeat : .words(["snapshot"])
         case .snapshotResponse: .acknowledgement
@@ -48,10 +49,12 @@ struct MessageWording {
                 "got \(sender?.log.entry(at: match).flatMap { isNamed($0) ? $0.name : nil } ?? "\(match)")"
             ]
         }
+        if message.isPreVote == true, message.kind == .voteRequest { return ["pre-vote?"] }
+        if message.isPreVote == true, message.isGranted == true { return ["yes"] }
         return switch content {
         case .heartbeat: ["heartbeat", "beat"]
         case .acknowledgement: ["ok"]
-        case .sign: ["no"]
+        case .wordless: ["no"]
         case .words where message.isHeartbeat: ["heartbeat", "beat"]
         case .words(let words) where message.entries?.count != 1: words
         // The commands of labs are bare numbers.

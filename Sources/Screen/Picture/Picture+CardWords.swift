@@ -8,7 +8,6 @@ extension Picture.Role {
         switch self {
         case .leader: ["★ LEADER"]
         case .candidate: ["CANDIDATE"]
-        case .preCandidate: ["pre-candidate", "pre-vote"]
         case .follower: ["follower"]
         case .learner: ["learner"]
         case .outsider: ["not a member", "outside"]
@@ -28,12 +27,13 @@ extension Picture.Role {
 extension Picture.Fact {
     package var words: [String] {
         switch self {
-        case .heard(let count, let all): return ["heard \(count) of \(all)", "heard \(count)"]
-        case .confirmed(let count, let all):
-            return ["read: \(count) of \(all) confirm", "read: \(count) of \(all)", "read"]
+        case .heard(let tally), .confirmed(let tally), .votes(let tally): return tally.words(after: subject)
+        case .asks(let tally):
+            let withMarks = tally.map {
+                $0.words(after: subject).prefix(2) + ["\(subject) \($0.marks[1])", "win? \($0.marks[1])"]
+            }
+            return (withMarks ?? []) + [subject, "win?"]
         case .handsOver(let target): return ["hands over to \(target)", "hands to \(target)", "to \(target)"]
-        case .votes(let count, let all): return ["\(count) of \(all) votes", count.of("vote", "votes")]
-        case .preVotes(let count, let all): return ["\(count) of \(all) say yes", "\(count) yes"]
         case .votedFor(let candidate): return ["voted for \(candidate)", "voted \(candidate)"]
         case .refused(let candidate): return ["refused \(candidate)"]
         case .follows(let leader): return ["follows \(leader)"]
@@ -46,11 +46,32 @@ extension Picture.Fact {
             return ["silent \(tenths / 10).\(tenths % 10) s", "silent \(tenths / 10) s"]
         case .timerUnknown: return ["timer ?"]
         case .disk(let disk): return ["disk \(disk.word)", disk.word]
-        case .pausedAs(let role): return ["as \(role == .precandidate ? "pre-candidate" : role.rawValue)"]
+        case .pausedAs(let role): return ["as \((role == .precandidate ? .follower : role).rawValue)"]
         case .wiped: return ["disk wiped", "wiped"]
         case .failed: return ["failed"]
         }
     }
+
+    package var tally: Tally? {
+        switch self {
+        case .heard(let tally), .confirmed(let tally), .votes(let tally), .asks(let tally?): tally
+        default: nil
+        }
+    }
+
+    /// The words before the marks of ``tally``.
+    package var subject: String {
+        switch self {
+        case .heard: "heard"
+        case .confirmed: "read"
+        case .votes: "votes"
+        case .asks: "can I win?"
+        default: ""
+        }
+    }
+
+    /// True if the statement matters more than a follower's timer.
+    package var isUnusual: Bool { if case .asks = self { true } else { isFault } }
 
     package var isFault: Bool {
         switch self {

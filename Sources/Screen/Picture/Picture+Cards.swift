@@ -32,7 +32,9 @@ extension Picture {
     }
 
     package enum Role: Hashable, Sendable, CaseIterable {
-        case leader, candidate, preCandidate, follower, learner
+        case leader, candidate, learner
+        /// Also a node that asks for pre-votes, because it hasn't left its term (thesis §9.6).
+        case follower
         /// A node that wasn't added yet, or was removed.
         case outsider
         case starting, paused, down, halted
@@ -45,12 +47,13 @@ extension Picture {
     /// A statement on a card.
     package enum Fact: Hashable, Sendable {
         /// The voters from which a leader has recently received a message, with the leader itself.
-        case heard(Int, of: Int)
+        case heard(Tally)
         /// The voters that have confirmed a leader, for a read (thesis §6.4).
-        case confirmed(Int, of: Int)
+        case confirmed(Tally)
         case handsOver(to: NodeID)
-        case votes(Int, of: Int)
-        case preVotes(Int, of: Int)
+        case votes(Tally)
+        /// The node asks whether it could win an election. The tally is `nil` if the answers can't be seen.
+        case asks(Tally?)
         case votedFor(NodeID)
         /// The node has refused this candidate its vote, and has voted for no other.
         case refused(NodeID)
@@ -97,8 +100,7 @@ extension ClusterView {
         return switch node.standing {
         case .leader: .leader
         case .candidate: .candidate
-        case .precandidate: .preCandidate
-        case .follower: node.isOutside ? .outsider : .follower
+        case .follower, .precandidate: node.isOutside ? .outsider : .follower
         case .learner: .learner
         case .starting: .starting
         case .halted: .halted
@@ -114,7 +116,7 @@ extension ClusterView {
         case .leader:
             guard state.settings?.hasLeases == true else { return nil }
             return node.lease.flatMap { lease in lease.until.map { share(until: $0, of: lease.length) } } ?? 0
-        case .follower, .candidate, .preCandidate:
+        case .follower, .candidate:
             guard !node.isTimerHeld, let timer = node.timer else { return nil }
             return share(until: timer.deadline, of: timer.timeout)
         default: return nil
@@ -122,7 +124,7 @@ extension ClusterView {
     }
 
     private func condition(of node: NodeState, _ role: Picture.Role) -> Picture.Fact? {
-        guard [.follower, .candidate, .preCandidate].contains(role) else { return nil }
+        guard role == .follower || role == .candidate else { return nil }
         if node.isTimerHeld { return .timerHeld }
         return state.isForeign ? .timerUnknown : nil
     }
@@ -130,18 +132,16 @@ extension ClusterView {
     private func fact(of node: NodeState, _ role: Picture.Role) -> Picture.Fact? {
         if node.isAwake, node.disk != .ok { return .disk(node.disk) }
         if node.isAwake, let exclusion = node.exclusion { return .excluded(exclusion) }
-        let voters = members(accordingTo: node).electorate
         switch role {
         case .leader:
             if let target = node.transferTarget { return .handsOver(to: target) }
             if let round = node.readRound, !isReadAnswered {
-                return .confirmed(round.confirmedBy.count, of: round.voters)
+                return .confirmed(shown(state.confirmations(in: round, of: node)))
             }
-            return heard(by: node).map { .heard($0.intersection(voters).count, of: voters.count) }
-        case .candidate: return state.isOnlyAsked ? nil : .votes(node.votes?.votes ?? 0, of: voters.count)
-        case .preCandidate:
-            return state.isOnlyAsked
-                ? nil : .preVotes(node.votes?.votes ?? (voters.contains(node.id) ? 1 : 0), of: voters.count)
+            return heard(by: node).map { .heard(shown(Tally(members(accordingTo: node), yes: $0))) }
+        case .candidate: return recent.votes(of: node, in: state).map { .votes(shown($0)) }
+        case .follower where node.role == .precandidate, .outsider where node.role == .precandidate:
+            return .asks(recent.votes(of: node, in: state).map(shown))
         case .follower where node.hasForgottenVotes && state.remembersDisks: return .mayNotVote
         case .follower where state.isWatched && state.votersOnOtherDisks.contains(node.id): return .mayNotVote
         case .follower, .learner, .outsider: return allegiance(of: node)

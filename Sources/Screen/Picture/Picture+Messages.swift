@@ -11,6 +11,8 @@ extension Picture {
         package let to: NodeID
         package let term: Term
         package let content: Content
+        /// True for a pre-vote and its answer. Their term hasn't begun, so they lack its colour.
+        package let isPreVote: Bool
         /// What else the message says, or why it refuses; `nil` while time passes.
         package let detail: String?
         /// True if the user's last step has sent it. Its words come before all others.
@@ -20,6 +22,8 @@ extension Picture {
         package let progress: Progress
         /// The time for the whole way of its progress; zero if it doesn't move.
         package let travelTime: Interval
+        /// True if it answers a request.
+        package let isAnswer: Bool
         /// The number of equal messages on this link that it stands for.
         package fileprivate(set) var count = 1
     }
@@ -30,18 +34,11 @@ extension Picture {
         case acknowledgement
         /// A message in words, in several lengths, the longest first.
         case words([String])
-        /// A pre-vote, or a message that the sentence isn't about.
-        case sign(Sign)
+        /// Another message that the newest line isn't about.
+        case wordless
 
         package var isRoutine: Bool { self == .heartbeat || self == .acknowledgement }
         package var hasWords: Bool { if case .words = self { true } else { false } }
-    }
-
-    package enum Sign: String, Sendable {
-        case preVote = "?"
-        case preVoteGranted = "✓"
-        case preVoteRefused = "✗"
-        case other = "•"
     }
 
     /// How far a message has come.
@@ -119,12 +116,9 @@ extension ClusterView {
         let wording = wording(of: message)
         var content = wording.content
         // A held message keeps its words, because the user decides what happens to it.
-        if content.hasWords, progress != .held {
-            if message.isPreVote == true, focus != nil || !context.isStill {
-                content = .sign(message.isGranted.map { $0 ? .preVoteGranted : .preVoteRefused } ?? .preVote)
-            } else if context.isStepping || focus.map({ !$0.includes(message) || isFutile(message) }) == true {
-                content = message.isHeartbeat ? .heartbeat : message.isRoutine ? .acknowledgement : .sign(.other)
-            }
+        let isUnfocused = context.isStepping || focus.map { !$0.includes(message) || isFutile(message) } == true
+        if content.hasWords, progress != .held, isUnfocused {
+            content = message.isHeartbeat ? .heartbeat : message.isRoutine ? .acknowledgement : .wordless
         }
         let isRetold = context.isPast && focus != nil
         let refusal = recent.traffic.refusals[number].map { names.put(into: $0) }
@@ -133,8 +127,9 @@ extension ClusterView {
         let hasDetail = isLatest ? ownWords == nil : context.isStill && content.hasWords && !isRetold
         return Picture.Message(
             number: number, from: message.from, to: message.to, term: message.term, content: content,
+            isPreVote: message.isPreVote == true,
             detail: hasDetail ? refusal ?? wording.detail.map({ names.put(into: $0) }) : nil, isLatest: isLatest,
-            isChosen: false, progress: progress, travelTime: travelTime)
+            isChosen: false, progress: progress, travelTime: travelTime, isAnswer: message.isAnswer)
     }
 
     private func chosenMessage(_ flight: ClusterState.InFlight, _ progress: Picture.Progress) -> Picture.Message {
@@ -146,8 +141,9 @@ extension ClusterView {
         return Picture.Message(
             number: flight.sent.number, from: message.from, to: message.to, term: message.term,
             content: .words((words ?? [sender + "'s " + wording.noun, wording.noun]) + wording.diagramWords),
+            isPreVote: message.isPreVote == true,
             detail: words == nil ? wording.detail.map { names.put(into: $0) } : nil, isLatest: false, isChosen: true,
-            progress: progress, travelTime: .zero)
+            progress: progress, travelTime: .zero, isAnswer: message.isAnswer)
     }
 
     func wording(of message: RecordedMessage) -> MessageWording {
@@ -162,10 +158,11 @@ extension ClusterView {
         return wording
     }
 
-    /// Whether a message goes to a node that is down, or answers a leader that has stepped down. Its words would seem
-    /// to come from that node, or to belong to the new leader's messages.
+    /// Whether a message goes to a node that is down, or answers a node that has another role by now. Its words would
+    /// seem to come from that node, or to belong to a later question.
     private func isFutile(_ message: RecordedMessage) -> Bool {
         guard let receiver = state[message.to], receiver.isRunning else { return true }
+        if message.isPreVote == true, message.isAnswer { return receiver.role != .precandidate }
         return message.isAnswerToAppend && receiver.role != .leader
     }
 
@@ -227,9 +224,18 @@ extension Picture.Message {
         switch content {
         case .words where isLatest: -1
         case .words: if case .blocked = progress { 1 } else { 0 }
-        case .sign: 2
+        case .wordless: 2
         case .heartbeat: 3
         case .acknowledgement: 4
+        }
+    }
+}
+
+extension RecordedMessage {
+    fileprivate var isAnswer: Bool {
+        switch kind {
+        case .voteResponse, .appendResponse, .snapshotResponse, .readIndexResponse: true
+        default: false
         }
     }
 }

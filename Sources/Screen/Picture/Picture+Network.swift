@@ -5,15 +5,10 @@ extension Picture {
     /// The nodes on one side of a partition.
     package struct Side: Hashable, Sendable {
         package let nodes: NodeSet
-        /// The number of voters on this side that can answer.
-        package let working: Int
-        /// The number of voters in the cluster, according to this side's logs.
-        package let voters: Int
+        /// The voters that can answer on this side, among those in this side's logs.
+        package let tally: Tally
         /// `nil` while the picture keeps it secret.
         package let hasMajority: Bool?
-
-        /// The count: `2 of 5`.
-        package var share: String { "\(working) of \(voters)" }
 
         package var verdict: String { hasMajority.map { $0 ? "majority" : "no majority" } ?? "" }
     }
@@ -26,7 +21,7 @@ extension Picture {
         /// The direction from ``one`` to ``other``.
         package let there: Passage
         package let back: Passage
-        /// True if both ends run, and one of them leads or asks for votes.
+        /// True if both ends run, and one of them leads or asks for votes; or if the link loses messages at random.
         package let isInUse: Bool
 
         package var isFaulty: Bool { there != .open || back != .open }
@@ -43,12 +38,11 @@ extension Picture {
 
 extension ClusterView {
     func side(of group: NodeSet) -> Picture.Side {
-        let quorum = state.quorum(in: group)
+        let tally = state.tally(of: group)
         // Cut links within a side can make its numbers worthless.
-        let isDivided = quorum.isMajority && context.plannedSide == nil && !state.hasMajority
+        let isDivided = tally.isMajority && context.plannedSide == nil && !state.hasMajority
         return Picture.Side(
-            nodes: group, working: quorum.voters.count, voters: quorum.members.electorate.count,
-            hasMajority: context.keepsSecrets || isDivided ? nil : quorum.isMajority)
+            nodes: group, tally: shown(tally), hasMajority: context.keepsSecrets || isDivided ? nil : tally.isMajority)
     }
 
     func links(within groups: [NodeSet]) -> [Picture.Link] {
@@ -59,11 +53,12 @@ extension ClusterView {
             for one in group {
                 for other in group where other > one {
                     let ends: NodeSet = [one, other]
-                    let isInUse = ends.subtracting(running).isEmpty && !ends.intersection(senders).isEmpty
+                    let hasSender = ends.subtracting(running).isEmpty && !ends.intersection(senders).isEmpty
+                    let isLossy = state.link(from: one, to: other).loss + state.link(from: other, to: one).loss > 0
                     links.append(
                         Picture.Link(
                             one: one, other: other, there: passage(from: one, to: other),
-                            back: passage(from: other, to: one), isInUse: isInUse))
+                            back: passage(from: other, to: one), isInUse: hasSender || isLossy))
                 }
             }
         }
@@ -72,6 +67,7 @@ extension ClusterView {
 
     private func passage(from: NodeID, to: NodeID) -> Picture.Passage {
         let link = state.link(from: from, to: to)
-        return link.isCut ? .cut : link.isHeld ? .held : .open
+        // A partition replaces all earlier cuts.
+        return link.isCut && context.plannedSide == nil ? .cut : link.isHeld ? .held : .open
     }
 }

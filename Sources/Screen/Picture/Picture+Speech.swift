@@ -6,7 +6,7 @@ extension Picture {
     /// The sides, the faulty links, and each node with its log.
     package var spokenLines: [String] {
         let sides = sides.map {
-            "Side of \($0.nodes): \($0.share) voters" + ($0.verdict.isEmpty ? "" : ", \($0.verdict)")
+            "Side of \($0.nodes): \($0.tally.spoken)" + ($0.verdict.isEmpty ? "" : ", \($0.verdict)")
         }
         let faults = links.flatMap { [spoken($0.there, $0.one, $0.other), spoken($0.back, $0.other, $0.one)] }
         let nodes = zip(cards, logs.rows).flatMap { [spoken($0), spoken($1)] }
@@ -19,7 +19,7 @@ extension Picture {
 
     private func spoken(_ card: Card) -> String {
         let parts = [
-            card.role.words.first, card.term.map { "term \($0)" }, card.condition?.words.first, card.factWords.first,
+            card.role.words.first, card.term.map { "term \($0)" }, card.condition?.words.first, card.spokenFact,
         ]
         return "\(card.id) " + (card.name.map { "(\($0)) " } ?? "") + parts.compactMap { $0 }.joined(separator: ", ")
     }
@@ -37,5 +37,13 @@ extension Picture {
         let store = pairs.isEmpty ? "" : ". Store: " + pairs.joined(separator: " ")
         let repair = row.repair.map { ". The nextIndex of \($0.leader) for it is \($0.next)" } ?? ""
         return "Log of \(row.node): " + (parts.isEmpty ? "empty" : parts.joined(separator: "; ")) + repair + store
+    }
+}
+
+extension Picture.Card {
+    /// The words of ``fact``, without marks.
+    package var spokenFact: String? {
+        guard let fact, let tally = fact.tally else { return factWords.first }
+        return names.put(into: "\(fact.subject) \(tally.spoken)")
     }
 }

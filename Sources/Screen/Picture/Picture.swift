@@ -116,4 +116,7 @@ struct ClusterView {
 
     /// Returns the members according to a node's log.
     func members(accordingTo node: NodeState) -> Configuration { node.members ?? state.members }
+
+    /// Returns a tally without what the audience is asked about.
+    func shown(_ tally: Tally) -> Tally { tally.hidingNeed(context.keepsSecrets) }
 }

@@ -28,6 +28,7 @@ package struct RecentEvents: Sendable {
     private(set) var traffic = Traffic()
     private(set) var calls = RecentCalls()
     private(set) var retries = Retries()
+    private(set) var ballots = Ballots()
     package private(set) var demand: Demand = Demand()
 
     package private(set) var peaks: Peaks = Peaks()
@@ -82,6 +83,7 @@ package struct RecentEvents: Sendable {
         demand.apply(event, before: state)
         guard case .node(let id, let term, let nodeEvent) = event.kind else { return }
         peaks.apply(nodeEvent, of: id, in: term, before: state)
+        ballots.apply(nodeEvent, of: id)
         switch nodeEvent {
         case .applied(let applied): if let store = state[id]?.store { changedKeys.apply(applied, to: store) }
         case .salvaged: hasSalvage = true

@@ -24,10 +24,7 @@ package struct Symbols {
     /// Returns the sign and the style of a mark on the timeline bar.
     package func sign(of mark: TimelineMarks.Kind) -> (String, Style) {
         switch mark {
-        case .write: (isASCII ? "." : "·", .plain)
         case .fault: (isASCII ? "x" : "✕", Style(.red, isBold: true))
-        case .election: (isASCII ? "?" : "◐", .plain)
-        case .leader: (star, .plain.bold)
         case .violation: ("!", Style(.red, isBold: true, isReversed: true))
         }
     }

@@ -7,7 +7,9 @@ extension JSON {
     init(networkOf picture: Picture, selected: NodeID?) {
         let sides = picture.sides.map { side in
             JSON(fields: [
-                "nodes": JSON(list: side.nodes.map { JSON($0) }), "share": JSON(side.share),
+                "nodes": JSON(list: side.nodes.map { JSON($0) }), "spoken": JSON(side.tally.spoken),
+                "tally": JSON(strings: side.tally.lines(isNumbered: true)),
+                "shortTally": JSON(strings: side.tally.lines(isNumbered: false)),
                 "verdict": JSON(side.verdict), "isStuck": JSON(side.hasMajority == false),
             ])
         }
@@ -35,7 +37,7 @@ extension JSON {
         let look =
             switch card.role {
             case .leader: "leader"
-            case .candidate, .preCandidate: "candidate"
+            case .candidate: "candidate"
             case .follower, .learner: "follower"
             case .paused, .down, .halted: "faulty"
             case .outsider, .starting, .removed, .unknown: "absent"
@@ -45,8 +47,17 @@ extension JSON {
             "role": JSON(strings: card.role.words),
             "term": card.term.map { JSON("\($0)") }, "ink": JSON(inkOf: card.term ?? .zero),
             "fact": card.fact.map { _ in JSON(strings: card.factWords) },
+            "spokenFact": card.spokenFact.map { JSON($0) }, "tally": card.fact.flatMap { JSON(tallyOf: $0) },
             "isFactFault": JSON(card.fact?.isFault ?? false),
             "condition": card.condition.map { JSON($0.words[0]) }, "missedTerm": card.missedTerm.map { JSON("\($0)") },
+        ])
+    }
+
+    /// The parts of a card's tally, which a browser puts in two lines; `nil` if the fact has none.
+    private init?(tallyOf fact: Picture.Fact) {
+        guard let tally = fact.tally else { return nil }
+        self.init(fields: [
+            "subject": JSON(fact.subject), "marks": JSON(strings: tally.marks), "need": JSON(tally.need),
         ])
     }
 
@@ -76,12 +87,10 @@ extension JSON {
             let (progress, share) = message.progress.nameAndShare
             var words: JSON?
             if case .words(let all) = message.content { words = JSON(strings: all) }
-            var sign: JSON?
-            if case .sign(let own) = message.content { sign = JSON(own.rawValue) }
             return JSON(fields: [
                 "number": JSON("\(message.number)"), "from": JSON(message.from), "to": JSON(message.to),
-                "ink": JSON(inkOf: message.term), "words": words, "sign": sign,
-                "isAnswer": JSON(message.content == .acknowledgement), "isChosen": message.isChosen ? JSON(true) : nil,
+                "ink": JSON(inkOf: message.isPreVote ? .zero : message.term), "words": words,
+                "isAnswer": JSON(message.isAnswer), "isChosen": message.isChosen ? JSON(true) : nil,
                 "detail": message.detail.map { JSON($0) }, "count": JSON(message.count), "progress": JSON(progress),
                 "share": thousandths(share), "time": milliseconds(message.travelTime),
             ])

@@ -32,10 +32,10 @@ struct DashboardInTmux {
     func paceAndPaper() throws {
         let tmux = try Tmux()
         _ = try start(tmux, "--paper")
-        try tmux.wait(for: "AUTO 1/")
+        try tmux.wait(for: "slow motion")
         try tmux.type(":set x 5\n", until: "set x 5: ok")
         try tmux.type(":speed 1/3\n", until: "LIVE 1/3")
-        try tmux.type(":speed auto\n", until: "AUTO 1/")
+        try tmux.type(":speed auto\n", until: "slow motion")
         try tmux.type(":save ~/a.raft\n", until: "saved")
         let saved = try Program.command(["cat", "\(tmux.homePath)/a.raft"]).output
         #expect(
@@ -54,7 +54,7 @@ struct DashboardInTmux {
 
         try tmux.type(":speed 1\n", until: "LIVE 1")
         try tmux.type(":set x 5\n", until: "set x 5: ok")
-        screen = try tmux.wait("the value on all servers") { $0.matches(of: /x←5▌.*1 key  5/).count == 5 }
+        screen = try tmux.wait("the value on all servers") { $0.matches(of: /x←5▌.*│ +5/).count == 5 }
 
         let first = try leader(in: screen)
         try tmux.type("X")
@@ -114,7 +114,7 @@ struct DashboardInTmux {
         _ = try start(tmux, "--speed 1 --nodes 3 --details")
         try tmux.type(#":set evil "\x1b[2J\x07\x9b31m漢字"#)
         try tmux.press("\"", "Enter", until: "→ ok")
-        let screen = try tmux.wait("the value") { $0.contains(##"1 key  "\x1b[2J"##) }
+        let screen = try tmux.wait("the value") { $0.contains(##"│       "\x1b[2J"##) }
         let lines = screen.split(separator: "\n", omittingEmptySubsequences: false)
         #expect(lines[0].contains("leader n") && lines[0].contains("safe ✓"))
         #expect(lines.contains { $0.hasPrefix("> console") && $0.hasSuffix("q quit") })
@@ -257,11 +257,11 @@ struct DashboardInTmux {
         try tmux.type("put kept 1\n", until: "set kept 1: ok")
         try tmux.type("nodes 3\n", until: "That deletes all data")
         try tmux.type("y")
-        try tmux.wait("three nodes") { $0.contains("3 nodes") && $0.contains("LEADER") && !$0.contains("kept←") }
+        try tmux.wait("three nodes") { !$0.contains("n4") && $0.contains("LEADER") && !$0.contains("kept←") }
         try tmux.type("=", until: "x←1▌")
-        try tmux.type("||", until: "CheckQuorum made")
+        try tmux.type("||", until: "In paper mode")
         try tmux.type("HM")
-        try tmux.wait("one cluster") { $0.contains("heard 3 of 3") && !$0.contains(/of 3: (no )?majority/) }
+        try tmux.wait("one cluster") { $0.contains("heard 1✓ 2✓ 3✓") && !$0.contains("█") }
         try tmux.type("||", until: "replaced leader")
         try tmux.type("rr")
         try tmux.wait("empty disks") { $0.contains("LEADER") && !$0.contains("x←1▌") }

@@ -14,7 +14,7 @@ struct SlipsInTmux {
 
     private func startAndWrite(_ arguments: String) throws {
         try tmux.shell("\(Program.path) --speed 1 \(arguments)", until: "leader n")
-        try tmux.type(":set mine 7\n", until: "1 key  7")
+        try tmux.type(":set mine 7\n", until: "│       7")
     }
 
     @Test("a task's file passes grade, and its tick outlasts the run, also in a damaged file", .long)
@@ -59,12 +59,12 @@ struct SlipsInTmux {
         arguments: ["", "--data-dir ~/d", "--simulated"])
     func resume(arguments: String) throws {
         try startAndWrite(arguments)
-        try tmux.type(":kill 5\n:isolate 4\n", until: "1 of 5: no majority")
+        try tmux.type(":kill 5\n:isolate 4\n", until: "no majority")
         try tmux.type("M", until: " paper")
         try tmux.type("q", until: "To continue where you were")
         #expect(try FileManager.default.attributesOfItem(atPath: lastRun)[.posixPermissions] as? Int == 0o600)
         try tmux.shell("cd /; \(Program.path) --resume")
-        try tmux.wait { screen in ["1 key  7", "n5 ✕ down", "H heal", " paper"].allSatisfy(screen.contains) }
+        try tmux.wait { screen in ["│       7", "n5 ✕ down", "H heal", " paper"].allSatisfy(screen.contains) }
         try tmux.type(">", until: "> set mine 7")
     }
 
@@ -80,7 +80,7 @@ struct SlipsInTmux {
         try tmux.shell("\(Program.path) -n 3; \(Program.path) --resume", until: "press q, and start with --resume")
         try tmux.type(":get mine\n", until: "get mine: not found")
         try tmux.type("q", until: "│ 2 of")
-        try tmux.type("qq", until: "1 key  7")
+        try tmux.type("qq", until: "│       7")
     }
 
     @Test(
@@ -95,8 +95,8 @@ struct SlipsInTmux {
         try tmux.type(":undo\n", until: "leader n1")
         try tmux.type(":get mine\n", until: "get mine: 7")
         try tmux.type(":reset\n:reset\n")
-        try tmux.wait { $0.contains("leader n1") && !$0.contains("1 key  7") }
-        try tmux.type(":undo\n", until: "1 key  7")
+        try tmux.wait { $0.contains("leader n1") && !$0.contains("│       7") }
+        try tmux.type(":undo\n", until: "│       7")
         #expect(try !tmux.screen.contains("NOT LINEARIZABLE"))
     }
 
@@ -116,12 +116,14 @@ struct SlipsInTmux {
         try tmux.wait("the refusal") { _ in
             try Program.command(["curl", "-siXPUT", "127.0.0.1:\(http)/kv/lost"]).output.contains("503")
         }
-        try tmux.type("qq", until: "1 key  7")
+        try tmux.type("qq", until: "│       7")
         try tmux.type("rr")
-        try tmux.wait { $0.contains("brings the old one back") && $0.contains("leader n1") && !$0.contains("1 key  7") }
+        try tmux.wait {
+            $0.contains("brings the old one back") && $0.contains("leader n1") && !$0.contains("│       7")
+        }
         let folder = tmux.homePath + "/d"
         #expect(try FileManager.default.contentsOfDirectory(atPath: folder).sorted() == ["n1", "n1.wiped-1"])
-        try tmux.type(":undo\n", until: "1 key  7")
+        try tmux.type(":undo\n", until: "│       7")
         #expect(try FileManager.default.contentsOfDirectory(atPath: folder) == ["n1"])
         try tmux.wait("the HTTP server") { _ in
             try Program.command(["curl", "-s", "127.0.0.1:\(http)/get?key=mine"]).output.contains("7")
@@ -138,13 +140,13 @@ struct SlipsInTmux {
         }
         try startAndWrite("-n 3 --http \(http)")
         try tmux.press("S-Left", until: "PAST")
-        try tmux.type(":set mine 8\n", until: "1 key  8")
+        try tmux.type(":set mine 8\n", until: "│       8")
         try awaitHTTP("503 Service Unavailable")
         try tmux.type("qq", until: "the real nodes at the same moment")
         try awaitHTTP("200 OK")
         try tmux.type(":wipe 1 2 3\n", until: "WHAT IF")
         try tmux.press("C-c", until: "To continue where you were")
-        try tmux.shell("clear; \(Program.path) --resume", until: "1 key  7")
+        try tmux.shell("clear; \(Program.path) --resume", until: "│       7")
     }
 
     @Test(
@@ -156,7 +158,7 @@ struct SlipsInTmux {
     func releasedRun(kind: String, saved: (version: Released, timeouts: String)) throws {
         let file = "\(saved.version.directory)/last-run-\(kind).json.gz"
         try tmux.shell("mkdir -p ~/state/raft-tui; gzip -dc '\(file)' > \(lastRun); \(Program.path) --resume")
-        try tmux.wait { screen in ["1 key  2", "n2 ✕ down", "> console"].allSatisfy(screen.contains) }
+        try tmux.wait { screen in ["│       2", "n2 ✕ down", "> console"].allSatisfy(screen.contains) }
         try tmux.type("o", until: saved.timeouts)
     }
 
@@ -250,7 +252,7 @@ struct SlipsInTmux {
         try tmux.shell("clear; \(Program.path) lesson election --step 2", until: "│ 2 of")
         try tmux.press("C-c", until: "this run wrote nothing")
         try tmux.shell("\(Program.path) --resume", until: "│ 2 of")
-        try tmux.type("qq", until: "1 key  7")
+        try tmux.type("qq", until: "│       7")
         try tmux.type(":undo\n", until: "was healed")
     }
 }

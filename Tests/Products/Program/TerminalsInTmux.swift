@@ -110,7 +110,8 @@ struct TerminalsInTmux {
         kill(script, SIGCONT)
         try tmux.type(":load off\n")
         try tmux.type(":set x 1\n", until: "set x 1: ok")
-        try tmux.wait(for: "linearizable ✓")
+        try tmux.wait(for: "safe ✓")
+        #expect(try !tmux.screen.contains("linearizable ?"))
     }
 
     @Test("a signal ends the program, although its terminal takes no output", .long)

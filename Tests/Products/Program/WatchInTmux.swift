@@ -23,7 +23,7 @@ struct WatchInTmux {
         try tmux.type(":set x 17")
         try tmux.press("Enter", until: "set x 17: ok")
         let screen = try tmux.screen
-        #expect(screen.contains("safe ?") && screen.contains("linearizable ?"))
+        #expect(screen.contains("safe ?") && screen.contains("start wasn't seen"))
         let leader = try #require(screen.firstMatch(of: #/leader n(\d)/#)?.1.first?.wholeNumberValue)
         nodes.kill(leader)
         try tmux.waitForSuccessor(of: "n\(leader)")

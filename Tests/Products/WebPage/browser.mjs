@@ -71,7 +71,7 @@ for (const device of [laptop, phone]) {
     assert.deepEqual(await tab.evaluate('[...flaws]'), [])
     assert(await tab.evaluate('labelCount') > 0)
     await tab.call('Input.dispatchKeyEvent', { type: 'keyDown', key: 'ArrowLeft', modifiers: 8 })
-    await tab.sees(/x←3: committed[^]*the past/)
+    await tab.sees(/x←3: a majority, so committed[^]*the past/)
   })
 }
 
@@ -94,7 +94,7 @@ await on(laptop, '', 'a mouse alone begins, writes, kills, revives, partitions, 
   await tab.until("!document.querySelector('.node.faulty')")
   await tab.tapButton('Partition')
   await tab.tapButton('Cut the network')
-  await tab.sees(/2 of 5\s+no majority/)
+  await tab.sees(/no majority\s+(\d?[✓·] ?){5} ?needs 3/)
   await tab.tapButton('Heal')
   await tab.until("!document.querySelector('.wall')")
   await tab.tapButton('Freeze')

@@ -27,7 +27,7 @@ await test('seats are closed until the lecturer opens them, and the first five p
   await room.sees(/Logs.*Store/)
   room.press('N', 'N')
   // Browsers run in real time. With timeouts of 15 s, a busy machine causes no election.
-  await room.sees(/│ phones │/)
+  await room.sees(/ phones  /)
   room.command('speed 1/10')
   await room.sees(/LIVE 1\/10×/)
   for (const [index, tab] of tabs.entries()) {

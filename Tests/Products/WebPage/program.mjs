@@ -74,7 +74,7 @@ await test('a write has the automatic pace, with its client and its subtitle', a
   assert.equal(scene.network.clients[0].look, 'waiting')
   const screens = Array.from({ length: 5 }, () => (program.pass(450), dashboard.look()))
   assert.equal(scene.network.clients[0].look, 'answered')
-  assert(screens.some(screen => screen.includes('3 of 5 had x←1: committed.')))
+  assert(screens.some(screen => screen.includes('had x←1: a majority, so committed.')))
 })
 
 await test("every way into free play has the paper's Raft", async () => {

@@ -18,6 +18,7 @@ struct Film {
     private(set) var time: Double = 1
     /// Each sentence with the real time at which it appeared.
     private(set) var sentences: [(text: String, at: Double)] = []
+    private var lastLine: Int?
 
     /// The seconds between two looks at the screen.
     private static let frame = 0.05
@@ -84,7 +85,11 @@ struct Film {
         update(.events(cluster.takeEvents(), now: cluster.now))
         _ = model.keepPace(at: Int64(time * 1e9))
         let history = model.moment.history
-        if let text = history.lines.last.map(history.text), text != sentence { sentences.append((text, time)) }
+        guard let line = history.lines.last, history.text(of: line) != sentence else { return }
+        // A line that has gained a node is still the same line.
+        let start = line.index == lastLine && line.span.upperBound > line.at ? sentences.removeLast().at : time
+        sentences.append((history.text(of: line), start))
+        lastLine = line.index
     }
 
     private mutating func update(_ message: DashboardMessage) {

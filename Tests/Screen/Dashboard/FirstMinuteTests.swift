@@ -49,7 +49,7 @@ struct FirstMinuteTests {
     func moving() {
         var stage = stage()
         stage.type("|43")
-        #expect(stage.screen.contains("n3 is alone on its side") && stage.screen.contains("1 of 5"))
+        #expect(stage.screen.contains("n3 is alone on its side") && stage.screen.contains(/1· 2· 3✓ 4· 5·|··✓··/))
         #expect(commands(stage.type("1\n")) == ["partition 1,3 | 2,4,5"])
         stage.type("|")
         #expect(stage.press(.escape).isEmpty && !stage.screen.contains("majority"))
@@ -62,11 +62,11 @@ struct FirstMinuteTests {
             stage.emit(.link(1, other, isCut: true))
             stage.emit(.link(other, 1, isCut: true))
         }
-        #expect(Surface.bar.buttons(at: stage.model.moment).contains { $0.effect == "two leaders" })
+        #expect(Surface.bar.buttons(at: stage.model.moment).contains { $0.effect == "paper mode" })
         for _ in 0..<20 where stage.model.present.leader != nil {
             stage.act { $0.passDeadline(of: NodeID(1)) { _ in false } }
         }
-        #expect(stage.screen.contains("CheckQuorum made n1 step down. For two leaders: press M"))
+        #expect(stage.screen.contains("In paper mode, n1 would have stayed leader: press M"))
         #expect(
             commands(stage.type("M")) == [
                 "option prevote off", "option checkquorum off", "option stay-candidate on", "option back-by-one on",

@@ -182,13 +182,12 @@ struct LookingBackTests {
         #expect(stage.model.run.past == nil)
     }
 
-    @Test("the timeline bar shows terms, elections, writes and faults, and the moment that is shown")
+    @Test("the timeline bar shows terms and faults, and the moment that is shown")
     func timelineBar() {
         var stage = Stage.scene(rows: 24, columns: 80)
         func row() -> String { String(stage.screen.split(separator: "\n", omittingEmptySubsequences: false)[20]) }
-        #expect(row().contains("★"))
         #expect(row().contains("✕"))
-        #expect(row().contains("2"))
+        #expect(row().contains(" term 1 "))
         let whole = row()
         stage.press(.left)
         #expect(row() == whole, "only the style of one cell differs")
@@ -204,8 +203,8 @@ struct LookingBackTests {
         stage.act { bench in
             bench.now = bench.now + .milliseconds(10)
             bench.elect(NodeID(2))
-            bench.now = bench.now + .milliseconds(100)
+            bench.now = bench.now + .milliseconds(500)
         }
-        #expect(stage.screen.contains("2★◐"))
+        #expect(stage.screen.contains(/─ term 2 ─/))
     }
 }

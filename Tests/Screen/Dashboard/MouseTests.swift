@@ -64,10 +64,9 @@ struct MouseTests {
         stage.press(.mouse(Mouse(.press, row: row, column: 0)))
         let first = try #require(stage.model.run.past)
         #expect(first.index <= past.index)
-        let star = try position(of: "★", in: stage, below: row - 1)
-        stage.press(.mouse(Mouse(.press, row: row, column: star.column)))
-        let leader = try #require(stage.model.run.clusterState.leader, "there is a leader at the star")
-        #expect(leader.term == Term(1) || leader.term == Term(2))
+        let name = try position(of: "term 1", in: stage, below: row - 1)
+        stage.press(.mouse(Mouse(.press, row: row, column: name.column)))
+        #expect(stage.model.run.clusterState.leader?.term == Term(1))
         // The mark of the shown moment is never to the right of the click.
         for column in stride(from: 0, to: 119, by: 7) {
             stage.press(.mouse(Mouse(.press, row: row, column: column)))
@@ -185,6 +184,7 @@ struct MouseTests {
         stage.press(.escape)
         stage.type("c")
         #expect(try click("n4 follower", &stage).count == 1)
+        stage.type("c")
         #expect(try click("n2 follower", &stage).count == 2, "n1 can't send to n2 already")
         #expect(stage.model.run.viewport.selected == NodeID(1))
     }

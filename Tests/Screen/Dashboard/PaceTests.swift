@@ -28,7 +28,7 @@ struct PaceTests {
             let expected = [
                 keys == "=" || leader == 1
                     ? "set x 1 reached the leader n\(leader)." : "n1 redirected set x 1 to n\(leader).",
-                "n\(leader) sent x←1.", "stored x←1 in its log.", "\(nodes / 2 + 1) of \(nodes) had x←1: committed.",
+                "n\(leader) sent x←1.", "stored x←1.", "had x←1: a majority, so committed.",
                 "n\(leader) answered set x 1: ok.",
             ]
             let shown = film.sentences[count...].map(\.text)
@@ -103,10 +103,10 @@ struct PaceTests {
     @Test("the start has no slow motion")
     func start() {
         var film = Film()
-        #expect(film.time < 2.5 && isOrdinary(film.rate(over: 5)) && film.screen.contains("AUTO 1/10×"))
+        #expect(film.time < 2.5 && isOrdinary(film.rate(over: 5)) && film.screen.contains("slow motion"))
         film.type(":reset\n")
         film.wait { $0.leader > 0 || $0.model.slowdown > 1 }
-        #expect(isOrdinary(film.rate(over: 5)) && film.screen.contains("AUTO 1/10×"))
+        #expect(isOrdinary(film.rate(over: 5)) && film.screen.contains("slow motion"))
     }
 
     @Test(
@@ -173,10 +173,10 @@ struct PaceTests {
     func speeds() {
         var film = Film()
         let steps: [(keys: String, label: String, seconds: ClosedRange<Double>)] = [
-            ("]", "AUTO 1/3×", 0.4...1.5), ("]", "LIVE 1×", 0...0.07), ("[[", "AUTO 1/10×", 3...5),
-            ("[", "AUTO 1/30×", 6...13),
+            ("]", "at most 1/3×", 0.4...1.5), ("]", "LIVE 1×", 0...0.07), ("[[", "slow motion", 3...5),
+            ("[", "at most 1/30×", 6...13),
             (":speed 1/10\n", "LIVE 1/10×", 0.2...0.7), ("[", "LIVE 1/30×", 0.6...2),
-            (":speed auto\n", "AUTO 1/10×", 3...5),
+            (":speed auto\n", "slow motion", 3...5),
         ]
         for (number, step) in steps.enumerated() {
             film.type(step.keys, andWait: 15)

@@ -77,18 +77,18 @@ struct PictureViewTests {
         var stage = Stage(5, columns: 120)
         stage.act { $0.elect(NodeID(1)) }
         stage.emit(.node(NodeID(2), Term(7), .raft(.roleChanged(RoleChange(role: .candidate, reason: .requested)))))
-        #expect(firstLine(stage).contains(/leader n1 t1 │ term 7  │ commit 1  │.* t7 has no leader/))
+        #expect(firstLine(stage).contains(/leader n1 │ term 7  │ commit 1   │.* n1 leads term 1/))
         stage.emit(.node(NodeID(2), Term(7), .raft(.roleChanged(RoleChange(role: .leader, reason: .electionWon)))))
-        #expect(firstLine(stage).contains(/leader n2  │ term 7  │.*n1 replaced/))
+        #expect(firstLine(stage).contains(/leader n2 │ term 7  │.*n1 replaced/))
     }
 
     @Test("the first line says when no majority runs")
     func majority() {
         var stage = Stage(5, columns: 120)
         stage.act { $0.elect(NodeID(1)) }
-        #expect(firstLine(stage).contains("needs 3 of 5"))
+        #expect(!firstLine(stage).contains("majority"))
         stage.act { bench in for node in 1...3 { bench.crash(NodeID(node)) } }
-        #expect(firstLine(stage).contains("no majority") && !firstLine(stage).contains("needs"))
+        #expect(firstLine(stage).contains("no majority"))
     }
 
     @Test("a pane says when it leaves out nodes, and marks a value that it cuts")

@@ -56,7 +56,7 @@ enum View: String, CaseIterable {
         case .whole: ["leader n3", "commit 9"]
         case .nine: ["n9 "]
         case .snapshot: ["snap"]
-        case .reads: ["2 of 5"]
+        case .reads: ["read "]
         case .prompt: [":kill", "leader"]
         case .help: ["Write the next value", "Esc close"]
         case .sentence, .pictureSentence: ["their votes."]
@@ -76,7 +76,7 @@ enum View: String, CaseIterable {
         case .viewpoint: ["n3 believes that it leads term 2.", "n5"]
         case .futures: ["can win"]
         case .checks: ["Does a majority store entry 9?", "n3 commits entry 9"]
-        case .picture: ["n3 ★ LEADER", "can commit.", "1/5", "n1→n2 cut"]
+        case .picture: ["n3 ★ LEADER", "can commit.", "✓", "n1→n2 cut"]
         }
     }
 

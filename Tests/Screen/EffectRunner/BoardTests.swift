@@ -97,7 +97,7 @@ struct BoardTests {
     func committed() {
         let session = open("1,1,1,2,3,3,3,3 1,1,1,2,3 1,1,1,2,3,3,3,3 1,1 1,1,1,2,3,3,3 leader=1")
         #expect(heading(of: session) == Array(1...8) && session.present.leader?.commit == LogIndex(7))
-        #expect(session.screen.contains("heard 5 of 5"), "\(session.screen)")
+        #expect(session.screen.contains("heard ✓✓✓✓✓"), "\(session.screen)")
     }
 
     @Test("Ongaro 13: two logs of a larger cluster get a third node, which is marked")

@@ -31,7 +31,7 @@ struct ClientsPaneTests {
         #expect(session.present.load?.rate == 40 && session.present.rate == 1 && session.model.slowdown == 1)
         #expect(session.screen.contains(/Clients +\d\d writes acknowledged, none lost/))
         session.type("&", every: 0.2)
-        #expect(session.present.load == nil && session.present.rate == 0.1 && session.screen.contains("AUTO"))
+        #expect(session.present.load == nil && session.present.rate == 0.1 && session.screen.contains("slow motion"))
         #expect(session.screen.contains("Clients"), "the chart stays for the discussion")
         session.press(.escape, andWait: 0.1)
         #expect(!session.screen.contains("Clients"))

@@ -137,7 +137,7 @@ struct HintTests {
     func plainWords() {
         session.send(.resized(Size(rows: 50, columns: 160)))
         open("exercise vote-twice")
-        #expect(!words.contains("linearizable") && !words.contains("paper mode"))
+        #expect(!words.contains("linearizable"))
         play("t3t")
         #expect(words.contains("A node votes once") && !words.contains("voteOncePerTerm"), "\(session.screen)")
     }

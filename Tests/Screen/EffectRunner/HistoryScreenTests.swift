@@ -45,7 +45,7 @@ struct HistoryScreenTests {
         low.type("X", every: 20)
         low.type(String(repeating: "=", count: 50), every: 0.5)
         low.wait(10)
-        #expect(low.screen.contains("won term 2") && low.screen.contains("50 writes: ok."), "\(low.screen)")
+        #expect(low.screen.contains("won term 2") && low.screen.contains("50 writes: ok ("), "\(low.screen)")
         low.command("load 100/s")
         #expect(low.screen.contains("won term 2") && low.screen.contains("A load of"), "\(low.screen)")
         let wide = demo(rows: 40, columns: 120)
@@ -74,7 +74,7 @@ struct HistoryScreenTests {
         var last = (text: session.model.moment.subtitle, time: session.time)
         session.onLook = { session in
             let text = session.model.moment.subtitle
-            if text != last.text || !session.model.run.pace.isWaiting { last = (text, session.time) }
+            if text != last.text || session.model.slowdown < 100 { last = (text, session.time) }
             #expect(session.time - last.time < 5_000_000_000, "\(session.screen)")
         }
         session.wait(30)

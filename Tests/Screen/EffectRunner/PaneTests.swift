@@ -34,15 +34,16 @@ struct PaneTests {
         arguments: [(80, 24), (120, 40)])
     func places(columns: Int, rows: Int) throws {
         resize(columns, rows)
-        func cutKey() throws -> Int { try #require(session.screen.firstMatch(of: /\n> console.*c cut/)).0.count }
-        let (panes, key) = (BodyView(session.model.moment).picture.layout.panes, try cutKey())
+        func healKey() throws -> Int { try #require(session.screen.firstMatch(of: /\n> console.*H heal/)).0.count }
+        let (panes, key) = (BodyView(session.model.moment).picture.layout.panes, try healKey())
         for keys in ["x", "=", "||", " ", "b", "H"] {
             session.type(keys)
             session.press(.tab)
             session.wait(1)
             #expect(BodyView(session.model.moment).picture.layout.panes == panes)
-            #expect(try cutKey() == key)
-            #expect([" Logs ", "Store ", " History "].allSatisfy(session.screen.contains), "\(session.screen)")
+            #expect(try healKey() == key)
+            let third = session.model.run.notice.isHint ? session.model.run.notice.text : " History "
+            #expect([" Logs ", "Store ", third].allSatisfy(session.screen.contains), "\(session.screen)")
         }
     }
 

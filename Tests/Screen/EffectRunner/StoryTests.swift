@@ -96,7 +96,7 @@ struct StoryTests {
         session.type("get")
         session.press(.control("s"), andWait: 1)
         #expect(session.present.rate == 0)
-        let told = ["n1 answered set x 1: ok.", "stored x←1 in its log.", "n1 sent x←1."]
+        let told = ["n1 answered set x 1: ok.", "stored x←1.", "n1 sent x←1."]
         for words in told {
             session.press(.shiftLeft)
             #expect(sentence.hasSuffix(words))

@@ -55,7 +55,7 @@ struct WhatIfSessionTests {
         #expect(sentences.last?.hasPrefix(ending.fate) == true, "\(sentences)")
         #expect(sentences.contains { $0.hasSuffix("they might have arrived.") } == (ending.presses == 3))
         #expect(session.present.leader?.store.count == (ending.presses == 3 ? 0 : 1))
-        #expect(session.screen.hasPrefix(" WHAT IF ") == isReal && session.screen.contains("»") == isReal)
+        #expect(session.screen.contains(" WHAT IF ") == isReal && session.screen.contains("»") == isReal)
     }
 
     @Test("the messages of a write stay in slow motion", .long)

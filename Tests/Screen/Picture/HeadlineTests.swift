@@ -19,13 +19,13 @@ struct HeadlineTests {
         #expect(session.sentence.hasPrefix("n2 asks for votes in term 2"))
     }
 
-    @Test("during joint consensus, the headline gives no single number of votes or copies")
+    @Test("during joint consensus, the headline counts the old and the new voters apart")
     func jointConsensus() throws {
         var session = try session(after: ["kill 4 5", "remove 2 3", "set y 1 via 1"])
-        #expect(session.sentence.contains("set y 1 waits."))
-        #expect(session.sentence.contains("The old or the new voters lack a majority"))
+        #expect(session.sentence.contains("y←1 waits: n1 knows of copies on 3 old and 1 new voters"))
+        #expect(session.sentence.contains("The new voters lack a majority"))
         try session.run("timeout 2")
-        #expect(session.sentence.contains("in term 2: it needs a majority of the old voters, and one of the new."))
+        #expect(session.sentence.contains("in term 2: it has 3 old and 1 new, and needs 3 old and 2 new."))
     }
 
     @Test(
@@ -100,7 +100,7 @@ struct HeadlineTests {
     func oneCount() throws {
         let session = try session(after: ["partition 1,2,3 | 4,5", "disk 2 stall"])
         #expect(session.sentence.contains("Nothing can commit: n2's disk is stalled, and n4 and n5 are cut off"))
-        #expect(session.picture.sides.map(\.share) == ["2 of 5", "2 of 5"] && !session.state.hasMajority)
+        #expect(session.picture.sides.map(\.tally.share) == ["2 of 5", "2 of 5"] && !session.state.hasMajority)
     }
 
     @Test("the headline says what is unfinished")

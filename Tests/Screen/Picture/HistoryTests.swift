@@ -101,8 +101,8 @@ struct HistoryTests {
     @Test("a pre-vote that has led to nothing goes once its node has a leader again")
     func idlePreVote() throws {
         let commands = ["option prevote on", "isolate 5", "free-timer 5", "kill 4"]
-        #expect(try lines(after: commands).contains { $0.contains("could I win") })
-        #expect(try !lines(after: commands + ["heal"]).contains { $0.contains("could I win") })
+        #expect(try lines(after: commands).contains { $0.contains("can I win") })
+        #expect(try !lines(after: commands + ["heal"]).contains { $0.contains("can I win") })
     }
 
     @Test("the steps of a read name the call that waits at their node")
@@ -132,13 +132,13 @@ struct HistoryTests {
     @Test("an election without a winner stays in the history after the next one is won")
     func failedElection() throws {
         let lines = try lines(after: ["isolate 5", "timeout 5", "heal", "timeout 5"])
-        #expect(lines.suffix(3).contains("n5 had campaigned in vain in term 2."), "\(lines)")
+        #expect(lines.suffix(3).contains("n5 lost term 2: too few votes arrived."), "\(lines)")
     }
 
     @Test("a campaign gets its line when a later term ends it, although no one wins that term")
     func overtakenCampaign() throws {
         let lines = try lines(after: ["kill 1 2 3", "timeout 4", "timeout 5"])
-        #expect(lines.contains("n4 had campaigned in vain in term 2."), "\(lines)")
+        #expect(lines.contains("n4 lost term 2: too few votes arrived."), "\(lines)")
     }
 
     @Test("a candidate that can't store its vote hasn't asked for votes", arguments: ["stall", "full", "fail"])
@@ -186,7 +186,8 @@ struct HistoryTests {
         try session.run("option prevote off", "kill \(leader) \(leader % 5 + 1) \((leader + 1) % 5 + 1)")
         session.pass(.seconds(4))
         let line = try #require(
-            session.history.joined().firstMatch(of: /campaigned in vain (\d+) times/), "\(session.history)")
+            session.history.joined().firstMatch(of: /lost (\d+) elections, from term 2 on: too few votes arrived/),
+            "\(session.history)")
         let campaigns = session.events.count { event in
             guard case .node(_, let term, .raft(.roleChanged(let change))) = event.kind else { return false }
             return change.role == .candidate && term > session.recent.lastLeader?.term ?? .zero
@@ -206,7 +207,7 @@ struct HistoryTests {
         try session.run("loss 50%")
         session.pass(.seconds(40))
         #expect(session.history.count < 20, "\(session.history)")
-        #expect(session.history.contains { $0.contains(/^\d\d+ leaders were elected/) }, "\(session.history)")
+        #expect(session.history.contains { $0.contains(/won \d\d+ elections/) }, "\(session.history)")
     }
 
     @Test("under random faults, each fault, election and answer is in the history", .long)

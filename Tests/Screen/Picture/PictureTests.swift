@@ -18,7 +18,7 @@ struct PictureTests {
     func deposed() throws {
         let session = try twoLeaders()
         let card = session.picture.cards[0]
-        #expect(card.role == .leader && card.term == Term(1) && card.fact == .heard(2, of: 5))
+        #expect(card.role == .leader && card.term == Term(1) && card.factWords.first == "heard 1✓ 2✓ 3· 4· 5· needs 3")
         #expect(card.missedTerm == Term(2))
         #expect(session.picture.sides.map(\.hasMajority) == [false, true])
         let sentence =
@@ -32,16 +32,16 @@ struct PictureTests {
     func heard() throws {
         var session = try Session.led()
         try session.perform("isolate 1")
-        #expect(session.picture.cards[0].fact == .heard(5, of: 5))
+        #expect(session.picture.cards[0].factWords.first == "heard 1✓ 2✓ 3✓ 4✓ 5✓ needs 3")
         session.pass(.milliseconds(120))
-        #expect(session.picture.cards[0].fact == .heard(1, of: 5))
+        #expect(session.picture.cards[0].factWords.first == "heard 1✓ 2· 3· 4· 5· needs 3")
     }
 
     @Test("a side's majority counts only voters that can answer", arguments: ["kill 3", "pause 3"])
     func sides(fault: String) throws {
         var session = try Session.led()
         try session.run("partition 1,2 | 3,4,5", fault)
-        #expect(session.picture.sides.map(\.share) == ["2 of 5", "2 of 5"])
+        #expect(session.picture.sides.map(\.tally.yes.count) == [2, 2])
         #expect(session.sentence.contains(/Nothing can commit: n3 is \w+, and n1 and n2 are cut off from the others\./))
     }
 

@@ -65,7 +65,7 @@ struct StoreTests {
         let logs = session.picture.logs
         let rows = logs.rows.map { $0.store?.values.map { $0.text + ($0.isBehind ? "*" : "") } }
         #expect(logs.keys == ["bob", "eve", "alice", "x"])
-        #expect(rows[0] == ["70", "5", "100", "1"] && rows[2] == ["50*", "·*", "100", "1"])
+        #expect(rows[0] == ["70", "5", "100", "1"] && rows[2] == ["50*", "–*", "100", "1"])
         // A node that applies its log again changes no key in the cluster.
         try session.run("set x 1", "kill 2", "revive 2", "del alice")
         #expect(session.picture.logs.keys == ["alice", "bob", "eve", "x"])

@@ -39,13 +39,13 @@ package enum HistoryWitness {
             default: break
             }
         }
-        missing += falseReports(in: history, of: events)
+        missing += falseReports(in: history, of: events) + FoldWitness(events).omissions(in: history)
         for line in history.lines {
             switch line.news {
             case .answered: answers -= 1
             case .calls(let tally): answers -= tally.count
             case .won: elections -= 1
-            case .elections(let count, _, _): elections -= count
+            case .elections(let count, _, _, _): elections -= count
             default: break
             }
         }
@@ -58,12 +58,13 @@ package enum HistoryWitness {
     private static func falseReports(in history: History, of events: [Event]) -> [String] {
         history.lines.filter { line in
             switch line.news {
-            case .campaignedInVain(let nodes, _, let lost) where nodes.count == 1 || lost.lowerBound == lost.upperBound:
+            case .campaignedInVain(let lost)
+            where lost.candidates.count == 1 || lost.terms.lowerBound == lost.terms.upperBound:
                 return events.contains { event in
                     guard case .node(let node, let term, .raft(.roleChanged(let change))) = event.kind else {
                         return false
                     }
-                    return change.role == .leader && nodes.contains(node) && term == lost.upperBound
+                    return change.role == .leader && lost.candidates.contains(node) && term == lost.terms.upperBound
                 }
             case .fate(let fate) where fate.outcome == .lost && fate.retry == nil:
                 // A write is lost at the commit of another entry, or else when a node overwrites it.

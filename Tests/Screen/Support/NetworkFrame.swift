@@ -65,7 +65,9 @@ package struct NetworkFrame {
                 client.words.flatMap { [head + $0, head + $0.cut(to: 11)] }
             }
         }
-        let sides = picture.sides.flatMap { [$0.share + $0.verdict, $0.verdict] }
+        let sides = picture.sides.flatMap { side in
+            [true, false].map { side.verdict + side.tally.lines(isNumbered: $0).joined() } + [side.verdict]
+        }
         let notes = picture.cards.compactMap { card in card.missedTerm.map { "\(card.id) hasn't heard of term \($0)" } }
         let cuts = picture.links.filter(\.isFaulty).flatMap { ["\($0.one) \($0.other)", "\($0.other) \($0.one)"] }
             .flatMap { [$0, $0 + " cut"] }

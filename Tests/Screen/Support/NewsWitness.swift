@@ -30,15 +30,16 @@ package struct NewsWitness {
         }
         switch news {
         case .sent(let node, let entry, _): return log(node)?.term(at: entry.index) == after[node]?.currentTerm
-        case .stored(let node, let name, _): return names(in: after[node]).contains(name)
+        // The nodes of a line have stored the entry in different turns.
+        case .stored(let nodes, let name, _): return nodes.contains { names(in: after[$0]).contains(name) }
         case .committed(let node, let entry, _, let copies, _):
             // A script can kill a leader in the turn of its commit. Only the copies are then left as evidence.
             if let leader = before[node], after[node] == nil {
                 return leader.configuration.isMajority(NodeSet(before.filter { $1.log.contains(entry) }.keys))
             }
-            let isMajority = copies.map { $0.count * 2 > $0.voters } ?? true
+            let isMajority = copies?.isMajority ?? true
             return before[node]?.commitIndex ?? .zero < entry.index && entry.index <= after[node]?.commitIndex ?? .zero
-                && (isMajority || after[node]?.settings.rules[.majorityCommits] == false)
+                && (isMajority || after[node]?.settings.rules != RuleSet.all)
         case .committedOlder(let node, let entry, _):
             return after[node].map { entry.index < $0.commitIndex && entry.term < $0.currentTerm } ?? false
         case .fate(let fate): return holds(fate, among: Array(after.values))
@@ -72,7 +73,7 @@ package struct NewsWitness {
                 ?? (before[node]?.currentTerm.next == term)
         case .steppedDown(let node, _, _):
             return before[node]?.role.name == .leader && after[node]?.role.name != .leader
-        case .reached(_, let node, _, _), .checkedLeadership(let node, _), .confirmedLeader(let node, _, _):
+        case .reached(_, let node, _, _), .checkedLeadership(let node, _), .confirmedLeader(let node, _):
             return after[node]?.role.name == .leader
         default: return nil
         }

@@ -52,11 +52,10 @@ extension Truth {
         case .waitsForWrite(let node, let term, _, _): return leads(node, term) && raft(node)?.log.last.term != term
         case .leaders(let all): return NodeSet(all.map(\.node)) == NodeSet(leaders.map(\.id)) && all.allSatisfy(holds)
         case .noLeader: return leaders.isEmpty
-        case .asksForVotes(let node, let term, let votes, let needed, let isRemoved):
+        case .asksForVotes(let node, let term, let tally, let isRemoved):
             return raft(node)?.role.name == .candidate && raft(node)?.currentTerm == term
-                && ballot(of: node)?.granted.count == votes
-                && raft(node).flatMap { $0.configuration.isJoint ? nil : $0.configuration.majority } == needed
-                && (votes > 0 || replicas[node]?.disk == .ok)
+                && raft(node).map { isBallot(tally, of: $0) } == true
+                && (tally?.yes.isEmpty == false || replicas[node]?.disk == .ok)
                 && (!isRemoved || configurations.contains { !$0.contains(node) })
         case .askForPreVotes(let nodes): return nodes.allSatisfy { raft($0)?.role.name == .precandidate }
         case .compete(let nodes, let term, let isSplit):
@@ -69,7 +68,7 @@ extension Truth {
         case .othersWait(let count, _): return count + 1 == openCallCount
         case .holdsBack(let node, let index, let term):
             guard let leader = raft(node), leader.commitIndex < index, term < leader.currentTerm else { return false }
-            return leader.log.term(at: index) == term && copies(of: index, leader) >= leader.configuration.majority
+            return leader.log.term(at: index) == term && leader.configuration.isMajority(copies(of: index, leader))
         case .changesMembers([], _):
             return configurations.contains { !$0.isSettled }
                 || replicas.keys.compactMap(raft).contains { $0.configurations.latestIndex > $0.commitIndex }
@@ -135,14 +134,14 @@ extension Truth {
 
     private func holds(_ remainder: Claim.Remainder, without absences: [Absence]) -> Bool {
         switch remainder {
-        case .majority(let count, let all):
+        case .majority(let tally):
             configurations.contains { members in
                 let rest = absences.reduce(members.electorate) { $0.subtracting($1.nodes) }
                 return rest.subtracting(working(members)).isEmpty && members.isMajority(rest)
-                    && (count, all) == (rest.count, members.electorate.count)
+                    && tally.counts(rest, in: members)
             }
         case .uncounted: true
-        case .cannotCommit, .noMajority, .noJointMajority: !isAnyCommitPossible
+        case .cannotCommit, .noMajority: !isAnyCommitPossible
         case .noMajoritySeen: false
         }
     }
@@ -165,14 +164,15 @@ extension Truth {
 
     private func holds(_ reason: Claim.Wait, of call: String) -> Bool {
         switch reason {
-        case .copies(let node, let count, let needed, let isReplaced):
-            guard !isReplaced || latestLedTerm > replicas[node]?.term ?? .zero, let leader = raft(node), count < needed,
-                needed == leader.configuration.majority, !leader.configuration.isJoint
+        case .copies(let node, let tally, let isReplaced):
+            guard !isReplaced || latestLedTerm > replicas[node]?.term ?? .zero, let leader = raft(node),
+                !tally.isMajority
             else { return false }
             let name = call.trimmingPrefix(/The \w+ \w+\s/).prefix { $0 != "…" }
             return leader.log.entries(from: leader.commitIndex.next).enumerated().contains { offset, entry in
                 ObservedEntry(entry).shorthand.hasPrefix(name)
-                    && copies(of: leader.commitIndex.advanced(by: offset + 1), leader) == count
+                    && tally.counts(
+                        copies(of: leader.commitIndex.advanced(by: offset + 1), leader), in: leader.configuration)
             }
         case .confirmation(let node, let isReplaced):
             return !reachesMajority(node) && isReplaced == (latestLedTerm > replicas[node]?.term ?? .zero)

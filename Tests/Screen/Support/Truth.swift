@@ -90,27 +90,20 @@ package struct Truth {
         return leader.configuration.isMajority(NodeSet(reached))
     }
 
-    func copies(of index: LogIndex, _ leader: Raft) -> Int {
-        guard case .leader(let leadership) = leader.role else { return 0 }
+    func copies(of index: LogIndex, _ leader: Raft) -> NodeSet {
+        guard case .leader(let leadership) = leader.role else { return [] }
         let followers = leadership.peers.filter {
             $0.match >= index && $0.incarnation == leader.configuration.incarnation(of: $0.peer)
         }
         let nodes = followers.map(\.peer) + (leader.durableIndex >= index ? [leader.id] : [])
-        return nodes.count(where: leader.configuration.electorate.contains)
-    }
-
-    func ballot(of node: NodeID) -> Ballot? {
-        switch raft(node)?.role {
-        case .candidate(let ballot)?, .preCandidate(let ballot)?: ballot
-        default: nil
-        }
+        return NodeSet(nodes).intersection(leader.configuration.electorate)
     }
 
     package func falsehoods(in picture: Picture) -> [String] {
         var wrong = picture.cards.filter { !holds($0) }.map { "\($0)" }
         wrong += picture.logs.rows.filter { !holds($0, picture.logs) }.map { "\($0)" }
         wrong += picture.sides.filter { !picture.isPreview && !holds($0) }.map { "\($0)" }
-        wrong += picture.links.filter { !holds($0) }.map { "\($0)" }
+        wrong += picture.links.filter { !picture.isPreview && !holds($0) }.map { "\($0)" }
         wrong += picture.messages.filter { !holds($0) }.map { "\($0)" }
         wrong += picture.headline.claims.filter { !holds($0, picture) }.map(\.text)
         let commits = events.map { event -> LogIndex in
@@ -133,8 +126,7 @@ package struct Truth {
             case _ where raft.violation != nil: .halted
             case .leader: .leader
             case .candidate: .candidate
-            case .precandidate: .preCandidate
-            case .follower:
+            case .follower, .precandidate:
                 members.learners.contains(card.id) ? .learner : members.contains(card.id) ? .follower : .outsider
             }
         let isMissed = card.missedTerm.map { term in
@@ -153,10 +145,11 @@ package struct Truth {
     }
 
     private func holds(_ fact: Picture.Fact, of raft: Raft) -> Bool {
-        let voters = raft.configuration.electorate
         switch fact {
-        case .heard(let count, let all):
-            if let start, now - start <= raft.settings.timing.heartbeat * 2 { return count <= all }
+        case .heard(let tally):
+            if let start, now - start <= raft.settings.timing.heartbeat * 2 {
+                return tally.counts(tally.yes, in: raft.configuration)
+            }
             // A node that was paused reads its messages when it resumes.
             let recent = events.reversed().prefix { event in
                 if case .node(raft.id, _, .started) = event.kind {
@@ -179,10 +172,10 @@ package struct Truth {
                 let isCounted = !wiped.contains(message.from)
                 return message.term >= raft.currentTerm && message.isPreVote != true && isCounted ? delivered.from : nil
             }
-            return count == NodeSet(senders).with(raft.id).intersection(voters).count && all == voters.count
-        case .votes(let count, let all), .preVotes(let count, let all):
-            return count == ballot(of: raft.id)?.granted.count && all == voters.count
-        case .confirmed(let count, let all): return count <= all && raft.role.name == .leader
+            return tally.counts(NodeSet(senders).with(raft.id), in: raft.configuration)
+        case .votes(let tally): return raft.role.name == .candidate && isBallot(tally, of: raft)
+        case .asks(let tally): return raft.role.name == .precandidate && isBallot(tally, of: raft)
+        case .confirmed(let tally): return isRound(tally, of: raft)
         case .handsOver(let target):
             return if case .leader(let leadership) = raft.role { leadership.transfer?.target == target } else { false }
         case .votedFor(let candidate): return raft.votedFor == candidate
@@ -212,7 +205,7 @@ package struct Truth {
         let raft = node.raft
         if logs.isSteady {
             let areValuesTrue = zip(logs.keys, row.store?.values ?? []).allSatisfy { key, value in
-                node.machine.store[Array(key.utf8)].map { Word.shown($0) } ?? "·" == value.text
+                node.machine.store[Array(key.utf8)].map { Word.shown($0) } ?? "–" == value.text
             }
             return areValuesTrue && row.last == raft.log.lastIndex && row.commit == raft.commitIndex
                 && row.cells[0].entry?.term ?? .zero == raft.log.last.term
@@ -251,9 +244,9 @@ package struct Truth {
         let store = node.machine.store
         let pairs = (store.keys() ?? []).map { "\(Word.shown($0))=\(Word.shown(store[$0] ?? []))" }
         let areValuesTrue = zip(logs.keys, row.store?.values ?? []).allSatisfy { key, value in
-            value.text == "·" ? !pairs.contains { $0.hasPrefix(key + "=") } : pairs.contains("\(key)=\(value.text)")
+            value.text == "–" ? !pairs.contains { $0.hasPrefix(key + "=") } : pairs.contains("\(key)=\(value.text)")
         }
-        let hasAllKeys = row.store?.values.count { $0.text != "·" } == pairs.count || logs.keys.count >= 12
+        let hasAllKeys = row.store?.values.count { $0.text != "–" } == pairs.count || logs.keys.count >= 12
         return areCellsTrue && row.commit == raft.commitIndex && areValuesTrue && hasAllKeys
             && row.remark.map { holds($0, of: raft) } ?? true && row.repair.map { holds($0, of: raft) } ?? true
     }
@@ -275,8 +268,8 @@ package struct Truth {
 
     private func holds(_ remark: Picture.Remark, of raft: Raft) -> Bool {
         switch remark {
-        case .copies(let count, let all):
-            count == copies(of: raft.log.lastIndex, raft) && all == raft.configuration.electorate.count
+        case .copies(let tally):
+            tally.counts(copies(of: raft.log.lastIndex, raft), in: raft.configuration)
                 && raft.commitIndex < raft.log.lastIndex
         case .progress(let next, let match):
             leaders.contains { leader in
@@ -288,6 +281,7 @@ package struct Truth {
             replicas.values.compactMap { $0.node?.raft.commitIndex }.allSatisfy {
                 Int($0.rawValue) - lag.missing <= Int(raft.log.lastIndex.rawValue) - lag.uncommitted
             }
+        case .compares(let index): raft.role.name == .leader && index <= raft.log.lastIndex
         case .receivesSnapshot: raft.incoming != nil
         case .unsyncedRemoval: false
         case .removed(let entries, _):
@@ -306,9 +300,15 @@ package struct Truth {
         let isWalled = side.nodes.allSatisfy { node in others.allSatisfy { isCut(node, $0) && isCut($0, node) } }
         return isWalled
             && configurations.contains { members in
-                let own = working(members).intersection(side.nodes)
-                return own.count == side.working && members.electorate.count == side.voters
-                    && side.hasMajority != !members.isMajority(own)
+                // A node that is cut off by loss may lack its mark.
+                let lossy = side.nodes.filter { node in
+                    side.nodes.contains { replicas[node]?.links[$0].loss == 1 || replicas[$0]?.links[node].loss == 1 }
+                }
+                let unreached = NodeSet(lossy).subtracting(side.tally.yes).subtracting(side.tally.no)
+                let own = working(members).intersection(side.nodes).subtracting(unreached)
+                return side.tally.counts(
+                    own.subtracting(side.tally.no), no: side.tally.no.intersection(own), in: members)
+                    && side.hasMajority != !side.tally.isMajority
             }
     }
 

@@ -83,7 +83,7 @@ function showRuler(ruler) {
   if (!isDragging) $('moment').value = place
   $('marks').replaceChildren(
     ...bands.map(({ place, ink }) => Object.assign(htmlOf('i', ink), { style: `left: ${percent(place)}` })),
-    ...marks.map(({ place, sign, isFault }) => Object.assign(htmlOf('b', isFault ? 'trouble' : '', sign), { style: `left: ${percent(place)}` })))
+    ...marks.map(({ place, sign }) => Object.assign(htmlOf('b', 'trouble', sign), { style: `left: ${percent(place)}` })))
 }
 $('moment').oninput = ({ target }) => engine.send(`moment ${target.value}`)
 $('moment').onpointerdown = () => { isDragging = true }

@@ -22,7 +22,7 @@ extension Action {
             "chaos", keys: "%", needs: .chaos, does: "Start or stop chaos: a random fault every few seconds.",
             while: { !$0.activity.isTask }
         ) { $0.order(.chaos(isOn: !$0.classroom.stage.hasChaos)) }
-        .label(.bar) { $0.classroom.stage.hasChaos ? "end chaos" : $0.isLive && $0.run.hasTraffic ? "chaos" : nil }
+        .label(.bar) { $0.classroom.stage.hasChaos ? "end chaos" : $0.isLive ? "chaos" : nil }
         .label(.help) {
             $0.classroom.stage.hasChaos ? "End the chaos" : "Start chaos: a random fault every few seconds"
         },

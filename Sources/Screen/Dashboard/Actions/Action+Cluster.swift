@@ -53,7 +53,7 @@ extension Action {
         Action("resize", keys: "#", shownAs: "# 1-9", does: "Start a new cluster of this many nodes.") {
             $0.resize(to: nil)
         }
-        .label(.bar) { $0.isLive && $0.resizeRefusal == nil && !$0.clusterState.hasFaults ? "3 or 5 nodes" : nil }
+        .label(.bar) { $0.isLive && $0.resizeRefusal == nil ? "3 or 5 nodes" : nil }
         .label(.help) { $0.resizeRefusal == nil ? "Start a new cluster of 3 or 5 nodes" : nil },
     ]
 
@@ -74,7 +74,7 @@ extension Action {
             "cut", keys: "c", shownAs: "c 1-9", needs: .faults,
             does: """
                 Cut the node's link to another. The same digit again: cut in one direction, in the other, restored. \
-                Esc ends.
+                Another key ends that, and so does a pause of five seconds.
                 """
         ) { if $0.moment.pastRefusal != nil { $0.rejectPast() } else { $0.overlays.show(LinkChoice()) } }
         .label(.bar) {
@@ -89,12 +89,16 @@ extension Action {
         }
         .giving { .isolate(.node($0.selected)) }
         .label(.bar) { $0.isLive && !$0.clusterState.groups.contains([$0.selected]) ? "isolate \($0.selected)" : nil }
+        .label(.help) { $0.clusterState.nodes.count > 1 ? "Isolate \($0.selected): cut all its links" : nil }
         .label(.nodeBar) { $0.clusterState.groups.contains([$0.selected]) ? nil : "isolate" }
         .button(.nodeMenu) { Button("cut all its links", command: .isolate(.node($0.selected))) },
         Action("heal", keys: "H", needs: .faults, does: "Heal all links.") { $0.order(.links(.heal, [])) }
             .giving { _ in .links(.heal, []) }
             .button(.task) { Button("heal", isEnabled: $0.hasCutLink) }
-            .label(.bar) { $0.isLive && $0.hasCutLink ? "heal" : nil }
+            .button(.bar) {
+                let keepsPlace = $0.activity.isFreeUse && $0.clusterState.nodes.count > 1
+                return $0.isLive && ($0.hasCutLink || keepsPlace) ? Button("heal", isEnabled: $0.hasCutLink) : nil
+            }
             .label(.help, text: "Heal the network")
             .label(.wallMenu, text: "heal")
             .button(.browser) { Button("heal", isEnabled: $0.hasCutLink) },
@@ -108,7 +112,7 @@ extension Action {
         .label(.bar) {
             let isOffered = $0.isPast ? $0.isOpenPast : $0.isFrozen && !$0.isStaged
             guard isOffered, $0.setup.limits[.messages] == nil else { return nil }
-            return $0.isLive && $0.size.columns < 100 ? "message" : "pick a message"
+            return $0.isLive ? "message" : "pick a message"
         }
         .label(.help) {
             $0.setup.limits[.messages] == nil ? "Pick a message, to drop, deliver or duplicate it" : nil

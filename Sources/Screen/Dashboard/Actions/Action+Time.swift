@@ -89,8 +89,9 @@ extension Action {
             $0.run.viewport.enlarge(.history)
         }
         .label(.help, text: "List the history, and go to one of its moments"),
-        Action("first", keys: "Home", does: "Go to the first event that is kept.") {
+        Action("first", keys: "Home", does: "Go to the first event that is kept. In History: choose the first line.") {
             if $0.moment.listsKeys { return $0.scroll(.store, by: -$0.run.viewport.firstKey) }
+            if $0.moment.lens == nil, let line = $0.moment.chosenLine { return $0.scroll(.history, by: -line) }
             if $0.run.past?.index == $0.run.chronicle.firstIndex { $0.say("this is the first event") }
             $0.run.viewport.focus == .logs
                 ? $0.run.scrollLogs(by: -Int(clamping: $0.run.longestLog)) : $0.run.showMoment(after: 0)

@@ -37,9 +37,12 @@ extension Action {
     ]
 
     static let pages: [Action] = [
-        opening("explain", key: "e", does: "Why did this happen? Show what led to the last event.") { $0.explain() }
-            .label(.bar, text: "why")
-            .label(.help, text: "Explain the last event"),
+        opening(
+            "explain", key: "e",
+            does: "Show what led to the history's bold or chosen line. In the details: to the last event."
+        ) { $0.explain() }
+        .label(.bar, text: "why")
+        .label(.help, text: "Explain the history's bold line"),
         Action(
             "inspect", keys: "Enter",
             does: """
@@ -57,16 +60,12 @@ extension Action {
         Action(
             "mode", keys: "M", needs: .options,
             does:
-                "Switch to the paper's Raft, or back: no PreVote, no CheckQuorum, refused candidates stay, and logs are repaired entry by entry."
+                "Switch paper mode on or off: no PreVote, no CheckQuorum, refused candidates stay, and logs are repaired entry by entry."
         ) { switchMode(in: &$0) }
         .giving { _ in .option(.checkQuorum(false)) }
-        .label(.bar) {
-            guard $0.isLive else { return nil }
-            if $0.canKeepTwoLeaders { return $0.clusterState.groups.count > 1 ? "two leaders" : nil }
-            return $0.clusterState.settings?.mode == .paper ? "turn CheckQuorum on" : nil
-        }
+        .label(.bar) { $0.isLive ? "paper mode" : nil }
         .label(.help) {
-            $0.canKeepTwoLeaders ? "Keep two leaders in a partition: CheckQuorum off" : "Switch CheckQuorum on"
+            $0.clusterState.settings?.mode == .paper ? "Leave paper mode" : "Paper mode: a cut-off leader stays leader"
         },
     ]
 
@@ -82,7 +81,7 @@ extension Action {
         let advice =
             state.groups.count > 1 && state.leader != nil && state.hasMajority
             ? ": a new partition leaves two leaders" : ": a cut-off leader stays leader"
-        model.say("PreVote and CheckQuorum are " + (isOn ? "on" : "off" + advice))
+        model.say("paper mode is " + (isOn ? "off: PreVote and CheckQuorum are back" : "on" + advice))
         // Watched processes may be of an earlier version, which rejects the other options.
         let changes: [OptionChange] =
             model.run.audit.isMidway ? [.preVote(isOn), .checkQuorum(isOn)] : OptionChange.paperMode(!isOn)

@@ -37,7 +37,10 @@ package enum Surface: Hashable, Sendable, CaseIterable {
                 ? ["next"] + Surface.taskMoves + Surface.taskRest : Surface.taskMoves + ["next"] + Surface.taskRest
         case .bar where moment.lens == nil && moment.isOpenPast:
             Surface.pastBar + Surface.usualBar.filter { !Surface.pastBar.contains($0) }
-        case .bar: moment.lens == nil ? Surface.usualBar : Surface.lensBar
+        case .bar where moment.lens == nil:
+            // While the clock stands still, the key for its messages has the place of the key for traffic.
+            Surface.usualBar.map { $0 == "traffic" && moment.isFrozen && !moment.run.hasTraffic ? "message" : $0 }
+        case .bar: Surface.lensBar
         case .barEnd: ["help", "close-clients", "end-lesson", "quit"]
         case .upperBar: ["next-node"]
         case .nodeBar: ["kill", "pause", "isolate", "elect", "write-here", "read-here", "cut", "inspect"]
@@ -59,11 +62,12 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         }
     }
 
-    /// The keys from "console" to "cut" are always there in free use, so that they keep their places.
+    /// In free use, the keys from "console" to "checks" are always there, so that they keep their places.
     private static let usualBar = [
-        "answer", "next", "back", "futures", "console", "write", "kill", "partition", "cut", "heal", "traffic", "chaos",
-        "message", "mode", "lessons", "resize", "freeze", "earlier", "later", "first", "now", "earlier-sentence",
-        "picture", "diagram", "slower", "faster", "reset", "filter", "undo", "node-view", "checks", "command",
+        "answer", "next", "back", "futures", "console", "write", "kill", "partition", "heal", "traffic", "cut",
+        "lessons", "mode", "freeze", "earlier", "later", "first", "now", "earlier-sentence", "chaos", "picture",
+        "diagram",
+        "slower", "faster", "resize", "node-view", "checks", "reset", "filter", "undo", "command",
     ]
 
     private static let pastBar = ["kill-leader", "kill", "message", "earlier", "later", "earlier-sentence"]
@@ -110,7 +114,9 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             ids += ["freeze", "later", "earlier", "now", "reset"]
         } else {
             let isLesson = moment.activity.isScript
-            ids += (lectureKeys + ["cut", "resize", "slower"]).filter { !isLesson || !notInLessons.contains($0) }
+            ids += (lectureKeys + ["cut", "isolate", "resize", "slower"]).filter {
+                !isLesson || !notInLessons.contains($0)
+            }
             if moment.isFrozen, !moment.isStaged { ids.append("message") }
             // The key bar offers this key when it matters: with two leaders, and after a node was selected.
             ifRoom = ["write-here"] + (isLesson ? [] : ["chaos", "read-here"])

@@ -4,14 +4,14 @@ import Moment
 import Picture
 import RaftEvents
 import Script
+import Views
 
 /// Tracks the timing of key presses, to detect held keys and commands that are typed without the colon. Terminals send no
 /// key-up event, so a silence counts as the release.
 struct Keyboard: Sendable {
     /// The last key, if it takes effect only when it is pressed twice in a row; otherwise `nil`.
     var unconfirmed: Key?
-    /// The last click, if it was on a button.
-    fileprivate var lastClick: (button: Button, mouse: Mouse, time: Int64)?
+    fileprivate var lastClick: (item: ClickedItem, mouse: Mouse, time: Int64)?
     /// The real time of the last key, in nanoseconds.
     fileprivate var lastPress: Int64 = 0
     /// The letters that may be the beginning of a command.
@@ -158,16 +158,15 @@ extension Model {
         }
     }
 
-    /// Whether a click is the second of a double click, and another button has come under the pointer since the first.
+    /// Whether a click is the second of a double click, and something else has come under the pointer since the first.
     private mutating func isSlip(_ mouse: Mouse, at time: Int64) -> Bool {
         guard mouse.action == .press else { return false }
-        let button = screen.button(row: mouse.row, column: mouse.column)
-        if let last = keyboard.lastClick, time - last.time < Keyboard.doubleClickGap, last.mouse == mouse,
-            last.button != button
-        {
-            return true
+        let item = ClickedItem(at: mouse, on: screen)
+        if let last = keyboard.lastClick, time - last.time < Keyboard.doubleClickGap, last.item != item || item.isLink {
+            // The pointer may move by a cell between the two.
+            if last.mouse.row == mouse.row, abs(last.mouse.column - mouse.column) <= 1 { return true }
         }
-        keyboard.lastClick = button.map { ($0, mouse, time) }
+        keyboard.lastClick = (item, mouse, time)
         return false
     }
 
@@ -230,5 +229,23 @@ extension Model {
 
     private func overlayAction(of letter: Character) -> Action? {
         overlays.top?.actions(at: moment).first { $0.keys.contains(.character(letter)) }
+    }
+}
+
+/// The thing under the pointer. A line's number alone doesn't tell two lists apart, so it includes the open overlay.
+private struct ClickedItem: Equatable, Sendable {
+    private let button: Button?
+    private let target: MouseTarget?
+    private let page: Page?
+    private let overlays: Int
+
+    /// A second click on a link would heal what the first has cut.
+    var isLink: Bool { if case .link = target { true } else { false } }
+
+    init(at mouse: Mouse, on screen: Screen) {
+        button = screen.button(row: mouse.row, column: mouse.column)
+        target = button == nil ? screen.target(row: mouse.row, column: mouse.column) : nil
+        page = screen.overlays.top?.traits.page
+        if case .line = target { overlays = screen.overlays.count } else { overlays = 0 }
     }
 }

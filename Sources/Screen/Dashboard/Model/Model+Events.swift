@@ -99,8 +99,8 @@ extension Model {
             let node = run.spokenNames.put(into: "\(node)")
             say(
                 setup.display.hasButtons
-                    ? "\(node) heard no majority, and stepped down. A partition offers \"Keep two leaders\"."
-                    : "CheckQuorum made \(node) step down. For two leaders: press M, and partition again.")
+                    ? "In paper mode, \(node) would have stayed leader. A new partition offers it."
+                    : "In paper mode, \(node) would have stayed leader: press M, and partition again.")
             // The failure of a write at that node would replace the advice at once.
             run.openCall = nil
         case .node(_, _, .raft(.roleChanged(let change))) where change.role == .leader:

@@ -77,7 +77,7 @@ extension Model {
         case .next: turnForward()
         case .previous: turnBack()
         case .back(let count): goBack(by: count)
-        case .why: return causesOfLastEvent()
+        case .why: return explanation()
         case .summary(let path?): effects.append(.screen(.summary(path)))
         case .summary(nil): return .summary
         case .hands(let hands): count(hands: hands)
@@ -102,10 +102,17 @@ extension Model {
     }
 
     /// Opens the causes of the last event in the events pane.
-    mutating func explain() { if let page = causesOfLastEvent() { overlays.open(page) } }
+    mutating func explain() { if let page = explanation() { overlays.open(page) } }
 
-    private mutating func causesOfLastEvent() -> Page? {
+    private mutating func explanation() -> Page? {
         let page = WhyPage(moment)
+        if moment.showsPicture, let line = moment.chosenHistoryLine ?? moment.history.lines.last {
+            guard run.chronicle.timeline.indices.contains(line.index) else {
+                say("the causes of that line are no longer kept")
+                return nil
+            }
+            return .reasons(line, page.causes(of: line))
+        }
         if page.lastEvent == nil { say("no events yet") }
         return page.lastEvent.map { .why(page.causes(of: $0)) }
     }

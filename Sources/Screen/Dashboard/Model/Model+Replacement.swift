@@ -1,6 +1,7 @@
 import ClusterControl
 import Moment
 import Picture
+import RaftAudit
 import RaftEvents
 
 // Replacing the cluster by another one, setting it aside, and bringing it back.
@@ -96,12 +97,16 @@ extension Model {
         guard !run.activity.isScript else { return }
         run.isUsed = true
         // The faults that were just restored are no news.
+        run.chronicle.endResume()
         run.pace = Pace()
         let notice = run.notice
         defer { if notice.isTrouble { run.notice = notice } }
         // The clock would otherwise slow down only for a leader.
         if !present.hasMajority, let slower = setup.slowsTo { order(.speed(slower)) }
-        say("your cluster is back; for Raft, its nodes have restarted" + wayToLesson)
+        let hasGap = run.audit.safety.unchecked > 0
+        let remark =
+            hasGap ? "the audit can't check the entries in its snapshots" : "for Raft, its nodes have restarted"
+        say("your cluster is back; " + remark + wayToLesson)
     }
 
     private var wayToLesson: String {

@@ -42,7 +42,7 @@ package struct Model: Sendable {
         return Moment(
             setup, classroom, run, lens: lens, plannedSide: traits?.plannedSide,
             chosenMessage: run.isStill ? traits?.pick?.resolved(in: run) : nil, needsCells: needsCells,
-            hasConsole: overlays.hasConsole)
+            hasConsole: overlays.hasConsole, choosesLink: traits?.linkChoice != nil)
     }
 
     /// True while a line is being typed: a command, a filter or a search.
@@ -111,7 +111,8 @@ package struct Model: Sendable {
         if overlays.hasConsole, !notice.text.isEmpty { run.console.add(notice) } else { run.notice = notice }
     }
 
-    mutating func say(_ text: String) { show(Notice(text)) }
+    /// Shows a hint. In a task and in the past, the user sets the pace, so it stays until the next key.
+    mutating func say(_ text: String) { show(Notice(text, isHint: !run.activity.isTask && run.past == nil)) }
 
     /// Shows why a key or a command has no effect.
     mutating func reject(_ reason: String) { show(Notice(reason, isTrouble: true)) }
@@ -148,8 +149,8 @@ package struct Model: Sendable {
 
     // MARK: - Real time
 
-    /// Reveals the history's next line, and updates the slow motion. Call this after events and keys, and at
-    /// ``paceDeadline``.
+    /// Reveals the history's next line, updates the slow motion, and removes an old hint. Call this after events and
+    /// keys, and at ``paceDeadline``.
     ///
     /// - Parameter time: The real time in nanoseconds.
     /// - Returns: Whether the screen has changed.
@@ -159,14 +160,15 @@ package struct Model: Sendable {
         circumstances.isStaged = moment.isStaged
         circumstances.isTyping = overlays.top?.traits.prompt.map { $0.isEdited && !$0.line.text.isEmpty } ?? false
         run.advancePace(to: Instant(nanoseconds: time), circumstances)
-        return moment.run.pace.appearance != run.pace.appearance
+        let hasEnded = endWhatHasLapsed(at: time)
+        return hasEnded || moment.run.pace.appearance != run.pace.appearance
     }
 
     /// The number by which the cluster must divide its clock's rate.
     package var slowdown: Int { run.pace.slowdown }
 
     /// The real time at which ``keepPace(at:)`` is due, in nanoseconds; `nil` if only an event or a key makes it so.
-    package var paceDeadline: Int64? { run.pace.deadline?.nanoseconds }
+    package var paceDeadline: Int64? { [run.pace.deadline?.nanoseconds, nextLapse].compactMap { $0 }.min() }
 
     /// Moves the cards that change their seats. Call this before each drawing, with the real time in nanoseconds.
     package mutating func animate(at time: Int64) {

@@ -4,36 +4,49 @@ import RaftCore
 import RaftEvents
 import Views
 
-/// The choice of one of the selected node's links, by the node at its other end.
+/// The choice of one of the selected node's links, by the node at its other end. It ends at any other key, or after a
+/// few seconds, so that a later digit selects a node again.
 final class LinkChoice: Overlay {
-    let traits: OverlayTraits = OverlayTraits(passes: .allKeys, choosesNodes: true)
+    let traits: OverlayTraits
+    /// The number of the node at the other end; `nil` until the user has chosen one.
+    private let chosen: Int?
+
+    init(chosen: Int? = nil, closesAt: Int64? = nil) {
+        self.chosen = chosen
+        traits = OverlayTraits(passes: .allKeys, choosesNodes: true, linkChoice: (chosen, closesAt))
+    }
 
     private func others(at moment: Moment) -> [Int] {
         moment.clusterState.nodes.filter { $0.id != moment.selected }.map { Int($0.id.rawValue) }
     }
 
     func question(at moment: Moment) -> String? {
-        "cut the link from \(moment.selected) to which node? \(others(at: moment).map { String($0) }.joined(separator: " "))"
+        if let chosen { return "\(chosen) again: one way only, then the other way, then healed" }
+        let numbers = others(at: moment).map { String($0) }.joined(separator: " ")
+        return "cut the link from \(moment.selected) to which node? \(numbers)"
     }
 
     func actions(at moment: Moment) -> [Action] {
-        let links = others(at: moment).map { number in
+        let links = (chosen.map { [$0] } ?? others(at: moment)).map { number in
             Action("link \(number)", shownAs: "\(number)") { self.change(to: number, in: &$0) }
                 .label(.browser, text: "to n\(number)")
         }
-        return [
-            Action("close", keys: "Esc", "Enter") { $0.overlays.pop() }.closing(as: "done"),
-            .legend(moment.digitRange, "cut; press again for one way only, the other way, or to heal"),
-        ] + links
+        let close = Action("close", keys: "Esc", "Enter") { $0.overlays.pop() }.closing(as: "done")
+        return [close, .legend(chosen.map { "\($0)" } ?? moment.digitRange, chosen == nil ? "cut" : "change the cut")]
+            + links
     }
 
     func handle(_ key: Key, in model: inout Model) -> Bool {
-        if let number = key.digit { change(to: number, in: &model) }
-        return key.digit != nil || key == .character("c")
+        guard let number = key.digit, number == chosen ?? number else { return false }
+        change(to: number, in: &model)
+        return true
     }
 
     func click(_ target: MouseTarget?, in model: inout Model) {
-        if case .node(let node, _) = target { change(to: Int(node.rawValue), in: &model) }
+        guard case .node(let node, _) = target, chosen == nil || chosen == Int(node.rawValue) else {
+            return model.overlays.pop()
+        }
+        change(to: Int(node.rawValue), in: &model)
     }
 
     /// Changes a link: from intact to cut, to cut in one direction, to cut in the other, and back to intact.
@@ -44,6 +57,7 @@ final class LinkChoice: Overlay {
         }
         guard model.moment.pastRefusal == nil else { return model.rejectPast() }
         model.say("")
+        model.overlays.replaceTop(by: LinkChoice(chosen: number))
         let other = NodeID(number)
         let back = LinkReference(from: .node(other), to: .node(node), isBothWays: false)
         let state = model.run.clusterState

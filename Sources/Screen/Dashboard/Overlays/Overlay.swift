@@ -75,6 +75,8 @@ struct OverlayTraits: Sendable {
     var choosesNodes: Bool = false
     /// The nodes that the picture shows as cut off.
     var plannedSide: NodeSet?
+    /// While a link is chosen: the number of the node at its other end, and the real time at which the choice ends.
+    var linkChoice: (node: Int?, closesAt: Int64?)?
     /// The message that the picture highlights.
     var pick: MessagePick?
     var page: Page?

@@ -19,7 +19,7 @@ final class PartitionPreview: Overlay {
         let state = model.run.clusterState
         if model.moment.pastRefusal != nil, !model.moment.repeatsStepInPast { return model.rejectPast() }
         guard state.nodes.count > 1 else { return model.reject("a partition needs two nodes: # starts more") }
-        model.overlays.show(PartitionPreview(state.minority(around: state.leader?.id ?? model.run.viewport.selected)))
+        model.overlays.show(PartitionPreview(model.moment.offeredSide))
         // A held key must not apply the partition.
         model.keyboard.unconfirmed = .character("|")
     }
@@ -28,8 +28,8 @@ final class PartitionPreview: Overlay {
 
     func question(at moment: Moment) -> String? {
         if isInForce(at: moment) { return "This partition is in force already. A digit moves a node." }
-        return
-            "Partition \(side) | \(NodeSet(moment.clusterState.nodes.map { $0.id }).subtracting(side))? Press | again."
+        let others = NodeSet(moment.clusterState.nodes.map { $0.id }).subtracting(side)
+        return "Partition \(side) | \(others)\(moment.hasCutLink ? " instead of the present cuts" : "")? Press | again."
     }
 
     private func isInForce(at moment: Moment) -> Bool {
@@ -57,7 +57,7 @@ final class PartitionPreview: Overlay {
                 $0.dismissNotices()
                 Action.switchMode(in: &$0)
             }
-            .label(.bar, .browser, text: moment.canKeepTwoLeaders ? "keep two leaders" : nil),
+            .label(.bar, .browser, text: moment.canKeepTwoLeaders ? "paper mode" : nil),
         ] + moves
     }
 

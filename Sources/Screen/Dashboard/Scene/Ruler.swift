@@ -22,7 +22,6 @@ package struct Ruler: Hashable, Sendable {
     package struct Mark: Hashable, Sendable {
         package let place: Int
         package let sign: String
-        package let isFault: Bool
     }
 }
 
@@ -38,14 +37,12 @@ extension Screen {
             bands.append(Ruler.Band(place: place, term: band.term))
         }
         var kinds = [TimelineMarks.Kind?](repeating: nil, count: Ruler.places)
-        for mark in moment.run.chronicle.bar.marks where mark.at >= first && mark.kind != .election {
+        for mark in moment.run.chronicle.bar.marks where mark.at >= first {
             let place = axis.column(of: mark.at)
             kinds[place] = max(kinds[place] ?? mark.kind, mark.kind)
         }
         let marks = kinds.enumerated().compactMap { place, kind in
-            kind.map {
-                Ruler.Mark(place: place, sign: symbols.sign(of: $0).0, isFault: $0 == .fault || $0 == .violation)
-            }
+            kind.map { Ruler.Mark(place: place, sign: symbols.sign(of: $0).0) }
         }
         return Ruler(
             bands: bands, marks: marks, place: !moment.isPast ? Ruler.places - 1 : axis.column(of: moment.run.now))

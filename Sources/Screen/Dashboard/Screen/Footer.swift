@@ -19,6 +19,8 @@ struct Footer: View {
 
     private var isNoticeRaised: Bool { overlay == nil && moment.hasNoticeAboveKeys }
 
+    private var hasHint: Bool { overlay == nil && moment.hasHintOnTimeline }
+
     var history: HistoryView { history(above: keyBar) }
 
     func history(above keyBar: KeyBar) -> HistoryView {
@@ -29,7 +31,7 @@ struct Footer: View {
     private func freeRows(beside keyBar: KeyBar) -> Range<Int> {
         guard moment.consoleRows == 0 else { return 0..<0 }
         // With buttons, a short notice has the last line.
-        let hasNotice = Glyph.width(of: notice.text) > (moment.display.hasButtons ? size.columns : 0)
+        let hasNotice = !hasHint && Glyph.width(of: notice.text) > (moment.display.hasButtons ? size.columns : 0)
         let isTaken = isAsking || hasNotice || !keyBar.upper.isEmpty
         let first = size.rows - (moment.hasTimelineBar ? 3 : 2)
         return first..<max(first, size.rows - (isNoticeRaised ? 3 : isTaken ? 2 : 1))
@@ -46,6 +48,11 @@ struct Footer: View {
             drawLine(field.line, after: field.sign, row: size.rows - (moment.hasHintRow ? 2 : 1), on: &canvas)
         } else if let question, notice.text.isEmpty {
             write(question, row: size.rows - 2, .plain.bold)
+        } else if hasHint {
+            // Without a timeline, the keys give way. The history never does.
+            let row = history(above: keyBar).timelineRow ?? size.rows - 1
+            canvas.fill(row: row, columns: 0..<size.columns)
+            write(notice.text, row: row, notice.style)
         } else {
             // An overlay needs the row of the keys, so the notice has one line there.
             let lines = overlay == nil ? notice.lines(in: size) : [notice.text]
@@ -95,6 +102,9 @@ struct Footer: View {
 }
 
 extension Moment {
+    /// True if a hint covers the timeline for a few seconds, so that the history and the keys stay as they are.
+    var hasHintOnTimeline: Bool { run.notice.isHint && lens == nil && !display.hasButtons }
+
     /// True if the notice covers the timeline. A student in a task needs both rows of keys.
     var hasNoticeAboveKeys: Bool {
         activity.isTask && hasTimelineBar && !display.hasButtons && !run.notice.text.isEmpty

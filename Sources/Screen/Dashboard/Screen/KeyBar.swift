@@ -29,7 +29,9 @@ struct KeyBar {
         let edge = columns - right.reduce(0) { $0 + $1.width + 2 } + 2
         let (placed, rest) = KeyBar.place(left, from: 0, to: edge - 2)
         lower = placed + KeyBar.place(right, from: max(0, edge), to: columns).placed
-        guard overlay == nil, notice.text.isEmpty || moment.hasNoticeAboveKeys else { return }
+        guard overlay == nil, notice.text.isEmpty || moment.hasNoticeAboveKeys || moment.hasHintOnTimeline else {
+            return
+        }
         if moment.run.showsNodeActions, moment.pastRefusal == nil, !moment.activity.isTrace, !moment.activity.isTask {
             let heading = Button("", name: "\(moment.selected):")
             upper = KeyBar.place([heading] + buttons(on: .nodeBar), from: 0, to: columns).placed
@@ -44,7 +46,7 @@ struct KeyBar {
         var start = first
         for button in buttons {
             let columns = start..<start + button.width
-            guard columns.upperBound <= end else {
+            guard columns.upperBound + button.spareWidth <= end else {
                 rest.append(button)
                 continue
             }
@@ -57,7 +59,8 @@ struct KeyBar {
     func draw(on canvas: inout Canvas) {
         for (row, buttons) in [(lastRow - 1, upper), (lastRow, lower)] {
             for (button, columns) in buttons {
-                let end = canvas.write(button.name, row: row, column: columns.lowerBound, style: .plain.bold)
+                let style: Style = button.isEnabled ? .plain.bold : .faint
+                let end = canvas.write(button.name, row: row, column: columns.lowerBound, style: style)
                 canvas.write(button.effect, row: row, column: end + 1, style: .faint)
             }
         }
@@ -69,10 +72,17 @@ struct KeyBar {
 }
 
 extension Button {
-    /// "revive" is longer than "kill", and "traffic" than "stop". Neither must shift the keys after it.
+    /// The room for the longer label of a toggle, which must not shift the keys after it.
     fileprivate var spareWidth: Int {
-        if action == "traffic" { return "traffic".count - effect.count }
-        return action == "kill" && effect.hasPrefix("kill ") ? 2 : 0
+        let longest =
+            switch action {
+            case "kill" where effect.hasPrefix("kill "): effect.count + 2
+            case "traffic": "traffic".count
+            case "chaos": "end chaos".count
+            case "freeze" where effect == "freeze": "continue".count
+            default: effect.count
+            }
+        return longest - effect.count
     }
 
     fileprivate var width: Int { Glyph.width(of: name) + (effect.isEmpty ? 0 : 1 + Glyph.width(of: effect)) }

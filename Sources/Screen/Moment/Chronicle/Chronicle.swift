@@ -33,6 +33,8 @@ package struct Chronicle: Sendable {
 
     /// The timeline index at which the script that has set up a typed board had ended; otherwise 0.
     private(set) var prologueEnd = 0
+    /// The timeline index at which a resumed cluster had its faults back; otherwise 0.
+    package private(set) var resumeEnd: Int = 0
 
     package init() {}
 
@@ -62,6 +64,7 @@ package struct Chronicle: Sendable {
             lines += narrate(event)
             fold(event, isInLesson: isInLesson)
             if timeline.endIndex == later.prologueEnd { endPrologue() }
+            if timeline.endIndex == later.resumeEnd { endResume() }
         }
         transcript.origin = later.transcript.origin
         transcript.noteBranch(after: moment.clusterState.sequence)
@@ -69,7 +72,7 @@ package struct Chronicle: Sendable {
     }
 
     /// The index of the first event to which the user can go back.
-    package var firstIndex: Int { max(timeline.startIndex, prologueEnd - 1) }
+    package var firstIndex: Int { max(timeline.startIndex, prologueEnd - 1, resumeEnd - 1) }
     /// The time of that event; `nil` if there is none.
     package var firstMoment: Instant? { timeline.isEmpty ? nil : timeline[firstIndex].at }
 
@@ -82,6 +85,14 @@ package struct Chronicle: Sendable {
         bar.restart(at: auditedState.clusterState.now)
         calls = CallHistory()
         diagramLog = nil
+    }
+
+    /// Removes the marks of the faults so far. They belong to the earlier run, and were only restored.
+    package mutating func endResume() {
+        resumeEnd = timeline.endIndex
+        stops = Stops()
+        bar.restart(at: auditedState.clusterState.now)
+        service.removeMarks()
     }
 
     /// An empty chronicle with the same audited state, for a replay that returns to the start of its trace.

@@ -1,7 +1,7 @@
 import RaftCore
 import RaftEvents
 
-/// The contents of the timeline bar: terms as bands; elections, faults, writes and violations as marks.
+/// The contents of the timeline bar: terms as bands, faults and violations as marks.
 package struct TimelineMarks: Sendable {
     package struct Mark: Sendable {
         package var at: Instant
@@ -11,10 +11,7 @@ package struct TimelineMarks: Sendable {
     /// The kind of a mark, in ascending importance. If simultaneous marks don't all fit, the most important ones are
     /// shown.
     package enum Kind: Int, Sendable, Comparable {
-        case write
         case fault
-        case election
-        case leader
         case violation
 
         package static func < (left: Kind, right: Kind) -> Bool { left.rawValue < right.rawValue }
@@ -62,13 +59,6 @@ package struct TimelineMarks: Sendable {
 
     private static func kind(of event: Event) -> Kind? {
         switch event.kind {
-        case .node(_, _, .raft(.roleChanged(let change))):
-            switch change.role {
-            case .leader: .leader
-            case .candidate: .election
-            case .precandidate, .follower: nil
-            }
-        case .node(_, _, .raft(.committed(let committed))): committed.stored == nil ? nil : .write
         case .node(_, _, .raft(.halted)): .violation
         case .node(_, _, .stopped), .node(_, _, .paused), .node(_, _, .failed): .fault
         case .node(_, _, .disk(let condition)): condition == .ok ? nil : .fault

@@ -165,8 +165,13 @@ package struct Notice: Hashable, Sendable {
     package let isTrouble: Bool
     /// True for the refusal of a command that needs a leader. The next election outdates it.
     package let awaitsLeader: Bool
+    /// True if it leaves by itself.
+    package let isHint: Bool
+    /// The real time at which a hint leaves, in nanoseconds; `nil` until it has been shown.
+    package var leavesAt: Int64?
 
-    package init(_ text: String, isTrouble: Bool = false, awaitsLeader: Bool = false) {
+    package init(_ text: String, isTrouble: Bool = false, awaitsLeader: Bool = false, isHint: Bool = false) {
+        self.isHint = isHint && !text.isEmpty
         self.text = text
         self.isTrouble = isTrouble
         self.awaitsLeader = awaitsLeader

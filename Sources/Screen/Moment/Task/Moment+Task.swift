@@ -138,7 +138,7 @@ extension Moment {
     }
 
     private func inputs(cuttingOff group: [NodeReference]) -> [Input] {
-        let shown = plannedSide ?? clusterState.minority(around: clusterState.leader?.id ?? selected)
+        let shown = plannedSide ?? offeredSide
         let one = NodeSet(group.compactMap { clusterState.node($0) })
         let other = NodeSet(clusterState.nodes.map { $0.id }).subtracting(one)
         // Nodes join the side first, so that it is never empty.

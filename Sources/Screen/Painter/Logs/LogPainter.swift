@@ -92,7 +92,7 @@ struct LogPainter {
         let style: Style =
             switch remark {
             case .removed, .unsyncedRemoval: .fault
-            case .receivesSnapshot, .copies, .progress, .lag: .plain.bold
+            case .receivesSnapshot, .copies, .compares, .progress, .lag: .plain.bold
             }
         canvas.write(text, row: row, column: start + 1, style: style)
     }

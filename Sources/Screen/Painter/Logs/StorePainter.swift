@@ -1,14 +1,14 @@
 import Canvas
 import Picture
 
-/// Draws the stores as a table beside the logs: each node's number of keys, and a column for each key that fits.
+/// Draws the stores as a table beside the logs: a column for each key that fits, and a note on each store.
 struct StorePainter {
     private let logs: Picture.Logs
     private let area: Rect
     private let isFramed: Bool
-    /// The columns of the numbers of keys; empty in a narrow pane, and in a frame, whose title has the number.
+    /// The columns of the notes; empty in a narrow pane, and in a frame, whose title has the number of keys.
     private let sizes: Range<Int>
-    /// The columns of each key that fits. The last one is for the mark of a value that is behind.
+    /// The columns of each key that fits.
     private var keys: [Range<Int>] = []
 
     private static let textMax = 10
@@ -60,12 +60,23 @@ struct StorePainter {
             return
         }
         for (value, columns) in zip(store.values, keys) { canvas.write(value, row: row, columns: columns) }
-        canvas.write(store.size, row: row, column: sizes.lowerBound, style: .faint, limit: sizes.count)
-        // The number of keys stands for the values that have no room.
-        if !logs.isSteady, let behind = store.values.firstIndex(where: { $0.isBehind }), behind >= keys.count {
+        guard !logs.isSteady, store.values.contains(where: { $0.isBehind }) else {
+            // The number of keys stands for the values that have no room.
+            let showsSize = logs.isSteady || logs.keys.isEmpty || keys.count < logs.keys.count
             canvas.write(
-                "*" + store.size, row: row, column: area.column, style: .plain.bold.reversed, limit: 1 + sizes.count)
+                showsSize ? store.size : "", row: row, column: sizes.lowerBound, style: .faint, limit: sizes.count)
+            return
         }
+        guard sizes.isEmpty else {
+            canvas.write("stale", row: row, column: sizes.lowerBound)
+            return
+        }
+        // The note takes the place of the last values. Its parentheses tell it from them.
+        let room = area.columns.upperBound - (keys.first?.upperBound ?? area.column) + 1
+        guard let note = ["(stale)", "(old)"].fitting(room) else { return }
+        let column = area.columns.upperBound - note.count
+        for columns in keys.dropFirst() where columns.upperBound > column { canvas.fill(row: row, columns: columns) }
+        canvas.write(note, row: row, column: column)
     }
 }
 
@@ -78,9 +89,10 @@ extension String {
 }
 
 extension Canvas {
-    /// Writes a value of a store. One that is behind stands out, also in plain text.
+    /// Writes a value of a store. One that is behind is underlined.
     package mutating func write(_ value: Picture.Value, row: Int, columns: Range<Int>) {
-        let text = value.text.cut(to: columns.count - 1) + (value.isBehind ? "*" : "")
-        write(text, row: row, column: columns.lowerBound, style: value.isBehind ? .plain.bold.reversed : .plain)
+        var style = Style(.plain, isBold: value.isBehind)
+        style.isUnderlined = value.isBehind
+        write(value.text.cut(to: columns.count - 1), row: row, column: columns.lowerBound, style: style)
     }
 }

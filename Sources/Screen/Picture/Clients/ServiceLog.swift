@@ -162,6 +162,8 @@ package struct ServiceLog: Sendable {
         minutes.dropFirst(max(0, ServiceLog.slot(at: time) - slots.lowerBound) / ServiceLog.slotsPerMinute)
     }
 
+    package mutating func removeMarks() { for minute in minutes.indices { minutes[minute].marks = [] } }
+
     package func marks(since time: Instant) -> [Mark] {
         minutes(since: time).flatMap { $0.marks }.filter { $0.at >= time }
     }

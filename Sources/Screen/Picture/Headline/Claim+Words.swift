@@ -20,19 +20,18 @@ extension Claim {
         case .leaders(let leaders): return Claim.forms(of: leaders)
         case .noLeader: return ["There is no leader.", "No leader."]
         case .leaderUnknown: return ["The leader is unknown."]
-        case .asksForVotes(let node, let term, let votes, let needed, let isRemoved):
+        case .asksForVotes(let node, let term, let tally?, _) where tally.isLost:
+            let defeat = "\(node) can't win term \(term)"
+            return ["\(defeat): \(tally.no.doing("has", "have")) refused.", "\(defeat).", "\(node) can't win."]
+        case .asksForVotes(let node, let term, let tally, let isRemoved):
             let request = "\(isRemoved ? "The removed " : "")\(node) asks for votes"
             // A candidate's own vote counts once it is on disk.
             let count =
-                needed.map { votes == 0 ? "" : ": it has \(votes), and needs \($0)" }
-                ?? ": it needs a majority of the old voters, and one of the new"
+                tally.map { $0.yes.isEmpty ? "" : ": it has \($0.countInWords), and needs \($0.needInWords)" } ?? ""
             return ["\(request) in term \(term)\(count).", "\(request) in term \(term).", "\(request)."]
         case .askForPreVotes(let nodes):
             let question = nodes.doing("asks whether it", "ask whether they")
-            return [
-                "\(question) could win an election.", "\(question) could win.",
-                nodes.doing("asks", "ask") + " for pre-votes.",
-            ]
+            return ["\(question) could win an election.", "\(question) could win."]
         case .compete(let nodes, let term, isSplit: false):
             return ["\(nodes.inWords) ask for votes in term \(term).", "\(nodes.inWords) ask for votes."]
         case .compete(let nodes, let term, isSplit: true) where nodes.count == 1:
@@ -131,14 +130,12 @@ extension Claim.Remainder {
         }
         let namesMajority = absences.contains { $0.reason == .cutOff(from: .majority) }
         return switch self {
-        case .majority(let count, let voters) where !namesMajority:
-            ["\(lists[0]), but \(count) of \(voters) are still a majority.", "\(lists[1]).", "\(lists[2]).", bare]
+        case .majority(let tally) where !namesMajority:
+            ["\(lists[0]), but \(tally.share) are still a majority.", "\(lists[1]).", "\(lists[2]).", bare]
         case .majority, .uncounted: lists.map { "\($0)." } + [bare]
         case .cannotCommit(let scope): forms(after: scope == .all ? "Nothing can commit" : "Nothing new can commit")
-        case .noMajority: forms(after: "There is no majority")
-        case .noJointMajority:
-            [forms(after: "The old or the new voters lack a majority")[0]]
-                + forms(after: "No joint majority").dropFirst()
+        case .noMajority(let tally):
+            [forms(after: tally.lackInWords)[0]] + forms(after: "There is no majority").dropFirst()
         case .noMajoritySeen: forms(after: "No majority is in sight")
         }
     }
@@ -200,10 +197,10 @@ extension Claim.Wait {
     /// The words after "waits", the longest first.
     fileprivate var forms: [String] {
         switch self {
-        case .copies(let leader, let copies, let needed, let isReplaced):
-            let knowledge = "\(leader) knows of \(copies.of("copy", "copies"))"
+        case .copies(let leader, let tally, let isReplaced):
+            let knowledge = "\(leader) knows of \(tally.copiesInWords)"
             let whole = isReplaced ? "the replaced leader \(knowledge), and can't get" : "\(knowledge), and needs"
-            return [": \(whole) \(needed)", ": \(knowledge)"]
+            return [": \(whole) \(tally.needInWords)", ": \(knowledge)"]
         case .confirmation(let leader, let isReplaced):
             let lack = isReplaced ? "confirms the replaced leader \(leader)" : "has confirmed the leader \(leader) yet"
             return [": no majority \(lack)", " at \(leader)"]

@@ -25,8 +25,8 @@ package enum Claim: Hashable, Sendable {
     case noLeader
     /// Some nodes don't reveal their state, and no other leads.
     case leaderUnknown
-    /// `needed` is `nil` during joint consensus, where no single number decides (paper §6).
-    case asksForVotes(NodeID, Term, votes: Int, needed: Int?, isRemoved: Bool)
+    /// The tally is `nil` if the votes can't be seen.
+    case asksForVotes(NodeID, Term, Tally?, isRemoved: Bool)
     /// Nodes ask whether they could win (thesis §9.6).
     case askForPreVotes(NodeSet)
     /// Several nodes ask for votes in the same term. `isSplit` if none of them can get a majority any more,
@@ -78,14 +78,12 @@ package enum Claim: Hashable, Sendable {
 
     /// The voters that can still take part.
     package enum Remainder: Hashable, Sendable {
-        case majority(Int, of: Int)
-        /// A count would mislead, as during joint consensus.
+        case majority(Tally)
+        /// A count would mislead, because links are faulty or nodes can't be seen.
         case uncounted
         case cannotCommit(Scope)
         /// They may commit regardless, because a rule is off or they run a user's program.
-        case noMajority
-        /// Joint consensus needs a majority of the old voters and one of the new (paper §6).
-        case noJointMajority
+        case noMajority(Tally)
         /// The nodes that don't answer the viewer may still answer each other.
         case noMajoritySeen
     }
@@ -97,7 +95,7 @@ package enum Claim: Hashable, Sendable {
     /// The reason why a call waits.
     package enum Wait: Hashable, Sendable {
         /// The leader that has appended the write knows of too few copies.
-        case copies(leader: NodeID, copies: Int, needed: Int, isReplaced: Bool)
+        case copies(leader: NodeID, Tally, isReplaced: Bool)
         /// No majority answers the leader that must confirm a read (thesis §6.4).
         case confirmation(leader: NodeID, isReplaced: Bool)
         /// The only node that the client asks doesn't answer.

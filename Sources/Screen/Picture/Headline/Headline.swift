@@ -82,7 +82,7 @@ package struct Headline: Sendable {
         switch claim {
         case .violation, .lostCommit: true
         // The first line and the wall already show two leaders and their sides, but no other fault.
-        case .waits(_, .copies(_, _, _, isReplaced: true)): claims.allSatisfy { $0.isOfPlainPartition }
+        case .waits(_, .copies(_, _, isReplaced: true)): claims.allSatisfy { $0.isOfPlainPartition }
         default: false
         }
     }

@@ -27,12 +27,6 @@ extension ClusterView {
     /// True if the nodes are known to commit only with a majority.
     var isBinding: Bool { !state.isDerived && state.settings?.rulesOff.isEmpty != false }
 
-    /// The number of votes or copies that a node needs; `nil` during joint consensus.
-    func majority(for node: NodeState) -> Int? {
-        let members = members(accordingTo: node)
-        return members.isJoint ? nil : members.majority
-    }
-
     private var alarms: [Claim] {
         if let finding = context.findings.min(by: { $0.sequence < $1.sequence }) {
             return [.violation(finding.sentence, brief: finding.brief)]
@@ -114,11 +108,8 @@ extension ClusterView {
         if rivals.count > 1 || isSplit {
             return [.compete(NodeSet(rivals.map { $0.id }), first.term, isSplit: isSplit)]
         }
-        let needed = majority(for: first)
         let isRemoved = !state.members.contains(first.id) && !recent.hasSalvage && changeOfMembers == nil
-        return [
-            .asksForVotes(first.id, first.term, votes: first.votes?.votes ?? 0, needed: needed, isRemoved: isRemoved)
-        ]
+        return [.asksForVotes(first.id, first.term, recent.votes(of: first, in: state), isRemoved: isRemoved)]
     }
 
     /// Whether the nodes that have voted for a candidate, and the working ones that haven't voted, are a majority.
@@ -138,24 +129,24 @@ extension ClusterView {
     private func absent(_ absences: [Absence], hasMajority: Bool, areLinksFaulty: Bool) -> [Claim] {
         let members = state.members
         let rest = absences.reduce(members.electorate) { $0.subtracting($1.nodes) }
+        let tally = Tally(members, yes: rest)
         guard hasMajority else {
             if state.isWatched { return [.absent(absences, .noMajoritySeen)] }
             let isAnyOpen = state.leaders.contains { scope(of: $0) == .new }
             // A change of members that is on its way may give a node its majority.
             let isFinal = isBinding && members.isSettled
             let entries: Claim.Scope = isAnyOpen ? .new : .all
-            let lack: Claim.Remainder = members.isJoint ? .noJointMajority : .noMajority
-            let verdict: Claim.Remainder = isFinal ? .cannotCommit(entries) : lack
+            let verdict: Claim.Remainder = isFinal ? .cannotCommit(entries) : .noMajority(tally)
             // The absent voters are given as the reason only if they are the whole reason.
-            if absences.isEmpty || !members.isMajority(rest) { return [.absent(absences, verdict)] }
+            if absences.isEmpty || !tally.isMajority { return [.absent(absences, verdict)] }
             return [.absent([], verdict), .absent(absences, .uncounted)]
         }
         guard !absences.isEmpty else { return [] }
         // With faulty links, the others may be a majority only in number.
         let isUsable = !areLinksFaulty || state.ableLeader.map(state.hasFreeWayToMajority) == true
         let isSeen = rest.allSatisfy { state[$0]?.isUnseen == false }
-        let isCounted = isUsable && isSeen && !members.isJoint && members.isMajority(rest)
-        return [.absent(absences, isCounted ? .majority(rest.count, of: members.electorate.count) : .uncounted)]
+        let isCounted = isUsable && isSeen && tally.isMajority
+        return [.absent(absences, isCounted ? .majority(tally) : .uncounted)]
     }
 
     /// Returns the claims on links, except for the cuts that the absences describe fully.

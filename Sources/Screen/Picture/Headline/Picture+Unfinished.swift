@@ -43,9 +43,8 @@ extension ClusterView {
             leader.term == entry.term, leader.commit < entry.index
         else { return nil }
         let copies = state.copies(of: entry.index, knownTo: leader)
-        guard let needed = majority(for: leader) else { return nil }
         // The leader's own copy counts an instant after its box has appeared.
-        guard copies < needed, copies > 0 || leader.disk != .ok else { return nil }
+        guard !copies.isMajority, !copies.yes.isEmpty || leader.disk != .ok else { return nil }
         let name = leader.log.entry(at: entry.index)?.words.brief ?? record.words
         // After a retry, or a commit by another leader, the write itself may be done.
         let isCommitted = state.nodes.contains {
@@ -53,9 +52,7 @@ extension ClusterView {
         }
         let part = recent.retries.contains(entry) ? "The retry of " : isCommitted ? "The ok for " : ""
         let isReplaced = isBinding && recent.isReplaced(leader, in: state) && scope(of: leader) == .all
-        return .waits(
-            part + name,
-            .copies(leader: leader.id, copies: copies, needed: needed, isReplaced: isReplaced))
+        return .waits(part + name, .copies(leader: leader.id, copies, isReplaced: isReplaced))
     }
 
     /// Without a no-op, a new leader can commit nothing until a client writes (paper §5.4.2, §8).
@@ -121,8 +118,7 @@ extension ClusterView {
 
     private func heldBack(by leader: NodeState) -> Claim? {
         let ends = (leader.peers.values.map { $0.match } + [leader.log.last]).filter { $0 > leader.commit }
-        guard let needed = majority(for: leader) else { return nil }
-        guard isBinding, let index = ends.filter({ state.copies(of: $0, knownTo: leader) >= needed }).max(),
+        guard isBinding, let index = ends.filter({ state.copies(of: $0, knownTo: leader).isMajority }).max(),
             let term = leader.log.term(at: index), term < leader.term
         else { return nil }
         return .holdsBack(leader.id, index, term)

@@ -10,25 +10,39 @@ import RaftEvents
 /// - An outcome removes the steps that have led to it.
 /// - Similar outcomes in a row become one line, a *run*.
 ///
-/// The last two are called folding. The newest line is folded only when another follows it, or when it is no longer
-/// fresh, so that an outcome first appears beside its steps.
+/// A further node that stores the same entry, or refuses the same log, is added to the line of the first one.
+///
+/// The last two rules are called folding. The newest line is folded only when another follows it, or when it is no
+/// longer fresh, so that an outcome first appears beside its steps.
 package struct History: Sendable {
     package struct Line: Hashable, Sendable {
-        package let news: News
+        package private(set) var news: News
         package let at: Instant
+        /// The times of the first and the last news of a run.
+        package fileprivate(set) var span: ClosedRange<Instant>
         /// The timeline index of its event; for a run, of the last one.
         package let index: Int
         /// The number of the last command, step or unprompted fault before it.
         let cause: Int
         /// True unless the news is an outcome. It is stored, because each new line looks for the steps.
         fileprivate let awaitsOutcome: Bool
+        /// True if the line only adds a node to an earlier one.
+        let isAddition: Bool
 
         init(news: News, at time: Instant, index: Int, cause: Int) {
             self.news = news
             at = time
             self.index = index
             self.cause = cause
+            span = time...time
             awaitsOutcome = news.topicOfStep != nil
+            isAddition = news.isAddition
+        }
+
+        /// Takes the news of a later line that includes this one's. The line keeps its time and its moment.
+        mutating func extend(to news: News, at time: Instant) {
+            self.news = news
+            span = span.including(time...time)
         }
     }
 
@@ -53,6 +67,11 @@ package struct History: Sendable {
     }
 
     mutating func add(_ line: Line) {
+        guard !line.isAddition else {
+            // The first line may have folded already.
+            guard let first = lines.lastIndex(where: { line.news.adds(to: $0.news) }) else { return }
+            return lines[first].extend(to: line.news, at: line.at)
+        }
         if extendCampaign(by: line) { return }
         freshSince = line.at
         if replaceParts(by: line) { return }
@@ -81,15 +100,11 @@ package struct History: Sendable {
     /// Adds a failed election to the line of those just before it. That line keeps its place, because a node that is cut
     /// off fails again and again. Returns false if there is no such line.
     private mutating func extendCampaign(by line: Line) -> Bool {
-        guard case .campaignedInVain(let nodes, let count, let terms) = line.news else { return false }
-        let latest = lines.indices.last { !lines[$0].awaitsOutcome && lines[$0].news.series != .calls }
-        guard let latest, case .campaignedInVain(let others, let earlier, let known) = lines[latest].news else {
-            return false
-        }
-        let range = min(known.lowerBound, terms.lowerBound)...max(known.upperBound, terms.upperBound)
-        let sum = News.campaignedInVain(nodes.union(others), count: earlier + count, range)
-        let old = lines[latest]
-        lines[latest] = Line(news: sum, at: old.at, index: old.index, cause: old.cause)
+        guard let lost = line.news.lostElections,
+            let latest = lines.indices.last(where: { !lines[$0].awaitsOutcome && lines[$0].news.series != .calls }),
+            let earlier = lines[latest].news.lostElections, let sum = LostElections.sum(of: [earlier, lost])
+        else { return false }
+        lines[latest].extend(to: .campaignedInVain(sum), at: line.at)
         return true
     }
 
@@ -121,11 +136,24 @@ package struct History: Sendable {
     private mutating func foldRun(of series: News.Series) {
         let block = lines.indices.reversed().prefix { !lines[$0].news.interrupts(series) }
         let members = block.filter { lines[$0].news.series == series }
-        guard let last = members.first.map({ lines[$0] }),
-            let run = News(run: members.reversed().map { lines[$0].news })
-        else { return }
+        let folded = members.reversed().map { lines[$0] }
+        guard let run = News(run: folded.map { $0.news }) else { return }
         for index in members { lines.remove(at: index) }
-        lines.append(Line(news: run, at: last.at, index: last.index, cause: last.cause))
+        // The lost elections keep one line, with their reasons.
+        let campaigns = folded.filter { $0.news.isCampaign }
+        if let lost = LostElections.sum(of: campaigns.compactMap { $0.news.lostElections }) {
+            append(.campaignedInVain(lost), for: campaigns)
+        }
+        append(run, for: folded.filter { !$0.news.isCampaign })
+    }
+
+    /// Appends a line that stands for others, at the moment of their last one.
+    private mutating func append(_ news: News, for others: [Line]) {
+        guard let last = others.last else { return }
+        let time = max(last.at, lines.last?.at ?? last.at)
+        var line = Line(news: news, at: time, index: last.index, cause: last.cause)
+        line.span = others.reduce(last.span) { $0.including($1.span) }
+        lines.append(line)
     }
 }
 

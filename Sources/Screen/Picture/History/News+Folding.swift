@@ -33,6 +33,27 @@ extension News {
         }
     }
 
+    // MARK: - Further nodes
+
+    /// True if the news only adds a node to an earlier line.
+    var isAddition: Bool {
+        switch self {
+        case .stored(let nodes, _, _), .refusedOlderLog(let nodes, _, _): nodes.count > 1
+        default: false
+        }
+    }
+
+    /// Whether this is an earlier line with further nodes.
+    func adds(to earlier: News) -> Bool {
+        switch (self, earlier) {
+        case (.stored(let all, let entry, let leader), .stored(let some, _, _)):
+            earlier == .stored(some.intersection(all), entry, leader: leader)
+        case (.refusedOlderLog(let all, let candidate, let term), .refusedOlderLog(let some, _, _)):
+            earlier == .refusedOlderLog(some.intersection(all), candidate: candidate, term)
+        default: false
+        }
+    }
+
     // MARK: - Steps and outcomes
 
     enum Topic: Hashable {
@@ -53,7 +74,8 @@ extension News {
         case .sent, .stored, .askedAgain, .retried, .committed(_, _, _, _, isStep: true), .forwardedRead,
             .checkedLeadership, .confirmedLeader:
             .call
-        case .askedForPreVotes, .askedForVotes, .stalledAsCandidate, .refusedOlderLog: .election
+        // A lost election has a line with its reason. A refused pre-vote has only this one, so it stays.
+        case .askedForPreVotes, .askedForVotes, .stalledAsCandidate, .refusedOlderLog(_, _, _?): .election
         case .repaired(let node, _, _), .sentSnapshot(_, let node): .repair(node)
         case .step, .tookSnapshot(_, _, isAsked: false), .lost(_, _, _, _, isChosen: false): .passing
         default: nil
@@ -88,7 +110,8 @@ extension News {
     var series: Series? {
         switch self {
         case .answered, .calls: .calls
-        case .won, .steppedDown, .splitVote, .campaignedInVain, .handedOver, .elections: .elections
+        case .won, .steppedDown, .splitVote, .campaignedInVain, .refusedOlderLog(_, _, nil), .handedOver, .elections:
+            .elections
         case .committed(_, _, _, _, isStep: false), .commits: .commits
         case .caughtUp: .catchUps
         default: nil
@@ -114,7 +137,7 @@ extension News {
         switch sum {
         // A line with a value or a failure says more than its share of a count.
         case .calls(let tally): isLong = tally.count >= News.runMin * (tally.isAllDone ? 1 : 2)
-        case .elections(let count, _, _): isLong = count >= News.runMin
+        case .elections(let count, _, _, _): isLong = count >= News.runMin
         case .commits(_, let entries): isLong = entries.lowerBound.distance(to: entries.upperBound) + 1 >= News.runMin
         default: isLong = true
         }
@@ -127,7 +150,7 @@ extension News {
     private var asRun: News? {
         switch self {
         case .answered(let answer): .calls(CallTally(answer))
-        case .won(let node, let term, _): .elections(1, lastWinner: node, term)
+        case .won(let node, let term, _): .elections(1, winners: [node], last: node, term)
         case .committed(let node, let entry, _, _, _): .commits(node, entry.index...entry.index)
         case .calls, .elections, .commits, .caughtUp: self
         default: nil
@@ -137,8 +160,8 @@ extension News {
     private func adding(_ later: News) -> News {
         switch (self, later) {
         case (.calls(let tally), .calls(let more)): .calls(tally.adding(more))
-        case (.elections(let count, _, _), .elections(let more, let node, let term)):
-            .elections(count + more, lastWinner: node, term)
+        case (.elections(let count, let winners, _, _), .elections(let more, let others, let node, let term)):
+            .elections(count + more, winners: winners.union(others), last: node, term)
         case (.commits(let earlier, let entries), .commits(let node, let more)) where earlier == node:
             .commits(node, min(entries.lowerBound, more.lowerBound)...more.upperBound)
         case (.caughtUp(let nodes), .caughtUp(let more)): .caughtUp(nodes.union(more))

@@ -27,11 +27,14 @@ extension News {
         case .reached(let call, let node, .atReplacedLeader, _): "\(call) reached the replaced leader \(node)."
         case .reached(let call, let node, .redirected(let origin), _): "\(origin) redirected \(call) to \(node)."
         case .sent(let node, _, let entry): "\(node) sent \(entry)."
-        case .stored(let node, let entry, _): "\(node) stored \(entry) in its log."
+        case .stored(let nodes, let entry, _): "\(nodes.inWords) stored \(entry)."
         case .askedAgain(let node, let entry): "\(entry) was retried at the leader \(node)."
         case .retried(let node, let entry): "\(entry) was retried, so \(node) logged it again."
+        case .committed(let node, _, let entry, let copies?, _) where copies.yes == [node]:
+            "\(node) committed \(entry) with only its own copy."
         case .committed(let node, _, let entry, let copies?, _):
-            "\(node) learned that \(copies.count) of \(copies.voters) had \(entry): committed."
+            "\(node) learned that \(copies.yes.inWords) had \(entry): "
+                + (copies.isMajority ? "a majority, so committed." : "committed.")
         case .committed(let node, _, let entry, nil, _): "\(node) committed \(entry)."
         case .committedOlder(let node, _, let entry):
             "\(node) committed an entry of its own term, and with it \(entry)."
@@ -41,22 +44,18 @@ extension News {
         case .forwardedRead(let call, let node, let leader):
             "For \(call), \(node) asked \(leader), its last known leader."
         case .checkedLeadership(let node, let call): "For \(call), \(node) asked: do I still lead?"
-        case .confirmedLeader(let node, let count, let all):
-            "\(count) of \(all), counting \(node), confirmed \(node) as the leader."
-        case .askedForPreVotes(let node): "\(node) timed out, and asked: could I win?"
+        case .confirmedLeader(let node, let tally):
+            "\(tally.yes.inWords)\(tally.isMajority ? ", a majority," : "") confirmed \(node) as the leader."
+        case .askedForPreVotes(let node): "\(node) timed out, and asked: can I win?"
         case .askedForVotes(let node, let term, let hasTimedOut):
             "\(node) \(hasTimedOut ? "timed out, and " : "")asked for votes in term \(term)."
         case .stalledAsCandidate(let node, let term, let disk):
             "\(node) became a candidate in term \(term), with a \(disk == .stall ? "stalled" : "faulty") disk."
-        case .refusedOlderLog(let node, let candidate, let term?):
-            "\(node) refused its vote in term \(term): \(candidate)'s log was behind."
-        case .refusedOlderLog(let node, let candidate, nil):
-            "\(node) refused a pre-vote: \(candidate)'s log was behind."
-        case .campaignedInVain(let nodes, _, let terms) where terms.lowerBound == terms.upperBound:
-            "\(nodes.inWords) had campaigned in vain in term \(terms.lowerBound)."
-        case .campaignedInVain(let nodes, let count, let terms):
-            // The last term is left out, because one of the nodes may still win a term that another has lost.
-            "\(nodes.inWords) campaigned in vain \(count) times, from term \(terms.lowerBound) on."
+        case .refusedOlderLog(let nodes, let candidate, let term?):
+            "\(nodes.inWords) refused \(candidate) a vote in term \(term): its log was behind."
+        case .refusedOlderLog(let nodes, let candidate, nil):
+            "\(candidate) asked if it could win, but \(nodes.inWords) said no: its log was behind."
+        case .campaignedInVain(let lost): lost.text
         case .splitVote(let term): "Split vote: no one got a majority in term \(term)."
         case .won(let node, let term, []): "\(node) won term \(term)."
         case .won(let node, let term, let voters): "\(node) won term \(term) once it got yes from \(voters.inWords)."
@@ -77,7 +76,8 @@ extension News {
         case .sentSnapshot(let leader, let node): "\(leader) began to send \(node) a snapshot."
         case .installedSnapshot(let node): "\(node) installed a snapshot."
         case .calls(let tally): tally.text
-        case .elections(let count, let node, let term): "\(count) leaders were elected, last \(node) in term \(term)."
+        case .elections(let count, let winners, let node, let term):
+            "\(winners.inWords) won \(count) elections, last \(node) in term \(term)."
         case .commits(let node, let entries):
             "\(node) committed the entries \(entries.lowerBound) to \(entries.upperBound)."
         }
@@ -130,7 +130,10 @@ extension ClientResult {
 }
 
 extension Request {
-    var brief: String { abridged.words.brief }
+    var brief: String {
+        guard case .get(let key, .leader) = abridged else { return abridged.words.brief }
+        return "get \(Word.quoted(key).brief) (no check)"
+    }
 
     /// The request within a sentence, where "get x leader at n1" would be hard to read.
     fileprivate var words: String {

@@ -27,13 +27,13 @@ package enum News: Hashable, Sendable {
     case remembered(String, NodeID, call: UInt64)
     case reached(String, leader: NodeID, Arrival, call: UInt64)
     case sent(NodeID, LogPosition, String)
-    case stored(NodeID, String, leader: NodeID)
+    case stored(NodeSet, String, leader: NodeID)
     /// A client has sent its write again, to a leader that doesn't have the first entry.
     case askedAgain(NodeID, String)
     /// A leader has appended a write that its log already had.
     case retried(NodeID, String)
     /// `isStep` if an answer or a further entry is still to come.
-    case committed(NodeID, LogPosition, String, Copies?, isStep: Bool)
+    case committed(NodeID, LogPosition, String, Tally?, isStep: Bool)
     /// An entry of an earlier term was committed with one of the leader's own (paper §5.4.2).
     case committedOlder(NodeID, LogPosition, String)
     case fate(WriteFate)
@@ -43,7 +43,7 @@ package enum News: Hashable, Sendable {
     // Reads (thesis §6.4).
     case forwardedRead(String, NodeID, leader: NodeID)
     case checkedLeadership(NodeID, String)
-    case confirmedLeader(NodeID, by: Int, of: Int)
+    case confirmedLeader(NodeID, Tally)
 
     // Elections (paper §5.2).
     case askedForPreVotes(NodeID)
@@ -51,9 +51,8 @@ package enum News: Hashable, Sendable {
     /// A candidate sends nothing until its disk has stored its own vote.
     case stalledAsCandidate(NodeID, Term, DiskCondition)
     /// The term is `nil` for a pre-vote.
-    case refusedOlderLog(NodeID, candidate: NodeID, Term?)
-    /// Campaigns that have come to nothing, and the range of their terms.
-    case campaignedInVain(NodeSet, count: Int, ClosedRange<Term>)
+    case refusedOlderLog(NodeSet, candidate: NodeID, Term?)
+    case campaignedInVain(LostElections)
     case splitVote(Term)
     /// `voters` doesn't include the winner.
     case won(NodeID, Term, voters: NodeSet)
@@ -73,19 +72,13 @@ package enum News: Hashable, Sendable {
 
     // Runs of similar lines.
     case calls(CallTally)
-    case elections(Int, lastWinner: NodeID, Term)
+    case elections(Int, winners: NodeSet, last: NodeID, Term)
     case commits(NodeID, ClosedRange<LogIndex>)
 
     /// The way in which a write has come to a leader.
     package enum Arrival: Hashable, Sendable {
         case direct, atReplacedLeader
         case redirected(by: NodeID)
-    }
-
-    /// The voters that a leader knows to have an entry.
-    package struct Copies: Hashable, Sendable {
-        package let count: Int
-        package let voters: Int
     }
 
     /// The end of a call. Long keys and values are cut.
@@ -119,7 +112,8 @@ package enum News: Hashable, Sendable {
     var repairStep: RepairStep? { if case .repaired(_, _, let step) = self { step } else { nil } }
     package var isFate: Bool { if case .fate = self { true } else { false } }
     var isCommand: Bool { if case .command = self { true } else { false } }
-    var isCampaign: Bool { if case .campaignedInVain = self { true } else { false } }
+    package var lostElections: LostElections? { if case .campaignedInVain(let lost) = self { lost } else { nil } }
+    var isCampaign: Bool { lostElections != nil }
     var isFault: Bool { if case .fault = self { true } else { false } }
     var isStep: Bool { if case .step = self { true } else { false } }
 
@@ -130,6 +124,18 @@ package enum News: Hashable, Sendable {
         default: false
         }
     }
+
+    /// True for the lines that stay in sight longest.
+    package var isTurningPoint: Bool {
+        switch self {
+        case .fault, .won, .elections, .campaignedInVain, .splitVote, .steppedDown, .changedVoters, .skipped, .outage:
+            true
+        default: false
+        }
+    }
+
+    /// True for a successful write, and for the fate of one.
+    package var isOutcomeOfWrite: Bool { if case .answered(let answer) = self { answer.result == .ok } else { isFate } }
 
     var isLoss: Bool {
         switch self {

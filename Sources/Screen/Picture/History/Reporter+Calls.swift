@@ -25,7 +25,7 @@ extension Reporter {
                 isNew(.readRound(call: read.call, isConfirmed: step.isConfirmed), in: state)
             else { return [] }
             guard step.isConfirmed else { return [.checkedLeadership(node.id, read.request.brief)] }
-            return [.confirmedLeader(node.id, by: step.confirmedBy.count, of: step.voters)]
+            return [.confirmedLeader(node.id, state.confirmations(in: step, of: node))]
         default: return []
         }
     }
@@ -53,11 +53,11 @@ extension Reporter {
             unsent = nil
             return [.sent(message.from, position, name)]
         }
-        guard let (position, name) = unconfirmed, message.kind == .appendResponse, message.term == position.term,
-            message.match ?? .zero >= position.index
+        guard let (position, name, followers) = latestWrite, message.kind == .appendResponse,
+            message.term == position.term, message.match ?? .zero >= position.index, !followers.contains(message.from)
         else { return [] }
-        unconfirmed = nil
-        return [.stored(message.from, name, leader: message.to)]
+        latestWrite?.followers.insert(message.from)
+        return [.stored(followers.with(message.from), name, leader: message.to)]
     }
 
     /// Returns the news that a leader has committed the last entry of a change of members.
@@ -121,7 +121,7 @@ extension Reporter {
         if let record, calls.isOvertaken(record) { return [] }
         if Retries.isSkipped(entry, after: leader.log, in: state) { return [.retried(leader.id, entry.subject)] }
         unsent = sending
-        unconfirmed = (position, entry.subject)
+        latestWrite = (position, entry.subject, NodeSet())
         if record?.entries.isEmpty == false { return [.askedAgain(leader.id, entry.subject)] }
         guard let record else { return [] }
         var arrival: News.Arrival = recent.isReplaced(leader, in: state) ? .atReplacedLeader : .direct
@@ -149,15 +149,13 @@ extension Reporter {
             {
                 guard index > known || entry.term == latestTerm else { return [] }
                 // An entry of an earlier term is committed with a later one, and not by its copies (paper §5.4.2).
-                let isCounted = entry.term == leader.term && leader.members?.isJoint != true && !state.isDerived
+                let isCounted = entry.term == leader.term && !state.isDerived
                 let position = LogPosition(term: entry.term, index: index)
                 if recent.unanswered(in: leader.term).contains(position) { return [] }
                 if entry.term < leader.term, leader.log.term(at: committed.to) == leader.term {
                     return [.committedOlder(leader.id, position, entry.subject)]
                 }
-                let copies = committed.stored.flatMap {
-                    isCounted ? News.Copies(count: $0, voters: committed.voters) : nil
-                }
+                let copies = isCounted ? state.copies(for: committed, by: leader) : nil
                 let isStep = !entry.isCommand || state.openCalls.contains { !$0.request.isRead }
                 return [.committed(leader.id, position, entry.subject, copies, isStep: isStep)]
             }
@@ -216,7 +214,7 @@ extension ObservedEntry {
         case .payload(.noop): "an empty entry: no-op"
         case .payload(.configuration(let members)) where members.isJoint: "the joint list of old and new voters"
         case .payload(.configuration(let members)) where !members.learners.isEmpty:
-            "the list with the learner \(members.learners)"
+            "the list with the \(members.learners.count == 1 ? "learner" : "learners") \(members.learners)"
         case .payload(.configuration(let members)): "the list of \(members.voters.count.of("voter", "voters"))"
         case .payload(.command), .text: words.brief
         }

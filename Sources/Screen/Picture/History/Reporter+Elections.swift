@@ -14,16 +14,30 @@ extension Reporter {
             return []
         case .raft(.voteCounted(let vote)) where !vote.isGranted && !vote.isPreVote && term == election:
             guard state.isSplit(term), isNew(.splitVote(term), in: state) else { return [] }
-            return campaigns.end(before: term, isDecided: true) + [.splitVote(term)]
-        case .raft(.voteCast(let cast)) where cast.reason == .newerLog && state.members.contains(node.id):
-            let refusal = News.refusedOlderLog(node.id, candidate: cast.candidate, cast.isPreVote ? nil : cast.forTerm)
-            return isNew(.refusal, in: state) ? [refusal] : []
+            return campaigns.decide(term, winner: nil) + [.splitVote(term)]
+        case .raft(.voteCast(let cast)) where !cast.isGranted && state.members.contains(node.id):
+            campaigns.addRefusal(cast, by: node.id, among: state[cast.candidate]?.members ?? state.members)
+            return cast.reason == .newerLog ? news(ofRefusal: cast, by: node.id, state) : []
         case .raft(.transfer(let step)) where step.stage == .timeoutNowSent:
             return isNew(.transfer, in: state) ? [.handedOver(node.id, to: step.target)] : []
         case .raft(.transfer(let step)) where step.stage == .cancelled:
             return [.gaveUpTransfer(node.id, to: step.target)]
         default: return []
         }
+    }
+
+    /// The first refusal of an older log gets a line, to which the others of the same election are added.
+    private mutating func news(ofRefusal cast: VoteCast, by voter: NodeID, _ state: ClusterState) -> [News] {
+        let term = cast.isPreVote ? nil : cast.forTerm
+        var refusers: NodeSet = [voter]
+        if !isNew(.refusal(cast.candidate, isPreVote: cast.isPreVote), in: state) {
+            guard case .refusedOlderLog(let others, _, term)? = refusalLines[cast.candidate], !others.contains(voter)
+            else { return [] }
+            refusers = others.with(voter)
+        }
+        let news = News.refusedOlderLog(refusers, candidate: cast.candidate, term)
+        refusalLines[cast.candidate] = news
+        return [news]
     }
 
     private mutating func news(in change: RoleChange, of node: NodeState, term: Term, _ state: ClusterState) -> [News] {
@@ -46,11 +60,12 @@ extension Reporter {
             winner = (term, node.log)
             // The repairs of the leader before it will never end.
             refusals = [:]
+            laggards = NodeSet()
             let victory = News.won(node.id, term, voters: voters.removeValue(forKey: node.id) ?? NodeSet())
-            return campaigns.end(before: term, isDecided: true) + [victory]
+            return campaigns.decide(term, winner: node.id) + [victory]
         case .follower:
             guard node.role == .leader else { return campaigns.end(of: node.id, before: term) }
-            return campaigns.end(before: term, isDecided: false) + [.steppedDown(node.id, change.reason, term)]
+            return campaigns.end(before: term) + [.steppedDown(node.id, change.reason, term)]
         }
     }
 
@@ -61,38 +76,6 @@ extension Reporter {
         guard isNew(.election, in: state) else { return false }
         election = term
         return true
-    }
-}
-
-/// The latest term in which each node was a candidate, until the history has said what became of it.
-struct Campaigns: Sendable {
-    private var terms: [NodeID: Term] = [:]
-    /// The latest term whose election the history has told.
-    private var decided = Term.zero
-
-    /// Returns the news of the node's previous campaign.
-    mutating func add(_ node: NodeID, in term: Term) -> [News] {
-        guard term > decided else { return [] }
-        defer { terms[node] = term }
-        return end(of: node, before: term)
-    }
-
-    /// Returns the news of a node's campaign before a term, and forgets it.
-    mutating func end(of node: NodeID, before term: Term) -> [News] {
-        guard let lost = terms[node], lost < term else { return [] }
-        terms[node] = nil
-        return [.campaignedInVain([node], count: 1, lost...lost)]
-    }
-
-    /// Returns the news of the campaigns before a term, and forgets them.
-    ///
-    /// - Parameter isDecided: True to forget the campaigns of that term, too.
-    mutating func end(before term: Term, isDecided: Bool) -> [News] {
-        let failed = terms.filter { $0.value < term }
-        if isDecided { decided = max(decided, term) }
-        terms = terms.filter { $0.value >= term && $0.value > decided }
-        guard let first = failed.values.min(), let last = failed.values.max() else { return [] }
-        return [.campaignedInVain(NodeSet(failed.keys), count: failed.count, first...last)]
     }
 }
 

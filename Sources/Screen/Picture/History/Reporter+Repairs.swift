@@ -28,7 +28,7 @@ extension Reporter {
         case .raft(.progressed(let progress)): return news(in: progress, of: node, state)
         case .raft(.truncated(let truncated)) where truncated.wanted ?? truncated.had != truncated.had:
             return removalNews(truncated, on: node, calls)
-        case .raft(.appended(let appended)) where refusals[node.id] != nil || node.id == repair?.follower:
+        case .raft(.appended(let appended)) where isBehind(node.id):
             let end = appended.first.advanced(by: appended.entries.count)
             guard let leader = state.leader, node.leader == leader.id, leader.id != node.id, end > leader.log.last
             else { return [] }
@@ -46,9 +46,9 @@ extension Reporter {
         let removed = state.entriesRemoved(by: request, on: node)
         // Entries are sent for the first time while they are uncommitted, and of the leader's term.
         let isOld = previous < leader.commit || request.entries?.first?.term != leader.term
-        guard removed != nil || (isOld || refusals[node.id] != nil) && previous == node.log.last,
-            follow(node, of: leader, state), repair?.isMatchReported == false
-        else { return [] }
+        guard removed != nil || (isOld || refusals[node.id] != nil) && previous == node.log.last else { return [] }
+        if state.isRepairing(node, leader) { laggards.insert(node.id) }
+        guard follow(node, of: leader, state), repair?.isMatchReported == false else { return [] }
         repair?.isMatchReported = true
         let step: RepairStep = removed.map { .findsConflict($0, after: previous) } ?? .sendsMissing(request.entryRange)
         return [.repaired(node.id, by: leader.id, step)]
@@ -110,7 +110,12 @@ extension Reporter {
         return leader.term == repair.term && state.isRepairing(node, leader) ? repair : nil
     }
 
+    private func isBehind(_ node: NodeID) -> Bool {
+        refusals[node] != nil || laggards.contains(node) || node == repair?.follower
+    }
+
     mutating func endRepair(of node: NodeID) {
+        laggards = laggards.subtracting([node])
         refusals[node] = nil
         if repair?.follower == node { repair = nil }
     }

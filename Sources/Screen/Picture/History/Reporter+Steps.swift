@@ -33,7 +33,8 @@ extension Reporter {
         where progress.match > state[id]?.peers[progress.peer]?.match ?? .zero:
             return .learnedMatch(id, of: progress.peer, progress.match)
         case .node(let id, _, .raft(.committed(let commit))):
-            return .committed(id, commit.to, stored: commit.stored, voters: commit.voters)
+            guard commit.stored != nil, let leader = state[id] else { return .learnedCommit(id, commit.to) }
+            return .committed(id, commit.to, state.copies(for: commit, by: leader))
         default: return nil
         }
     }

@@ -7,7 +7,8 @@ import RaftEvents
 struct Reporter: Sendable {
     /// Something that may repeat.
     enum Topic: Hashable, Sendable {
-        case hopelessElection, hopelessPreVote, transfer, refusal, noop
+        case hopelessElection, hopelessPreVote, transfer, noop
+        case refusal(NodeID, isPreVote: Bool)
         /// The beginning of an election, and the parts of the election of one term.
         case election, preVote(Term), firstCandidate(Term), rival(Term), splitVote(Term)
         case loss(String)
@@ -35,14 +36,16 @@ struct Reporter: Sendable {
     /// The nodes whose votes each candidate has counted.
     var voters: [NodeID: NodeSet] = [:]
     var campaigns = Campaigns()
+    /// The latest news that each candidate's log was refused.
+    var refusalLines: [NodeID: News] = [:]
     /// The term of the election that is being reported.
     var election: Term?
     /// The term of the latest leader, and its log when it won.
     var winner: (term: Term, log: LogState)?
     /// The latest entry that a leader has appended, until a message carries it.
     var unsent: (position: LogPosition, name: String)?
-    /// The latest write that a leader has sent, until the first follower confirms it.
-    var unconfirmed: (position: LogPosition, name: String)?
+    /// The latest write that a leader has sent, and the followers that have confirmed it.
+    var latestWrite: (position: LogPosition, name: String, followers: NodeSet)?
     /// The number of commands, steps and unprompted faults so far.
     var cause = 0
     /// The number of the cause of the latest fault.
@@ -57,6 +60,8 @@ struct Reporter: Sendable {
     var repair: Repair?
     /// The latest refusal of each follower whose log isn't repaired yet.
     var refusals: [NodeID: AppendRejected] = [:]
+    /// The followers to which a leader has sent entries that they had missed, until they have caught up.
+    var laggards = NodeSet()
     /// The last entry on any disk before the first election.
     private(set) var inherited = LogIndex.zero
 
@@ -75,8 +80,10 @@ struct Reporter: Sendable {
             outage + faultNews(in: event, state) + raftNews(in: event, before: state, recent)
             + fates.apply(event, before: state, recent).map { .fate($0) }
         guard step?.isTold == false, !state.isForeign else { return news }
-        step?.isTold = !news.isEmpty
-        return news.isEmpty ? stepNews(in: event, state).map { [.step($0)] } ?? [] : news
+        let isTold = news.contains { !$0.isAddition }
+        step?.isTold = isTold
+        guard !isTold, let ofStep = stepNews(in: event, state) else { return news }
+        return news + [.step(ofStep)]
     }
 
     /// After a command or a step, everything is new again.
@@ -118,7 +125,7 @@ struct Reporter: Sendable {
             let message = sent.message
             return callNews(in: message, state, calls) + repairNews(in: message, state)
                 + snapshotNews(in: message, state)
-        case .sent(let sent) where unconfirmed != nil: return callNews(in: sent.message, state, calls)
+        case .sent(let sent) where latestWrite != nil: return callNews(in: sent.message, state, calls)
         case .node(let id, let term, let event):
             guard let node = state[id] else { break }
             if winner == nil, state.began?.running == nil { inherited = max(inherited, node.log.last) }

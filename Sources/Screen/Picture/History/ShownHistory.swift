@@ -26,7 +26,10 @@ package struct ShownHistory: Sendable {
         self.staleReads = staleReads
     }
 
-    package func text(of line: History.Line) -> String {
+    package func text(of line: History.Line) -> String { wordings(of: line)[0] }
+
+    /// Returns the line in several lengths, the longest first.
+    package func wordings(of line: History.Line) -> [String] {
         var news = line.news
         let count = staleCount(in: news)
         // The open write isn't the one that makes the read stale.
@@ -34,23 +37,25 @@ package struct ShownHistory: Sendable {
             answer.overlapped = nil
             news = .answered(answer)
         }
-        let text = names.put(into: news.text, keeping: names.isEmpty ? [] : news.quotes)
-        guard count > 0 else { return text }
-        guard case .calls = news else { return text + " Stale read: it missed a finished write." }
-        return text.dropLast() + (count == 1 ? ", with a stale read." : ", with stale reads.")
+        var texts = news.wordings.map { names.put(into: $0, keeping: names.isEmpty ? [] : news.quotes) }
+        if count > 0 { texts = ShownHistory.markingStale(texts, of: news, count: count) }
+        let (first, last) = (line.span.lowerBound.historyTime, line.span.upperBound.historyTime)
+        guard news.isRun, first != last else { return texts }
+        return ["\(texts[0].dropLast()) (\(first) to \(last))."] + texts
     }
 
-    /// Returns the text without details that matter only at first.
-    package func briefText(of line: History.Line) -> String {
-        guard case .won(let node, let term, _) = line.news else { return text(of: line) }
-        return names.put(into: News.won(node, term, voters: []).text)
+    private static func markingStale(_ texts: [String], of news: News, count: Int) -> [String] {
+        guard case .calls = news else {
+            return [texts[0] + " Stale read: it missed a finished write."] + texts.map { $0 + " Stale read." }
+        }
+        return texts.map { $0.dropLast() + (count == 1 ? ", with a stale read." : ", with stale reads.") }
     }
 
     package func tone(of line: History.Line) -> Tone {
         switch line.news {
         case .fault(let fault): fault.isRepair ? .plain : .fault
         case .skipped, .outage: .fault
-        case .won(_, let term, _), .elections(_, _, let term): .term(term)
+        case .won(_, let term, _), .elections(_, _, _, let term): .term(term)
         case let news where staleCount(in: news) > 0: .fault
         case let news: news.topicOfStep == nil ? .plain : .step
         }
@@ -67,10 +72,14 @@ package struct ShownHistory: Sendable {
 }
 
 extension History.Line {
-    /// The cluster's time: `9.41`, and from a minute on `1:09.41`.
-    package var time: String {
+    package var time: String { at.historyTime }
+}
+
+extension Instant {
+    /// `9.41`, and from a minute on `1:09.41`.
+    package var historyTime: String {
         func twoDigits(_ number: Int64) -> String { number < 10 ? "0\(number)" : "\(number)" }
-        let hundredths = max(0, at.nanoseconds) / 10_000_000
+        let hundredths = max(0, nanoseconds) / 10_000_000
         let (minutes, seconds) = (hundredths / 100).quotientAndRemainder(dividingBy: 60)
         return (minutes == 0 ? "\(seconds)" : "\(minutes):\(twoDigits(seconds))") + "." + twoDigits(hundredths % 100)
     }

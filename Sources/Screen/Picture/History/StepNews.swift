@@ -12,8 +12,9 @@ package enum StepNews: Hashable, Sendable {
     case refused(NodeID, NodeID, reason: String)
     case stored(NodeID, Range<LogIndex>)
     case learnedMatch(NodeID, of: NodeID, LogIndex)
-    /// `stored` is the number of copies that a leader has counted; `nil` for a follower.
-    case committed(NodeID, LogIndex, stored: Int?, voters: Int)
+    /// The tally is `nil` if the copies can't be named.
+    case committed(NodeID, LogIndex, Tally?)
+    case learnedCommit(NodeID, LogIndex)
     /// The leader has gone back further already.
     case ignoredRefusal(NodeID, from: NodeID)
 
@@ -31,9 +32,10 @@ package enum StepNews: Hashable, Sendable {
         case .stored(let node, let entries): "\(node) appended \(entries.inWords)."
         case .learnedMatch(let node, let follower, let index):
             "\(node) learned that \(follower)'s log matched its own up to entry \(index)."
-        case .committed(let node, let index, let stored?, let voters):
-            "\(node) learned that \(stored) of \(voters) had entry \(index): committed up to there."
-        case .committed(let node, let index, nil, _):
+        case .committed(let node, let index, let copies?):
+            "\(node) learned that \(copies.yes.inWords) had entry \(index): committed up to there."
+        case .committed(let node, let index, nil): "\(node) committed the entries up to \(index)."
+        case .learnedCommit(let node, let index):
             "\(node) learned from its leader that entry \(index) was committed."
         case .ignoredRefusal(let node, let follower):
             "\(node) ignored \(follower)'s no, which was a reply to an older request."

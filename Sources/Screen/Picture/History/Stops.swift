@@ -24,7 +24,7 @@ package struct Stops: Sendable {
 
     /// Records the lines of an event that `state` doesn't include yet.
     package mutating func add(_ lines: [History.Line], before state: ClusterState) {
-        let lines = lines.filter { !$0.news.isCampaign }
+        let lines = lines.filter { !$0.news.isCampaign && !$0.isAddition }
         guard let first = lines.first else { return }
         let news = lines.filter { !$0.news.isCommand }.map { $0.news }
         // The commands that switch the mode have one cause.

@@ -117,9 +117,11 @@ extension Picture {
         /// The share of a snapshot that has arrived, in per cent.
         case receivesSnapshot(Int)
         /// The voters that this leader knows to have its last entry, which isn't committed yet.
-        case copies(Int, of: Int)
+        case copies(Tally)
         /// The leader's nextIndex and matchIndex for this follower (paper, Figure 2).
         case progress(next: LogIndex, match: LogIndex)
+        /// The entry that this leader's request compares with a follower's (paper §5.3).
+        case compares(LogIndex)
         case lag(Lag)
 
         /// The remark in several lengths, the longest first.
@@ -132,12 +134,9 @@ extension Picture {
                     "?",
                 ]
             case .lag(let lag): lag.words
+            case .compares(let index): ["compares ‹entry \(index)›", "compares ‹\(index)›"]
             case .receivesSnapshot(let share): ["snapshot \(share) %", "\(share) %"]
-            case .copies(let count, let all):
-                [
-                    "knows of \(count)/\(all) copies", "knows of \(count)/\(all)", "knows \(count)/\(all)",
-                    "\(count)/\(all)",
-                ]
+            case .copies(let tally): tally.words(after: "copies")
             case .progress(let next, let match):
                 ["nextIndex \(next), matchIndex \(match)", "nextIndex \(next)", "next \(next)"]
             }
@@ -148,12 +147,12 @@ extension Picture {
             let (first, last) = (entries.lowerBound, entries.upperBound.previous)
             guard first < last else {
                 let named = name.map {
-                    ["removed entry \(first): \($0)", "removed \(first): \($0)", "✕ \(first): \($0)"]
+                    ["removed entry \(first): \($0)", "removed \(first): \($0)", "removed \($0)"]
                 }
-                return (named ?? []) + ["removed entry \(first)", "removed \(first)", "✕ \(first)"]
+                return (named ?? []) + ["removed entry \(first)", "removed \(first)", "\(first) gone"]
             }
             let named = name.map { ["removed \(first) to \(last), including \($0)"] } ?? []
-            return named + ["removed \(first) to \(last)", "✕ \(first) to \(last)", "✕\(first)–\(last)"]
+            return named + ["removed \(first) to \(last)", "removed \(first)–\(last)", "\(first)–\(last) gone"]
         }
     }
 }
@@ -186,6 +185,10 @@ extension ClusterView {
             rows[place].store = stores.store(of: node, keys: keys)
             rows[place].repair = repairs[place]
             if !isOwn || node.standing == .leader { rows[place].remark = remark(on: node, repairs[place]) }
+            let compared = Set(repairs.compactMap { $0?.leader == node.id ? $0?.check?.index : nil })
+            if rows[place].remark == nil, compared.count == 1 {
+                rows[place].remark = compared.first.map { .compares($0) }
+            }
         }
         return Picture.Logs(
             columns: columns, rows: rows, committed: committed, isBoard: context.boardStart != nil,
@@ -252,10 +255,10 @@ extension ClusterView {
         }
         guard !state.isOnlyAsked else { return nil }
         if node.standing == .leader {
-            let voters = members(accordingTo: node).electorate.count
-            let copies = node.commit < node.log.last ? state.copies(of: node.log.last, knownTo: node) : 0
+            guard node.commit < node.log.last else { return nil }
+            let copies = state.copies(of: node.log.last, knownTo: node)
             // The leader's own copy counts once it is on disk, an instant after its box has appeared.
-            return copies > 0 || node.commit < node.log.last && node.disk != .ok ? .copies(copies, of: voters) : nil
+            return copies.yes.isEmpty && node.disk == .ok ? nil : .copies(shown(copies))
         }
         return repair.map { .progress(next: $0.next, match: $0.match) }
     }

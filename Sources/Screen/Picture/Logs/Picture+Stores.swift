@@ -12,7 +12,7 @@ extension Picture {
     }
 
     package struct Value: Hashable, Sendable {
-        /// The value; `·` if the store lacks the key, and `?` if that is unknown.
+        /// The value; `–` if the store lacks the key, and `?` if that is unknown.
         package let text: String
         /// True if the node that has applied most has another value.
         package let isBehind: Bool
@@ -106,7 +106,11 @@ package struct StoreComparison {
     package func store(of node: NodeState, keys: [Bytes]) -> Picture.Store? {
         guard node.isRunning, let newest else { return nil }
         let values = keys.map { key in
-            let text = node.store[key].map { Word.shown($0.abridged) } ?? (node.store.knows(key) ? "·" : "?")
+            // A value that looks like a sign is in quotes.
+            let shown = node.store[key].map { Word.shown($0.abridged) }.map {
+                $0 == "?" || $0 == "–" ? "\"\($0)\"" : $0
+            }
+            let text = shown ?? (node.store.knows(key) ? "–" : "?")
             return Picture.Value(text: text, isBehind: node.store.differs(from: newest, in: key))
         }
         return Picture.Store(values: values, size: node.store.isEmpty ? "empty" : node.store.size)

@@ -71,9 +71,6 @@ package struct Pace: Sendable {
     /// The part of the pace that the screen shows.
     package var appearance: [Int] { [slowdown, subtitles.waitingCount, logsBeforeNews == nil ? 0 : 1] }
 
-    /// True while the clock waits for a line to be read.
-    package var isWaiting: Bool { slowdown == Pace.waitingSlowdown }
-
     /// Applies an event that `state` and `recent` don't include yet.
     package mutating func apply(
         _ event: Event, with lines: [History.Line], before state: ClusterState, _ recent: RecentEvents,
@@ -90,7 +87,7 @@ package struct Pace: Sendable {
         }
         guard !lines.isEmpty else { return }
         for line in lines { add(.line(line)) }
-        guard lines.contains(where: { !$0.news.isCommand }) else { return }
+        guard lines.contains(where: { !$0.news.isCommand && !$0.isAddition }) else { return }
         // A repair needs columns that may have been hidden until then.
         let hasRepair = logsBeforeNews?.logs.rows.contains { $0.repair != nil } ?? false
         let beginsRepair = !hasRepair && lines.contains { $0.news.repairStep?.isHurried == false }

@@ -65,7 +65,10 @@ struct Subtitles: Sendable {
 
     /// A line that only extends an earlier one takes no turn of its own.
     private mutating func addInTurn(_ line: History.Line) {
-        if let index = queue.lastIndex(where: { $0.cause == line.cause && line.news.includes($0.news) }) {
+        if line.isAddition {
+            let first = queue.lastIndex { line.news.adds(to: $0.news) }
+            if let first { queue[first].extend(to: line.news, at: line.at) } else { shown?.add(line) }
+        } else if let index = queue.lastIndex(where: { $0.cause == line.cause && line.news.includes($0.news) }) {
             queue[index] = line
         } else if !queue.isEmpty || !line.news.isCampaign && current.map(line.news.includes) != true {
             queue.append(line)

@@ -8,46 +8,41 @@ import RaftEvents
 import Script
 
 /// The first line of the screen.
+///
+/// Its fields are on the left, and the clock is on the right, after what the user has set up. All of them keep their
+/// places. Only the remarks between them come and go.
 package struct StatusLine: View {
     package let moment: Moment
 
     package init(_ moment: Moment) { self.moment = moment }
 
     /// A part of the first line. If there isn't enough room, those with the highest rank are left out first.
-    private typealias StatusItem = (text: String, rank: Int, style: Style)
+    private struct Item {
+        enum Place { case field, remark, setup }
+
+        var text: String
+        let rank: Int
+        let style: Style
+        let place: Place
+
+        init(_ text: String, _ rank: Int, _ style: Style, _ place: Place = .remark) {
+            (self.text, self.rank, self.style, self.place) = (text, rank, style, place)
+        }
+    }
 
     /// The rank of the items that always keep their place, and that of trouble.
     private static let fixed = -3
     private static let alarming = -2
     private static let notable = -1
 
-    /// Draws the first line: the leader, the highest term and commit index, the audit's verdict, and the clock's rate.
     package func draw(on canvas: inout Canvas) {
         var clock = clockStatus
-        // The automatic rate changes its width, which must not rearrange the line.
-        var room = moment.size.columns - max(Glyph.width(of: clock.text), moment.paceControl == .none ? 0 : 12)
-        var items = statusItems
-        func separator(before item: StatusItem, isTight: Bool) -> String {
-            let keepsPlace = item.rank == Self.fixed || item.rank >= 0 && item.text.hasPrefix("safe ")
-            return isTight && !keepsPlace ? "  " : " \(symbols.separator) "
-        }
-        func text(isTight: Bool) -> StyledText {
-            items.enumerated().flatMap { place, item -> StyledText in
-                (place == 0 ? [] : [(separator(before: item, isTight: isTight), .faint)]) + [(item.text, item.style)]
-            }
-        }
-        func fits(isTight: Bool) -> Bool { text(isTight: isTight).width < room }
-        // Before an important item is left out, the separators become narrower, and the verdict shorter.
-        while let rank = items.map({ $0.rank }).max(), rank > Self.fixed, !fits(isTight: rank <= 2),
+        var items = fields + remarks + setup
+        func fits() -> Bool { left(items).width + right(items).width + clock.text.width < moment.size.columns }
+        while !fits(), let rank = items.map({ $0.rank }).max(), rank > Self.fixed,
             let last = items.lastIndex(where: { $0.rank == rank })
         {
-            if rank <= 2, let verdict = items.firstIndex(where: { $0.text == "\(safe) linearizable \(symbols.tick)" }) {
-                items[verdict].text = safe
-                items[verdict].rank = 1
-            } else if items[last].text == safe, let mode = items.firstIndex(where: { $0.text == "paper mode" }) {
-                items[mode].text = "paper"
-            } else if let verdict = items.firstIndex(where: { $0.rank < 0 && $0.text.hasPrefix(safe + " ") }), rank <= 0
-            {
+            if rank <= 0, let verdict = items.firstIndex(where: { $0.rank < 0 && $0.text.hasPrefix(safe + " ") }) {
                 items[verdict].text.removeFirst(safe.count + 1)
             } else if rank == Self.alarming, items.count(where: { $0.rank == rank }) == 1 {
                 break
@@ -56,12 +51,22 @@ package struct StatusLine: View {
             }
         }
         // An alarm matters more than the time of an earlier moment.
-        if moment.isPast, !fits(isTight: true) {
-            clock.text = " PAST "
-            room = moment.size.columns - clock.text.count
+        if moment.isPast, !fits() { clock.text = " PAST " }
+        let end = right(items) + [(clock.text, clock.style)]
+        let start = moment.size.columns - end.width
+        canvas.write(left(items), row: 0, column: 0, limit: start - 1, cutMark: "…")
+        canvas.write(end, row: 0, column: start, limit: end.width)
+    }
+
+    private func left(_ items: [Item]) -> StyledText {
+        items.filter { $0.place != .setup }.enumerated().flatMap { place, item -> StyledText in
+            let gap = place == 0 ? " " : item.place == .field ? " \(symbols.separator) " : "  "
+            return [(gap, .faint), (item.text, item.style)]
         }
-        canvas.write(text(isTight: !fits(isTight: false)), row: 0, column: 0, limit: room - 1, cutMark: "…")
-        canvas.writeRight(clock.text, row: 0, before: moment.size.columns, style: clock.style)
+    }
+
+    private func right(_ items: [Item]) -> StyledText {
+        items.filter { $0.place == .setup }.flatMap { item -> StyledText in [(item.text, item.style), (" ", .plain)] }
     }
 
     private var safe: String { "safe \(symbols.tick)" }
@@ -76,7 +81,7 @@ package struct StatusLine: View {
             return (isShort ? " PAST " : " PAST \(now.clockText) \(symbols.separator) \(hint) ", .plain.bold.reversed)
         }
         guard clusterState.rate == 0 else {
-            return ((moment.activity.task?.clockWord ?? moment.rateText) + " ", .plain)
+            return (" " + (moment.activity.task?.clockWord ?? moment.rateText), .plain)
         }
         // In a lesson, the clock is frozen while the presenter speaks. That needs no warning.
         if presentation?.isPresenting == true { return (isShort ? "n: next " : "n or Page Down ", .plain) }
@@ -85,116 +90,115 @@ package struct StatusLine: View {
         return (" FROZEN " + hint, .plain.bold.reversed)
     }
 
-    private var whatIf: StatusItem { (" WHAT IF ", Self.fixed, .plain.bold.reversed) }
+    /// The leader, the highest term and commit index so far, and the audit's verdict.
+    private var fields: [Item] {
+        if isOwnView { return [Item("only what \(viewport.selected) knows", Self.fixed, .plain.bold, .field)] }
+        let recent = moment.run.shownRecent
+        let term = recent.peaks.term
+        // A phone has room only for the leader.
+        let rank = moment.size.columns < 60 ? 3 : Self.fixed
+        // The numbers have room to grow.
+        let isWide = moment.size.columns >= 100
+        func number(_ value: UInt64, digits: Int) -> String { "\(value)".padded(to: digits) }
+        let commit = recent.committed(in: clusterState).rawValue
+        return [
+            Item(leaderName, Self.fixed, .plain, .field),
+            Item("term " + number(term.rawValue, digits: isWide ? 2 : 1), rank, Style(Ink(term)), .field),
+            Item("commit " + number(commit, digits: isWide ? 3 : 2), rank, .faint, .field),
+        ] + verdictItems
+    }
 
-    private var isTitleFirst: Bool { moment.size.columns >= 120 && !isScript && !clusterState.isForeign }
-
-    /// The first item includes the margin.
-    private var statusItems: [StatusItem] {
-        if moment.lens?.hidesCluster == true {
-            return (moment.run.isWhatIf ? [whatIf] : []) + [
-                (" only what \(viewport.selected) knows", Self.fixed, .plain.bold)
-            ]
-        }
-        let count = clusterState.nodes.count
-        var title: [StatusItem] = clusterState.began?.engine.map { [($0, 2, .faint)] } ?? []
-        // In a lesson, these would come and go with the items that a question hides.
-        if !moment.activity.isScript {
-            title +=
-                (moment.size.columns >= 130 && isTitleFirst ? [("raft-tui", 5, .faint)] : []) + [
-                    (count.of("node", "nodes"), 4, .faint)
-                ]
-        }
-        // Nothing that may be left out comes before the term and the commit index.
-        if isTitleFirst { title[0].text = " " + title[0].text }
-        var items = isTitleFirst ? title.map { ($0.text, Self.fixed, $0.style) } + leaderItems : leaderItems + title
-        if case .checks(let node?) = moment.lens { items.append(("only \(node)", Self.notable, .plain.bold)) }
-        if let reason = moment.display.asciiReason { items.append(("ASCII: \(reason)", 1, .faint)) }
-        if moment.run.isWhatIf { items.insert(whatIf, at: isTitleFirst ? title.count : 0) }
-        if moment.canBranch { items.append(("SIMULATED", moment.run.isWhatIf ? 3 : 1, .faint)) }
-        if audit.isMidway { items.append(("WATCHED", 3, .faint)) }
-        items += modeText.map { ($0.text, $0.rank, .faint) }
-        if let loss = clusterState.links.values.map({ $0.loss }).max(), loss > 0 {
-            let isEven = clusterState.links.values.count { $0.loss == loss } == count * (count - 1)
-            items.append(("loss \(isEven ? "" : "up to ")\(PercentText.text(of: loss))", 1, .fault))
-        }
-        items += switches.map { ($0, moment.size.columns < 60 ? 1 : Self.notable, .fault) }
+    private var verdictItems: [Item] {
         // There is no verdict before the cluster has started.
-        guard count > 0 else { return items }
+        guard !clusterState.nodes.isEmpty else { return [] }
         let isBad = wasFound(audit.findings) || isStale || !alarms.isEmpty
         let isLost = moment.run.shownRecent.peaks.lostCommit(in: clusterState) != nil
-        if isLost { items.append(("COMMIT LOST", isBad ? Self.notable : Self.alarming, .fault.reversed)) }
-        if !verdict.isEmpty, isBad || !isLost {
-            // The verdict follows the commit index, so that it stays in its place when other items come and go.
-            let place = items.firstIndex { $0.text.hasPrefix("commit ") }.map { $0 + 1 } ?? items.count
-            let rank = wasStale ? Self.notable : 2
-            items.insert(isBad ? (verdict, Self.alarming, .fault.reversed) : (verdict, rank, .faint), at: place)
+        let loss = isLost ? [Item("COMMIT LOST", isBad ? Self.notable : Self.alarming, .fault.reversed, .field)] : []
+        if isBad { return [Item(verdict, Self.alarming, .fault.reversed, .field)] + loss }
+        if isLost || verdict.isEmpty { return loss }
+        guard verdict.hasPrefix("safe ?") else { return [Item(verdict, wasStale ? Self.notable : 1, .faint, .field)] }
+        return [Item(verdict, wasStale ? Self.notable : 0, .faint, .field), Item(moment.uncheckedPart, 0, .faint)]
+    }
+
+    /// What is unusual at this moment.
+    private var remarks: [Item] {
+        guard !isOwnView else { return [] }
+        var items = leaderRemarks
+        if case .checks(let node?) = moment.lens { items.append(Item("only \(node)", Self.notable, .plain.bold)) }
+        let count = clusterState.nodes.count
+        if let loss = clusterState.links.values.map({ $0.loss }).max(), loss > 0 {
+            let isEven = clusterState.links.values.count { $0.loss == loss } == count * (count - 1)
+            items.append(Item("loss \(isEven ? "" : "up to ")\(PercentText.text(of: loss))", 1, .fault))
         }
-        if !moment.isAsking, presentation?.hasSaid("majorit") != false { items.append(majority) }
+        items += switches.map { Item($0, moment.size.columns < 60 ? 1 : Self.notable, .fault) }
+        let mayNameMajority = count > 0 && !moment.isAsking && presentation?.hasSaid("majorit") != false
+        if mayNameMajority, !clusterState.hasMajority {
+            items.append(Item("no majority", moment.isStaged ? 5 : Self.notable, .fault))
+        }
         return items
+    }
+
+    /// The kind of cluster on the screen. The least important item is first, so that the others stay where they are.
+    private var setup: [Item] {
+        let whatIf = moment.run.isWhatIf ? [Item(" WHAT IF ", Self.fixed, .plain.bold.reversed, .setup)] : []
+        guard !isOwnView else { return whatIf }
+        let isPaper = !clusterState.isDerived && clusterState.settings?.mode == .paper
+        let modeRank = isInCourse || moment.size.columns < 80 ? 3 : 0
+        let notes: [(text: String?, rank: Int)] = [
+            (audit.isMidway ? "WATCHED" : nil, 3), (clusterState.began?.engine, 2),
+            (moment.canBranch && !moment.run.isWhatIf ? "SIMULATED" : nil, 2),
+            (moment.display.asciiReason.map { "ASCII: \($0)" }, 1), (isPaper ? "paper mode" : nil, modeRank),
+        ]
+        return notes.compactMap { note in note.text.map { Item(" " + $0, note.rank, .faint, .setup) } } + whatIf
     }
 
     /// The items of the first line that report trouble, without the part of a verdict that is good.
     package var statusAlarms: [String] {
         let safe = safe + " "
-        return statusItems.filter { $0.style.ink == .red }.map {
+        return (fields + remarks).filter { $0.style.ink == .red }.map {
             $0.text.hasPrefix(safe) ? String($0.text.dropFirst(safe.count)) : $0.text
         }
     }
+
+    private var isOwnView: Bool { moment.lens?.hidesCluster == true }
 
     /// The nodes that lead, without locked phones, which would all stay leaders.
     private var leaders: [NodeState] { clusterState.leaders.filter { !moment.setup.hasPhones || !$0.isPaused } }
 
     /// The number of leaders, if there are several. That is no fault: only that of the latest term can commit.
     package var leaderCount: String? {
-        let count = moment.lens?.hidesCluster == true ? 0 : leaders.count
+        let count = isOwnView ? 0 : leaders.count
         return count < 2 ? nil : count == 2 ? "two leaders" : "\(count) leaders"
     }
 
-    /// The leader, and the highest term and commit index so far. Then what is unusual about the leaders.
-    private var leaderItems: [StatusItem] {
+    /// The leader that no later one has replaced.
+    private var leader: NodeState? { leaders.first { !moment.run.shownRecent.isReplaced($0, in: clusterState) } }
+
+    /// The first field, in the same width for each leader.
+    private var leaderName: String {
+        func name(of node: NodeState) -> String {
+            moment.run.spokenNames.put(into: "\(symbols.star) leader \(node.id)")
+        }
+        let without = clusterState.nodes.contains { $0.isUnseen } ? "leader unknown" : "no leader"
+        return (leader.map(name) ?? without).padded(to: clusterState.nodes.map { name(of: $0).width }.max() ?? 0)
+    }
+
+    private var leaderRemarks: [Item] {
         let recent = moment.run.shownRecent
-        let names = moment.run.spokenNames
         let replaced = NodeSet(leaders.filter { recent.isReplaced($0, in: clusterState) }.map { $0.id })
-        let leader = leaders.first { !replaced.contains($0.id) }
-        let term = recent.peaks.term
-        // If the leader's term isn't the highest, the line shows it. The star and the margin make room for it.
-        let margin = isTitleFirst || moment.run.isWhatIf ? "" : " "
-        var name = margin + (clusterState.nodes.contains { $0.isUnseen } ? "leader unknown" : "no leader")
-        if let leader {
-            let words = names.put(into: "leader \(leader.id)")
-            name = leader.term < term ? "\(words) t\(leader.term)" : "\(margin)\(symbols.star) \(words)"
+        var items: [Item] = []
+        func remark(_ text: String, _ rank: Int) {
+            items.append(Item(moment.run.spokenNames.put(into: text), rank, .plain.bold))
         }
-        let longest =
-            names.isEmpty ? 2 : clusterState.nodes.map { Glyph.width(of: names.put(into: "\($0.id)")) }.max() ?? 0
-        let width = longest + "leader  t\(term)".count
-        // A phone has room only for the leader.
-        let rank = moment.size.columns < 60 ? 3 : Self.fixed
-        // A wide line keeps room for a second digit.
-        func field(_ name: String, _ number: UInt64) -> String {
-            "\(name) \(number)" + (isTitleFirst && number < 10 ? " " : "")
+        let rank = moment.size.columns < 60 ? 2 : Self.notable
+        if let leaderCount, !isScript { remark(leaderCount, rank) }
+        // The field shows the highest term, which isn't this leader's.
+        if let leader, leader.term < recent.peaks.term {
+            remark("\(leader.id) leads term \(leader.term)", max(rank, 0))
         }
-        var items: [StatusItem] = [
-            (name + String(repeating: " ", count: max(0, width - Glyph.width(of: name))), Self.fixed, .plain),
-            (field("term", term.rawValue), rank, Style(Ink(term))),
-            (field("commit", recent.committed(in: clusterState).rawValue), rank, .faint),
-        ]
-        func remark(_ text: String, _ rank: Int) { items.append((names.put(into: text), rank, .plain.bold)) }
-        if let leaderCount, !isScript { remark(leaderCount, moment.size.columns < 60 ? 2 : Self.notable) }
-        if let leader, leader.term < term { remark("t\(term) has no leader", 3) }
         if let leader, leader.isPaused { remark("\(leader.id) paused", Self.notable) }
         if !replaced.isEmpty { remark("\(replaced) replaced", leader == nil ? Self.notable : isScript ? 1 : 3) }
         return items
-    }
-
-    /// The number of voters that are a majority, or that there is none. During joint consensus, each configuration
-    /// needs one.
-    private var majority: StatusItem {
-        guard clusterState.hasMajority else { return ("no majority", moment.isStaged ? 5 : Self.notable, .fault) }
-        let members = clusterState.members
-        let sets = members.isJoint ? [members.voters, members.outgoing] : [members.voters]
-        let shares = sets.map { "\(Configuration.majority(of: $0)) of \($0.count)" }
-        return ("needs " + shares.joined(separator: " and "), members.isJoint && !isScript ? 2 : 5, .faint)
     }
 
     private var isInCourse: Bool { isScript || moment.activity.isTask }
@@ -203,15 +207,6 @@ package struct StatusLine: View {
     private func mayUse(_ word: String) -> Bool {
         guard let task = moment.activity.task else { return presentation?.hasSaid(word) ?? true }
         return task.paragraphs.contains { $0.split(separator: " ").contains { $0.hasPrefix(word) } }
-    }
-
-    /// Whether Raft runs as in the paper. Only a wide terminal names the extensions that are on by default.
-    private var modeText: [(text: String, rank: Int)] {
-        guard !clusterState.isDerived, let mode = clusterState.settings?.mode else { return [] }
-        if mode == .paper {
-            return isInCourse ? [("as in the paper", 3)] : [("paper mode", moment.size.columns >= 80 ? 0 : 3)]
-        }
-        return moment.size.columns >= 100 && mayUse("CheckQuorum") ? [("CheckQuorum on", 4)] : []
     }
 
     /// The rules that are switched off. They are shown because Raft isn't safe without them.
@@ -230,6 +225,8 @@ package struct StatusLine: View {
         let safe = "safe \(isJudged ? symbols.tick : "?")"
         let isChecked = audit.clients.unchecked == 0 && (!clusterState.isDerived || audit.clients.checked > 0)
         let linearizable = "linearizable \(isChecked ? symbols.tick : "?")"
+        // The reason for a `?` needs room, too.
+        let isWide = moment.size.columns >= (isJudged ? 100 : 120)
         switch (wasFound(audit.safety.findings), wasFound(audit.clients.findings)) {
         case (true, true): return "NOT SAFE NOT LINEARIZABLE"
         // Omit `linearizable`, because the answers are linearizable only until a client reads the lost entry.
@@ -237,7 +234,9 @@ package struct StatusLine: View {
         case (false, true): return "\(safe) NOT LINEARIZABLE"
         case (false, false) where isStale: return "\(safe) STALE READ"
         case (false, false) where wasStale: return "\(safe) had stale read"
-        case (false, false) where mayUse("linearizab"): return "\(safe) \(linearizable)"
+        // A narrow line has the second verdict only if it differs from the first.
+        case (false, false) where mayUse("linearizab") && (isWide || isJudged && !isChecked):
+            return "\(safe) \(linearizable)"
         case (false, false): return presentation?.hasSaid("promis", "safe", "rule", "commit") != false ? safe : ""
         }
     }
@@ -253,6 +252,25 @@ package struct StatusLine: View {
 
     /// The alarms of all nodes, without duplicates.
     private var alarms: [String] { Set(clusterState.nodes.flatMap { $0.report?.alarms ?? [] }).sorted() }
+}
+
+extension Moment {
+    /// The part of the run whose safety the audit couldn't check.
+    var uncheckedPart: String {
+        let audit = run.audit
+        if audit.isMidway { return "start wasn't seen" }
+        if clusterState.droppedEvents > 0 { return "events were dropped" }
+        if audit.safety.unchecked == 0 { return "nothing checked yet" }
+        if clusterState.isForeign { return audit.safety.unchecked.of("step", "steps") + " unchecked" }
+        return run.chronicle.resumeEnd > 0 && size.columns >= 130
+            ? "entries before the resume unchecked" : "old entries unchecked"
+    }
+}
+
+extension String {
+    fileprivate func padded(to columns: Int) -> String {
+        self + String(repeating: " ", count: Swift.max(0, columns - width))
+    }
 }
 
 extension TaskState {

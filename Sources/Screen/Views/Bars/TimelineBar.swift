@@ -10,19 +10,25 @@ package struct TimelineBar: View {
 
     package init(_ moment: Moment) { self.moment = moment }
 
-    /// Returns the axis from the first event that is kept to the present.
+    /// Returns the axis from the first event that is kept to the present, or a little further.
     /// In a lesson, it begins at the last reset, so that the marks since then have room.
     package func timelineAxis(columns: Int) -> TimeAxis? {
         guard var first = moment.run.chronicle.firstMoment else { return nil }
         if moment.isStaged, let reset = moment.run.chronicle.bar.start { first = max(first, reset) }
-        return TimeAxis(from: first, to: moment.run.presentNow, columns: columns)
+        let elapsed = moment.run.presentNow - first
+        // A browser's slider ends at the present.
+        guard !moment.display.hasButtons else { return TimeAxis(from: first, to: first + elapsed, columns: columns) }
+        // The axis grows in steps, so that its marks stay in their places meanwhile.
+        var length = Interval.milliseconds(1_000)
+        while length < elapsed { length = Interval(nanoseconds: length.nanoseconds / 2 * 3) }
+        return TimeAxis(from: first, to: first + length, columns: columns)
     }
 
     /// Returns the timeline index of the last event that had happened by this column of a bar.
     package func index(atColumn column: Int, of columns: Int) -> Int? {
         // A column stands for the time until the next column begins.
         guard let end = timelineAxis(columns: columns)?.end(of: column) else { return nil }
-        guard column < columns - 1 else { return timeline.endIndex - 1 }
+        guard column < columns - 1, end <= moment.run.presentNow else { return timeline.endIndex - 1 }
         let timeline = timeline
         return max(timeline.startIndex, timeline.indices.partitionPoint { timeline[$0].at >= end } - 1)
     }
@@ -31,77 +37,51 @@ package struct TimelineBar: View {
     package func draw(row: Int, on canvas: inout Canvas) {
         guard let first = timeline.first?.at, let axis = timelineAxis(columns: canvas.size.columns) else { return }
         canvas.fill(symbols.barLine, row: row, columns: 0..<canvas.size.columns, style: Style(.shade))
-        drawBands(axis, row: row, on: &canvas)
+        for (term, columns) in bands(on: axis) {
+            canvas.fill(symbols.barLine, row: row, columns: columns, style: Style(Ink(term)))
+        }
         drawMarks(moment.run.chronicle.bar.marks.filter { $0.at >= first }, axis, row: row, on: &canvas)
         guard let past = moment.run.past else { return }
         let here = axis.column(of: past.clusterState.now)
         canvas.restyle(row: row, columns: here..<here + 1) { $0 = Style(.plain, isBold: true, isReversed: true) }
     }
 
-    /// Draws each term as a band in its colour.
-    private func drawBands(_ axis: TimeAxis, row: Int, on canvas: inout Canvas) {
-        for (index, band) in moment.run.chronicle.bar.bands.enumerated() {
-            let start = axis.column(of: band.at)
-            let end =
-                index + 1 < moment.run.chronicle.bar.bands.count
-                ? axis.column(of: moment.run.chronicle.bar.bands[index + 1].at) : canvas.size.columns
-            canvas.fill(
-                symbols.barLine, row: row, columns: min(start, end)..<end, style: Style(Ink(band.term)))
+    /// Returns each term with its columns. The last one ends at the present.
+    private func bands(on axis: TimeAxis) -> [(term: Term, columns: Range<Int>)] {
+        let bands = moment.run.chronicle.bar.bands
+        let ends = bands.dropFirst().map { axis.column(of: $0.at) } + [axis.column(of: moment.run.presentNow) + 1]
+        return zip(bands, ends).map { band, end in (term: band.term, columns: min(axis.column(of: band.at), end)..<end)
         }
     }
 
-    /// Draws the marks, and each term's number where the term begins. Simultaneous ones are drawn side by side if there
-    /// is room. Writes get only the columns that no other mark needs.
+    /// Draws the marks, and then each term's name in the first free columns of its band.
     private func drawMarks(_ marks: [TimelineMarks.Mark], _ axis: TimeAxis, row: Int, on canvas: inout Canvas) {
-        // A load has thousands of writes, and a column has room for one.
-        var lastWriteColumn = -1
-        let visible = marks.filter { mark in
-            guard mark.kind == .write else { return true }
-            let column = axis.column(of: mark.at)
-            defer { lastWriteColumn = column }
-            return column != lastWriteColumn
+        var isFree = Array(repeating: true, count: canvas.size.columns)
+        func write(_ text: String, in columns: Range<Int>, _ style: Style) -> Bool {
+            let place = columns.first { start in
+                start + text.count <= min(columns.upperBound, isFree.count)
+                    && !isFree[start..<start + text.count].contains(false)
+            }
+            guard let place else { return false }
+            for column in place..<place + text.count { isFree[column] = false }
+            canvas.write(text, row: row, column: place, style: style)
+            return true
         }
-        var items = visible.map { mark in
-            let (sign, style) = symbols.sign(of: mark.kind)
-            return (at: mark.at, rank: mark.kind.rawValue, text: sign, style: style)
-        }
-        // Of the terms that began before the first event that is kept, only the last one reaches into the bar.
-        let bands = moment.run.chronicle.bar.bands
-        let oldest = timeline[timeline.startIndex].at
-        items += bands.dropFirst(bands.lastIndex { $0.at < oldest } ?? 0).filter { $0.term > .zero }.map { band in
-            (at: band.at, rank: Int.max, text: "\(band.term)", style: Style(Ink(band.term), isBold: true))
-        }
-        items.sort { ($0.at, $1.rank) < ($1.at, $0.rank) }
-        // Under load, the writes before an election would fill its columns, so draw them last. Sorting all marks by
-        // importance would draw leaders before their elections.
-        let write = TimelineMarks.Kind.write.rawValue
-        var free = Array(repeating: true, count: canvas.size.columns)
         if let start = moment.run.whatIfStart {
             // The fault that has begun it needs a column, too.
-            let column = max(0, min(axis.column(of: start.now), canvas.size.columns - 2))
-            canvas.write(symbols.whatIf, row: row, column: column, style: .plain.bold)
-            free[column] = false
+            let column = max(0, min(axis.column(of: start.now), isFree.count - 2))
+            _ = write(symbols.whatIf, in: column..<column + 1, .plain.bold)
         }
-        // Two terms side by side would read as one number.
-        var lastTermEnd = -1
-        for item in items.filter({ $0.rank != write }) + items.filter({ $0.rank == write }) {
-            let start = axis.column(of: item.at)
-            let width = item.text.count
-            let isTerm = item.rank == .max
-            let column = (start..<start + 4).first { column in
-                column + width <= canvas.size.columns && free[column..<column + width].allSatisfy { $0.self }
-                    && (!isTerm || column > lastTermEnd)
-            }
-            guard let column else {
-                // Draw a violation even if it covers other marks.
-                if item.rank == TimelineMarks.Kind.violation.rawValue {
-                    canvas.write(item.text, row: row, column: start, style: item.style)
-                }
-                continue
-            }
-            if isTerm { lastTermEnd = column + width }
-            for covered in column..<column + width { free[covered] = false }
-            canvas.write(item.text, row: row, column: column, style: item.style)
+        for mark in marks.sorted(by: { $0.kind > $1.kind }) {
+            let (sign, style) = symbols.sign(of: mark.kind)
+            let column = axis.column(of: mark.at)
+            _ = write(sign, in: column..<column + 2, style)
+        }
+        let bands = bands(on: axis)
+        // An earlier term that is too short for its name has only its colour.
+        for (term, columns) in bands where term > .zero {
+            let end = term == bands.last?.term ? isFree.count : columns.upperBound
+            _ = write(" term \(term) ", in: columns.lowerBound..<end, Style(Ink(term), isBold: true))
         }
     }
 }

@@ -82,8 +82,9 @@ struct NodePage: View {
     private func volatileLines(_ node: NodeState) -> [Page.Line] {
         guard node.isRunning else { return [.heading("Volatile state: lost, the node is down")] }
         let votes = node.votes.map { count -> [Page.Line] in
-            let needed = node.members?.isJoint == true ? "two majorities" : "\(count.needed)"
-            return [.fact(count.isPreVote ? "pre-votes" : "votes", "\(count.votes), needs \(needed)")]
+            let tally = moment.run.shownRecent.votes(of: node, in: clusterState)
+            let text = tally?.lines(isNumbered: true).joined(separator: ", ") ?? "\(count.votes)"
+            return [.fact(count.isPreVote ? "pre-votes" : "votes", text)]
         }
         return [
             .heading("Volatile state, in memory"), .fact("commitIndex", "\(node.commit)"),

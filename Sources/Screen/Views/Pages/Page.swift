@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import Moment
+import Picture
 import RaftCore
 import RaftEvents
 
@@ -25,6 +26,8 @@ package enum Page: Hashable, Sendable {
     case summary
     /// The timeline indices of an event and of its causes, the latest first.
     case why([Int])
+    /// The same for a line of the history, in the history's words.
+    case reasons(History.Line, [Int])
 
     package struct Line: Sendable {
         package var pieces: StyledText
@@ -88,6 +91,7 @@ package enum Page: Hashable, Sendable {
         case .audience: AudiencePage(moment: moment).lines(columns: columns)
         case .summary: SummaryPage(moment).lines(columns: columns)
         case .why(let indices): WhyPage(moment).lines(of: indices, columns: columns)
+        case .reasons(let line, let indices): WhyPage(moment).lines(of: indices, columns: columns, explaining: line)
         }
     }
 
@@ -118,7 +122,7 @@ package enum Page: Hashable, Sendable {
         case .rules: "Rules"
         case .audience: "Audience"
         case .summary: "The end of the lecture"
-        case .why: "Why"
+        case .why, .reasons: "Why"
         }
     }
 
@@ -130,7 +134,7 @@ package enum Page: Hashable, Sendable {
         case .keys: "read its value"
         case .options: "change"
         case .rules: "last use"
-        case .why: "go to that moment"
+        case .why, .reasons: "go to that moment"
         case .summary: "do it"
         case .entries, .audience: nil
         }

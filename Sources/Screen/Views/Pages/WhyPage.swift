@@ -2,6 +2,7 @@ import Canvas
 import Explanations
 import Moment
 import Painter
+import Picture
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -25,7 +26,8 @@ package struct WhyPage: View {
         return chosen.flatMap { timeline.indices.contains($0.index) ? $0.index : nil }
     }
 
-    func lines(of indices: [Int], columns: Int) -> [Page.Line] {
+    /// - Parameter line: The line of the history that the first event has caused; `nil` to show the events themselves.
+    func lines(of indices: [Int], columns: Int, explaining line: History.Line? = nil) -> [Page.Line] {
         var lines: [Page.Line] = []
         let event = indices.first.flatMap { timeline.indices.contains($0) ? timeline[$0] : nil }
         for finding in audit.findings where finding.sequence == event?.sequence {
@@ -35,14 +37,17 @@ package struct WhyPage: View {
         }
         for (step, index) in indices.enumerated() where timeline.indices.contains(index) {
             let event = timeline[index]
-            let head = event.at.clockText + (step == 0 ? "  " : "  because ")
+            guard let words = words(at: step, of: indices, explaining: line) else { continue }
+            let head = (line == nil ? event.at.clockText : event.at.historyTime) + (step == 0 ? "  " : "  because ")
             let style: Style = event.isCommand ? Style(.green, isBold: true) : step == 0 ? .plain.bold : .plain
             let room = max(20, columns - Glyph.width(of: head))
-            for (number, text) in Glyph.wrapped(event.screenLine(given: clusterState), columns: room).enumerated() {
+            for (number, text) in Glyph.wrapped(words, columns: room).enumerated() {
                 let start = number == 0 ? head : String(repeating: " ", count: Glyph.width(of: head))
                 lines.append(Page.Line([(start, .faint), (text, style)], link: .showMoment(index)))
             }
-            if step == 0, event.isDecision { lines += checkLines(at: index, columns: columns) }
+            if step == (line?.news.lostElections == nil ? 0 : 1), event.isDecision {
+                lines += checkLines(at: index, columns: columns)
+            }
         }
         if clusterState.isForeign, let first = indices.last, timeline.indices.contains(first),
             timeline[first].hasCause
@@ -50,6 +55,30 @@ package struct WhyPage: View {
             lines.append(Page.Line("what led to this is not visible from outside", .faint))
         }
         return lines
+    }
+
+    /// Returns the text of one event of a chain; `nil` if the text before it says as much.
+    private func words(at step: Int, of indices: [Int], explaining line: History.Line?) -> String? {
+        let event = timeline[indices[step]]
+        guard let line else { return event.screenLine(given: clusterState) }
+        guard step > 0 else { return moment.history.text(of: line) }
+        if event.isImplied(by: timeline[indices[step - 1]]) { return nil }
+        let cause = indices.dropFirst(step + 1).first.flatMap { timeline.indices.contains($0) ? timeline[$0] : nil }
+        let sentence = event.sentence(after: cause) ?? event.screenLine(given: clusterState)
+        // The sentence continues after "because".
+        return moment.run.spokenNames.put(into: sentence.prefix(1).lowercased() + sentence.dropFirst())
+    }
+
+    /// Returns the timeline indices of a line's event and of its causes, back to a command or to the last election.
+    package func causes(of line: History.Line) -> [Int] {
+        var chain = causes(of: line.index)
+        // A lost election gets its line only at a later event, which isn't the reason for it.
+        if let lost = line.news.lostElections {
+            let reason = (timeline.startIndex..<line.index).last { lost.includes(timeline[$0]) }
+            chain = [line.index] + (reason.map { causes(of: $0) } ?? [])
+        }
+        let end = chain.dropFirst().firstIndex { timeline[$0].isVictory }
+        return end.map { Array(chain[...$0]) } ?? chain
     }
 
     /// Returns the timeline indices of an event and of its causes, the latest first.

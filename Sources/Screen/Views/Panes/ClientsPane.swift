@@ -91,7 +91,9 @@ package struct ClientsPane: View {
             .filter { $0.0 > 0 }.map { $0.0.of($0.1, $0.2) }.joined(separator: " and ")
         if clusterState.isOnlyAsked || !audit.isJudged(.leaderCompleteness) { return (["not checked"], Style(.orange)) }
         guard unchecked.isEmpty else {
-            let cause = clusterState.droppedEvents > 0 ? ["\(unchecked) not checked: events were dropped"] : []
+            let hasOldEntries = audit.safety.unchecked > 0 && !audit.isMidway && !clusterState.isForeign
+            let reason = clusterState.droppedEvents > 0 ? "events were dropped" : hasOldEntries ? "old entries" : nil
+            let cause = reason.map { ["\(unchecked) not checked: \($0)"] } ?? []
             return (cause + ["\(unchecked) not checked", "not all checked"], Style(.orange))
         }
         return ([audit.isMidway ? "no loss seen" : "none lost"], Style(.green, isBold: true))

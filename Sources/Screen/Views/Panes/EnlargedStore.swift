@@ -49,7 +49,9 @@ struct EnlargedStore: View {
         let width = min(longest + 3, rest.size.columns / max(1, columns.count))
         for (node, values) in columns {
             let place = rest.takeLeft(width)
-            let name = moment.run.spokenNames.put(into: "\(node.id)").cut(to: width)
+            let alias = moment.run.spokenNames.put(into: "\(node.id)")
+            let isBehind = values?.contains { $0.isBehind } == true
+            let name = (isBehind ? ["\(alias) stale", "\(alias) old"] : []).fitting(width - 1) ?? alias.cut(to: width)
             let style = Style(node.isRunning ? .plain : .red, isBold: true, isReversed: node.id == viewport.selected)
             canvas.write(name, row: place.row, column: place.column, style: style)
             for (offset, row) in place.rows.dropFirst().prefix(shown.count).enumerated() {

@@ -66,7 +66,9 @@ struct NodeTable: View {
         canvas.write(["status"].fitting(room) ?? "", row: area.row, column: start, style: .faint)
         rows.draw(on: &canvas) { place, row, canvas in
             let (card, node) = (cards[place], clusterState.nodes[place])
-            let role = card.role.words.fitting(NodeTable.nameWidth - 4) ?? ""
+            let isAsking = card.role == .follower && node.role == .precandidate
+            let role =
+                (isAsking ? ["pre-candidate", "pre-vote"] : card.role.words).fitting(NodeTable.nameWidth - 4) ?? ""
             canvas.write("\(card.id) \(role)", row: row, column: area.column + 1, style: card.style)
             _ = write(columns.map { $0.values[place] }, row: row, style: node.isRunning ? .plain : .faint, on: &canvas)
             canvas.write(status(of: card, node, width: room), row: row, column: start, limit: room, cutMark: "…")
@@ -89,7 +91,7 @@ struct NodeTable: View {
         if !timer.isEmpty, let words = card.factWords.prefix(2).first(where: { timer.width + $0.width < width }) {
             return timer + [(" " + words, style)]
         }
-        let isCalm = card.role == .follower && !fact.isFault && card.condition != .timerUnknown
+        let isCalm = card.role == .follower && !fact.isUnusual && card.condition != .timerUnknown
         return isCalm ? timer : [(card.factWords.fitting(width) ?? "", style)]
     }
 

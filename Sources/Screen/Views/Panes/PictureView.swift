@@ -143,6 +143,7 @@ package struct PictureView: View {
         var options = Painter.Options()
         options.isASCII = symbols.isASCII
         options.selected = viewport.selected
+        options.offersLinks = moment.choosesLink
         options.isHeadlineBlank = moment.hidesWords
         options.glide = moment.run.glide.way.map { ($0.from, $0.share * $0.share * (3 - 2 * $0.share)) }
         return options

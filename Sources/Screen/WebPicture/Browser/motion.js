@@ -108,9 +108,9 @@ class MotionView {
   }
 
   #add(message, { isLost, place, detail }, ring, space) {
-    const { from, to, words, sign, isAnswer, ink, progress } = message, { em } = ring
+    const { from, to, words, isAnswer, ink, progress } = message, { em } = ring
     const way = ring.way(from, to, .35 * em), length = Math.hypot(way[1].x - way[0].x, way[1].y - way[0].y)
-    const flags = { answer: isAnswer, other: words || sign, lost: isLost, undeliverable: progress === 'undeliverable', chosen: message.isChosen }
+    const flags = { answer: isAnswer, lost: isLost, undeliverable: progress === 'undeliverable', chosen: message.isChosen }
     const body = htmlOf('span'), element = htmlOf('div', classesOf(`message ${ink}`, flags), body)
     this.#element.append(element)
     const shares = {
@@ -125,7 +125,7 @@ class MotionView {
     const label = words && this.#fitLabel(body, message, isLost, detail, way, stretch)
     if (!label) {
       element.classList.add('dot')
-      body.replaceChildren(isLost ? '✕' : sign === '•' ? '' : sign ?? '')
+      body.replaceChildren(isLost ? '✕' : '')
     }
     const ends = label?.ends ?? shares.map(share => pointBetween(...way, share))
     return { element, ends, isResting, size: label?.size, animation: element.animate(ends.map(end => ({ transform: translationTo(end) })), wholeWay) }

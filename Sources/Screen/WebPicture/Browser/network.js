@@ -94,9 +94,11 @@ class NetworkView {
       if (area) element.style = `left: ${area.x}px; top: ${area.y}px`
       else element.className = 'unseen'
     }
-    for (const { nodes, share, verdict, isStuck } of sides) {
+    for (const { nodes, tally, shortTally, spoken, verdict, isStuck } of sides) {
+      const lines = (ring.width < 36 * ring.em ? shortTally : tally).map(line => htmlOf('span', 'tally', line))
+      for (const line of lines) line.setAttribute('aria-hidden', true)
       const label = htmlOf('p', classesOf('side', { stuck: isStuck }),
-        htmlOf('span', 'unseen', `The side of ${nodes.join(', ')}: `), htmlOf('b', '', share), ' ', verdict)
+        htmlOf('span', 'unseen', `The side of ${nodes.join(', ')}: ${spoken}. `), htmlOf('b', '', verdict), ...lines)
       place(label, area => ring.sideCost(area, nodes))
     }
     for (const { node, request, look, answer } of clients) {
@@ -152,19 +154,21 @@ class NodeView {
     const shown = JSON.stringify([card, options])
     if (shown === this.#shown) return
     this.#shown = shown
-    const { name, alias, look, ink, role, term, fact, condition, isFactFault, missedTerm } = card, { isSelected, isUpper, lines, isTiny } = options
+    const { name, alias, look, ink, role, term, fact, spokenFact, tally, condition, isFactFault, missedTerm } = card, { isSelected, isUpper, lines, isTiny } = options
     this.element.className = classesOf(`node ${look} ${ink}`, { selected: isSelected, upper: isUpper, held: condition })
     this.#name.replaceChildren(name, alias ? htmlOf('span', 'alias', ` ${alias}`) : '')
     setText(this.#term, term === undefined ? '' : isTiny ? `t${term}` : `term ${term}`)
     const roleLine = htmlOf('b', '', wordsWithin(role, 13))
-    const factLine = (fact || condition) && htmlOf('span', isFactFault ? 'fault' : '', fact ? wordsWithin(fact, isTiny ? 13 : 18) : condition)
+    const factWords = tally ? `${tally.subject} ${wordsWithin(tally.marks, isTiny ? 0 : 18)}` : fact && wordsWithin(fact, isTiny ? 13 : 18)
+    const factLine = (fact || condition) && htmlOf('span', classesOf('', { fault: isFactFault, tally }), factWords || condition)
     // In one line, a follower's fact says more than its role, and a candidate needs both.
-    if (lines === 1 && look === 'candidate' && fact) roleLine.append(`: ${wordsWithin(fact, 0)}`)
+    if (lines === 1 && look === 'candidate' && tally) roleLine.append(` ${tally.marks.at(-1)}`)
+    if (tally && (lines > 1 || look === 'candidate')) roleLine.append(htmlOf('small', '', ` ${tally.need}`))
     const caption = lines > 1 ? [roleLine, factLine] : [look === 'follower' && factLine || roleLine]
     const missed = missedTerm && `hasn't heard of term ${missedTerm}`
     if (missed && lines > 1) caption[1] = htmlOf('span', 'fault', missed)
     this.#caption.replaceChildren(...caption.filter(Boolean))
-    this.disc.setAttribute('aria-label', `${name} ${[alias, role[0], term && `term ${term}`, condition, fact?.[0], missed].filter(Boolean).join(', ')}`)
+    this.disc.setAttribute('aria-label', `${name} ${[alias, role[0], term && `term ${term}`, condition, spokenFact, missed].filter(Boolean).join(', ')}`)
   }
 
   get captionWidth() { return this.#caption.offsetWidth }

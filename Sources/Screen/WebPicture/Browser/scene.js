@@ -18,7 +18,7 @@ class SceneView {
   #calls = htmlOf('div', 'calls')
   #history = htmlOf('ol', 'history')
   #legend = htmlOf('p', 'legend', ...[
-    ['beat', 'heartbeat'], ['beat answer', 'answer'], ['other', 'other message'], ['clock', 'election timer'], ['stopped', 'timer held'],
+    ['beat', 'heartbeat or request'], ['beat answer', 'answer'], ['clock', 'election timer'], ['stopped', 'timer held'],
     ['entry committed', 'known to be committed'], ['entry', 'not known yet'], ['noop', 'no-op: a new leader\'s empty entry'],
   ].map(([sign, words]) => htmlOf('span', `for-${sign.split(' ')[0]}`, htmlOf('i', sign), words)))
   #records = htmlOf('div', 'records', this.#logs, htmlOf('div', 'news', this.#history, this.#calls))

@@ -129,7 +129,7 @@ extension Model {
     /// The actions whose keys are in the last two rows of the screen.
     var offeredActions: [Action] {
         let bar = screen.footer.keyBar
-        let ids = (bar.lower + bar.upper).compactMap(\.button.action)
+        let ids = (bar.lower + bar.upper).filter(\.button.isEnabled).compactMap(\.button.action)
         return (overlays.top?.actions(at: moment) ?? Action.all).filter { ids.contains($0.id) }
     }
 }

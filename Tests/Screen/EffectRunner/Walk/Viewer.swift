@@ -55,10 +55,11 @@ final class Viewer {
     /// Messages with words must all be about votes, or none of them, and have one node in common.
     private func flaws(inMessagesOf picture: Picture, at moment: Moment) -> [String] {
         let worded = picture.messages.filter { if case .words = $0.content { true } else { false } }
-        if worded.contains(where: { $0.content == .words(["pre-vote?"]) }) { return ["a pre-vote has words"] }
         let text = moment.historyLines.suffix(3).joined() + moment.headlineText
         let hasHub = picture.cards.contains { card in worded.allSatisfy { $0.from == card.id || $0.to == card.id } }
-        let isAboutVotes = ["vote", "won", "refused", "take over", "election"].contains { text.contains($0) }
+        let isAboutVotes = ["vote", "won", "refused", "take over", "election", "win", "lost"].contains {
+            text.contains($0)
+        }
         let isAstray = !hasHub || !isAboutVotes && worded.contains { $0.content == .words(["vote?"]) }
         return isAstray ? ["a message has words, but the sentence isn't about it"] : []
     }
@@ -72,7 +73,7 @@ final class Viewer {
             // In a full line, the mode gives way to trouble.
             "paper": state.settings?.mode == .paper
                 && (line.contains("paper")
-                    || line.matches(of: /leaders|paused|replaced|majority|stale|STALE|LOST/).count < 2)
+                    || line.matches(of: /leaders|leads|paused|replaced|majority|stale|STALE|LOST/).count < 2)
                 ,
         ]
         return facts.filter { line.contains($0.key) != $0.value }.map { "the first line is wrong about '\($0.key)'" }
