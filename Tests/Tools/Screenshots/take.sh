@@ -83,9 +83,10 @@ type_line "screenshot $PWD/assets/panes.svg"
 wait_for 'screenshot saved to'
 
 # Why there is a leader: back to the command that killed the one before.
-open_dashboard 100 24 --seed 4 --speed 1
+open_dashboard 120 40 --seed 4 --speed 1
 type_line 'kill leader'
 wait_for 'won term [2-9]'
+sleep 1
 tmux send-keys -t "$session" e
 wait_for 'because'
 tmux send-keys -t "$session" :
