@@ -87,7 +87,7 @@ struct Film {
         let history = model.moment.history
         guard let line = history.lines.last, history.text(of: line) != sentence else { return }
         // A line that has gained a node is still the same line.
-        let start = line.index == lastLine && line.span.upperBound > line.at ? sentences.removeLast().at : time
+        let start = line.index == lastLine && line.period.upperBound > line.at ? sentences.removeLast().at : time
         sentences.append((history.text(of: line), start))
         lastLine = line.index
     }

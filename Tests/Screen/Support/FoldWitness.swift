@@ -25,11 +25,11 @@ struct FoldWitness {
         case .campaignedInVain(let lost) where lost.count == 1:
             let named = lost.refusers.values.reduce(NodeSet()) { $0.union($1) }
             let (candidate, term) = (Array(lost.candidates)[0], lost.terms.lowerBound)
-            let certain = refusers(of: candidate, in: term, olderLog: true) { $0 < line.span.upperBound }
+            let certain = refusers(of: candidate, in: term, olderLog: true) { $0 < line.period.upperBound }
             let possible = refusers(of: candidate, in: term, olderLog: false) { _ in true }
             return certain.subtracting(named).isEmpty && named.subtracting(possible).isEmpty
         case .elections(let count, let winners, _, _):
-            let all = observed(during: line.span.contains) { node, observation in
+            let all = observed(during: line.period.contains) { node, observation in
                 if case .roleChanged(let change) = observation, change.role == .leader { node } else { nil }
             }
             return all.count == count && NodeSet(all) == winners

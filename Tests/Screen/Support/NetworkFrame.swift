@@ -66,7 +66,8 @@ package struct NetworkFrame {
             }
         }
         let sides = picture.sides.flatMap { side in
-            [true, false].map { side.verdict + side.tally.lines(isNumbered: $0).joined() } + [side.verdict]
+            let tallies = [true, false].map { side.tally.lines(isNumbered: $0).joined() } + side.tally.marks
+            return tallies.map { side.verdict + $0 } + [side.verdict]
         }
         let notes = picture.cards.compactMap { card in card.missedTerm.map { "\(card.id) hasn't heard of term \($0)" } }
         let cuts = picture.links.filter(\.isFaulty).flatMap { ["\($0.one) \($0.other)", "\($0.other) \($0.one)"] }

@@ -19,7 +19,7 @@ package struct History: Sendable {
         package private(set) var news: News
         package let at: Instant
         /// The times of the first and the last news of a run.
-        package fileprivate(set) var span: ClosedRange<Instant>
+        package fileprivate(set) var period: ClosedRange<Instant>
         /// The timeline index of its event; for a run, of the last one.
         package let index: Int
         /// The number of the last command, step or unprompted fault before it.
@@ -34,7 +34,7 @@ package struct History: Sendable {
             at = time
             self.index = index
             self.cause = cause
-            span = time...time
+            period = time...time
             awaitsOutcome = news.topicOfStep != nil
             isAddition = news.isAddition
         }
@@ -42,7 +42,7 @@ package struct History: Sendable {
         /// Takes the news of a later line that includes this one's. The line keeps its time and its moment.
         mutating func extend(to news: News, at time: Instant) {
             self.news = news
-            span = span.including(time...time)
+            period = period.including(time...time)
         }
     }
 
@@ -152,7 +152,7 @@ package struct History: Sendable {
         guard let last = others.last else { return }
         let time = max(last.at, lines.last?.at ?? last.at)
         var line = Line(news: news, at: time, index: last.index, cause: last.cause)
-        line.span = others.reduce(last.span) { $0.including($1.span) }
+        line.period = others.reduce(last.period) { $0.including($1.period) }
         lines.append(line)
     }
 }

@@ -39,7 +39,7 @@ package struct ShownHistory: Sendable {
         }
         var texts = news.wordings.map { names.put(into: $0, keeping: names.isEmpty ? [] : news.quotes) }
         if count > 0 { texts = ShownHistory.markingStale(texts, of: news, count: count) }
-        let (first, last) = (line.span.lowerBound.historyTime, line.span.upperBound.historyTime)
+        let (first, last) = (line.period.lowerBound.historyTime, line.period.upperBound.historyTime)
         guard news.isRun, first != last else { return texts }
         return ["\(texts[0].dropLast()) (\(first) to \(last))."] + texts
     }
