@@ -1,8 +1,9 @@
-// Opens the audience's page in more tabs than a browser has connections to a server.
+// Opens the audience's page on a phone, and in more tabs than a browser has connections to a server.
 //
 // usage: node Tests/Products/WebPage/audience.mjs BINARY
+import assert from 'node:assert/strict'
 import { startChromium } from './chromium.mjs'
-import { openRoom } from './room.mjs'
+import { openRoom, phone } from './room.mjs'
 import { test } from './test.mjs'
 
 const browser = startChromium(), room = await openRoom([process.argv[2], '--simulated', '--audience'])
@@ -17,6 +18,20 @@ await test("the audience's page opens in eight tabs, and the first one follows a
   await tabs[0].call('Page.bringToFront')
   await tabs[0].press('a')
   await tabs[0].until("$('terminal').textContent.includes('Help')")
+})
+
+await test('a phone shows the tally of copies beside a new entry with a long key', async () => {
+  const tab = await browser.open(room.address, phone)
+  room.press('Escape')
+  const [, leader] = await room.sees(/★ leader n(\d).*commit 1/)
+  // In paper mode, a leader without followers stays, and so does its tally.
+  room.press('M')
+  await room.sees(/paper mode/)
+  for (const node of '12345'.replace(leader, '')) room.command(`kill n${node}`)
+  await tab.sees(/Nothing can commit/)
+  room.command('set user:42 alice')
+  const [row] = await tab.until("document.querySelector('.logs').textContent.match(/user:42←alice.*/)")
+  assert.match(row, /[✓·]{5}/)
 })
 
 room.close()

@@ -184,10 +184,13 @@ function logBox(cell, isNarrow) {
 }
 
 /** `isPointed` is true if nextIndex is after the last column. */
-function logRemark({ remark, isDown, next }, letters, isPointed) {
+function logRemark({ remark, isDown, next, commit }, letters, isPointed) {
   if (isDown && !remark) return htmlOf('td', 'tail', htmlOf('span', '', wordsWithin(['on its disk', 'on disk', ''], letters)))
+  const wordings = [...remark ?? [], next ? `${isPointed ? '' : '↑'}${next}` : '']
+  // A remark that has no room may use the blank before the commit index.
+  const blank = (logWidths.commit * lettersPerEm - `${commit}`.length - 1) / 2
   return htmlOf('td', classesOf('tail remark', { pointed: isPointed }),
-    remark && htmlOf('b', '', wordsWithin([...remark, next ? `${isPointed ? '' : '↑'}${next}` : ''], letters)))
+    remark && htmlOf('b', '', wordsWithin(wordings, letters) || wordsWithin(wordings, letters + blank)))
 }
 
 /** Returns the rate of a load or the count of promises, and the calls that wait. */
