@@ -153,6 +153,9 @@ extension RecordedMessage {
     /// Whether it reports a follower's progress to the leader.
     package var isAnswerToAppend: Bool { kind == .appendResponse || kind == .snapshotResponse }
 
+    /// Whether it answers a request of any kind.
+    package var isAnswer: Bool { isAnswerToAppend || kind == .voteResponse || kind == .readIndexResponse }
+
     /// The indices of its entries; empty if it has none.
     package var entryRange: Range<LogIndex> {
         guard let entries, let first = previous?.index.next else { return LogIndex.zero..<LogIndex.zero }

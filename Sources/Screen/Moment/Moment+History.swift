@@ -39,8 +39,8 @@ extension Moment {
         return ShownHistory(lines, later: later, names: run.spokenNames, staleReads: run.staleReads.map { $0.call })
     }
 
-    /// Leaves out what has set up a typed board or a resumed cluster. A lesson may ask for a write's fate, and tells
-    /// it in its own words.
+    /// Removes the lines from the setup of a typed board or a resumed cluster. In a lesson, it also removes the lines
+    /// on whether a write survived, because the lesson may ask that question.
     private func visible(_ lines: [History.Line]) -> [History.Line] {
         let (first, isStaged) = (max(run.prologueEnd, run.chronicle.resumeEnd), isStaged)
         guard first > 0 || isStaged else { return lines }

@@ -38,11 +38,10 @@ package struct HistoryPainter {
     /// Returns the rows of a line in its longest wording that needs at most `limit`; none if all need more.
     private func rows(of line: History.Line, limit: Int, timeWidth: Int, style: Style) -> [Row] {
         let width = area.size.columns - timeWidth - 3
-        var wordings = history.wordings(of: line)[...]
+        let text = history.text(of: line)
+        var wordings = text.width <= width ? [text] : history.wordings(of: line)
         // Once a victory has been read, its shorter wording says as much.
-        if case .won = line.news, !style.isBold, wordings.count > 1, wordings[0].width > width {
-            wordings.removeFirst()
-        }
+        if case .won = line.news, !style.isBold, wordings.count > 1 { wordings.removeFirst() }
         if style.isBold { wordings.append("(L shows this line)") }
         let wrapped = wordings.lazy.map { $0.width <= width ? [$0] : Glyph.wrapped($0, columns: width) }
         let parts = wrapped.first { $0.count <= limit } ?? []

@@ -230,12 +230,3 @@ extension Picture.Message {
         }
     }
 }
-
-extension RecordedMessage {
-    fileprivate var isAnswer: Bool {
-        switch kind {
-        case .voteResponse, .appendResponse, .snapshotResponse, .readIndexResponse: true
-        default: false
-        }
-    }
-}

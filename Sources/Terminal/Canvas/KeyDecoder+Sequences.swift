@@ -63,7 +63,7 @@ extension KeyDecoder {
     }
 
     /// Decodes an escape character that arrived together with other input. tmux holds Esc back until the next key comes,
-    /// so only the dashboard can tell it from Alt: by whether a line is being typed.
+    /// so Esc and Alt produce the same bytes. The dashboard chooses between them: in a half-typed line, it assumes Alt.
     private static func escape(before meaning: Meaning, length: Int) -> (Meaning, Int) {
         guard length > 0 else { return (.nothing, 0) }
         guard case .key(let key) = meaning, key.mayHaveAlt else { return (.key(.escape), 1) }

@@ -66,8 +66,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     private static let usualBar = [
         "answer", "next", "back", "futures", "console", "write", "kill", "partition", "heal", "traffic", "cut",
         "lessons", "mode", "freeze", "earlier", "later", "first", "now", "earlier-sentence", "chaos", "picture",
-        "diagram",
-        "slower", "faster", "resize", "node-view", "checks", "reset", "filter", "undo", "command",
+        "diagram", "slower", "faster", "resize", "node-view", "checks", "reset", "filter", "undo", "command",
     ]
 
     private static let pastBar = ["kill-leader", "kill", "message", "earlier", "later", "earlier-sentence"]

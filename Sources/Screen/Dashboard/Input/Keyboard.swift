@@ -232,7 +232,7 @@ extension Model {
     }
 }
 
-/// The thing under the pointer. A line's number alone doesn't tell two lists apart, so it includes the open overlay.
+/// Identifies the target of a click. Two lists can have the same line numbers, so it also records the open overlay.
 private struct ClickedItem: Equatable, Sendable {
     private let button: Button?
     private let target: MouseTarget?

@@ -1,6 +1,6 @@
 import Moment
 
-// What ends by itself: a hint, and the choice of a link. All times are real times in nanoseconds.
+// The model removes a hint and closes the choice of a link after a timeout. All times are real times in nanoseconds.
 extension Model {
     private static let linkChoiceTime: Int64 = 5_000_000_000
     /// A hint stays for this time, and for its reading time.

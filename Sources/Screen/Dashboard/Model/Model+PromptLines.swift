@@ -101,7 +101,7 @@ extension Model {
         return nil
     }
 
-    /// Opens the causes of the last event in the events pane.
+    /// Opens the causes of the history's bold or chosen line; in the details, those of the last event.
     mutating func explain() { if let page = explanation() { overlays.open(page) } }
 
     private mutating func explanation() -> Page? {

@@ -9,10 +9,9 @@ import Views
 final class LinkChoice: Overlay {
     let traits: OverlayTraits
     /// The number of the node at the other end; `nil` until the user has chosen one.
-    private let chosen: Int?
+    private var chosen: Int? { traits.linkChoice?.node }
 
     init(chosen: Int? = nil, closesAt: Int64? = nil) {
-        self.chosen = chosen
         traits = OverlayTraits(passes: .allKeys, choosesNodes: true, linkChoice: (chosen, closesAt))
     }
 

@@ -71,7 +71,7 @@ struct StorePainter {
             canvas.write("stale", row: row, column: sizes.lowerBound)
             return
         }
-        // The note takes the place of the last values. Its parentheses tell it from them.
+        // The note overwrites the last values. It is in parentheses, so that it doesn't look like a value.
         let room = area.columns.upperBound - (keys.first?.upperBound ?? area.column) + 1
         guard let note = ["(stale)", "(old)"].fitting(room) else { return }
         let column = area.columns.upperBound - note.count

@@ -4,7 +4,7 @@ import RaftEvents
 /// The latest campaign of each node, until the history has said what became of it.
 struct Campaigns: Sendable {
     private var open: [NodeID: LostElections] = [:]
-    /// The latest term whose election the history has told.
+    /// The latest term for which the history has reported a winner or a split vote.
     private var decided = Term.zero
 
     /// Returns the news of the node's previous campaign.

@@ -24,7 +24,10 @@ package struct LostElections: Hashable, Sendable {
         }
     }
 
-    init(_ candidate: NodeID, in term: Term) { (candidates, terms) = ([candidate], term...term) }
+    init(_ candidate: NodeID, in term: Term) {
+        candidates = [candidate]
+        terms = term...term
+    }
 
     /// - Parameter rejection: `nil` if the voter doesn't reveal its reason.
     mutating func addRefusal(by voter: NodeID, _ rejection: VoteCast.Rejection?, among members: Configuration) {

@@ -26,10 +26,13 @@ package struct ShownHistory: Sendable {
         self.staleReads = staleReads
     }
 
-    package func text(of line: History.Line) -> String { wordings(of: line)[0] }
+    package func text(of line: History.Line) -> String { wordings(of: line) { [$0.text] }[0] }
 
     /// Returns the line in several lengths, the longest first.
-    package func wordings(of line: History.Line) -> [String] {
+    package func wordings(of line: History.Line) -> [String] { wordings(of: line) { $0.wordings } }
+
+    /// Adds the nodes' names, a stale read and a run's period to the given texts of a line's news.
+    private func wordings(of line: History.Line, from plainTexts: (News) -> [String]) -> [String] {
         var news = line.news
         let count = staleCount(in: news)
         // The open write isn't the one that makes the read stale.
@@ -37,7 +40,7 @@ package struct ShownHistory: Sendable {
             answer.overlapped = nil
             news = .answered(answer)
         }
-        var texts = news.wordings.map { names.put(into: $0, keeping: names.isEmpty ? [] : news.quotes) }
+        var texts = plainTexts(news).map { names.put(into: $0, keeping: names.isEmpty ? [] : news.quotes) }
         if count > 0 { texts = ShownHistory.markingStale(texts, of: news, count: count) }
         let (first, last) = (line.period.lowerBound.historyTime, line.period.upperBound.historyTime)
         guard news.isRun, first != last else { return texts }

@@ -112,17 +112,16 @@ struct ArrowRecorder: Sendable {
             isShown = true
         }
         self[message.from, message.to] = link
-        let isAnswer = message.isAnswerToAppend || message.kind == .voteResponse || message.kind == .readIndexResponse
         // A question for a pre-vote names a term that hasn't begun.
         let isAhead = message.kind == .voteRequest && message.isPreVote == true && message.term > .zero
         let arrow = Arrow(
             number: sent.number, from: message.from, to: message.to,
-            term: isAhead ? Term(message.term.rawValue - 1) : message.term, isAnswer: isAnswer,
+            term: isAhead ? Term(message.term.rawValue - 1) : message.term, isAnswer: message.isAnswer,
             words: words, start: moment, commit: message.commit)
         if underway.count >= ArrowRecorder.underwayMax { underway = [:] }
         underway[sent.number] = (arrow, isShown)
         guard isShown else { return }
-        if isAnswer {
+        if message.isAnswer {
             // An answer needs its request.
             if !self[message.to, message.from].isAnswerDue { reveal(from: message.to, to: message.from, at: moment) }
             self[message.to, message.from].isAnswerDue = false

@@ -26,7 +26,10 @@ package struct StatusLine: View {
         let place: Place
 
         init(_ text: String, _ rank: Int, _ style: Style, _ place: Place = .remark) {
-            (self.text, self.rank, self.style, self.place) = (text, rank, style, place)
+            self.text = text
+            self.rank = rank
+            self.style = style
+            self.place = place
         }
     }
 
@@ -111,6 +114,7 @@ package struct StatusLine: View {
     private var verdictItems: [Item] {
         // There is no verdict before the cluster has started.
         guard !clusterState.nodes.isEmpty else { return [] }
+        let verdict = verdict
         let isBad = wasFound(audit.findings) || isStale || !alarms.isEmpty
         let isLost = moment.run.shownRecent.peaks.lostCommit(in: clusterState) != nil
         let loss = isLost ? [Item("COMMIT LOST", isBad ? Self.notable : Self.alarming, .fault.reversed, .field)] : []
@@ -120,7 +124,7 @@ package struct StatusLine: View {
         return [Item(verdict, wasStale ? Self.notable : 0, .faint, .field), Item(moment.uncheckedPart, 0, .faint)]
     }
 
-    /// What is unusual at this moment.
+    /// The items that report a passing condition, such as two leaders or a lost majority.
     private var remarks: [Item] {
         guard !isOwnView else { return [] }
         var items = leaderRemarks

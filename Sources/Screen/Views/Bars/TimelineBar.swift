@@ -8,6 +8,8 @@ import RaftEvents
 package struct TimelineBar: View {
     package let moment: Moment
 
+    private typealias Band = (term: Term, columns: Range<Int>)
+
     package init(_ moment: Moment) { self.moment = moment }
 
     /// Returns the axis from the first event that is kept to the present, or a little further.
@@ -37,25 +39,29 @@ package struct TimelineBar: View {
     package func draw(row: Int, on canvas: inout Canvas) {
         guard let first = timeline.first?.at, let axis = timelineAxis(columns: canvas.size.columns) else { return }
         canvas.fill(symbols.barLine, row: row, columns: 0..<canvas.size.columns, style: Style(.shade))
-        for (term, columns) in bands(on: axis) {
+        let bands = bands(on: axis)
+        for (term, columns) in bands {
             canvas.fill(symbols.barLine, row: row, columns: columns, style: Style(Ink(term)))
         }
-        drawMarks(moment.run.chronicle.bar.marks.filter { $0.at >= first }, axis, row: row, on: &canvas)
+        drawMarks(moment.run.chronicle.bar.marks.filter { $0.at >= first }, bands, axis, row: row, on: &canvas)
         guard let past = moment.run.past else { return }
         let here = axis.column(of: past.clusterState.now)
         canvas.restyle(row: row, columns: here..<here + 1) { $0 = Style(.plain, isBold: true, isReversed: true) }
     }
 
     /// Returns each term with its columns. The last one ends at the present.
-    private func bands(on axis: TimeAxis) -> [(term: Term, columns: Range<Int>)] {
+    private func bands(on axis: TimeAxis) -> [Band] {
         let bands = moment.run.chronicle.bar.bands
         let ends = bands.dropFirst().map { axis.column(of: $0.at) } + [axis.column(of: moment.run.presentNow) + 1]
-        return zip(bands, ends).map { band, end in (term: band.term, columns: min(axis.column(of: band.at), end)..<end)
+        return zip(bands, ends).map { band, end in
+            (term: band.term, columns: min(axis.column(of: band.at), end)..<end)
         }
     }
 
     /// Draws the marks, and then each term's name in the first free columns of its band.
-    private func drawMarks(_ marks: [TimelineMarks.Mark], _ axis: TimeAxis, row: Int, on canvas: inout Canvas) {
+    private func drawMarks(
+        _ marks: [TimelineMarks.Mark], _ bands: [Band], _ axis: TimeAxis, row: Int, on canvas: inout Canvas
+    ) {
         var isFree = Array(repeating: true, count: canvas.size.columns)
         func write(_ text: String, in columns: Range<Int>, _ style: Style) -> Bool {
             let place = columns.first { start in
@@ -77,7 +83,6 @@ package struct TimelineBar: View {
             let column = axis.column(of: mark.at)
             _ = write(sign, in: column..<column + 2, style)
         }
-        let bands = bands(on: axis)
         // An earlier term that is too short for its name has only its colour.
         for (term, columns) in bands where term > .zero {
             let end = term == bands.last?.term ? isFree.count : columns.upperBound
