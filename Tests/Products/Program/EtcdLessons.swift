@@ -14,14 +14,15 @@ struct EtcdLessons {
         // etcd's clock can't be simulated. Where a lesson needs its timers, they are slow enough for a busy machine.
         let holdsTimers = lesson.text.contains("hold-timer")
         try tmux.shell("\(Program.path) lesson \(lesson.name) --on etcd \(holdsTimers ? "" : "--speed 0.04")")
-        #expect(try LessonsInTmux().present(tmux) >= (try lesson.script()).slideCount)
+        try LessonsInTmux().present(lesson.script().slides, in: tmux)
     }
 
     @Test("after a lesson, etcd's members elect leaders by themselves again")
     func elects() throws {
         let tmux = try Tmux(columns: 100, rows: 32)
         try tmux.shell("\(Program.path) lesson commit --on etcd")
-        _ = try LessonsInTmux().present(tmux)
+        let lesson = try #require(Lesson.onEtcd.first { $0.name == "commit" })
+        try LessonsInTmux().present(lesson.script().slides, in: tmux)
         try tmux.wait(for: "leader n1")
         try tmux.type("X")
         try tmux.waitForSuccessor(of: "n1")

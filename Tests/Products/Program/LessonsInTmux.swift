@@ -24,19 +24,31 @@ struct LessonsInTmux {
         screen.prefix { $0 != "\n" }.contains("Page Down") || screen.contains("The end.")
     }
 
-    /// Presses Page Down until the lesson ends. Returns the number of steps.
-    func present(_ tmux: Tmux) throws -> Int {
-        var presses = 0
-        var shown = ""
-        while true {
-            let screen = try settled(tmux) { now in
-                now.contains("The lesson stopped") || waits(now) && lesson(in: now) != shown
-            }
-            shown = lesson(in: screen)
-            if shown.contains("The lesson stopped") { throw Stopped(screen: screen) }
-            if shown.contains("The end.") { return presses }
+    /// Whether the lesson has a row that an earlier screen lacked. Rows that have only moved don't count: curses scrolls
+    /// before it rewrites the first line, so a half-drawn screen can still ask for Page Down.
+    private func hasNewText(_ screen: String, since earlier: String) -> Bool {
+        !Set(lesson(in: screen).split(separator: "\n")).isSubset(of: earlier.split(separator: "\n"))
+    }
+
+    /// Presses Page Down once for each sentence and twice for each question. Returns when the lesson has ended.
+    func present(_ slides: [Slide], in tmux: Tmux) throws {
+        for (index, slide) in slides.enumerated() {
+            let place = " \(index + 1) of \(slides.count) "
+            let screen = try waitInLesson(tmux, for: "step\(place)") { lesson(in: $0).contains(place) && waits($0) }
             try tmux.press("PageDown")
-            presses += 1
+            guard case .question = slide else { continue }
+            try waitInLesson(tmux, for: "the answer") { waits($0) && hasNewText($0, since: screen) }
+            try tmux.press("PageDown")
+        }
+        try waitInLesson(tmux, for: "the end") { $0.contains("The end.") }
+    }
+
+    /// Returns a screen that fulfils the condition. Throws if the lesson stops before that.
+    @discardableResult
+    private func waitInLesson(_ tmux: Tmux, for what: String, _ condition: (String) -> Bool) throws -> String {
+        try tmux.wait(what) { screen in
+            if screen.contains("The lesson stopped") { throw Stopped(screen: screen) }
+            return condition(screen)
         }
     }
 
@@ -64,8 +76,7 @@ struct LessonsInTmux {
     func whole(lesson: Lesson) throws {
         let tmux = try Tmux(columns: 100, rows: 32)
         try tmux.shell("\(Program.path) lesson \(lesson.name) --speed 1 --simulated")
-        let steps = try present(tmux)
-        #expect(steps >= (try lesson.script()).slideCount)
+        try present(lesson.script().slides, in: tmux)
         try tmux.type("qq")
         try tmux.wait("the cluster alone") { !$0.contains("q q end") && $0.contains("q quit") }
         try tmux.type("q")
@@ -99,7 +110,7 @@ struct LessonsInTmux {
             try tmux.wait("the first step") { $0.contains("leader n1") && waits($0) }
             try tmux.type("qq")
         } else {
-            _ = try present(tmux)
+            try present(#require(Lesson(named: "commit")).script().slides, in: tmux)
         }
         try tmux.wait(for: "★ leader n1")
         try tmux.type("X")
@@ -126,9 +137,9 @@ struct LessonsInTmux {
             // The answer to a question appears on the changed cluster, and the next step on a fresh one.
             // On a busy machine, a press can come while a step still plays, and so pass the next one.
             while step(in: screen) <= before, !screen.contains("The end.") {
-                let shown = lesson(in: screen)
+                let shown = screen
                 try tmux.press("PageDown")
-                screen = try settled(tmux) { (waits($0) || $0.contains("You changed")) && lesson(in: $0) != shown }
+                screen = try settled(tmux) { (waits($0) || $0.contains("You changed")) && hasNewText($0, since: shown) }
             }
         }
         #expect(step(in: screen) == steps)
