@@ -80,7 +80,8 @@ extension KeyValue.Operation {
         case .set(_, let value): value
         case .delete: nil
         case .increment: if case .value(let value) = result { value } else { nil }
-        case .compareAndSet(_, _, let new): if case .mismatch(let value) = result { value } else { new }
+        case .compareAndSet(_, _, let new), .setIfAbsent(_, let new):
+            if case .mismatch(let value) = result { value } else { new }
         }
     }
 }

@@ -28,12 +28,13 @@ extension ObservedEntry {
 
 extension KeyValue.Operation {
     package var shorthand: String {
-        let key = Word.quoted(key)
+        let key = Word.shown(key)
         return switch self {
-        case .set(_, let value): "\(key)←\(Word.quoted(value))"
+        case .set(_, let value): "\(key)←\(Word.shown(value))"
+        case .setIfAbsent(_, let value): "nx \(key)←\(Word.shown(value))"
         case .delete: "del \(key)"
         case .increment(_, let amount): amount < 0 ? "\(key)\(amount)" : "\(key)+\(amount)"
-        case .compareAndSet(_, let old, let new): "\(key):\(Word.quoted(old))→\(Word.quoted(new))"
+        case .compareAndSet(_, let old, let new): "\(key):\(Word.shown(old))→\(Word.shown(new))"
         }
     }
 }

@@ -224,7 +224,7 @@ struct KeyHistory: Sendable {
             switch operation {
             case .set, .delete:
                 return slot.result == nil ? Configuration(value: operation.applied(to: nil).value) : nil
-            case .increment, .compareAndSet: return Configuration(isAny: true)
+            case .increment, .compareAndSet, .setIfAbsent: return Configuration(isAny: true)
             }
         }
         for before in operation.valuesBefore(result) {
@@ -264,7 +264,7 @@ extension Operation {
     fileprivate func valuesBefore(_ result: ClientResult) -> [Bytes?] {
         var values: [Bytes?] = [nil, [], result.detail]
         switch self {
-        case .set, .delete: break
+        case .set, .setIfAbsent, .delete: break
         case .increment(_, let amount):
             if let sum = Int64(String(decoding: result.detail, as: UTF8.self)) {
                 values.append(Bytes(String(sum &- amount).utf8))

@@ -5,6 +5,8 @@ import RaftEvents
 package enum Capability: Hashable, Sendable, CaseIterable {
     /// Clients can send requests.
     case calls
+    /// Clients can send `setnx`. All nodes run in this process, so none is too old to apply its entry.
+    case setIfAbsent
     /// Commands can stop, pause, wipe and start nodes, start elections, and cut or disturb links.
     case faults
     /// Commands can add and remove members, and transfer leadership.
@@ -77,6 +79,7 @@ extension CommandName {
     package var capability: Capability {
         switch self {
         case .set, .get, .del, .incr, .cas, .keys: .calls
+        case .setnx: .setIfAbsent
         case .load: .load
         case .chaos: .chaos
         case .kill, .wipe, .revive, .pause, .resume, .timeout, .cut, .heal, .partition, .isolate, .latency, .loss,

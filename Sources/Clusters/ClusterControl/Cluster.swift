@@ -179,6 +179,10 @@ package struct CommandError: Error, Hashable, Sendable, CustomStringConvertible 
     /// `compact` and `defragment` work only on etcd clusters.
     package static let onlyEtcd = CommandError("only etcd has this command: here, use snapshot")
 
+    /// etcd has no `setnx`.
+    package static let onlyOwnNodes: CommandError = CommandError(
+        "setnx is a log entry that only raft-tui's own nodes apply: here, use cas")
+
     /// `boot` prepares only disks of nodes that have never started.
     package static let alreadyStarted = CommandError("boot works only before the nodes start")
 }

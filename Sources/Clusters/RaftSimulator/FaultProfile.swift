@@ -36,6 +36,8 @@ package struct FaultProfile: Hashable, Sendable {
     package var namedWrites = 0.0
     /// The probability that a value is too long for a session to store.
     package var longValues = 0.0
+    /// The probability that a client sends `setnx` instead of `set`.
+    package var writesIfAbsent: Double = 0
     /// The range of pauses between a client's calls.
     package var thought: ClosedRange<Interval> = .zero ... .milliseconds(160)
     /// The range of pauses between faults.
@@ -154,7 +156,11 @@ package struct FaultProfile: Hashable, Sendable {
         appliesLater = names.chance(0.5)
         if names.chance(0.3) { reading = Interval(nanoseconds: timeout.nanoseconds / 50) }
         if names.chance(0.3) { loyalClients = 0.5 }
+        if seed > FaultProfile.lastSeedWithoutSetIfAbsent, names.chance(0.5) { writesIfAbsent = 0.7 }
     }
+
+    /// The manual and the tests name the seeds up to this one, so their runs must not change.
+    package static let lastSeedWithoutSetIfAbsent: UInt64 = 1_000
 
     /// Takes snapshots also when the log reaches a size in bytes, in some profiles.
     private mutating func boundLogByWeight(seed: UInt64) {

@@ -232,7 +232,8 @@ extension World {
             return .get(key: key, drawReadMode())
         case 4, 5:
             clients[index].asked = (key, value)
-            return .write(.set(key: key, value: value))
+            let isConditional = profile.writesIfAbsent > 0 && clientRandom.chance(profile.writesIfAbsent)
+            return .write(isConditional ? .setIfAbsent(key: key, value: value) : .set(key: key, value: value))
         case 6: return .write(.increment(key: counter, by: 1))
         case 7: return .get(key: counter, drawReadMode())
         case 8:

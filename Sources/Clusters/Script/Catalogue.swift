@@ -59,7 +59,8 @@ package enum Catalogue {
     /// Returns the help of the command with which `line` begins; `nil` if there is no such command.
     package static func entry(for line: String) -> HelpEntry? {
         // With arguments, `store` means `set`.
-        let name = line == "store" ? line : Vocabulary.name(of: String(line.split(separator: " ").first ?? ""))
+        let word = String(line.split(separator: " ").first ?? "").lowercased()
+        let name = line == "store" ? line : Vocabulary.spelling(of: word) ?? Vocabulary.name(of: word)
         let entries = (commands + [prompt, scripts]).flatMap { $0.entries }
         return entries.first { $0.names.first == name }
     }
@@ -107,6 +108,8 @@ extension CommandName {
     fileprivate var help: KeyValuePairs<String, String> {
         switch self {
         case .set: ["set KEY VALUE": "Write a value."]
+        case .setnx:
+            ["setnx KEY VALUE": "Write only if the key is absent, or get its value. Also: set KEY VALUE nx."]
         case .get:
             [
                 "get KEY [readindex]":
@@ -115,9 +118,14 @@ extension CommandName {
                     "Read at once while the leader holds a lease. Linearizable if the nodes' clocks are right.",
                 "get KEY leader": "Read from the node that believes it leads. The value can be stale.",
                 "get KEY local": "Read from any node. The value can be stale.",
+                "exists KEY": "The same as get: the answer is the value, or not found.",
             ]
         case .del: ["del KEY": "Delete a key."]
-        case .incr: ["incr KEY [COUNT]": "Add COUNT, or 1, to a number."]
+        case .incr:
+            [
+                "incr KEY [COUNT]": "Add COUNT, or 1, to a number.",
+                "decr KEY [COUNT]": "Subtract COUNT, or 1. The same as incr with a negative COUNT.",
+            ]
         case .cas: ["cas KEY OLD NEW": "Write NEW if the value is OLD (compare and set)."]
         case .keys: ["keys [PREFIX]": "List the keys, or those that begin with PREFIX."]
         case .load:

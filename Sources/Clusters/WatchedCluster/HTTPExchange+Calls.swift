@@ -26,6 +26,8 @@ extension HTTPRequest {
         let path = "/kv/\(operation.key.percentEncoded)"
         switch operation {
         case .set(_, let value): self.init(method: .PUT, target: path, body: value)
+        // The HTTP API has no such request.
+        case .setIfAbsent: return nil
         case .delete: self.init(method: .DELETE, target: path)
         case .increment(_, let amount): self.init(method: .POST, target: "\(path)/incr?by=\(amount)")
         case .compareAndSet(_, let old, let new):

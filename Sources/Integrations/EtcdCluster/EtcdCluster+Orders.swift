@@ -15,6 +15,7 @@ extension EtcdCluster {
     package static func refusal(of capability: Capability) -> CommandError? {
         switch capability {
         case .calls, .faults, .members, .messages, .clock, .steps, .load, .chaos, .reset: nil
+        case .setIfAbsent: .onlyOwnNodes
         case .powerCuts:
             CommandError("etcd's writes are in the system's memory, which a killed process doesn't lose: use kill")
         case .diskFaults: CommandError("the disk of an etcd process can't be made to fail")

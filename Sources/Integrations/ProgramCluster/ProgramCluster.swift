@@ -139,6 +139,7 @@ package final class ProgramCluster: RunningCluster {
         switch capability {
         case .load where hasPhones: CommandError("the logs of phones are too short for a load")
         case .clock where hasPhones || isSimulated, .calls, .faults, .messages, .load, .chaos, .reset: nil
+        case .setIfAbsent: CommandError("the protocol of such nodes has no setnx: use cas")
         case .members: CommandError("the protocol of such nodes has no changes of members")
         case .powerCuts, .diskFaults, .preparedDisks: CommandError("the disks of such nodes can't be seen")
         case .snapshots: CommandError("the program decides when it takes snapshots")

@@ -54,6 +54,7 @@ extension Operation {
     package var abridged: Operation {
         switch self {
         case .set(let key, let value): .set(key: key.abridged, value: value.abridged)
+        case .setIfAbsent(let key, let value): .setIfAbsent(key: key.abridged, value: value.abridged)
         case .delete(let key): .delete(key: key.abridged)
         case .increment(let key, let amount): .increment(key: key.abridged, by: amount)
         case .compareAndSet(let key, let old, let new):

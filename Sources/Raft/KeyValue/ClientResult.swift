@@ -9,8 +9,8 @@ package enum ClientResult: Hashable, Sendable {
     case keys([Bytes])
     /// The key doesn't exist.
     case notFound
-    /// The write changed nothing, because the key has this value: not the one that a compare-and-set expects, or one
-    /// that can't be incremented. `nil` if the write was retried and the value is long.
+    /// The write changed nothing, because the key has this value. A conditional write expects another value or none,
+    /// or the value can't be incremented. `nil` if the write was retried and the value is long.
     case mismatch(Bytes?)
     /// The node isn't the leader and appended nothing. The associated value is the leader that the node knows.
     case notLeader(NodeID?)

@@ -3,6 +3,9 @@ extension Operation: CustomStringConvertible {
     package var description: String {
         switch self {
         case .set(let key, let value): "set \(Word.quoted(key)) \(Word.quoted(value))"
+        case .setIfAbsent(let key, let value):
+            // `setnx = 1` is an assignment to the key `setnx`.
+            "setnx \(key.first == UInt8(ascii: "=") ? Word.inQuotes(key) : Word.quoted(key)) \(Word.quoted(value))"
         case .delete(let key): "del \(Word.quoted(key))"
         case .increment(let key, 1): "incr \(Word.quoted(key))"
         case .increment(let key, let amount): "incr \(Word.quoted(key)) \(amount)"

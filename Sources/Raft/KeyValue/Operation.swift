@@ -10,10 +10,15 @@ package enum Operation: Hashable, Sendable {
     case increment(key: Bytes, by: Int64)
     /// Sets `key` to `new` if its value is `old`.
     case compareAndSet(key: Bytes, old: Bytes, new: Bytes)
+    /// Sets `key` to `value` if the key doesn't exist. Nodes before 0.7.0 can't apply it, so only a cluster whose nodes
+    /// all run in one process may propose it.
+    case setIfAbsent(key: Bytes, value: Bytes)
 
     package var key: Bytes {
         switch self {
-        case .set(let key, _), .delete(let key), .increment(let key, _), .compareAndSet(let key, _, _): key
+        case .set(let key, _), .setIfAbsent(let key, _), .delete(let key), .increment(let key, _),
+            .compareAndSet(let key, _, _):
+            key
         }
     }
 
@@ -24,7 +29,7 @@ package enum Operation: Hashable, Sendable {
     /// The number of bytes in the key and values.
     package var bytes: Int {
         switch self {
-        case .set(let key, let value): key.count + value.count
+        case .set(let key, let value), .setIfAbsent(let key, let value): key.count + value.count
         case .delete(let key), .increment(let key, _): key.count
         case .compareAndSet(let key, let old, let new): key.count + old.count + new.count
         }
@@ -39,8 +44,9 @@ package enum Outcome: Hashable, Sendable {
     case value(Bytes)
     /// The key doesn't exist.
     case notFound
-    /// Nothing was changed, because `compareAndSet` expects another value, or `increment` can't add to this one.
-    /// Contains the key's present value; `nil` if the write is a repetition and the value is long.
+    /// Nothing was changed, because `compareAndSet` expects another value, `setIfAbsent` expects none, or `increment`
+    /// can't add to this one. Contains the key's present value; `nil` if the write is a repetition and the value is
+    /// long.
     case mismatch(Bytes?)
     /// The client's session has expired, so it is unknown whether this write was applied before.
     case sessionExpired

@@ -13,6 +13,7 @@ extension SessionCommand: ByteCodable {
         case delete
         case increment
         case compareAndSet
+        case setIfAbsent
     }
 
     /// Returns the command's binary form.
@@ -37,6 +38,7 @@ extension SessionCommand: ByteCodable {
             case .delete: .delete
             case .increment: .increment
             case .compareAndSet: .compareAndSet
+            case .setIfAbsent: .setIfAbsent
             }
         writer.write(code.rawValue | (isTick ? SessionCommand.tick : 0))
         writer.write(client)
@@ -44,7 +46,7 @@ extension SessionCommand: ByteCodable {
         writer.writeVarint(firstIncomplete)
         writer.writeCounted(operation.key)
         switch operation {
-        case .set(_, let value): writer.writeCounted(value)
+        case .set(_, let value), .setIfAbsent(_, let value): writer.writeCounted(value)
         case .delete: break
         case .increment(_, let amount): writer.write(UInt64(bitPattern: amount))
         case .compareAndSet(_, let old, let new):
@@ -65,6 +67,7 @@ extension SessionCommand: ByteCodable {
         operation =
             switch code {
             case .set: .set(key: key, value: try reader.readBytes())
+            case .setIfAbsent: .setIfAbsent(key: key, value: try reader.readBytes())
             case .delete: .delete(key: key)
             case .increment: .increment(key: key, by: Int64(bitPattern: try reader.read()))
             case .compareAndSet: .compareAndSet(key: key, old: try reader.readBytes(), new: try reader.readBytes())

@@ -117,6 +117,7 @@ extension Operation {
     package func applied(to present: Bytes?) -> (value: Bytes?, outcome: Outcome) {
         switch self {
         case .set(_, let value): return (value, .done)
+        case .setIfAbsent(_, let value): return present == nil ? (value, .done) : (present, .mismatch(present))
         case .delete: return (nil, present == nil ? .notFound : .done)
         case .increment(_, let amount): return Operation.incremented(present, by: amount)
         case .compareAndSet(_, let old, let new):

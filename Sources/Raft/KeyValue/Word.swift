@@ -4,18 +4,27 @@ package enum Word {
     package static func quoted(_ bytes: Bytes) -> String {
         let isPlain = !bytes.isEmpty && bytes.allSatisfy { $0 > 0x20 && $0 < 0x7f && !isSpecial($0) }
         let text = String(decoding: bytes, as: UTF8.self)
-        return isPlain && !keywords.contains(text) ? text : "\"" + escaped(bytes) + "\""
+        return isPlain && !keywords.contains(text) ? text : inQuotes(bytes)
     }
 
-    /// Returns `bytes` for a table of keys and values: letters and digits of any alphabet need no quotes there.
+    /// Returns `bytes` for a table of keys and values. There, text of any alphabet and JSON need no quotes. Different
+    /// bytes never have the same text.
     package static func shown(_ bytes: Bytes) -> String {
-        // There, a star after a value is a mark.
-        if bytes.last == UInt8(ascii: "*") { return "\"" + escaped(bytes) + "\"" }
-        guard let text = String(validating: bytes, as: UTF8.self), text.utf8.contains(where: { $0 >= 0x80 }),
-            text.unicodeScalars.allSatisfy({ $0.properties.isAlphabetic || $0.properties.numericType != nil })
-        else { return quoted(bytes) }
-        return text
+        guard let text = String(validating: bytes, as: UTF8.self), let first = bytes.first, first != UInt8(ascii: "\"")
+        else { return inQuotes(bytes) }
+        let isBracketed = "{[".utf8.contains(first) && bytes.last.map { "}]".utf8.contains($0) } == true
+        let needsQuotes = text.unicodeScalars.contains { scalar in
+            switch scalar {
+            case " ": !isBracketed
+            // Logs have these arrows between keys and values.
+            case "\0"..."\u{1f}", "\u{7f}", "←", "→": true
+            default: !scalar.isASCII && scalar.properties.isWhitespace
+            }
+        }
+        return needsQuotes ? inQuotes(bytes) : text
     }
+
+    static func inQuotes(_ bytes: Bytes) -> String { "\"" + escaped(bytes) + "\"" }
 
     /// Words that end the arguments of a client's command, and are therefore quoted in them.
     package static let keywords: Set<String> = ["via", "as", "retry", "&"]

@@ -67,6 +67,7 @@ extension Request {
     fileprivate var name: CommandName {
         switch self {
         case .write(.set): .set
+        case .write(.setIfAbsent): .setnx
         case .write(.delete): .del
         case .write(.increment): .incr
         case .write(.compareAndSet): .cas

@@ -2,7 +2,7 @@
 ///
 /// The help lists the commands in this order.
 package enum CommandName: String, Hashable, Sendable, CaseIterable {
-    case set, get, del, incr, cas, keys, load
+    case set, setnx, get, del, incr, cas, keys, load
     case kill, power, wipe, revive, pause, resume, timeout, transfer, add, remove, salvage, snapshot, noop
     case holdTimer = "hold-timer"
     case freeTimer = "free-timer"
@@ -33,6 +33,9 @@ package enum CommandName: String, Hashable, Sendable, CaseIterable {
         case preparesNodes
     }
 
+    /// True if the commands are requests of clients.
+    package var isCall: Bool { [.set, .setnx, .get, .del, .incr, .cas, .keys].contains(self) }
+
     package var traits: Set<Trait> {
         switch self {
         case .kill, .power, .wipe: [.mayHarm, .stopsNodes]
@@ -53,7 +56,8 @@ package enum CommandName: String, Hashable, Sendable, CaseIterable {
         case .holdTimer: [.decidesLeader, .preparesNodes]
         case .freeze, .thaw, .speed: [.changesClock]
         case .rule, .option: [.preparesNodes]
-        case .set, .get, .del, .incr, .cas, .keys, .load, .resume, .snapshot, .noop, .deliver, .duplicate, .step,
+        case .set, .setnx, .get, .del, .incr, .cas, .keys, .load, .resume, .snapshot, .noop, .deliver, .duplicate,
+            .step,
             .compact, .defragment:
             []
         }

@@ -74,6 +74,7 @@ extension Operation {
     fileprivate var shortened: Operation {
         switch self {
         case .set(let key, let value): .set(key: key, value: value.shortened)
+        case .setIfAbsent(let key, let value): .setIfAbsent(key: key, value: value.shortened)
         case .compareAndSet(let key, let old, let new): .compareAndSet(key: key, old: old.shortened, new: new.shortened)
         case .delete, .increment: self
         }

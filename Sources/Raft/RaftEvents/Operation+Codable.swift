@@ -30,6 +30,7 @@ extension RequestForm {
         let key = ByteText.text(of: operation.key)
         switch operation {
         case .set(_, let value): self.init(op: "set", key: key, value: ByteText.text(of: value))
+        case .setIfAbsent(_, let value): self.init(op: "setnx", key: key, value: ByteText.text(of: value))
         case .delete: self.init(op: "del", key: key)
         case .increment(_, let amount): self.init(op: "incr", key: key, value: String(amount))
         case .compareAndSet(_, let old, let new):
@@ -50,6 +51,7 @@ extension RequestForm {
         let key = try bytes(key, "key")
         switch op {
         case "set": return .set(key: key, value: try bytes(value, "value"))
+        case "setnx": return .setIfAbsent(key: key, value: try bytes(value, "value"))
         case "del": return .delete(key: key)
         case "incr":
             guard let amount = value.flatMap({ Int64($0) }) else { throw TraceError("incr needs an integer") }

@@ -60,8 +60,8 @@ package struct StoreState: Hashable, Sendable {
     /// The number of keys in words: `3 keys`, `65+ keys`, `unknown`.
     package var size: String { isCountExact ? count.of("key", "keys") : count > 0 ? "\(count)+ keys" : "unknown" }
 
-    /// All known keys: in ascending order, unless there are too many to sort them for each screen.
-    package var allKeys: [Bytes] { known.count <= StoreState.searchedMax ? keys() : known.pairs.map { $0.key } }
+    /// All known keys, in no particular order.
+    package var allKeys: [Bytes] { known.pairs.map { $0.key } }
 
     /// The known keys in no particular order; of a very large store, only some.
     package var someKeys: [Bytes] { known.pairs.prefix(StoreState.searchedMax).map { $0.key } }

@@ -63,7 +63,12 @@ package struct Assessment: Sendable {
 
 extension Script {
     private static let armedMax = 30
-    static let chaosInTask = "a task needs your own faults, not random ones: use kill, pause or partition"
+
+    /// The commands that no task allows, each with the reason.
+    static let refusalsInTasks: [CommandName: String] = [
+        .chaos: "a task needs your own faults, not random ones: use kill, pause or partition",
+        .setnx: "a task's rules don't cover setnx: use set or cas",
+    ]
 
     /// Returns the lines of a student's script that this task doesn't allow, each with the reason.
     package func offences(in student: Script) -> [String] {
@@ -77,8 +82,8 @@ extension Script {
             if case .cluster(let count) = statement.kind, let nodes, count != nodes {
                 return "line \(statement.line): \(statement.kind): this task is for a cluster of \(nodes)"
             }
-            if statement.kind.commands.contains(where: { $0.name == .chaos }) {
-                return "line \(statement.line): \(statement.kind): \(Script.chaosInTask)"
+            if let refusal = statement.kind.commands.compactMap({ Script.refusalsInTasks[$0.name] }).first {
+                return "line \(statement.line): \(statement.kind): \(refusal)"
             }
             guard let rule = forbidden.first(where: { $0.matches(statement.kind) }) else { return nil }
             return "line \(statement.line): \(statement.kind): this task forbids \(rule.form)"

@@ -85,7 +85,7 @@ package struct Assignment: Sendable {
             throw CommandError("the clock runs only during your moves: Space lets a second pass")
         }
         guard command.name != .load else { throw CommandError("a load would make every move slow: write with set") }
-        guard command.name != .chaos else { throw CommandError(Script.chaosInTask) }
+        if let refusal = Script.refusalsInTasks[command.name] { throw CommandError(refusal) }
         guard command.name != .compact, command.name != .defragment else { throw .onlyEtcd }
         let kind = Guide.line(for: command)
         guard let rule = guide.prohibition(of: kind) else { return kind }

@@ -157,6 +157,7 @@ struct Renaming {
     private func callAsFunction(_ request: Request) -> Request {
         switch request {
         case .write(.set(let name, let content)): .write(.set(key: key(name), value: value(content)))
+        case .write(.setIfAbsent(let name, let content)): .write(.setIfAbsent(key: key(name), value: value(content)))
         case .write(.delete(let name)): .write(.delete(key: key(name)))
         case .write(.increment(let name, let count)): .write(.increment(key: key(name), by: count))
         case .write(.compareAndSet(let name, let old, let new)):

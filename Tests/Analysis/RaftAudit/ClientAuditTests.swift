@@ -408,8 +408,9 @@ private struct SmallHistory {
         for _ in 0..<(2 + random.below(5)) {
             let value = String(random.below(2))
             let request: Request =
-                switch random.below(4) {
+                switch random.below(5) {
                 case 0: .write(.set(key: bytes("x"), value: bytes(value)))
+                case 4: .write(.setIfAbsent(key: bytes("x"), value: bytes(value)))
                 case 1: .write(.compareAndSet(key: bytes("x"), old: bytes("0"), new: bytes("1")))
                 case 2: .write(.delete(key: bytes("x")))
                 default: .get(key: bytes("x"), .readindex)

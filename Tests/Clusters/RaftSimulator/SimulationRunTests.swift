@@ -1,4 +1,5 @@
 import Effort
+import KeyValue
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -14,6 +15,27 @@ struct SimulationRunTests {
             let verdict = simulationRun.run()
             #expect(verdict == .passed, "seed \(seed), \(nodes) nodes")
         }
+    }
+
+    @Test("later seeds also use setnx, with both of its answers, and earlier ones never do")
+    func setIfAbsent() {
+        let last = FaultProfile.lastSeedWithoutSetIfAbsent
+        #expect((1...last).allSatisfy { FaultProfile(seed: $0).writesIfAbsent == 0 })
+        var answers: Set<String> = []
+        for seed in Effort.rounds(8, thorough: 200).map({ last + $0 }) {
+            var run = SimulationRun(seed: seed, nodes: 3, duration: .seconds(8), keepsEvents: true)
+            #expect(run.run() == .passed, "seed \(seed)")
+            var calls: Set<UInt64> = []
+            for event in run.takeEvents() {
+                if case .called(let call) = event.kind, case .write(.setIfAbsent) = call.request {
+                    calls.insert(call.call)
+                }
+                if case .returned(let answer) = event.kind, calls.contains(answer.call) {
+                    answers.insert(answer.result.name)
+                }
+            }
+        }
+        #expect(answers.isSuperset(of: ["ok", "mismatch"]))
     }
 
     @Test("the same seed gives the same events, and another seed gives others", .long)

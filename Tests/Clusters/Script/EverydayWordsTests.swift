@@ -26,6 +26,10 @@ struct EverydayWordsTests {
             ("split 1 2 | 3 4 5", "partition 1,2 | 3,4,5"), ("partition {n1, n2} {n3}", "partition 1,2 | 3"),
             ("partition 1,2 3,4", "partition 1,2 | 3,4"), ("partition 1 2", "partition 1,2"), ("pause", "freeze"),
             ("continue", "thaw"), ("slow down", "slower"), ("speed 2x", "speed 2"), ("nodes 3", "cluster 3"),
+            ("set k v NX", "setnx k v"), ("put k v via 2 nx", "setnx k v via 2"), ("set nx nx", "set nx nx"),
+            ("decr n", "incr n -1"), ("DECRBY n 5 on n2", "incr n -5 via 2"), ("decr n \"-5\"", "incr n 5"),
+            ("exists k", "get k"), ("exists = 1", "set exists 1"), ("setnx = 1", "set setnx 1"),
+            ("decr =5", "set decr 5"), ("setnx \"=\" 1", "setnx \"=\" 1"),
             ("delay 50", "latency 50ms"), ("when leader do stop 2", "when leader do kill 2"),
         ])
     func mainNames(line: String, main: String) throws {
@@ -49,7 +53,7 @@ struct EverydayWordsTests {
 
     @Test("a value with spaces gets a line that works")
     func spaces() throws {
-        let advice = #"set name "Ada King Lovelace""#
+        let advice = #"set name "Ada King Lovelace" via 2"#
         #expect(error("put name Ada King Lovelace via 2") == "a value with spaces needs quotes: " + advice)
         #expect(try Statement.Kind(parsing: advice, nodes: 5) != nil)
     }

@@ -55,7 +55,7 @@ struct ParserTests {
         ("load off 5", "1:10", "'5'"),
         ("freeze now", "1:8", "'now'"),
         ("set x \"a", "1:7", "quote"),
-        ("set x a\"b\"", "1:8", "space"),
+        ("set x a\"b\"", "1:8", "start a word"),
         ("set x \"a\"b", "1:10", "space"),
         ("set x \"\\q\"", "1:8", "xHH"),
         ("set x \"\\x1\"", "1:8", "hexadecimal"),

@@ -63,6 +63,7 @@ extension Generator {
     mutating func command(_ name: CommandName) -> Command {
         switch name {
         case .set: client(.write(.set(key: bytes(), value: bytes())))
+        case .setnx: client(.write(.setIfAbsent(key: bytes(), value: bytes())))
         case .get: client(.get(key: bytes(), pick(ReadMode.allCases)))
         case .del: client(.write(.delete(key: bytes())))
         case .incr: client(.write(.increment(key: bytes(), by: pick([1, -1, .max, .min, 7]))))

@@ -8,6 +8,7 @@ struct CommandBytesTests {
             client: "c1", sequence: 3, firstIncomplete: 2, operation: .set(key: "x".bytes, value: [0, 255, 10])),
         SessionCommand(client: "käse", sequence: .max, firstIncomplete: 0, operation: .delete(key: [])),
         SessionCommand(.increment(key: "n".bytes, by: .min)), Self.tick,
+        SessionCommand(.setIfAbsent(key: "lock".bytes, value: "alice".bytes)),
         SessionCommand(
             client: "c", sequence: 1, firstIncomplete: 1,
             operation: .compareAndSet(key: "x".bytes, old: "1".bytes, new: [UInt8](repeating: 7, count: 300))),

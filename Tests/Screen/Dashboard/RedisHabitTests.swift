@@ -8,7 +8,8 @@ struct RedisHabitTests {
         "a star at the end becomes a prefix that a script reads the same way",
         arguments: [
             ("keys *", "keys"), ("KEYS user*", "keys user"), ("keys \"user*\" local via 2", "keys user local via 2"),
-            ("keys local*", "keys \"local\""), ("keys as*", "keys \"as\""),
+            ("keys '*'", "keys"), ("keys ‘user:*’", "keys user:"), ("keys local*", "keys \"local\""),
+            ("keys as*", "keys \"as\""),
         ], [":", ">"])
     func star(line: (typed: String, saved: String), opening: String) throws {
         var user = TerminalUser()
@@ -17,7 +18,7 @@ struct RedisHabitTests {
         #expect(try saved == Statement.Kind(parsing: line.saved, nodes: 5))
     }
 
-    @Test("any other pattern gets a hint", .long, arguments: ["*a", "*a*", "a?", "[ab]*", "\"a*b\"", "'a*'"])
+    @Test("any other pattern gets a hint", .long, arguments: ["*a", "*a*", "a?", "[ab]*", "\"a*b\"", "'a*b'"])
     func otherPatterns(pattern: String) {
         var film = Film()
         film.type(">keys \(pattern)\n", andWait: 8)

@@ -29,15 +29,12 @@ extension LineParser {
     /// Parses the rest of the line after the command's name.
     mutating func command(_ name: CommandName) throws(ScriptError) -> Command {
         switch name {
-        case .set: try client(.write(.set(key: bytes("a key"), value: bytes("a value"))))
-        case .get: try client(.get(key: bytes("a key"), readMode()))
-        case .del: try client(.write(.delete(key: bytes("a key"))))
-        case .incr: try client(.write(.increment(key: bytes("a key"), by: amount())))
-        case .cas:
-            try client(
-                .write(
-                    .compareAndSet(key: bytes("a key"), old: bytes("the old value"), new: bytes("the new value"))))
-        case .keys: try client(.keys(prefix: prefix(), readMode()))
+        case .set, .setnx: try .client(write(ifAbsent: name == .setnx))
+        case .get: try .client(call(.get(key: bytes("a key"), readMode())))
+        case .del: try .client(call(.write(.delete(key: bytes("a key")))))
+        case .incr: try .client(call(.write(.increment(key: bytes("a key"), by: amount()))))
+        case .cas: try .client(call(.write(compareAndSet())))
+        case .keys: try .client(call(.keys(prefix: prefix(), readMode())))
         case .load: try .load(takes("off") ? nil : load())
         case .kill: try .nodes(.kill, nodeReferences())
         case .power: try .nodes(.power, nodeReferences())
@@ -111,60 +108,6 @@ extension LineParser {
             )
         }
         return NodeID(number)
-    }
-
-    // MARK: - Clients
-
-    /// Parses the words after a client's request.
-    private mutating func client(_ request: Request) throws(ScriptError) -> Command {
-        var command = ClientCommand(request)
-        while let next {
-            if takes("via") {
-                command.via = try nodeReference()
-            } else if takes("as") {
-                command.client = try clientName()
-            } else if takes("retry") {
-                if command.request.isRead { throw ScriptError("only a write can be retried", column: next.column) }
-                command.isRetry = true
-            } else if takes("&") {
-                command.isBackground = true
-            } else if case .write(.set(let key, let value)) = request, command == ClientCommand(request) {
-                let whole = Word.quoted(wordsBeforeKeyword.reduce(value) { $0 + [0x20] + $1.bytes })
-                throw ScriptError(
-                    "a value with spaces needs quotes: set \(Word.quoted(key)) \(whole)", column: next.column)
-            } else {
-                throw ScriptError(
-                    "unexpected '\(next.text)': use via N, as NAME, retry or &", column: next.column)
-            }
-        }
-        return .client(command)
-    }
-
-    private mutating func prefix() throws(ScriptError) -> Bytes {
-        guard let next, next.isQuoted || !Word.keywords.contains(next.text) && ReadMode(rawValue: next.text) == nil
-        else { return [] }
-        return try bytes("a prefix")
-    }
-
-    private mutating func amount() throws(ScriptError) -> Int64 {
-        guard let next, next.isQuoted || !Word.keywords.contains(next.text) else { return 1 }
-        return try value("an increment", "an integer") { Int64($0) }
-    }
-
-    private mutating func readMode() throws(ScriptError) -> ReadMode {
-        guard let token = next, !token.isQuoted, !Word.keywords.contains(token.text) else { return .readindex }
-        return try choice("read mode")
-    }
-
-    private mutating func clientName() throws(ScriptError) -> String {
-        let column = column
-        let name = try text("a client's name")
-        guard !name.isEmpty, name.utf8.count <= 32 else {
-            throw ScriptError("a client's name has 1 to 32 bytes", column: column)
-        }
-        // `~` separates a client's name from the suffix of its later sessions.
-        guard !name.contains("~") else { throw ScriptError("a client's name has no ~", column: column) }
-        return name
     }
 
     // MARK: - Rules and options

@@ -6,36 +6,68 @@ import RaftEvents
 struct LineParser {
     private var tokens: [Token]
     private var index = 0
-    /// The column after the last word, for errors about missing words.
-    private let endColumn: Int
+    /// The line as it was typed.
+    private let scalars: [Unicode.Scalar]
+    /// The column after the last word.
+    let wordsEnd: Int
+    /// The first mistake in the line's quotes.
+    let flaw: ScriptError?
     /// The cluster's size, if known.
     let nodes: Int?
     /// The user's names for the nodes.
     private var names: [NodeID: String] = [:]
 
-    init(_ line: String, nodes: Int?, readsSingleQuotes: Bool = false) throws(ScriptError) {
-        tokens = try Token.all(in: line, readsSingleQuotes: readsSingleQuotes)
-        endColumn = line.unicodeScalars.count + 1
+    init(_ line: String, nodes: Int?) throws(ScriptError) {
+        self.init(try LineReader(line, .strict), nodes: nodes)
+        if let flaw { throw flaw }
+    }
+
+    private init(_ reader: LineReader, nodes: Int?) {
+        tokens = reader.tokens
+        scalars = reader.scalars
+        wordsEnd = reader.tokens.last?.end ?? 1
+        flaw = reader.flaw
         self.nodes = nodes
     }
 
-    /// Reads a whole line; `nil` if it is empty or a comment.
-    ///
-    /// Single quotes count only if the line is invalid without them, because released versions read them as text.
+    /// Reads a whole line; `nil` if it is empty or a comment. An invalid line is read again by more generous rules.
     static func read<Result>(
         _ line: String, nodes: Int?, names: [NodeID: String] = [:],
         with read: (inout LineParser) throws(ScriptError) -> Result
     ) throws(ScriptError) -> Result? {
-        func attempt(_ line: String, readsSingleQuotes: Bool) throws(ScriptError) -> Result? {
-            var parser = try LineParser(line, nodes: nodes, readsSingleQuotes: readsSingleQuotes)
+        func attempt(_ line: String, _ quoting: LineReader.Quoting) throws(ScriptError) -> Result? {
+            var parser = LineParser(try LineReader(line, quoting), nodes: nodes)
             parser.names = names
-            return parser.next == nil ? nil : try parser.leniently(read)
+            guard parser.next != nil else { return nil }
+            let result: Result
+            do { result = try parser.leniently(read) } catch { throw error.isAboutValue ? error : parser.flaw ?? error }
+            if let flaw = parser.flaw { throw flaw }
+            return result
         }
-        do { return try attempt(line, readsSingleQuotes: false) } catch {
-            if let narrow = Token.narrowingSyntax(of: line) { return try attempt(narrow, readsSingleQuotes: false) }
-            guard line.unicodeScalars.contains(where: { Typography.singleQuotes.contains($0) }) else { throw error }
-            return try attempt(line, readsSingleQuotes: true)
+        var failure: ScriptError
+        do { return try attempt(line, .strict) } catch { failure = error }
+        if let narrow = Token.narrowingSyntax(of: line) {
+            // A proposal must have the value's full-width characters.
+            do { return try attempt(narrow, .strict) } catch { if !failure.isAboutValue { failure = error } }
         }
+        if line.unicodeScalars.contains(where: { Typography.singleQuotes.contains($0) }) {
+            do { return try attempt(line, .singleQuotes) } catch { failure = error }
+        }
+        if line.utf8.contains(where: { "{[|".utf8.contains($0) }) {
+            do { return try attempt(line, .data) } catch {
+                if error.isAboutValue || failure.isAboutValue { failure = error }
+            }
+        }
+        throw failure
+    }
+
+    /// The column after the line, for errors about missing words.
+    var endColumn: Int { scalars.count + 1 }
+
+    /// Returns these columns of the line.
+    func text(in columns: Range<Int>) -> String {
+        let part = scalars.dropFirst(columns.lowerBound - 1).prefix(columns.count)
+        return String(decoding: LineReader.bytes(of: part), as: UTF8.self)
     }
 
     /// The next word, without consuming it; `nil` at the end of the line.
@@ -79,8 +111,15 @@ struct LineParser {
         }
     }
 
-    /// The words that are left, up to the first keyword of a client's command.
-    var wordsBeforeKeyword: [Token] { Array(tokens[index...].prefix { !Word.keywords.contains($0.name) }) }
+    /// The words that are left.
+    var rest: [Token] { Array(tokens[index...]) }
+
+    /// Returns a copy that has consumed `count` more words.
+    func skipping(_ count: Int) -> LineParser {
+        var parser = self
+        parser.index += count
+        return parser
+    }
 
     /// Throws if the line has more words.
     func finish() throws(ScriptError) {

@@ -9,6 +9,8 @@ import RaftEvents
 struct Rephrasing {
     private var name: Token
     private var arguments: [Token]
+    /// True for `decr`, which becomes `incr` with the opposite amount.
+    private var subtracts = false
 
     /// Programs whose commands people know, and type with the program's name.
     private static let programs = ["sudo", "docker", "etcdctl", "redis-cli", "systemctl", "raft-tui", ":"]
@@ -22,8 +24,9 @@ struct Rephrasing {
         guard let first = words.first else { return [Token("help", at: 1)] }
         var line = Rephrasing(name: first, arguments: Array(words.dropFirst()))
         line.rename()
-        if CommandName(rawValue: line.name.name)?.capability == .calls {
+        if CommandName(rawValue: line.name.name)?.isCall == true {
             line.rephraseCall()
+            if line.subtracts { try line.negateAmount() }
         } else if CommandName(rawValue: line.name.name) != nil || ["status", "log"].contains(line.name.name) {
             line.rephraseOthers(isMainName: first.name == line.name.name)
         }
@@ -40,13 +43,15 @@ struct Rephrasing {
             let node = name
             name = arguments.removeFirst()
             rename()
-            let isCall = CommandName(rawValue: name.name)?.capability == .calls
+            let isCall = CommandName(rawValue: name.name)?.isCall == true
             arguments += isCall ? [Token("via", at: node.column), node] : [node]
             return
         }
         let word = name.name.lowercased().trimming(":/-?;")
         let isKnown = Catalogue.allNames.contains(word) || Vocabulary.mainName(for: word) != nil
-        if name.name.contains(where: { $0.isAssignment }) || !isKnown && arguments.first?.beginsAssignment == true {
+        // Scripts of versions without these commands may use their names for keys, as in `exists = 1`.
+        let mayBeKey = !isKnown || word == "setnx" || Vocabulary.spelling(of: word) != nil
+        if name.name.contains(where: { $0.isAssignment }) || mayBeKey && arguments.first?.beginsAssignment == true {
             arguments.insert(name, at: 0)
             return call(it: "set")
         }
@@ -56,6 +61,7 @@ struct Rephrasing {
             arguments.removeFirst()
             return call(it: main)
         }
+        subtracts = Vocabulary.spelling(of: word) == "decr"
         if isKnown { call(it: Vocabulary.mainName(for: word) ?? word) }
         if word == "elect", arguments.count == 1, arguments[0].isNode { call(it: "timeout") }
     }
@@ -70,7 +76,7 @@ struct Rephrasing {
             arguments[index + 1] = arguments[index + 1].lowercased
         }
         if name.name == "keys", ["*", "keys", "all"].contains(arguments.first?.name) { arguments.removeFirst() }
-        guard name.name == "set", let first = arguments.first else { return }
+        guard name.name == "set" || name.name == "setnx", let first = arguments.first else { return }
         if let sign = first.name.firstIndex(where: { $0.isAssignment }), sign != first.name.startIndex {
             let key = String(first.text.prefix { !$0.isAssignment })
             let rest = Token(String(first.text.dropFirst(key.count)), at: first.column + key.unicodeScalars.count)
@@ -78,12 +84,24 @@ struct Rephrasing {
         }
         guard arguments.count >= 2 else { return }
         let second = arguments[1]
-        if second.name == "to", arguments.count > 2 {
+        let hasOneMoreWord = arguments.count == 3 || arguments.count > 3 && arguments[3].beginsSuffix
+        if second.name == "to", hasOneMoreWord {
             arguments.remove(at: 1)
         } else if second.beginsAssignment {
             let value = String(second.text.dropFirst())
             arguments.replaceSubrange(1...1, with: value.isEmpty ? [] : [Token(value, at: second.column + 1)])
         }
+    }
+
+    private mutating func negateAmount() throws(ScriptError) {
+        guard let key = arguments.first else { return }
+        guard arguments.count > 1, !Word.keywords.contains(arguments[1].name) else {
+            return arguments.insert(Token("-1", at: key.end), at: 1)
+        }
+        guard let amount = Int64(arguments[1].plain), amount > .min else {
+            throw ScriptError("a decrement is an integer, not '\(arguments[1].text)'", column: arguments[1].column)
+        }
+        arguments[1] = Token(String(-amount), at: arguments[1].column)
     }
 
     // MARK: - Other commands
@@ -148,7 +166,7 @@ struct Rephrasing {
 
 extension Token {
     fileprivate init(_ text: String, at column: Int) {
-        self.init(bytes: Bytes(text.utf8), column: column, isQuoted: false)
+        self.init(bytes: Bytes(text.utf8), column: column, end: column + text.unicodeScalars.count, isQuoted: false)
     }
 
     /// Whether the word can name a node: `2`, `n2`, `node2` or `leader`.
@@ -157,7 +175,7 @@ extension Token {
         return word == "leader" || LineParser.number(ofNode: word) != nil
     }
 
-    fileprivate var beginsAssignment: Bool { name.first?.isAssignment == true }
+    var beginsAssignment: Bool { name.first?.isAssignment == true }
 
     fileprivate var lowercased: Token { isQuoted ? self : Token(name.lowercased(), at: column) }
 

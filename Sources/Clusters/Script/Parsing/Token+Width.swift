@@ -13,7 +13,7 @@ extension Token {
         let keptCount =
             switch name {
             case "get", "del", "incr", "keys": 1
-            case "set": 2
+            case "set", "setnx": 2
             case "cas": 3
             case "say", "save", "screenshot", "record", "summary", "title": tokens.count
             default: 0

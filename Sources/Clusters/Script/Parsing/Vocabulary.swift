@@ -34,9 +34,14 @@ package enum Vocabulary {
         "help": ["h", "man", "commands"],
     ]
 
+    /// Commands that have a form of their own in the help, and are read as another command.
+    private static let spellings: [(name: String, others: [String], main: String)] = [
+        ("decr", ["decrby", "decrement"], "incr"), ("exists", [], "get"),
+    ]
+
     /// Words for things that the language doesn't have, with what to do instead.
     private static let advice: KeyValuePairs<String, [String]> = [
-        "incr x -5 subtracts": ["decr", "decrby", "decrement"],
+        "keys don't expire here, and del x deletes one": ["expire", "pexpire", "setex", "psetex", "ttl", "persist"],
         "a command has one key, and there are no transactions": ["multi", "exec", "mget", "mset"],
         "faq lists the frequent questions": ["f"],
         "the key a shows the pane Clients, and Up recalls earlier lines": ["history", "clients"],
@@ -53,12 +58,20 @@ package enum Vocabulary {
     ]
 
     /// Returns the main name for a name of one or two words; `nil` if it is no synonym.
-    static func mainName(for words: String) -> String? { synonyms.first { $0.value.contains(words) }?.key }
+    static func mainName(for words: String) -> String? {
+        let spelling = spelling(of: words)
+        return spellings.first { $0.name == spelling }?.main ?? synonyms.first { $0.value.contains(words) }?.key
+    }
+
+    /// Returns `decr` or `exists` for one of their names in lowercase; otherwise `nil`.
+    static func spelling(of word: String) -> String? {
+        spellings.first { $0.name == word || $0.others.contains(word) }?.name
+    }
 
     /// Returns a word in lower case, or its main name if it is a synonym.
     package static func name(of word: String) -> String { mainName(for: word.lowercased()) ?? word.lowercased() }
 
-    private static let synonymNames = synonyms.flatMap { $0.value }
+    private static let synonymNames = synonyms.flatMap { $0.value } + spellings.flatMap { [$0.name] + $0.others }
     private static let allNames = Catalogue.allNames + ["exit"] + synonymNames + advice.flatMap { $0.value }
 
     /// Whether a command can begin with this text.

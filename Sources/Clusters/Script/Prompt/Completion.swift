@@ -17,7 +17,7 @@ package struct Completion: Hashable, Sendable {
         let before = words.dropLast().filter { !$0.isEmpty }
         let prefix = typed
         let name = before.count == 1 ? CommandName(rawValue: Vocabulary.name(of: before[0])) : nil
-        guard name?.capability != .calls || name == .keys else {
+        guard name?.isCall != true || name == .keys else {
             let keys = Completion.keys(beginningWith: prefix, in: clusterState)
             candidates = keys == [prefix] ? [] : keys
             return
@@ -46,7 +46,7 @@ package struct Completion: Hashable, Sendable {
         let others = nodes.filter { !words.contains($0) }
         let isFirst = words.count == 1
         switch name {
-        case .set, .incr, .cas, .del, .keys: return suffixes(after: words, nodes)
+        case .set, .setnx, .incr, .cas, .del, .keys: return suffixes(after: words, nodes)
         case .get:
             let modes = words.count == 2 ? ReadMode.allCases.map { $0.rawValue } : []
             return modes + suffixes(after: words, nodes)

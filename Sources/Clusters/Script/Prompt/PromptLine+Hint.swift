@@ -7,8 +7,13 @@ extension PromptLine {
     package var resolvingPattern: PromptLine {
         guard case .command(.client(var command)) = self, case .keys(let pattern, let mode, let page) = command.request
         else { return self }
-        let prefix = Bytes(pattern.dropLast())
-        guard pattern.last == UInt8(ascii: "*"), PromptLine.wildcard(in: prefix) == nil else { return self }
+        // A shell or redis-cli would remove the quotes in `keys '*'`.
+        let letters = Array(String(decoding: pattern, as: UTF8.self).unicodeScalars)
+        let quotes = [letters.first, letters.last].compactMap { $0 }.filter { Typography.singleQuotes.contains($0) }
+        let isQuoted = letters.count > 2 && quotes.count == 2
+        let bare = isQuoted ? pattern.dropFirst(UTF8.width(quotes[0])).dropLast(UTF8.width(quotes[1])) : pattern[...]
+        let prefix = Bytes(bare.dropLast())
+        guard bare.last == UInt8(ascii: "*"), PromptLine.wildcard(in: prefix) == nil else { return self }
         command.request = .keys(prefix: prefix, mode, page: page)
         return .command(.client(command))
     }
@@ -24,11 +29,15 @@ extension PromptLine {
             return "\(sign) is a letter here: the only patterns are keys * and keys PREFIX*"
         }
         if text.lowercased().hasPrefix("scan 0") { return "0 is a prefix here, not a cursor: keys * lists all keys" }
+        if text.lowercased().hasPrefix("exists ") { return "exists is get here: it answers with the value" }
+        if (try? LineParser(text, nodes: nil))?.attachedComment != nil {
+            return "# begins a comment here: to store it, quote the value with \""
+        }
         guard !text.contains("\"") else { return nil }
         let words: [Bytes] =
             switch command.request {
             case .get(let key, _), .keys(let key, _, _): [key]
-            case .write(.set(let key, let value)): [key, value]
+            case .write(.set(let key, let value)), .write(.setIfAbsent(let key, let value)): [key, value]
             case .write(.compareAndSet(let key, let old, let new)): [key, old, new]
             case .write(let operation): [operation.key]
             }

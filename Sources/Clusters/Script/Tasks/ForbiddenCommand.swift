@@ -37,7 +37,11 @@ extension LineParser {
         repeat {
             let column = column
             var words = try text("a command").split(separator: " ").map(String.init)
-            if let first = words.first { words[0] = Vocabulary.name(of: first) }
+            if let first = words.first {
+                let subtracts = Vocabulary.spelling(of: first.lowercased()) == "decr"
+                if subtracts, words.count > 2, let amount = Int64(words[2]) { words[2] = String(0 &- amount) }
+                words[0] = Vocabulary.name(of: first)
+            }
             guard let name = words.first, Catalogue.scriptNames.contains(name) else {
                 let name = words.first ?? ""
                 throw ScriptError(

@@ -28,6 +28,7 @@ extension GatewayCall {
             self.init(path: "kv/deleterange", body: #"{"key":"\#(base64(key))"}"#)
         case .write(.compareAndSet(let key, let old, let new)):
             self = .swap(key, to: new, if: #""target":"VALUE","value":"\#(base64(old))""#)
+        case .write(.setIfAbsent): preconditionFailure("setnx is rejected as a capability")
         case .write(.increment(let key, _)): self = .get(key, .readindex)
         }
     }

@@ -86,7 +86,7 @@ struct WriteAttribution: Sendable {
     mutating func begin(_ call: UInt64, _ operation: KeyValue.Operation) {
         var write = Write(key: operation.key)
         switch operation {
-        case .set(_, let value), .compareAndSet(_, _, let value): write.value = value
+        case .set(_, let value), .setIfAbsent(_, let value), .compareAndSet(_, _, let value): write.value = value
         case .delete, .increment: break
         }
         open[call] = write

@@ -15,6 +15,7 @@ enum HiddenValues {
     static func hidden(_ request: Request) -> Request {
         switch request {
         case .write(.set(let key, let value)): .write(.set(key: key, value: hidden(value)))
+        case .write(.setIfAbsent(let key, let value)): .write(.setIfAbsent(key: key, value: hidden(value)))
         case .write(.compareAndSet(let key, let old, let new)):
             .write(.compareAndSet(key: key, old: hidden(old), new: hidden(new)))
         case .write(.delete), .write(.increment), .get, .keys: request

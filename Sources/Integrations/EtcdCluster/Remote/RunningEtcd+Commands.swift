@@ -13,6 +13,7 @@ extension RunningEtcd {
     package func refusal(of capability: Capability) -> CommandError? {
         switch capability {
         case .calls: nil
+        case .setIfAbsent: .onlyOwnNodes
         case .load, .members, .maintenance: options.canWrite ? nil : RunningEtcd.readOnly
         case .clock, .steps: CommandError("a running cluster can't be stopped or slowed down")
         case .goingBack: CommandError("a running cluster can't go back")

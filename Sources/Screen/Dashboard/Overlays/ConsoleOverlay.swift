@@ -13,7 +13,7 @@ final class ConsoleOverlay: Overlay {
     private let extent: ConsoleView.Extent
 
     private static let overview = """
-        Keys:   set KEY VALUE, get KEY, del KEY, incr KEY -5, cas KEY OLD NEW, keys
+        Keys:   set x 1, get x, del x, incr x -5, cas x OLD NEW, setnx lock me, keys
         Where:  set x 1 via 2 asks only n2; get x local via 2 reads n2's own store
         Faults: kill 2, revive 2, partition, partition 1,2 | 3,4,5, heal, undo
         More:   status, log, store, faq, clear; help WORD explains a command

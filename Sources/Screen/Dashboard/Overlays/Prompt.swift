@@ -133,7 +133,8 @@ struct Prompt: Sendable {
             text.append((" ", .plain))
         }
         // The words after a call are for later, when its arguments are known.
-        let isEarly = entry?.capability == .calls && self.candidates.isEmpty && candidates.contains("via")
+        let isCall = entry?.capability == .calls || entry?.capability == .setIfAbsent
+        let isEarly = isCall && self.candidates.isEmpty && candidates.contains("via")
         guard !candidates.isEmpty, !isEarly else {
             return text + [(entry.map { " " + $0.sentence } ?? "Enter: run, Esc: cancel", .faint)]
         }
