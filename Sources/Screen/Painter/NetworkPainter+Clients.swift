@@ -28,10 +28,15 @@ extension NetworkPainter {
             guard let best = touching ?? best(by: { freePlace(for: $0, near: card) }) else { continue }
             var place = best.rect
             for line in best.lines {
+                // The end of a write has the value, which tells two clients apart. That of a read has only its mode.
+                let line = client.isRead ? line : line.abbreviated(to: best.rect.size.columns)
                 write(line.centred(in: best.rect.size.columns), at: place.takeTop(1), style: .plain.reversed)
             }
             if best.lines.isEmpty { write(" client ", at: place.takeLeft(8), style: .plain.reversed) }
-            let answer = client.words.fitting(place.size.columns) ?? client.words[0]
+            var answer = client.words.fitting(place.size.columns) ?? client.words[0]
+            if case .answered(let text) = client.outcome, answer.width > place.size.columns {
+                answer = text.abbreviated(to: place.size.columns)
+            }
             write(answer.centred(in: place.size.columns), at: place, style: style(of: client.outcome))
         }
     }

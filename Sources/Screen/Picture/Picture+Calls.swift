@@ -9,6 +9,7 @@ extension Picture {
         package let node: NodeID?
         /// The request as it is typed: `set x 1`.
         package let request: String
+        package let isRead: Bool
         package let outcome: Outcome
 
         /// The outcome in several lengths, the longest first.
@@ -54,7 +55,9 @@ extension ClusterView {
             let node = record.node
             guard !clients.contains(where: { $0.node == node }) else { continue }
             let request = record.call.request.abridged.line
-            clients.append(Picture.Client(node: node, request: request, outcome: outcome(of: record)))
+            clients.append(
+                Picture.Client(
+                    node: node, request: request, isRead: record.call.request.isRead, outcome: outcome(of: record)))
         }
         return clients
     }
@@ -66,7 +69,8 @@ extension ClusterView {
         case .unknown: .failed("no answer")
         case .error: .failed("error")
         case let result? where context.staleReads.contains(record.call.call): .stale(result.words)
-        case let result?: result.isAnswer ? .answered(result.words) : .failed(result.words)
+        case let result?:
+            result.isAnswer ? .answered(result.words(answering: record.call.request)) : .failed(result.words)
         }
     }
 }
@@ -77,7 +81,7 @@ extension ClientResult {
         if case .notLeader(let leader?) = self {
             "not the leader: ask \(leader)"
         } else {
-            words(isOfRead: request?.isRead != false)
+            isAnswer ? words(answering: request) : words(isOfRead: request?.isRead != false)
         }
     }
 
@@ -89,6 +93,12 @@ extension ClientResult {
 
     /// Without an answer, a write may have taken effect. A read changes nothing.
     func words(isOfRead: Bool) -> String { words + (self == .unknown && !isOfRead ? ", maybe done" : "") }
+
+    /// The result in plain words. For a `setnx` that has lost, they name the holder.
+    func words(answering request: Request?) -> String {
+        guard case .write(.setIfAbsent)? = request, case .mismatch(let holder) = self else { return words }
+        return holder.map { "held by \(Word.shown($0.abridged))" } ?? "already held"
+    }
 
     /// The result in plain words.
     var words: String {

@@ -32,7 +32,7 @@ extension Picture {
         }
         let parts = (row.snapshot.map { ["snapshot up to \($0)"] } ?? []) + entries.suffix(8)
         let pairs = zip(logs.keys, row.store?.values ?? []).map {
-            "\($0)=\($1.text)" + ($1.isBehind ? " (behind)" : "")
+            "\($0.name)=\($1.text)" + ($1.isBehind ? " (behind)" : "")
         }
         let store = pairs.isEmpty ? "" : ". Store: " + pairs.joined(separator: " ")
         let repair = row.repair.map { ". The nextIndex of \($0.leader) for it is \($0.next)" } ?? ""

@@ -1,5 +1,6 @@
 import Canvas
 import Futures
+import KeyValue
 import Moment
 import Painter
 import Picture
@@ -22,6 +23,8 @@ package enum MouseTarget: Hashable, Sendable {
     case event(Int)
     /// The same for a line of the history.
     case historyLine(Int)
+    /// A row of the enlarged store.
+    case storeKey(Bytes)
     case headline
     /// A key that a pane names.
     case key(Key)

@@ -1,3 +1,4 @@
+import Painter
 import Picture
 import RaftCore
 
@@ -7,6 +8,11 @@ extension JSON {
     /// The numbers of the history's lines that a browser gets: up to the moment on the screen, and after it.
     private static let linesMax = 40
     private static let laterLinesMax = 8
+    /// The most letters of a key or a value, and of an entry.
+    private static let storeLettersMax = 13
+    private static let entryLettersMax = 16
+    /// The number of the last entries that are told apart. A table has no room for the words of more.
+    private static let comparedEntriesMax = 8
 
     /// - Parameter cards: The card of each row.
     init(_ logs: Picture.Logs, _ cards: [Picture.Card], held: Picture.HeldLogs? = nil) {
@@ -16,28 +22,41 @@ extension JSON {
                 "joinsAt": JSON(column.joinsAt), "isLandmark": JSON(ifTrue: column.isLandmark),
             ])
         }
+        let commands = logs.commands(at: Array(logs.columns.indices.suffix(JSON.comparedEntriesMax)))
+        let names = logs.keys.map { $0.name }
+        let keys = logs.keys.map { key in
+            let name = key.name.abbreviated(to: JSON.storeLettersMax, among: names)
+            let letters = min(JSON.storeLettersMax, max(name.width, key.firstValue.width))
+            return JSON(fields: ["name": JSON(name), "letters": JSON(letters), "rank": JSON(key.rank)])
+        }
         let rows = zip(logs.rows, cards).map { row, card in
             JSON(fields: [
                 "node": JSON(row.node), "alias": card.name.map { JSON($0) }, "isLeader": JSON(card.role == .leader),
                 "isFaulty": JSON(card.role.isFault),
                 "isDown": JSON(card.role == .down && card.fact != .wiped), "isUnknown": JSON(row.isUnknown),
-                "cells": JSON(list: row.cells.map { JSON($0) }),
+                "cells": JSON(list: row.cells.map { JSON($0, among: commands) }),
                 "marks": JSON(marksOf: row, in: logs), "next": row.repair.map { JSON("\($0.next)") },
                 "remark": row.remark.map { JSON(strings: $0.words) },
-                "store": row.store.map { JSON($0) } ?? JSON(fields: ["size": JSON(row.missingStoreText)]),
+                "store": row.store.map { JSON($0, in: logs) } ?? JSON(fields: ["size": JSON(row.missingStoreText)]),
                 "commit": JSON(row.commitText),
             ])
         }
         self.init(fields: [
             "columns": JSON(list: columns), "rows": JSON(list: rows), "isBoard": JSON(ifTrue: logs.isBoard),
-            "hold": held.map { JSON("\($0.since)") }, "keys": JSON(strings: logs.keys),
+            "hold": held.map { JSON("\($0.since)") }, "keys": JSON(list: keys),
             "levelMax": JSON(Picture.Folding.never.level - 1),
             "tolerated": JSON(Picture.Folding.recentEntries.level - 1),
         ])
     }
 
-    private init(_ store: Picture.Store) {
-        let values = store.values.map { JSON(fields: ["text": JSON($0.text), "isBehind": JSON(ifTrue: $0.isBehind)]) }
+    private init(_ store: Picture.Store, in logs: Picture.Logs) {
+        let others = logs.keys.indices.flatMap(logs.values)
+        let values = store.values.enumerated().map { place, value in
+            let text = value.text.abbreviated(to: JSON.storeLettersMax, among: logs.values(at: place), and: others)
+            return JSON(fields: [
+                "text": JSON(text), "letters": JSON(text.width), "isBehind": JSON(ifTrue: value.isBehind),
+            ])
+        }
         self.init(fields: ["size": JSON(store.size), "values": JSON(list: values)])
     }
 
@@ -51,15 +70,18 @@ extension JSON {
     }
 
     /// A cell is `null` after the log's end, a word for an entry that can't be shown, or the entry.
-    private init(_ cell: Picture.Cell) {
+    private init(_ cell: Picture.Cell, among commands: [String]) {
         switch cell {
         case .empty: self = .null
         case .compacted: self.init("snapshot")
         case .unknown: self.init("?")
         case .mixed: self.init("…")
         case .entry(let entry):
+            let short = entry.words.abbreviated(to: JSON.entryLettersMax, among: commands)
             self.init(fields: [
-                "words": JSON(entry.words), "term": JSON("\(entry.term)"), "ink": JSON(inkOf: entry.term),
+                "words": JSON(entry.words), "short": short == entry.words ? nil : JSON(short),
+                "letters": JSON(short.width),
+                "term": JSON("\(entry.term)"), "ink": JSON(inkOf: entry.term),
                 "isCommand": JSON(ifTrue: entry.kind == .command), "isCommitted": JSON(ifTrue: entry.isCommitted),
                 "isAtFault": JSON(ifTrue: entry.isAtFault),
                 "firstTerm": entry.kind == .band ? JSON("\(entry.firstTerm)") : nil,

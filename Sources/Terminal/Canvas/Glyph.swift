@@ -38,6 +38,14 @@ package struct Glyph: Hashable, Sendable {
         return glyphs
     }
 
+    /// Whether each scalar of `text` is shown as itself, in a glyph of its own.
+    package static func isExact(_ text: String) -> Bool {
+        text.unicodeScalars.allSatisfy { scalar in
+            let (shown, width) = safe(scalar)
+            return shown == scalar && width > 0
+        }
+    }
+
     /// Returns the number of columns that `text` takes.
     package static func width(of text: String) -> Int {
         if isPlain(text) { return text.utf8.count }

@@ -114,7 +114,7 @@ struct DashboardInTmux {
         _ = try start(tmux, "--speed 1 --nodes 3 --details")
         try tmux.type(#":set evil "\x1b[2J\x07\x9b31m漢字"#)
         try tmux.press("\"", "Enter", until: "→ ok")
-        let screen = try tmux.wait("the value") { $0.contains(##"│       "\x1b[2J"##) }
+        let screen = try tmux.wait("the value") { $0.contains(##"evil←"\x1b[2J"##) && $0.contains(##"│       "\x1"##) }
         let lines = screen.split(separator: "\n", omittingEmptySubsequences: false)
         #expect(lines[0].contains("leader n") && lines[0].contains("safe ✓"))
         #expect(lines.contains { $0.hasPrefix("> console") && $0.hasSuffix("q quit") })

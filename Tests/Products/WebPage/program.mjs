@@ -117,7 +117,7 @@ await test('a command that is typed slowly in the past keeps the later writes', 
     program.ask('typed', letter)
     program.pass(600)
   }
-  const isStored = () => /"keys":\["late"\]/.test(dashboard.look()) && dashboard.scene.logs.rows.some(row => row.store.values[0].text === '1')
+  const isStored = () => /"keys":\[\{"name":"late"/.test(dashboard.look()) && dashboard.scene.logs.rows.some(row => row.store.values[0].text === '1')
   assert(!isStored())
   dashboard.press('Esc', 'End')
   assert(isStored())

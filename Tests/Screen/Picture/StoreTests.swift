@@ -64,13 +64,14 @@ struct StoreTests {
         try session.run("set alice 100", "set bob 50", "isolate 3", "set eve 5", "set bob 70")
         let logs = session.picture.logs
         let rows = logs.rows.map { $0.store?.values.map { $0.text + ($0.isBehind ? "*" : "") } }
-        #expect(logs.keys == ["bob", "eve", "alice", "x"])
+        #expect(logs.keys.map(\.name) == ["bob", "eve", "alice", "x"])
+        #expect(logs.keys.map(\.rank) == [2, 3, 1, 0])
         #expect(rows[0] == ["70", "5", "100", "1"] && rows[2] == ["50*", "–*", "100", "1"])
         // A node that applies its log again changes no key in the cluster.
         try session.run("set x 1", "kill 2", "revive 2", "del alice")
-        #expect(session.picture.logs.keys == ["alice", "bob", "eve", "x"])
+        #expect(session.picture.logs.keys.map(\.name) == ["alice", "bob", "eve", "x"])
         try session.run("heal", "get x")
-        #expect(session.picture.logs.keys == ["bob", "eve", "x"])
+        #expect(session.picture.logs.keys.map(\.name) == ["bob", "eve", "x"])
     }
 
     @Test("entries from a disk are known like those from messages")

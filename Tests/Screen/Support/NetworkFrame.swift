@@ -60,9 +60,12 @@ package struct NetworkFrame {
 
     private var otherTexts: [String] {
         let tags = picture.clients.flatMap { client in
-            let requests = ["client" + client.request, "client" + client.request.cut(to: 11), "client"]
-            return (requests + [client.request.cut(to: 11), "client: \(client.request)".cut(to: 26)]).flatMap { head in
-                client.words.flatMap { [head + $0, head + $0.cut(to: 11)] }
+            func short(_ text: String, _ width: Int) -> String {
+                client.isRead ? text.cut(to: width) : text.abbreviated(to: width)
+            }
+            let requests = ["client" + client.request, "client" + short(client.request, 11), "client"]
+            return (requests + [short(client.request, 11), short("client: \(client.request)", 26)]).flatMap { head in
+                client.words.flatMap { [head + $0, head + $0.cut(to: 11), head + $0.abbreviated(to: 11)] }
             }
         }
         let sides = picture.sides.flatMap { side in

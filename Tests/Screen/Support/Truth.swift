@@ -205,7 +205,7 @@ package struct Truth {
         let raft = node.raft
         if logs.isSteady {
             let areValuesTrue = zip(logs.keys, row.store?.values ?? []).allSatisfy { key, value in
-                node.machine.store[Array(key.utf8)].map { Word.shown($0) } ?? "–" == value.text
+                node.machine.store[Array(key.name.utf8)].map { Word.shown($0) } ?? "–" == value.text
             }
             return areValuesTrue && row.last == raft.log.lastIndex && row.commit == raft.commitIndex
                 && row.cells[0].entry?.term ?? .zero == raft.log.last.term
@@ -244,7 +244,8 @@ package struct Truth {
         let store = node.machine.store
         let pairs = (store.keys() ?? []).map { "\(Word.shown($0))=\(Word.shown(store[$0] ?? []))" }
         let areValuesTrue = zip(logs.keys, row.store?.values ?? []).allSatisfy { key, value in
-            value.text == "–" ? !pairs.contains { $0.hasPrefix(key + "=") } : pairs.contains("\(key)=\(value.text)")
+            value.text == "–"
+                ? !pairs.contains { $0.hasPrefix(key.name + "=") } : pairs.contains("\(key.name)=\(value.text)")
         }
         let hasAllKeys = row.store?.values.count { $0.text != "–" } == pairs.count || logs.keys.count >= 12
         return areCellsTrue && row.commit == raft.commitIndex && areValuesTrue && hasAllKeys

@@ -25,7 +25,12 @@ extension Action {
         arrow("next-node", key: "Down", by: 1)
             .button(.upperBar) { $0.clusterState.nodes.count > 1 ? Button("select a node", name: $0.digitRange) : nil }
             .button(.help) { Button("Select a node other than \($0.selected)", name: $0.digitRange) },
-        onPanes("filter", key: "/", does: "Filter the events. !prints hides what nodes print; Esc shows all again.") {
+        onPanes(
+            "filter", key: "/",
+            does:
+                "Filter the events, or the keys of the enlarged Store. !prints hides what nodes print; Esc shows all again."
+        ) {
+            if $0.moment.listsKeys { return $0.overlays.show(KeyFilter(LineEditor($0.run.viewport.keyList.filter))) }
             $0.run.viewport.focus = .history
             $0.overlays.show(EventFilter(LineEditor($0.run.viewport.filter)))
         }
@@ -119,7 +124,7 @@ extension Action {
     private static func arrow(_ id: String, key: String, by step: Int) -> Action {
         Action(
             id, keys: key, shownAs: "Up or Down",
-            does: "Choose a node, or a line in History. Scroll the enlarged Store."
+            does: "Choose a node, a line in History, or a key in the enlarged Store."
         ) {
             let hasLines = $0.run.viewport.focus == .history || $0.moment.listsKeys || $0.moment.callList != nil
             if hasLines, $0.moment.lens == nil { return $0.scroll($0.run.viewport.focus, by: step) }

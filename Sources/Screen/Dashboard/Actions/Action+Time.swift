@@ -90,7 +90,7 @@ extension Action {
         }
         .label(.help, text: "List the history, and go to one of its moments"),
         Action("first", keys: "Home", does: "Go to the first event that is kept. In History: choose the first line.") {
-            if $0.moment.listsKeys { return $0.scroll(.store, by: -$0.run.viewport.firstKey) }
+            if $0.moment.listsKeys { return $0.scroll(.store, by: .min / 2) }
             if $0.moment.lens == nil, let line = $0.moment.chosenLine { return $0.scroll(.history, by: -line) }
             if $0.run.past?.index == $0.run.chronicle.firstIndex { $0.say("this is the first event") }
             $0.run.viewport.focus == .logs

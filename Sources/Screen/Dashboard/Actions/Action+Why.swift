@@ -46,8 +46,8 @@ extension Action {
         Action(
             "inspect", keys: "Enter",
             does: """
-                Open what the pane shows: the node, the entries in Logs, a line's moment in History. In the details, \
-                also the messages in Cluster, and the causes of an event.
+                Open what the pane shows: the node, the entries in Logs, a key in the enlarged Store, a line's moment in \
+                History. In the details, also the messages in Cluster, and the causes of an event.
                 """, while: { $0.lens != .futures }
         ) { $0.inspect() }
         .label(.nodeBar, .nodeMenu, text: "details"),

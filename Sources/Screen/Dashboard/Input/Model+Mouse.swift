@@ -82,6 +82,9 @@ extension Model {
         case .time(let time): showMoment(at: time)
         case .call(run.viewport.chosenCall): inspect()
         case .call(let position): run.viewport.chosenCall = position
+        case .storeKey(let key):
+            run.viewport.keyList.chosen = key
+            inspect()
         case .headline: run.viewport.enlarge(.history)
         case .key(let key): if overlays.top == nil { press(key) }
         case .title(run.viewport.focus): run.viewport.isZoomed.toggle()
@@ -108,7 +111,7 @@ extension Model {
         switch target {
         case .event, .historyLine, .pane(.history), .title(.history): scroll(.history, by: step * Mouse.wheelLines)
         case .pane(.logs), .title(.logs), .node(_, .logs): run.scrollLogs(by: step * Mouse.wheelLines)
-        case .pane(.store), .title(.store), .node(_, .store): scroll(.store, by: step * Mouse.wheelLines)
+        case .pane(.store), .title(.store), .node(_, .store), .storeKey: scroll(.store, by: step * Mouse.wheelLines)
         case .moment: step < 0 ? goBack(by: 1) : run.goForward(by: 1)
         case .time, .pane(.clients), .title(.clients): zoomChart(by: step)
         case .call: scroll(.clients, by: step)

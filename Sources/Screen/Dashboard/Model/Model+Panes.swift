@@ -28,8 +28,8 @@ extension Model {
         case .logs: run.scrollLogs(by: step)
         case .store:
             // Only the enlarged pane has all keys.
-            guard let last = BodyView(moment).picture.lastPageOfKeys else { return run.viewport.enlarge(.store) }
-            run.viewport.firstKey = max(0, min(run.viewport.firstKey + step, last))
+            guard let list = BodyView(moment).picture.keyList else { return run.viewport.enlarge(.store) }
+            run.viewport.keyList = list.position(after: step)
         case .cluster, .history: scrollHistory(by: step)
         case .clients:
             let last = (moment.callList?.count ?? 0) - 1
@@ -56,7 +56,9 @@ extension Model {
     mutating func inspect() {
         switch run.viewport.focus {
         case .cluster where run.viewport.isOnMessages: overlays.open(.messages)
-        case .cluster, .store: overlays.open(.node(run.viewport.selected))
+        case .cluster, .store:
+            let key = moment.listsKeys ? BodyView(moment).picture.keyList?.chosenKey : nil
+            overlays.open(key.map { .key($0) } ?? .node(run.viewport.selected))
         case .logs: overlays.open(.entries)
         case .clients:
             guard let calls = moment.callList else { return run.viewport.enlarge(.clients) }

@@ -1,3 +1,4 @@
+import KeyValue
 import Picture
 import RaftCore
 import RaftEvents
@@ -23,8 +24,7 @@ package struct Viewport: Sendable {
     package var chosenLine: History.Line?
     /// The entry that the logs are scrolled to; `nil` while they follow the newest one.
     package var chosenEntry: LogIndex?
-    /// The position of the first key in the enlarged store.
-    package var firstKey: Int = 0
+    package var keyList: KeyListPosition = KeyListPosition()
     /// True while the screen has the pane Clients.
     package private(set) var showsClients: Bool = false
     /// The level of zoom of its chart, as an index of ``ServiceChart/zooms``.
@@ -87,7 +87,7 @@ package struct Viewport: Sendable {
         isZoomed = false
         filter = ""
         chosenEntry = nil
-        firstKey = 0
+        keyList = KeyListPosition()
         chosenCall = 0
         followHistory()
     }
@@ -134,6 +134,18 @@ package struct Viewport: Sendable {
     package mutating func scrollEvents(by step: Int, count: Int) {
         eventsBack = min(max(0, eventsBack + step), max(0, count - 1))
     }
+}
+
+/// The user's place in the enlarged store. It names keys, so that writes and a resize don't move it.
+package struct KeyListPosition: Sendable {
+    /// The list begins at the first key that doesn't precede this one.
+    package var first: Bytes = []
+    /// The same for the chosen row.
+    package var chosen: Bytes = []
+    /// The text that a key must contain to be listed.
+    package var filter: String = ""
+
+    package init(filter: String = "") { self.filter = filter }
 }
 
 extension Lens {

@@ -62,6 +62,9 @@ struct LogLayout {
     /// terms or recent entries fold.
     private func fitted(_ logs: Picture.Logs) -> [Slot] {
         let widths = logs.columns.indices.map { fullWidth(of: $0, in: logs) }
+        let remarks = logs.chosen == nil ? remarkWidth : 0
+        let spare = boxes.count - remarks - widths.reduce(0, +)
+        if spare > 0 { return folded(logs, to: 0, widened(widths, of: logs, by: spare)) }
         let levels = ([0] + logs.columns.flatMap { [$0.narrowsAt, $0.joinsAt] })
             .filter { $0 < Picture.Folding.never.level }.sorted()
         func lowestLevel(leaving remarks: Int) -> Int {
@@ -73,7 +76,6 @@ struct LogLayout {
             }
             return levels[candidates.startIndex]
         }
-        let remarks = logs.chosen == nil ? remarkWidth : 0
         var level = lowestLevel(leaving: remarks)
         let firstBands = Picture.Folding.settledEntries.level
         if level >= firstBands, lowestLevel(leaving: min(remarks, LogLayout.shortRemarkWidth)) < firstBands {
@@ -86,6 +88,13 @@ struct LogLayout {
             level = max(stage.level - 1, lowestLevel(leaving: min(remarks, shorter)))
         }
         return folded(logs, to: level, widths)
+    }
+
+    /// Shares the spare columns among the entries whose words don't fit.
+    private func widened(_ widths: [Int], of logs: Picture.Logs, by spare: Int) -> [Int] {
+        let lacks = widths.indices.map { fullWidth(of: $0, in: logs, wordsMax: boxes.count) - widths[$0] }
+        let share = spare / max(1, lacks.count { $0 > 0 })
+        return zip(widths, lacks).map { $0 + min($1, share) }
     }
 
     private func folded(_ logs: Picture.Logs, to level: Int, _ fullWidths: [Int]) -> [Slot] {
@@ -174,6 +183,14 @@ struct LogLayout {
 }
 
 extension Picture.Logs {
+    /// Returns the words of the commands in these columns.
+    package func commands(at places: [Int]) -> [String] {
+        places.flatMap { place in
+            let words = rows.compactMap { $0.cells[place].entry }.filter { $0.kind == .command }.map { $0.words }
+            return words.prefix(1) + words.filter { $0 != words[0] }
+        }
+    }
+
     /// Returns the width of a column's longest words, apart from no-ops.
     fileprivate func commandWidth(at place: Int) -> Int {
         rows.compactMap { $0.cells[place].entry }.filter { $0.kind != .blank }.map { $0.words.width }.max() ?? 0

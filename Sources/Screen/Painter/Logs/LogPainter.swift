@@ -7,6 +7,8 @@ struct LogPainter {
     let logs: Picture.Logs
     let layout: LogLayout
     let box: BoxPainter
+    /// The commands in other tables of the screen. Abbreviated entries must differ from these, too.
+    var otherCommands: [String] = []
 
     /// Draws the indices. A bar runs through those that are committed in the cluster.
     func drawHeading(row: Int, on canvas: inout Canvas) {
@@ -80,7 +82,11 @@ struct LogPainter {
         let look = entry.isCommitted || entry.isAtFault ? .filled : uncommitted
         let hue = entry.firstTerm == entry.term ? Ink(entry.term) : .grey
         let fits = entry.kind != .blank || entry.words.width + entry.terms.count + 3 <= slot.columns.count
-        let words = slot.hasWords && fits ? entry.words : ""
+        var words = slot.hasWords && fits ? entry.words : ""
+        if entry.kind == .command, !words.isEmpty {
+            let commands = logs.commands(at: layout.slots.filter { $0.hasWords }.map { $0.places.lowerBound })
+            words = words.abbreviated(to: slot.columns.count - entry.terms.count - 3, among: commands + otherCommands)
+        }
         box.draw(
             entry.terms, words, look, entry.isAtFault ? .red : hue, at: Rect(row: row, columns: slot.columns),
             on: &canvas)

@@ -13,9 +13,10 @@ package struct LogTablePainter {
     ///   - cards: The card of each log's node.
     ///   - held: Earlier logs whose columns stay in their places.
     ///   - boxWidth: The width of each box; `nil` to fold the logs so that they fit.
+    ///   - otherCommands: The commands in the screen's other tables.
     package init(
         _ logs: Picture.Logs, _ cards: [Picture.Card], in area: Rect, rowHeight: Int = 1, _ options: Painter.Options,
-        held: Picture.Logs? = nil, boxWidth: Int? = nil
+        held: Picture.Logs? = nil, boxWidth: Int? = nil, otherCommands: [String] = []
     ) {
         self.cards = cards
         self.area = area
@@ -24,7 +25,9 @@ package struct LogTablePainter {
         let layout =
             boxWidth.map { LogLayout(logs, in: columns, boxWidth: $0) }
             ?? LogLayout(logs, held: held, in: columns)
-        painter = LogPainter(logs: logs, layout: layout, box: BoxPainter(height: rowHeight, isASCII: options.isASCII))
+        painter = LogPainter(
+            logs: logs, layout: layout, box: BoxPainter(height: rowHeight, isASCII: options.isASCII),
+            otherCommands: otherCommands)
     }
 
     private static func aliasWidth(of cards: [Picture.Card], in area: Rect) -> Int {

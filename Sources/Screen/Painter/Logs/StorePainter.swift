@@ -8,31 +8,19 @@ struct StorePainter {
     private let isFramed: Bool
     /// The columns of the notes; empty in a narrow pane, and in a frame, whose title has the number of keys.
     private let sizes: Range<Int>
-    /// The columns of each key that fits.
-    private var keys: [Range<Int>] = []
-
-    private static let textMax = 10
+    private let keys: [StoreLayout.Column]
 
     init(_ logs: Picture.Logs, in area: Rect, isFramed: Bool) {
         self.logs = logs
         self.area = area
         self.isFramed = isFramed
         let stores = logs.rows.compactMap { $0.store }
-        var rest = area.columns.dropFirst()
+        let rest = area.columns.dropFirst()
         let sizeWidth =
             logs.isSteady ? "1000 behind ".count : stores.reduce("2 keys".count) { max($0, $1.size.count) } + 1
         let hasSizes = logs.keys.isEmpty || logs.isSteady || !isFramed && rest.count >= sizeWidth + 3
         sizes = rest.prefix(hasSizes ? sizeWidth : 0)
-        rest = rest.dropFirst(sizes.count)
-        for (place, key) in logs.keys.enumerated() {
-            let longest =
-                logs.isSteady
-                ? max(6, key.width) : stores.reduce(key.width) { max($0, $1.values[place].text.width + 1) }
-            let width = min(longest, max(StorePainter.textMax, rest.count / 2))
-            guard width <= rest.count || place == 0 else { break }
-            keys.append(rest.prefix(width + 1))
-            rest = rest.dropFirst(keys[place].count)
-        }
+        keys = StoreLayout(logs, in: rest.dropFirst(sizes.count)).columns
     }
 
     func draw(rowHeight: Int, on canvas: inout Canvas) {
@@ -46,11 +34,13 @@ struct StorePainter {
             canvas.fill(row: area.row, columns: sizes.dropFirst(Pane.store.title.count))
             for row in area.rows { canvas.write("│", row: row, column: area.column, style: Style(.shade)) }
         }
-        for (key, columns) in zip(logs.keys, keys) {
-            canvas.fill(row: area.row, columns: columns)
-            canvas.write(
-                key.cutAsKey(to: columns == keys.last ? columns.count : columns.count - 1), row: area.row,
-                column: columns.lowerBound, style: .plain.bold)
+        let names = logs.keys.map { $0.name }
+        let shown = keys.map { names[$0.place] }
+        for key in keys {
+            let start = key.columns.lowerBound
+            canvas.fill(row: area.row, columns: (start..<key.columns.upperBound + 1).clamped(to: area.columns))
+            let name = names[key.place].abbreviated(to: key.columns.count, among: shown, and: names)
+            canvas.write(name, row: area.row, column: start, style: .plain.bold)
         }
     }
 
@@ -59,7 +49,11 @@ struct StorePainter {
             canvas.write(log.missingStoreText, row: row, column: sizes.lowerBound, style: .faint)
             return
         }
-        for (value, columns) in zip(store.values, keys) { canvas.write(value, row: row, columns: columns) }
+        let shown = keys.flatMap { logs.values(at: $0.place) }
+        for key in keys {
+            canvas.write(
+                store.values[key.place], among: logs.values(at: key.place), and: shown, row: row, columns: key.columns)
+        }
         guard !logs.isSteady, store.values.contains(where: { $0.isBehind }) else {
             // The number of keys stands for the values that have no room.
             let showsSize = logs.isSteady || logs.keys.isEmpty || keys.count < logs.keys.count
@@ -71,28 +65,42 @@ struct StorePainter {
             canvas.write("stale", row: row, column: sizes.lowerBound)
             return
         }
-        // The note overwrites the last values. It is in parentheses, so that it doesn't look like a value.
-        let room = area.columns.upperBound - (keys.first?.upperBound ?? area.column) + 1
-        guard let note = ["(stale)", "(old)"].fitting(room) else { return }
-        let column = area.columns.upperBound - note.count
-        for columns in keys.dropFirst() where columns.upperBound > column { canvas.fill(row: row, columns: columns) }
-        canvas.write(note, row: row, column: column)
+        drawNote(on: store, at: row, on: &canvas)
     }
-}
 
-extension String {
-    /// Shortens a key. One with a namespace, such as `user:7:email`, keeps its end, where it differs from the others.
-    package func cutAsKey(to columns: Int) -> String {
-        let hasNamespace = first != "?" && contains { ":/-_.".contains($0) }
-        return hasNamespace ? String(String(reversed()).cut(to: columns).reversed()) : cut(to: columns)
+    /// Marks a stale store in a pane without a column for notes. The note may hide values, but none that is behind, and
+    /// not the first. It is in parentheses, so that it doesn't look like a value.
+    private func drawNote(on store: Picture.Store, at row: Int, on canvas: inout Canvas) {
+        var end = area.columns.upperBound
+        for (order, key) in keys.enumerated().reversed() where order == 0 || store.values[key.place].isBehind {
+            let text = store.values[key.place].text
+            let start = key.columns.lowerBound + min(text.width, key.columns.count) + 1
+            guard let note = ["(stale)", "(old)"].fitting(end - start) else {
+                end = key.columns.lowerBound - 1
+                continue
+            }
+            let place = end - note.count..<end
+            for hidden in keys.dropFirst(order + 1) where hidden.columns.overlaps(place.lowerBound - 1..<end) {
+                canvas.fill(row: row, columns: hidden.columns)
+            }
+            canvas.write(note, row: row, column: place.lowerBound)
+            return
+        }
     }
 }
 
 extension Canvas {
     /// Writes a value of a store. One that is behind is underlined.
-    package mutating func write(_ value: Picture.Value, row: Int, columns: Range<Int>) {
+    ///
+    /// - Parameters:
+    ///   - neighbours: The values of the same key on all nodes.
+    ///   - others: All values in sight. They must be the same for all nodes, so that equal values look equal.
+    package mutating func write(
+        _ value: Picture.Value, among neighbours: [String], and others: [String], row: Int, columns: Range<Int>
+    ) {
         var style = Style(.plain, isBold: value.isBehind)
         style.isUnderlined = value.isBehind
-        write(value.text.cut(to: columns.count - 1), row: row, column: columns.lowerBound, style: style)
+        let text = value.text.abbreviated(to: columns.count, among: neighbours, and: others)
+        write(text, row: row, column: columns.lowerBound, style: style)
     }
 }

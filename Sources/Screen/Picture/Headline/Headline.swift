@@ -40,7 +40,7 @@ package struct Headline: Sendable {
             guard record.result != .unknown || record.call.request.isRead else {
                 return "\(words(record)) → \(ClientResult.unknown.words(isOfRead: false))"
             }
-            return record.result.map { "\(words(record)) → \($0.words.brief)\(mark)" }
+            return record.result.map { "\(words(record)) → \($0.words(answering: record.call.request).brief)\(mark)" }
         }
     }
 

@@ -104,7 +104,7 @@ extension News {
 extension News.Answer {
     /// The request. Its line stays in the history, and so gets more of it than a step does.
     fileprivate var line: String { request.words.brief(36) }
-    fileprivate var value: String { result.words.brief }
+    fileprivate var value: String { result.words(answering: request).brief(result.briefLength) }
 
     fileprivate var text: String {
         let call = line + (isRetry ? " (a retry)" : "")
@@ -126,7 +126,13 @@ extension News.Answer {
 
 extension ClientResult {
     /// True if a line of the history has the whole result.
-    package var fitsIntoHistory: Bool { words.brief(isAnswer ? String.briefLength : 50) == words }
+    package var fitsIntoHistory: Bool { words.brief(briefLength) == words }
+
+    /// The most letters of the result in a line of the history.
+    fileprivate var briefLength: Int {
+        if case .mismatch = self { return "mismatch ".count + String.briefLength }
+        return isAnswer ? String.briefLength : 50
+    }
 }
 
 extension Request {
@@ -151,5 +157,9 @@ extension String {
     fileprivate func brief(_ length: Int) -> String { count > length ? String(prefix(length - 1)).withEllipsis : self }
 
     /// The beginning of a longer text, with an ellipsis. The first digits of a number would read as another number.
-    package var withEllipsis: String { dropLast(reversed().prefix { $0.isASCII && $0.isNumber }.count) + "…" }
+    /// They stay only if they are many, or all that there is.
+    package var withEllipsis: String {
+        let digits = reversed().prefix { $0.isASCII && $0.isNumber }.count
+        return dropLast(digits > 3 || digits == count ? 0 : digits) + "…"
+    }
 }

@@ -40,8 +40,8 @@ extension ClusterView {
         let committed = recent.committed(in: state)
         let newest = state.nodes.max { ($0.commit, $0.log.end) < ($1.commit, $1.log.end) }?.log ?? LogState()
         let usual = max(2, context.callsPerSecond / 4)
-        let stores = StoreComparison(state.nodes, in: state, changed: [])
-        let keys = stores.steadyKeys(after: recent.calls.typedKeys)
+        let stores = StoreComparison(state.nodes, in: state)
+        let (keys, keyColumns) = stores.steadyColumns(after: recent.calls.typedKeys)
         let applied = state.nodes.filter { $0.isRunning }.map { $0.applied }.max() ?? .zero
         let rows = state.nodes.map { node in
             let agreed = min(node.log.firstConflict(with: newest)?.previous ?? node.log.last, committed)
@@ -68,7 +68,7 @@ extension ClusterView {
         let last = max(LogIndex(1), state.nodes.map { $0.log.last }.max() ?? .zero)
         return Picture.Logs(
             columns: [Picture.Column(index: LogIndex(1), last: last)], rows: rows, committed: committed,
-            keys: keys.map(stores.name), isSteady: true)
+            keys: keyColumns, isSteady: true)
     }
 }
 

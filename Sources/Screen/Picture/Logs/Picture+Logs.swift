@@ -14,8 +14,8 @@ extension Picture {
         package let committed: LogIndex
         /// True for a typed board, whose entries matter more than the stores and the remarks.
         package var isBoard: Bool = false
-        /// The keys of the stores' columns.
-        package var keys: [String] = []
+        /// The stores' keys, the most recently changed first.
+        package var keys: [StoreKey] = []
         /// The entry that the user has scrolled to.
         package var chosen: LogIndex?
         /// True under traffic. Each log is then one band, with its ``Lag`` as the remark.
@@ -178,7 +178,7 @@ extension ClusterView {
         let columns = ColumnPlan(nodes, committed: committed, repairs: repairs.compactMap { $0 }, context).columns
         // The order must not reveal a change that the node hasn't applied.
         let knowsOrder = !isOwn || nodes[0].applied >= recent.changedKeys.latest
-        let stores = StoreComparison(nodes, in: state, changed: knowsOrder ? recent.changedKeys.keys : [])
+        let stores = StoreComparison(nodes, in: state, changed: knowsOrder ? recent.changedKeys : ChangedKeys())
         let keys = stores.firstKeys
         var rows = rows(of: nodes, in: columns)
         for (place, node) in nodes.enumerated() {
@@ -192,7 +192,7 @@ extension ClusterView {
         }
         return Picture.Logs(
             columns: columns, rows: rows, committed: committed, isBoard: context.boardStart != nil,
-            keys: keys.map(stores.name), chosen: context.chosenEntry)
+            keys: stores.columns(of: keys), chosen: context.chosenEntry)
     }
 
     private typealias Contents = [LogPosition: (words: String, kind: Picture.Entry.Kind)]

@@ -3,6 +3,16 @@ import RaftCore
 import RaftEvents
 
 extension Picture {
+    /// A column in the table of stores. A painter shows the first keys that fit, ordered by their ranks. Neither its
+    /// choice nor the order changes when a key that it shows is written.
+    package struct StoreKey: Hashable, Sendable {
+        package let name: String
+        /// The first known value, which decides how much room the column asks for.
+        package let firstValue: String
+        /// The column's position among all of ``Logs/keys``. Older keys are further left.
+        package let rank: Int
+    }
+
     /// A node's row in the table of stores.
     package struct Store: Hashable, Sendable {
         /// A value for each of ``Logs/keys``.
@@ -16,31 +26,18 @@ extension Picture {
         package let text: String
         /// True if the node that has applied most has another value.
         package let isBehind: Bool
-    }
-}
 
-/// The keys that were changed last in the cluster, the latest first.
-package struct ChangedKeys: Sendable {
-    package private(set) var keys: [Bytes] = []
-    private(set) var latest: LogIndex = .zero
-
-    private static let countMax = 64
-
-    /// Only the first node that applies an entry counts, so that a node that catches up doesn't change the order.
-    mutating func apply(_ applied: Applied, to store: StoreState) {
-        guard let key = applied.key, applied.index >= latest, store[key] != applied.value else { return }
-        latest = applied.index
-        guard keys.first != key else { return }
-        if let place = keys.firstIndex(of: key) { keys.remove(at: place) }
-        keys.insert(key, at: 0)
-        if keys.count > ChangedKeys.countMax { keys.removeLast() }
+        package init(text: String, isBehind: Bool) {
+            self.text = text
+            self.isBehind = isBehind
+        }
     }
 }
 
 /// Compares the stores of the running nodes with that of the node that has applied most.
 package struct StoreComparison {
     private let state: ClusterState
-    private let changed: [Bytes]
+    private let changed: ChangedKeys
     /// `nil` if no store can be seen.
     private let newest: StoreState?
     /// The stores that may differ from the newest.
@@ -49,7 +46,7 @@ package struct StoreComparison {
     /// The number of keys that a wide pane has room for.
     private static let columnsMax = 12
 
-    package init(_ nodes: [NodeState], in state: ClusterState, changed: [Bytes]) {
+    package init(_ nodes: [NodeState], in state: ClusterState, changed: ChangedKeys = ChangedKeys()) {
         self.state = state
         self.changed = changed
         let running = state.isDerived || state.isOnlyAsked ? [] : nodes.filter { $0.isRunning }
@@ -67,32 +64,50 @@ package struct StoreComparison {
     var firstKeys: [Bytes] {
         guard let newest else { return [] }
         let limit = StoreComparison.columnsMax
-        var keys = Array(changed.filter(exists).prefix(limit))
+        var keys = Array(changed.keys.filter(exists).prefix(limit))
         if keys.count < min(limit, newest.count) {
             keys += newest.keys(limit: limit).filter { !keys.contains($0) }.prefix(limit - keys.count)
         }
         for store in others {
             let differs = { (key: Bytes) in store.differs(from: newest, in: key) }
             guard !keys.contains(where: differs) else { continue }
-            if let key = (changed + newest.someKeys + store.someKeys).first(where: differs) { keys.append(key) }
+            if let key = (changed.keys + newest.someKeys + store.someKeys).first(where: differs) { keys.append(key) }
         }
         return keys
     }
 
-    /// Returns these keys, and then the first ones in ascending order.
-    func steadyKeys(after preferred: [Bytes]) -> [Bytes] {
-        let first = preferred.filter(exists)
-        let others = newest?.keys(limit: StoreComparison.columnsMax / 2) ?? []
-        return first + others.filter { !first.contains($0) }
+    /// Returns the columns of these keys.
+    func columns(of keys: [Bytes]) -> [Picture.StoreKey] {
+        let origins = keys.map { changed.origin(of: $0) ?? ChangedKeys.Origin(value: newest?[$0] ?? []) }
+        let order = keys.indices.sorted { one, other in
+            guard origins[one].index == origins[other].index else { return origins[one].index < origins[other].index }
+            return keys[one].lexicographicallyPrecedes(keys[other])
+        }
+        return keys.indices.map { place in
+            let value = String(decoding: origins[place].value, as: UTF8.self)
+            return Picture.StoreKey(
+                name: name(of: keys[place]), firstValue: Word.shown(Bytes(value.utf8)),
+                rank: order.firstIndex(of: place) ?? place)
+        }
     }
 
-    /// All keys that are known on any node, the most recently changed first.
+    /// Returns the keys under traffic, with their columns: those that the user has typed, and then the first ones in
+    /// ascending order. The values of those change too often to decide a width.
+    func steadyColumns(after typed: [Bytes]) -> (keys: [Bytes], columns: [Picture.StoreKey]) {
+        let first = typed.filter(exists)
+        let others = newest?.keys(limit: StoreComparison.columnsMax / 2) ?? []
+        let keys = first + others.filter { !first.contains($0) }
+        let columns = keys.enumerated().map { place, key in
+            let value = place < first.count ? Word.shown((newest?[key] ?? []).abridged) : ""
+            return Picture.StoreKey(name: name(of: key), firstValue: value, rank: place)
+        }
+        return (keys, columns)
+    }
+
+    /// All keys that are known on any node, in no particular order.
     package var allKeys: [Bytes] {
         guard let newest else { return [] }
-        let latest = changed.filter(exists)
-        var listed = Set(latest)
-        let deleted = others.flatMap { $0.allKeys }.filter { newest[$0] == nil && listed.insert($0).inserted }
-        return latest + deleted + newest.allKeys.filter { !listed.contains($0) }
+        return newest.allKeys + Set(others.flatMap { $0.allKeys.filter { newest[$0] == nil } })
     }
 
     private func exists(_ key: Bytes) -> Bool { newest?[key] != nil || others.contains { $0[key] != nil } }
@@ -108,7 +123,7 @@ package struct StoreComparison {
         let values = keys.map { key in
             // A value that looks like a sign is in quotes.
             let shown = node.store[key].map { Word.shown($0.abridged) }.map {
-                $0 == "?" || $0 == "–" ? "\"\($0)\"" : $0
+                ["?", "–", "…"].contains($0) ? "\"\($0)\"" : $0
             }
             let text = shown ?? (node.store.knows(key) ? "–" : "?")
             return Picture.Value(text: text, isBehind: node.store.differs(from: newest, in: key))

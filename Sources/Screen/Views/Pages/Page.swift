@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import KeyValue
 import Moment
 import Picture
 import RaftCore
@@ -16,6 +17,8 @@ package enum Page: Hashable, Sendable {
     case entries
     /// The keys of the store that a client listed last.
     case keys
+    /// A key and its value on each node, whole.
+    case key(Bytes)
     /// The options of the protocol.
     case options
     /// The rules of the protocol, and the last use of each.
@@ -85,6 +88,7 @@ package enum Page: Hashable, Sendable {
             MessagePages(moment: moment).lines(of: number, sentAt: index, columns: columns)
         case .entries: EntriesPage(moment: moment).lines
         case .keys: KeysPage(moment: moment).lines
+        case .key(let key): ValuePage(moment: moment, key: key, columns: columns).lines
         case .options:
             (moment.setup.limits[.options].map { [Line($0, .faint)] } ?? []) + OptionsPage(moment: moment).lines
         case .rules: RulesPage(moment: moment).lines
@@ -118,6 +122,7 @@ package enum Page: Hashable, Sendable {
         case .message(let number, _): "Message #\(number)"
         case .entries: "Entries"
         case .keys: "Keys"
+        case .key: "Key and value"
         case .options: "Options"
         case .rules: "Rules"
         case .audience: "Audience"
@@ -129,7 +134,7 @@ package enum Page: Hashable, Sendable {
     /// The effect of Enter on a line of the page; `nil` if it has none.
     package var effectOfEnter: String? {
         switch self {
-        case .node: "open"
+        case .node, .key: "open"
         case .messages, .message: "details"
         case .keys: "read its value"
         case .options: "change"

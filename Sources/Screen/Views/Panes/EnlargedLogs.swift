@@ -44,9 +44,13 @@ struct EnlargedLogs: View {
         let indices = indices
         let height = min(picture.cards.count + 2, area.size.rows / stripCount)
         var rest = area
-        return stride(from: 0, to: indices.count, by: stripLength).map { offset in
-            let logs = moment.logs(at: indices.dropFirst(offset).prefix(stripLength))
-            return LogTablePainter(logs, picture.cards, in: rest.takeTop(height), options, boxWidth: boxWidth)
+        let parts = stride(from: 0, to: indices.count, by: stripLength).map { offset in
+            moment.logs(at: indices.dropFirst(offset).prefix(stripLength))
+        }
+        let commands = parts.flatMap { $0.commands(at: Array($0.columns.indices)) }
+        return parts.map { logs in
+            LogTablePainter(
+                logs, picture.cards, in: rest.takeTop(height), options, boxWidth: boxWidth, otherCommands: commands)
         }
     }
 }

@@ -9,59 +9,104 @@ import RaftEvents
 /// The enlarged pane Store, with a row for each key and a column for each node.
 struct EnlargedStore: View {
     let moment: Moment
-    let keys: [Bytes]
+    let list: KeyList
     private let area: Rect
     private let stores: StoreComparison
+    /// The number of keys without the filter.
+    private let total: Int
+
+    /// The room for `n1 stale`.
+    private static let valueWidthMin = 8
 
     init(_ moment: Moment, in area: Rect) {
         self.moment = moment
         self.area = area
         let state = moment.clusterState
-        stores = StoreComparison(state.nodes, in: state, changed: moment.run.shownRecent.changedKeys.keys)
-        keys = state.isDerived ? state.clientStore.allKeys : stores.allKeys
+        stores = StoreComparison(state.nodes, in: state)
+        let keys = state.isDerived ? state.clientStore.allKeys : stores.allKeys
+        total = keys.count
+        list = KeyList(keys, at: moment.run.viewport.keyList, pageLength: max(1, area.size.rows - 1))
     }
-
-    var pageLength: Int { max(1, area.size.rows - 1) }
-    var lastPageStart: Int { max(0, keys.count - pageLength) }
-    private var visible: Range<Int> { keys.indices.dropFirst(min(viewport.firstKey, lastPageStart)).prefix(pageLength) }
 
     /// The text after the title.
     var note: String {
         let isWhole = clusterState.nodes.allSatisfy { !$0.isRunning || $0.store.isWhole }
-        let part = visible.count < keys.count ? "\(visible.lowerBound + 1)–\(visible.upperBound) of " : ""
+        let part = list.range.count < list.count ? "\(list.range.lowerBound + 1)–\(list.range.upperBound) of " : ""
+        let filter = viewport.keyList.filter
+        let matching = filter.isEmpty ? "" : " with \"\(filter.cut(to: 20))\", of \(total)"
         let foreign = clusterState.foreignKeys.isEmpty ? "" : "; ? another client's: not checked"
-        return part + (isWhole ? keys.count.of("key", "keys") : keys.count.of("known key", "known keys")) + foreign
+        let count = isWhole ? list.count.of("key", "keys") : list.count.of("known key", "known keys")
+        return part + count + matching + foreign
     }
 
+    func key(atRow row: Int) -> Bytes? { row > area.row ? list.keys.dropFirst(row - area.row - 1).first : nil }
+
     func draw(on canvas: inout Canvas) {
-        let shown = Array(keys[visible])
-        let names = shown.map(stores.name)
+        let keys = list.keys
+        let names = keys.map(stores.name)
+        let columns = valueColumns(of: keys)
+        let rows = keys.indices.map { row in columns.compactMap { $0.values?[row].text } }
+        let valueWidth = rows.reduce(0) { width, row in row.reduce(width) { max($0, $1.spelledOut(among: row).width) } }
+        let wanted = max(valueWidth, EnlargedStore.valueWidthMin) + 1
+        let nameMax = nameWidthMax(beside: columns.count, of: wanted)
+        let nameWidth = min(names.reduce(3) { max($0, $1.spelledOut(among: names).width) }, nameMax)
         var rest = area
-        let nameWidth = min(names.reduce(3) { max($0, $1.width) }, area.size.columns / 4)
-        write(["key"] + names.map { $0.cutAsKey(to: nameWidth + 1) }, in: rest.takeLeft(nameWidth + 3), on: &canvas)
-        if clusterState.isOnlyAsked { return write(["not shown: the command keys lists them"], in: rest, on: &canvas) }
-        if clusterState.isDerived {
-            let values = shown.map { Word.shown((clusterState.clientStore[$0] ?? []).abridged) }
-            return write(["as clients have seen it last"] + values, in: rest, on: &canvas)
+        let shortNames = names.map { $0.abbreviated(to: nameWidth, among: names) }
+        let nameColumn = rest.takeLeft(nameWidth + 3)
+        write(["key"] + shortNames, in: nameColumn, on: &canvas)
+        if let chosen = keys.firstIndex(where: { $0 == list.chosenKey }) {
+            canvas.restyle(row: area.row + 1 + chosen, columns: nameColumn.columns.dropLast()) { $0.isReversed = true }
         }
-        let columns = clusterState.nodes.map { (node: $0, values: stores.store(of: $0, keys: shown)?.values) }
-        let longest = columns.flatMap { $0.values ?? [] }.reduce(6) { max($0, $1.text.width) }
-        let width = min(longest + 3, rest.size.columns / max(1, columns.count))
-        for (node, values) in columns {
-            let place = rest.takeLeft(width)
-            let alias = moment.run.spokenNames.put(into: "\(node.id)")
-            let isBehind = values?.contains { $0.isBehind } == true
-            let name = (isBehind ? ["\(alias) stale", "\(alias) old"] : []).fitting(width - 1) ?? alias.cut(to: width)
-            let style = Style(node.isRunning ? .plain : .red, isBold: true, isReversed: node.id == viewport.selected)
-            canvas.write(name, row: place.row, column: place.column, style: style)
-            for (offset, row) in place.rows.dropFirst().prefix(shown.count).enumerated() {
-                if let values {
-                    canvas.write(values[offset], row: row, columns: place.columns)
+        if clusterState.isOnlyAsked { return write(["not shown: the command keys lists them"], in: rest, on: &canvas) }
+        // Equal values must look equal, so all columns compare theirs with the same others.
+        let others = Array(Set(rows.joined()))
+        let width = min(wanted + 1, rest.size.columns / max(1, columns.count))
+        for column in columns {
+            let place = rest.takeLeft(clusterState.isDerived ? rest.size.columns : width)
+            let room = place.columns.dropLast()
+            drawHeading(of: column, row: place.row, columns: room, on: &canvas)
+            for (offset, row) in place.rows.dropFirst().prefix(keys.count).enumerated() {
+                if let values = column.values {
+                    canvas.write(values[offset], among: rows[offset], and: others, row: row, columns: room)
                 } else {
-                    canvas.write(node.isUnseen ? "?" : "–", row: row, column: place.column, style: .faint)
+                    canvas.write(
+                        column.node?.isUnseen == true ? "?" : "–", row: row, column: place.column, style: .faint)
                 }
             }
         }
+    }
+
+    /// Returns the room that the values leave for the names, or else a third. Many nodes in a narrow pane leave less,
+    /// because each needs room for its name.
+    private func nameWidthMax(beside count: Int, of width: Int) -> Int {
+        func rest(_ width: Int) -> Int { area.size.columns - 3 - count * width }
+        return max(3, rest(width), min(area.size.columns / 3, rest("n9 ".count)))
+    }
+
+    /// A node's values, or without a node those that clients have seen. They are `nil` if the node doesn't run.
+    private typealias ValueColumn = (node: NodeState?, values: [Picture.Value]?)
+
+    private func valueColumns(of keys: [Bytes]) -> [ValueColumn] {
+        guard clusterState.isDerived else {
+            return clusterState.nodes.map { ($0, stores.store(of: $0, keys: keys)?.values) }
+        }
+        let texts = keys.map { Word.shown((clusterState.clientStore[$0] ?? []).abridged) }
+        return [(nil, texts.map { Picture.Value(text: $0, isBehind: false) })]
+    }
+
+    private func drawHeading(of column: ValueColumn, row: Int, columns: Range<Int>, on canvas: inout Canvas) {
+        guard let node = column.node else {
+            canvas.write(
+                "as clients have seen it last".cut(to: columns.count), row: row, column: columns.lowerBound,
+                style: .faint)
+            return
+        }
+        let alias = moment.run.spokenNames.put(into: "\(node.id)")
+        let isBehind = column.values?.contains { $0.isBehind } == true
+        let name =
+            (isBehind ? ["\(alias) stale", "\(alias) old"] : []).fitting(columns.count) ?? alias.cut(to: columns.count)
+        let style = Style(node.isRunning ? .plain : .red, isBold: true, isReversed: node.id == viewport.selected)
+        canvas.write(name, row: row, column: columns.lowerBound, style: style)
     }
 
     /// Writes a heading, and the lines below it.

@@ -29,7 +29,9 @@ struct PaneKeys {
             case .cluster: []
             case .logs where viewport.chosenEntry?.rawValue == moment.run.firstEntry: []
             case .logs: [(turnsPages ? "Page Up" : "Left", "older")]
-            case .store: layout.enlarged == nil ? [] : [("Down", "scroll"), ("End", "last")]
+            case .store:
+                layout.enlarged == nil
+                    ? [] : [("Down", "next key"), ("Enter", "show whole"), ("/", "filter"), ("End", "last")]
             case .clients where layout.enlarged != nil && !moment.run.shownCalls.operations.isEmpty:
                 [("Down", "older call"), ("Enter", "why")] + ofChart
             case .clients: ofChart

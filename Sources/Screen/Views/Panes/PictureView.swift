@@ -80,12 +80,12 @@ package struct PictureView: View {
         layout.enlarged == .store ? layout.inside(.store).map { EnlargedStore(moment, in: $0) } : nil
     }
 
-    /// The position of the first key on the store's last page; `nil` unless the store is enlarged.
-    package var lastPageOfKeys: Int? { enlargedStore?.lastPageStart }
+    /// The keys of the enlarged store; `nil` unless the store is enlarged.
+    package var keyList: KeyList? { enlargedStore?.list }
 
     /// Returns the number of entries or keys that an enlarged pane shows at once.
     package func pageLength(of pane: Pane) -> Int? {
-        guard pane == .logs else { return enlargedStore?.pageLength }
+        guard pane == .logs else { return keyList?.pageLength }
         return enlargedLogs(of: painter.picture)?.pageLength
     }
 
@@ -106,6 +106,7 @@ package struct PictureView: View {
         }
         if row == place.row, layout.isFramed || pane != .cluster { return .title(pane) }
         if pane == .clients { return clients?.target(row: row, column: column) ?? .pane(pane) }
+        if let key = enlargedStore?.key(atRow: row) { return .storeKey(key) }
         return item(in: pane, row: row, column: column) ?? .pane(pane)
     }
 

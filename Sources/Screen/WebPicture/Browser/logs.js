@@ -8,8 +8,8 @@ const moreKeysWidth = 1.2
 const shortLogMax = 8
 /** The letters of small text in one em. */
 const lettersPerEm = 2
-const entryLettersMax = 14
-const valueLettersMax = 10
+/** The width in em of a letter in a box. */
+const letterWidth = .56
 
 const aliasLettersMax = 6
 const nameWidth = ({ rows }) => logWidths.name + Math.max(0, ...rows.map(({ alias }) => alias ? .4 + .5 * Math.min(aliasLettersMax, alias.length) : 0))
@@ -38,7 +38,8 @@ function logSlot(logs, from, to, wantsWords, isCompact) {
   const isNarrow = !wantsWords || !words.some(Boolean)
   const texts = logs.rows.map(row => foldedCell(row, { from, to })).map(cell => cell?.term ? `t${termsOf(cell)}` : cell?.slice(0, 4) ?? '')
   const narrow = Math.max(logWidths.narrow, .3 + label.length / lettersPerEm, ...texts.map(text => .6 + text.length / lettersPerEm))
-  const full = Math.min(entryLettersMax, Math.max(3, ...words.map(each => each.length))) * .56 + (isCompact ? 1.9 : 1.4)
+  const letters = logs.rows.map(({ cells }) => cells[from]?.letters ?? cells[from]?.length ?? 0)
+  const full = Math.max(3, ...letters) * letterWidth + (isCompact ? 1.9 : 1.4)
   return { from, to, index, last, label, isNarrow, width: isNarrow ? narrow : Math.max(full, narrow, .3 + .65 * label.length) }
 }
 
@@ -106,21 +107,22 @@ function continuedLayout({ shown, remark, store }, earlier, logs, isCompact) {
 const keysWidth = (logs, shown) => totalWidth(shown) + (shown.length < logs.keys.length ? moreKeysWidth : 0)
 const storeWidth = (logs, room) => Math.max(logWidths.store, keysWidth(logs, keyColumns(logs, room)))
 
-/** Returns the first key, and the next ones that fit into `room`, each with its width. */
+/** Returns the first key and the next ones that fit into `room`, from left to right, each with its place in `logs.keys` and its width. */
 function keyColumns(logs, room) {
-  const all = logs.keys.map((key, place) => {
-    const letters = Math.max(key.length, ...logs.rows.map(({ store }) => store.values?.[place].text.length ?? 0))
-    return { key, width: .7 + Math.min(valueLettersMax, letters) / lettersPerEm }
+  const all = logs.keys.map(({ name, letters, rank }, place) => {
+    const widest = Math.max(letters, ...logs.rows.map(({ store }) => store.values?.[place].letters ?? 0))
+    return { name, place, rank, width: .7 + widest / lettersPerEm }
   })
-  return all.filter((_, place) => place === 0 || keysWidth(logs, all.slice(0, place + 1)) <= room)
+  const fitting = all.filter((_, place) => place === 0 || keysWidth(logs, all.slice(0, place + 1)) <= room)
+  return fitting.sort((one, other) => one.rank - other.rank)
 }
 
 /** Returns the cells of a store. The last one stands for the keys that have no room. */
-function storeCells({ size, values }, count, hasMore) {
+function storeCells({ size, values }, keys, hasMore) {
   const cell = ({ text, isBehind }) =>
     htmlOf('td', classesOf('tail store', { behind: isBehind }), htmlOf('span', '', text), isBehind && htmlOf('i', 'unseen', ', behind'))
-  const rest = { text: hasMore && values ? '…' : '', isBehind: values?.slice(count).some(value => value.isBehind) }
-  return [...Array.from({ length: count }, (_, place) => values?.[place] ?? { text: size }), rest].map(cell)
+  const rest = { text: hasMore && values ? '…' : '', isBehind: values?.slice(keys.length).some(value => value.isBehind) }
+  return [...keys.map(({ place }) => values?.[place] ?? { text: size }), rest].map(cell)
 }
 
 /** Returns the factor for the table's letters. Boards and long logs get smaller ones, so that less of them folds. */
@@ -142,12 +144,12 @@ function logTable(logs, held, expectsEntries, pixels, em, isCompact) {
     htmlOf('caption', '', store > 0 && Object.assign(htmlOf('div', 'store', htmlOf('span', '', 'store')), { style: `width: ${store}em` })),
     htmlOf('tr', '', head(nameWidth(logs), '', 'log'), ...shown.map(({ width, isNarrow, label }) => head(width, isNarrow ? 'narrow' : '', label)),
       head(remark, 'tail', columns.length ? '' : 'all empty'), head(logWidths.commit, 'commit', 'commit'),
-      ...keys.map(({ key, width }) => head(width, 'tail store key', key)), store > 0 && head(store - totalWidth(keys), 'tail store', '')),
+      ...keys.map(({ name, width }) => head(width, 'tail store key', name)), store > 0 && head(store - totalWidth(keys), 'tail store', '')),
     ...rows.map(row => htmlOf('tr', classesOf('', { faulty: row.isFaulty, down: row.isDown, unknown: row.isUnknown }),
       Object.assign(htmlOf('th', '', (row.isLeader ? '★' : '') + row.node, row.alias && htmlOf('small', '', ` ${row.alias.slice(0, aliasLettersMax)}`)), { scope: 'row' }),
       ...shown.map(slot => logCell(row, foldedCell(row, slot), slot.index, slot.isNarrow)),
       logRemark(row, remark * lettersPerEm, Number(row.next) > Number(shown.at(-1)?.last ?? 0)), htmlOf('td', 'commit', htmlOf('span', '', row.commit)),
-      ...store ? storeCells(row.store, keys.length, hasMore) : [])))
+      ...store ? storeCells(row.store, keys, hasMore) : [])))
   table.style.fontSize = `${scale}em`
   table.setAttribute('aria-label', 'The log and the store of each node')
   return table
@@ -174,9 +176,9 @@ function stripesOf(inks) {
 
 function logBox(cell, isNarrow) {
   if (!cell?.term) return cell && htmlOf('div', 'box gone', htmlOf('span', '', isNarrow ? cell.slice(0, 4) : cell))
-  const { words, ink, inks = [], isCommand, isCommitted, isAtFault } = cell
+  const { words, short = words, ink, inks = [], isCommand, isCommitted, isAtFault } = cell
   const box = htmlOf('div', classesOf(`box ${spansTerms(cell) ? 'plain' : ink}`, { command: isCommand, committed: isCommitted, atFault: isAtFault, narrow: isNarrow }),
-    words && words !== '?' && htmlOf('span', isNarrow ? 'unseen' : '', words), ' ', htmlOf('small', '', 't', htmlOf('i', '', 'erm '), termsOf(cell)),
+    words && words !== '?' && htmlOf('span', isNarrow ? 'unseen' : '', isNarrow ? words : short), ' ', htmlOf('small', '', 't', htmlOf('i', '', 'erm '), termsOf(cell)),
     htmlOf('i', 'unseen', isCommitted ? ', committed' : ', not known to be committed'))
   if (words && words !== '?') box.title = words
   if (isCommitted && inks.length > 1) box.style.background = stripesOf(inks)

@@ -1,0 +1,100 @@
+import KeyValue
+import Moment
+
+/// A page of a store's keys in ascending order. Only the keys near the page are sorted, because a store can have a
+/// million.
+package struct KeyList {
+    /// The keys that pass the filter, in no particular order.
+    private let all: [Bytes]
+    private let position: KeyListPosition
+    package let pageLength: Int
+    /// The page's keys, and up to two pages on each side.
+    private let near: [Bytes]
+    /// The number of keys before ``near``.
+    private let offset: Int
+    /// The page's positions in ``near``.
+    private let page: Range<Int>
+
+    init(_ keys: [Bytes], at position: KeyListPosition, pageLength: Int) {
+        self.position = position
+        self.pageLength = pageLength
+        let wanted = KeyList.wantedBytes(for: position.filter)
+        all = wanted.isEmpty ? keys : keys.filter { KeyList.contains(wanted, in: $0) }
+        var earlier = Smallest(2 * pageLength) { $1.lexicographicallyPrecedes($0) }
+        var later = Smallest(2 * pageLength) { $0.lexicographicallyPrecedes($1) }
+        for key in all { key.lexicographicallyPrecedes(position.first) ? earlier.add(key) : later.add(key) }
+        let before = earlier.sorted
+        near = before.reversed() + later.sorted
+        offset = earlier.seen - before.count
+        page = near.indices.dropFirst(min(before.count, max(0, near.count - pageLength))).prefix(pageLength)
+    }
+
+    var count: Int { all.count }
+    var keys: [Bytes] { Array(near[page]) }
+    /// The positions of ``keys`` in the whole list.
+    var range: Range<Int> { offset + page.lowerBound..<offset + page.upperBound }
+
+    private var chosen: Int? { page.first { !near[$0].lexicographicallyPrecedes(position.chosen) } ?? page.last }
+    package var chosenKey: Bytes? { chosen.map { near[$0] } }
+
+    /// Returns the position after both the page and the chosen row have moved, as far as they can. A step of more than
+    /// a page leads to the list's beginning or end.
+    package func position(after step: Int) -> KeyListPosition {
+        var next = KeyListPosition(filter: position.filter)
+        guard let chosen, step >= -pageLength else { return next }
+        guard step <= pageLength else {
+            var last = Smallest(pageLength) { $1.lexicographicallyPrecedes($0) }
+            for key in all { last.add(key) }
+            next.first = last.sorted.last ?? []
+            next.chosen = last.sorted.first ?? []
+            return next
+        }
+        let first = max(0, min(page.lowerBound + step, near.count - pageLength))
+        // At the beginning, the list also shows keys that are added before its first one.
+        if offset + first > 0 { next.first = near[first] }
+        next.chosen = near[max(0, min(chosen + step, near.count - 1))]
+        return next
+    }
+
+    /// Stars at the ends are dropped, so that `user*` works as it does after `keys`.
+    private static func wantedBytes(for filter: String) -> Bytes {
+        let star = UInt8(ascii: "*")
+        return filter.utf8.drop { $0 == star }.reversed().drop { $0 == star }.reversed().map(lowercased)
+    }
+
+    private static func contains(_ wanted: Bytes, in key: Bytes) -> Bool {
+        key.indices.dropLast(wanted.count - 1).contains { start in
+            wanted.indices.allSatisfy { lowercased(key[start + $0]) == wanted[$0] }
+        }
+    }
+
+    private static func lowercased(_ byte: UInt8) -> UInt8 {
+        (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) ? byte | 0x20 : byte
+    }
+}
+
+/// Collects the first keys of an order without sorting all of them.
+private struct Smallest {
+    private let limit: Int
+    private let precedes: (Bytes, Bytes) -> Bool
+    private var keys: [Bytes] = []
+    /// At least ``limit`` keys don't follow this one.
+    private var bound: Bytes?
+    private(set) var seen = 0
+
+    init(_ limit: Int, by precedes: @escaping (Bytes, Bytes) -> Bool) {
+        self.limit = limit
+        self.precedes = precedes
+    }
+
+    var sorted: [Bytes] { Array(keys.sorted(by: precedes).prefix(limit)) }
+
+    mutating func add(_ key: Bytes) {
+        seen += 1
+        if let bound, precedes(bound, key) { return }
+        keys.append(key)
+        guard keys.count > 2 * limit else { return }
+        keys = sorted
+        bound = keys.last
+    }
+}
