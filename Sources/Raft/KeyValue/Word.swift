@@ -21,7 +21,7 @@ package enum Word {
             default: !scalar.isASCII && scalar.properties.isWhitespace
             }
         }
-        return needsQuotes ? inQuotes(bytes) : text
+        return needsQuotes || text == "…" ? inQuotes(bytes) : text
     }
 
     static func inQuotes(_ bytes: Bytes) -> String { "\"" + escaped(bytes) + "\"" }

@@ -113,11 +113,20 @@ extension LogPosition {
 }
 
 extension ClientResult {
+    private static func reason(for value: Bytes, rejecting request: Request?) -> String {
+        let isInteger = Int64(String(decoding: value, as: UTF8.self)) != nil
+        return switch request {
+        case .write(.setIfAbsent)?: "held by \(Word.quoted(value))"
+        case .write(.increment)? where !isInteger: "the value \(Word.quoted(value)) isn't an integer"
+        default: "the value is \(Word.quoted(value))"
+        }
+    }
+
     fileprivate func wholeWords(for request: Request?) -> String {
         switch self {
         case .value(let value): Word.quoted(value)
         case .keys(let keys): keys.isEmpty ? "no keys" : keys.map { Word.quoted($0) }.joined(separator: " ")
-        case .mismatch(let value?): "not changed, the value is \(Word.quoted(value))"
+        case .mismatch(let value?): "not changed, " + ClientResult.reason(for: value, rejecting: request)
         default: wordsWithLeader(for: request)
         }
     }

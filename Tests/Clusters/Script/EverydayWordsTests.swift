@@ -29,7 +29,9 @@ struct EverydayWordsTests {
             ("set k v NX", "setnx k v"), ("put k v via 2 nx", "setnx k v via 2"), ("set nx nx", "set nx nx"),
             ("decr n", "incr n -1"), ("DECRBY n 5 on n2", "incr n -5 via 2"), ("decr n \"-5\"", "incr n 5"),
             ("exists k", "get k"), ("exists = 1", "set exists 1"), ("setnx = 1", "set setnx 1"),
-            ("decr =5", "set decr 5"), ("setnx \"=\" 1", "setnx \"=\" 1"),
+            ("decr =5", "set decr 5"), ("set a = nx", "set a nx"), ("set a to NX", "set a NX"),
+            ("setnx ＝ b", "set setnx b"), ("set k 'a nx as b'", "set k \"a nx as b\""),
+            ("set c #ff0000 nx via 2", "setnx c \"#ff0000\" via 2"), ("setnx \"=\" 1", "setnx \"=\" 1"),
             ("delay 50", "latency 50ms"), ("when leader do stop 2", "when leader do kill 2"),
         ])
     func mainNames(line: String, main: String) throws {

@@ -94,7 +94,8 @@ struct ValueAdviceTests {
     @Test(
         "an expiry is refused as such",
         arguments: [
-            "set lock me EX 10 NX", "set lock me NX EX 10", "setnx lock me px 500", "set k EX 10", "set k a b EX 10",
+            "set lock me EX 10 NX", "set lock me NX EX 10", "setnx lock me px 500", "set k EX 10", "set k #ff EX 10",
+            "set k v ＥＸ １０", "set k a b EX 10",
             #"set j {"a": 1} EX 10"#, "set k 'a b' KEEPTTL", "set k v via 2 EXAT 1767225600", "setex k 10 v",
         ])
     func expiry(line: String) throws {
@@ -104,6 +105,7 @@ struct ValueAdviceTests {
 
     @Test("a proposal that the error would cut is replaced by words")
     func long() {
+        #expect(error("set k a b " + String(repeating: "& ", count: 9_900) + "z")?.hasSuffix(" inside") == true)
         #expect(error("set k " + String(repeating: "word ", count: 100))?.hasSuffix(" inside") == true)
     }
 

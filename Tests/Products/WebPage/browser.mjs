@@ -314,6 +314,19 @@ await on(laptop, '#v1', "after a reload in typed logs, Back leads to the user's 
   await seesStored(tab, 'mine', 7)
 })
 
+await on(phone, '#v1', 'long keys look different, a lock has one holder, and a tap shows a whole value', async tab => {
+  await tab.sees(/★ LEADER/)
+  const lines = ['set user:1001:notification_settings {"mail": true}', 'set user:1002:notification_settings on', 'setnx lock alice']
+  for (const line of lines) await tab.press(...`:${line}`, 'Enter')
+  await seesStored(tab, 'lock', 'alice')
+  await tab.press(...':set lock bob nx as bob', 'Enter')
+  await tab.sees(/held by alice/)
+  await tab.tap(await tab.placeOf("document.querySelector('.logs th.key')"))
+  await tab.sees(/1001[^]*1002/)
+  await tab.press('ArrowDown', 'Enter')
+  await tab.sees(/user:1001:notification_settings[^]*\{"mail": true\}/)
+})
+
 await on(laptop, '#v1', 'L makes a link that repeats the commands', async tab => {
   await tab.sees(/★ LEADER/)
   await tab.press(' ', '4', 'x')

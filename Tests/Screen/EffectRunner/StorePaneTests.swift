@@ -77,7 +77,7 @@ struct StorePaneTests {
         for seed in Effort.rounds(3, thorough: 30) {
             let session = start(size)
             var random = Generator(seed: seed)
-            let values = ["100", "alice", "1767225600123", "eu-west-1", "你好"]
+            let values = ["1", "100", "alice", "1767225600123", "eu-west-1", "你好"]
             func anyValue() -> String { values[Int(random.below(UInt64(values.count)))] }
             func starts() throws -> [String: Int] {
                 let logs = session.model.moment.picture.logs
@@ -99,6 +99,27 @@ struct StorePaneTests {
         let session = start(Self.sizes[1])
         session.command("set bob 50", "set alice 100", "set eve 5", "set bob 70")
         #expect(session.storeTable.prefix(3) == ["bob=70", "alice=100", "eve=5"], "\(session.screen)")
+    }
+
+    @Test("three short keys stay in place in a small window while their values grow")
+    func growingValues() {
+        let session = start()
+        session.command("set a 1", "set b 2", "set c 3", "set a 100", "set b 200", "set c 300")
+        #expect(
+            session.screen.contains("Store a   b   c") && session.screen.contains("100 200 300"), "\(session.screen)")
+    }
+
+    @Test("a long value shows its own end, and the place where a stale copy differs")
+    func longValues() throws {
+        let session = start(Self.sizes[2])
+        let padding = String(repeating: "é ", count: 300)
+        set("doc", "[\(padding)old\(padding)END]", in: session)
+        session.command("isolate 3")
+        set("doc", "[\(padding)new\(padding)END]", in: session)
+        #expect(session.screen.contains("stale"), "\(session.screen)")
+        enlarge(in: session)
+        let row = try #require(try table(in: session).first)
+        #expect(row[1].contains("new") && row[1].hasSuffix("END]") && row[3].contains("old"), "\(row)")
     }
 
     @Test("the enlarged pane is sorted, and keeps its place during writes and a resize", .long)
@@ -124,7 +145,7 @@ struct StorePaneTests {
     @Test("only in the enlarged pane, / filters keys")
     func filter() throws {
         let session = start()
-        session.command("set user:1 a", "set order:1 b", "set User:2 c")
+        session.command("set user:1 a", "set order:user b", "set User:2 c")
         enlarge(in: session)
         session.type("/user*\n")
         #expect(try table(in: session).map { $0[0] } == ["User:2", "user:1"])
@@ -164,6 +185,9 @@ struct StorePaneTests {
         let session = start()
         session.command("setnx lock alice", "set lock bob nx as bob")
         #expect(session.screen.contains("setnx lock bob: held by alice"), "\(session.screen)")
+        session.type(">set issue see #12\n")
+        #expect(session.screen.contains("# begins a comment here"), "\(session.screen)")
+        session.press(.escape)
         session.command("lesson no-answer")
         session.awaitMove()
         session.command("setnx lock alice")

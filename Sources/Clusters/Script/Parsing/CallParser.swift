@@ -6,9 +6,7 @@ import RaftEvents
 extension LineParser {
     /// Parses what follows `set` or `setnx`.
     mutating func write(ifAbsent: Bool) throws(ScriptError) -> ClientCommand {
-        if ifAbsent, next?.beginsAssignment == true {
-            throw ScriptError("a key that begins with = needs quotes", column: column)
-        }
+        guard knowsLaterWords || !ifAbsent else { throw ScriptError("unknown command 'setnx'", column: 1) }
         let key = try require("a key")
         let words = rest
         let isOneWord = words.count == 1 || words.count > 1 && words[1].beginsSuffix
@@ -35,7 +33,7 @@ extension LineParser {
                 command.isRetry = true
             } else if takes("&") {
                 command.isBackground = true
-            } else if next.isNX, let conditional = request.ifAbsent {
+            } else if next.isNX, knowsLaterWords, let conditional = request.ifAbsent {
                 _ = take()
                 command.request = conditional
             } else {
@@ -63,7 +61,9 @@ extension LineParser {
 
     mutating func readMode() throws(ScriptError) -> ReadMode {
         guard let token = next, !token.isQuoted, !Word.keywords.contains(token.text) else { return .readindex }
-        return try choice("read mode")
+        do { return try choice("read mode") } catch {
+            throw ScriptError(error.message + ", or quote a key with spaces", column: error.column)
+        }
     }
 
     private mutating func clientName() throws(ScriptError) -> String {

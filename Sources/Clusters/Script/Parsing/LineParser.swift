@@ -8,57 +8,76 @@ struct LineParser {
     private var index = 0
     /// The line as it was typed.
     private let scalars: [Unicode.Scalar]
-    /// The column after the last word.
-    let wordsEnd: Int
     /// The first mistake in the line's quotes.
     let flaw: ScriptError?
     /// The cluster's size, if known.
     let nodes: Int?
     /// The user's names for the nodes.
     private var names: [NodeID: String] = [:]
+    /// False while `setnx`, `nx`, `decr` and `exists` are ordinary words, as they were before 0.7.0.
+    private(set) var knowsLaterWords = true
 
     init(_ line: String, nodes: Int?) throws(ScriptError) {
-        self.init(try LineReader(line, .strict), nodes: nodes)
+        self.init(try Tokenizer(line, .strict), nodes: nodes)
         if let flaw { throw flaw }
     }
 
-    private init(_ reader: LineReader, nodes: Int?) {
+    private init(_ reader: Tokenizer, nodes: Int?) {
         tokens = reader.tokens
         scalars = reader.scalars
-        wordsEnd = reader.tokens.last?.end ?? 1
         flaw = reader.flaw
         self.nodes = nodes
     }
 
-    /// Reads a whole line; `nil` if it is empty or a comment. An invalid line is read again by more generous rules.
+    /// Reads a whole line; `nil` if it is empty or a comment.
+    ///
+    /// A line that released versions accept must keep its meaning. So each later extension of the language counts only
+    /// for lines that are invalid without it: `set a = nx` stores `nx`.
     static func read<Result>(
         _ line: String, nodes: Int?, names: [NodeID: String] = [:],
         with read: (inout LineParser) throws(ScriptError) -> Result
     ) throws(ScriptError) -> Result? {
-        func attempt(_ line: String, _ quoting: LineReader.Quoting) throws(ScriptError) -> Result? {
-            var parser = LineParser(try LineReader(line, quoting), nodes: nodes)
-            parser.names = names
-            guard parser.next != nil else { return nil }
-            let result: Result
-            do { result = try parser.leniently(read) } catch { throw error.isAboutValue ? error : parser.flaw ?? error }
-            if let flaw = parser.flaw { throw flaw }
-            return result
+        func attempt(knowsLaterWords: Bool) throws(ScriptError) -> Result? {
+            try tryingQuotes(on: line, knowsLaterWords: knowsLaterWords) { (reader) throws(ScriptError) in
+                var parser = LineParser(reader, nodes: nodes)
+                parser.names = names
+                parser.knowsLaterWords = knowsLaterWords
+                return try parser.whole(read)
+            }
         }
+        do { return try attempt(knowsLaterWords: false) } catch { return try attempt(knowsLaterWords: true) }
+    }
+
+    /// Parses a line by ever more generous rules for its signs and quotes, until it is valid.
+    private static func tryingQuotes<Result>(
+        on line: String, knowsLaterWords: Bool, _ parse: (Tokenizer) throws(ScriptError) -> Result?
+    ) throws(ScriptError) -> Result? {
         var failure: ScriptError
-        do { return try attempt(line, .strict) } catch { failure = error }
-        if let narrow = Token.narrowingSyntax(of: line) {
+        do { return try parse(Tokenizer(line, .strict)) } catch { failure = error }
+        if let narrow = Token.narrowingSyntax(of: line, knowsLaterWords: knowsLaterWords) {
             // A proposal must have the value's full-width characters.
-            do { return try attempt(narrow, .strict) } catch { if !failure.isAboutValue { failure = error } }
+            do { return try parse(Tokenizer(narrow, .strict)) } catch { if !failure.isAboutValue { failure = error } }
         }
         if line.unicodeScalars.contains(where: { Typography.singleQuotes.contains($0) }) {
-            do { return try attempt(line, .singleQuotes) } catch { failure = error }
+            do { return try parse(Tokenizer(line, .singleQuotes)) } catch { failure = error }
         }
-        if line.utf8.contains(where: { "{[|".utf8.contains($0) }) {
-            do { return try attempt(line, .data) } catch {
+        if line.utf8.contains(where: { "{[|#".utf8.contains($0) }) {
+            do { return try parse(Tokenizer(line, .data)) } catch {
                 if error.isAboutValue || failure.isAboutValue { failure = error }
             }
         }
         throw failure
+    }
+
+    /// Reads all words; `nil` if there are none. A line with a flaw is read only to find better advice.
+    private mutating func whole<Result>(
+        _ read: (inout LineParser) throws(ScriptError) -> Result
+    ) throws(ScriptError) -> Result? {
+        guard next != nil else { return nil }
+        let result: Result
+        do { result = try leniently(read) } catch { throw error.isAboutValue ? error : flaw ?? error }
+        if let flaw { throw flaw }
+        return result
     }
 
     /// The column after the line, for errors about missing words.
@@ -67,7 +86,7 @@ struct LineParser {
     /// Returns these columns of the line.
     func text(in columns: Range<Int>) -> String {
         let part = scalars.dropFirst(columns.lowerBound - 1).prefix(columns.count)
-        return String(decoding: LineReader.bytes(of: part), as: UTF8.self)
+        return String(decoding: Tokenizer.bytes(of: part), as: UTF8.self)
     }
 
     /// The next word, without consuming it; `nil` at the end of the line.
@@ -105,7 +124,7 @@ struct LineParser {
         do { return try read(&self) } catch {
             let words = Array(tokens[start...])
             guard !words.isEmpty else { throw error }
-            tokens.replaceSubrange(start..., with: try Rephrasing.words(for: words))
+            tokens.replaceSubrange(start..., with: try Rephrasing.words(for: words, knowsLaterWords: knowsLaterWords))
             index = start
             return try read(&self)
         }

@@ -9,6 +9,7 @@ import RaftEvents
 struct Rephrasing {
     private var name: Token
     private var arguments: [Token]
+    private let knowsLaterWords: Bool
     /// True for `decr`, which becomes `incr` with the opposite amount.
     private var subtracts = false
 
@@ -16,13 +17,13 @@ struct Rephrasing {
     private static let programs = ["sudo", "docker", "etcdctl", "redis-cli", "systemctl", "raft-tui", ":"]
     private static let fillers = ["the", "node", "nodes", "server", "link", "between", "and", "to", "-9"]
 
-    static func words(for words: [Token]) throws(ScriptError) -> [Token] {
+    static func words(for words: [Token], knowsLaterWords: Bool) throws(ScriptError) -> [Token] {
         if let end = words.dropLast().first(where: { $0.name.hasSuffix(";") }) {
             throw ScriptError("a line has one command: type the rest on the next line", column: end.column)
         }
         let words = words.drop { programs.contains($0.name) }
         guard let first = words.first else { return [Token("help", at: 1)] }
-        var line = Rephrasing(name: first, arguments: Array(words.dropFirst()))
+        var line = Rephrasing(name: first, arguments: Array(words.dropFirst()), knowsLaterWords: knowsLaterWords)
         line.rename()
         if CommandName(rawValue: line.name.name)?.isCall == true {
             line.rephraseCall()
@@ -48,10 +49,9 @@ struct Rephrasing {
             return
         }
         let word = name.name.lowercased().trimming(":/-?;")
-        let isKnown = Catalogue.allNames.contains(word) || Vocabulary.mainName(for: word) != nil
-        // Scripts of versions without these commands may use their names for keys, as in `exists = 1`.
-        let mayBeKey = !isKnown || word == "setnx" || Vocabulary.spelling(of: word) != nil
-        if name.name.contains(where: { $0.isAssignment }) || mayBeKey && arguments.first?.beginsAssignment == true {
+        let isName = Catalogue.allNames.contains(word) || Vocabulary.mainName(for: word) != nil
+        let isKnown = isName && (knowsLaterWords || !Vocabulary.isLater(word))
+        if name.name.contains(where: { $0.isAssignment }) || !isKnown && arguments.first?.beginsAssignment == true {
             arguments.insert(name, at: 0)
             return call(it: "set")
         }
@@ -175,7 +175,7 @@ extension Token {
         return word == "leader" || LineParser.number(ofNode: word) != nil
     }
 
-    var beginsAssignment: Bool { name.first?.isAssignment == true }
+    fileprivate var beginsAssignment: Bool { name.first?.isAssignment == true }
 
     fileprivate var lowercased: Token { isQuoted ? self : Token(name.lowercased(), at: column) }
 

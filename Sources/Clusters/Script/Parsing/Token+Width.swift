@@ -4,12 +4,13 @@ import RaftEvents
 extension Token {
     /// Returns a line whose full-width characters are ASCII, except in keys, values and texts; `nil` if that changes
     /// nothing.
-    static func narrowingSyntax(of line: String) -> String? {
+    static func narrowingSyntax(of line: String, knowsLaterWords: Bool) -> String? {
         guard line.utf8.contains(where: { $0 >= 0xe3 }), let tokens = try? all(in: line), let first = tokens.first
         else {
             return nil
         }
-        let name = Vocabulary.name(of: Typography.narrowed(first.name))
+        let word = Typography.narrowed(first.name).lowercased()
+        let name = knowsLaterWords || !Vocabulary.isLater(word) ? Vocabulary.name(of: word) : ""
         let keptCount =
             switch name {
             case "get", "del", "incr", "keys": 1

@@ -4,28 +4,28 @@ import RaftEvents
 // The errors for a `set` whose value isn't one word.
 //
 // An error proposes a command that stores the text as it was typed. So the value is copied from the line itself,
-// because its words lack their spaces, quotes and comments.
+// because its words lack their spaces and quotes.
 
 extension LineParser {
     /// The longest proposal, in bytes. A longer one would be cut in the error.
     private static let proposalMax = 300
+    /// The number of words in `nx via 2 as bob retry &`.
+    private static let suffixWordsMax = 7
 
     /// Returns the error for the words that follow a key.
     func errorInValue(of key: Token, ifAbsent: Bool) -> ScriptError {
         let words = rest
         // In `n2 set x`, the words that are left come from the beginning of the line.
         guard let first = words.first, first.column > key.column else {
-            guard let text = attachedComment else { return ScriptError("a value is missing", column: endColumn) }
-            let command = ClientCommand(.write(write(text, to: key, ifAbsent: ifAbsent)))
-            return proposal(
-                of: command, because: "# begins a comment, so this value needs quotes", column: wordsEnd + 1)
+            return ScriptError("a value is missing", column: endColumn)
         }
         if let error = unsupportedOption(hasValue: false) { return error }
         let suffixStart =
-            words.indices.dropFirst().first { words[$0].beginsSuffix && skipping($0).areSuffixes(after: first) }
+            words.indices.dropFirst().suffix(LineParser.suffixWordsMax).first {
+                words[$0].beginsSuffix && skipping($0).areSuffixes(after: first)
+            }
             ?? words.count
         var value = text(in: first.column..<words[suffixStart - 1].end)
-        if suffixStart == words.count, attachedComment != nil { value = text(in: first.column..<endColumn).trimmed }
         if words.contains(where: { $0.hasStrayQuote }) { value = value.withoutFailedQuoting }
         var parser = skipping(suffixStart)
         do {
@@ -51,7 +51,7 @@ extension LineParser {
             let isCapitals = word.name == word.name.uppercased()
             let followsValue = index > 0 || hasValue
             let message: String
-            switch word.name.uppercased() {
+            switch Typography.narrowed(word.name).uppercased() {
             case "EX" where hasAmount || isCapitals, "PX" where hasAmount || isCapitals, "EXAT", "PXAT", "KEEPTTL":
                 let option = word.text + (hasAmount ? " \(next?.text ?? "")" : "")
                 message = "\(option) sets an expiry, and keys don't expire here: leave it out"
@@ -78,12 +78,6 @@ extension LineParser {
         return node.isNode && (isTyped || node.name.hasPrefix("n"))
     }
 
-    /// The comment at the end of the line, if it reads like a word, as `#ff0000` and `#12` do.
-    var attachedComment: String? {
-        let text = text(in: wordsEnd..<endColumn).trimmed
-        return text.first == "#" && text.dropFirst().first?.isWhitespace == false ? text : nil
-    }
-
     private func write(_ value: String, to key: Token, ifAbsent: Bool) -> Operation {
         ifAbsent
             ? .setIfAbsent(key: key.bytes, value: Bytes(value.utf8)) : .set(key: key.bytes, value: Bytes(value.utf8))
@@ -98,12 +92,8 @@ extension LineParser {
 }
 
 extension String {
-    fileprivate var trimmed: String {
-        String(drop { $0.isWhitespace }.reversed().drop { $0.isWhitespace }.reversed())
-    }
-
     /// The text that a user meant with `"{"a":1}"` or `{\"a\":1}`.
-    var withoutFailedQuoting: String {
+    fileprivate var withoutFailedQuoting: String {
         let scalars = Array(unicodeScalars)
         let isEnclosed = scalars.count > 1 && scalars.first == "\"" && scalars.last == "\""
         let inner = isEnclosed ? Array(scalars.dropFirst().dropLast()) : scalars

@@ -43,6 +43,8 @@ package enum Vocabulary {
     private static let advice: KeyValuePairs<String, [String]> = [
         "keys don't expire here, and del x deletes one": ["expire", "pexpire", "setex", "psetex", "ttl", "persist"],
         "a command has one key, and there are no transactions": ["multi", "exec", "mget", "mset"],
+        "a value is text, and there are no hashes or lists: set user:1:name Ada": ["hset", "hget", "lpush"],
+        "keys lists the keys, and del x deletes one": ["dbsize", "flushall", "flushdb"],
         "faq lists the frequent questions": ["f"],
         "the key a shows the pane Clients, and Up recalls earlier lines": ["history", "clients"],
         "to check what has happened, type expect safe and linearizable": ["check", "verify"],
@@ -62,6 +64,9 @@ package enum Vocabulary {
         let spelling = spelling(of: words)
         return spellings.first { $0.name == spelling }?.main ?? synonyms.first { $0.value.contains(words) }?.key
     }
+
+    /// True for a lowercase name that versions before 0.7.0 don't have. Their scripts may use it as a key.
+    static func isLater(_ word: String) -> Bool { word == "setnx" || spelling(of: word) != nil }
 
     /// Returns `decr` or `exists` for one of their names in lowercase; otherwise `nil`.
     static func spelling(of word: String) -> String? {

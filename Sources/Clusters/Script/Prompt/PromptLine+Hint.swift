@@ -22,6 +22,15 @@ extension PromptLine {
         text.first { "*?[".utf8.contains($0) }.map { Unicode.Scalar($0) }
     }
 
+    /// Whether the line's write ends in a comment that reads like a part of the value, as in `set issue see #12`.
+    private static func hasDroppedWord(_ text: String, _ command: ClientCommand) -> Bool {
+        guard !command.request.isRead, let plain = try? Tokenizer(text, .strict),
+            let data = try? Tokenizer(text, .data),
+            let word = data.tokens.dropFirst(plain.tokens.count).first, word.name.hasPrefix("#")
+        else { return false }
+        return !command.description.contains(Word.quoted(word.bytes))
+    }
+
     /// Returns a hint if the line has a quote, a semicolon or a pattern that a shell or a database would interpret, and that is text here.
     package func hint(forText text: String) -> String? {
         guard case .command(.client(let command)) = self else { return nil }
@@ -30,7 +39,7 @@ extension PromptLine {
         }
         if text.lowercased().hasPrefix("scan 0") { return "0 is a prefix here, not a cursor: keys * lists all keys" }
         if text.lowercased().hasPrefix("exists ") { return "exists is get here: it answers with the value" }
-        if (try? LineParser(text, nodes: nil))?.attachedComment != nil {
+        if PromptLine.hasDroppedWord(text, command) {
             return "# begins a comment here: to store it, quote the value with \""
         }
         guard !text.contains("\"") else { return nil }

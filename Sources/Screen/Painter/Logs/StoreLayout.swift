@@ -22,7 +22,8 @@ package struct StoreLayout {
     private static let steadyWidth = 6
 
     package init(_ logs: Picture.Logs, in area: Range<Int>) {
-        let least = logs.isSteady ? StoreLayout.steadyWidth : area.count < 12 ? 2 : StoreLayout.legibleWidth
+        let least =
+            logs.isSteady ? StoreLayout.steadyWidth : area.count < StoreLayout.claimMin ? 2 : StoreLayout.legibleWidth
         let claimMax = max(StoreLayout.claimMin, (area.count - 1) / 2)
         let names = logs.keys.map { $0.name }
         var keys: [(place: Int, width: Int, usual: Int, now: Int)] = []

@@ -19,13 +19,22 @@ struct StorePainter {
         let sizeWidth =
             logs.isSteady ? "1000 behind ".count : stores.reduce("2 keys".count) { max($0, $1.size.count) } + 1
         let hasSizes = logs.keys.isEmpty || logs.isSteady || !isFramed && rest.count >= sizeWidth + 3
-        sizes = rest.prefix(hasSizes ? sizeWidth : 0)
-        keys = StoreLayout(logs, in: rest.dropFirst(sizes.count)).columns
+        func keys(after width: Int) -> [StoreLayout.Column] { StoreLayout(logs, in: rest.dropFirst(width)).columns }
+        var width = hasSizes ? sizeWidth : 0
+        // Beside all keys, their number isn't shown, so the title's width is enough.
+        let titleWidth = Pane.store.title.count + 1
+        let lacksKeys = hasSizes && !logs.isSteady && keys(after: width).count < logs.keys.count
+        if lacksKeys, keys(after: titleWidth).count == logs.keys.count { width = titleWidth }
+        sizes = rest.prefix(width)
+        self.keys = keys(after: width)
     }
 
     func draw(rowHeight: Int, on canvas: inout Canvas) {
         drawHeading(on: &canvas)
-        for (offset, log) in logs.rows.enumerated() { draw(log, at: area.row + 1 + offset * rowHeight, on: &canvas) }
+        for (offset, log) in logs.rows.enumerated() {
+            let row = area.row + 1 + offset * rowHeight
+            draw(log, at: row, hasRowBelow: rowHeight > 1 && area.rows.contains(row + 1), on: &canvas)
+        }
     }
 
     func drawHeading(on canvas: inout Canvas) {
@@ -44,7 +53,7 @@ struct StorePainter {
         }
     }
 
-    func draw(_ log: Picture.Row, at row: Int, on canvas: inout Canvas) {
+    func draw(_ log: Picture.Row, at row: Int, hasRowBelow: Bool = false, on canvas: inout Canvas) {
         guard let store = log.store else {
             canvas.write(log.missingStoreText, row: row, column: sizes.lowerBound, style: .faint)
             return
@@ -65,7 +74,12 @@ struct StorePainter {
             canvas.write("stale", row: row, column: sizes.lowerBound)
             return
         }
-        drawNote(on: store, at: row, on: &canvas)
+        let end = keys.last?.columns.upperBound ?? area.column
+        if hasRowBelow, area.columns.upperBound - end < " (stale)".count {
+            canvas.writeRight("↑ stale", row: row + 1, before: area.columns.upperBound)
+        } else {
+            drawNote(on: store, at: row, on: &canvas)
+        }
     }
 
     /// Marks a stale store in a pane without a column for notes. The note may hide values, but none that is behind, and

@@ -32,11 +32,12 @@ extension String {
     }
 
     /// Returns the text with `\xHH` for the characters that a terminal drops or combines, if a neighbour would
-    /// otherwise look the same. Emoji with different skin tones are an example.
+    /// otherwise look the same, or nothing would be seen. Emoji with different skin tones are an example.
     package func spelledOut(among neighbours: [String]) -> String {
         guard !Glyph.isExact(self) else { return self }
         let look = visibleText
-        return neighbours.contains { !$0.utf8.elementsEqual(utf8) && $0.visibleText == look } ? spelledOut : self
+        let hasTwin = neighbours.contains { !$0.utf8.elementsEqual(utf8) && $0.visibleText == look }
+        return hasTwin || look.isEmpty ? spelledOut : self
     }
 
     /// Returns the texts as the screen shows them beside each other.

@@ -98,7 +98,7 @@ package struct StoreComparison {
         let others = newest?.keys(limit: StoreComparison.columnsMax / 2) ?? []
         let keys = first + others.filter { !first.contains($0) }
         let columns = keys.enumerated().map { place, key in
-            let value = place < first.count ? Word.shown((newest?[key] ?? []).abridged) : ""
+            let value = place < first.count ? Word.shown((newest?[key] ?? []).excerpt()) : ""
             return Picture.StoreKey(name: name(of: key), firstValue: value, rank: place)
         }
         return (keys, columns)
@@ -122,9 +122,8 @@ package struct StoreComparison {
         guard node.isRunning, let newest else { return nil }
         let values = keys.map { key in
             // A value that looks like a sign is in quotes.
-            let shown = node.store[key].map { Word.shown($0.abridged) }.map {
-                ["?", "–", "…"].contains($0) ? "\"\($0)\"" : $0
-            }
+            let value = node.store[key]?.excerpt(beside: ([newest] + others).compactMap { $0[key] })
+            let shown = value.map(Word.shown).map { $0 == "?" || $0 == "–" ? "\"\($0)\"" : $0 }
             let text = shown ?? (node.store.knows(key) ? "–" : "?")
             return Picture.Value(text: text, isBehind: node.store.differs(from: newest, in: key))
         }

@@ -90,7 +90,7 @@ struct EnlargedStore: View {
         guard clusterState.isDerived else {
             return clusterState.nodes.map { ($0, stores.store(of: $0, keys: keys)?.values) }
         }
-        let texts = keys.map { Word.shown((clusterState.clientStore[$0] ?? []).abridged) }
+        let texts = keys.map { Word.shown((clusterState.clientStore[$0] ?? []).excerpt()) }
         return [(nil, texts.map { Picture.Value(text: $0, isBehind: false) })]
     }
 

@@ -18,8 +18,7 @@ package struct KeyList {
     init(_ keys: [Bytes], at position: KeyListPosition, pageLength: Int) {
         self.position = position
         self.pageLength = pageLength
-        let wanted = KeyList.wantedBytes(for: position.filter)
-        all = wanted.isEmpty ? keys : keys.filter { KeyList.contains(wanted, in: $0) }
+        all = position.filter.isEmpty ? keys : keys.filter(KeyPattern(position.filter).matches)
         var earlier = Smallest(2 * pageLength) { $1.lexicographicallyPrecedes($0) }
         var later = Smallest(2 * pageLength) { $0.lexicographicallyPrecedes($1) }
         for key in all { key.lexicographicallyPrecedes(position.first) ? earlier.add(key) : later.add(key) }
@@ -55,16 +54,23 @@ package struct KeyList {
         next.chosen = near[max(0, min(chosen + step, near.count - 1))]
         return next
     }
+}
 
-    /// Stars at the ends are dropped, so that `user*` works as it does after `keys`.
-    private static func wantedBytes(for filter: String) -> Bytes {
+/// A part of a key, in which the case of ASCII letters doesn't matter. `user*` is a prefix, as it is after `keys`.
+private struct KeyPattern {
+    private let wanted: Bytes
+    private let isPrefix: Bool
+
+    init(_ text: String) {
         let star = UInt8(ascii: "*")
-        return filter.utf8.drop { $0 == star }.reversed().drop { $0 == star }.reversed().map(lowercased)
+        wanted = text.utf8.drop { $0 == star }.reversed().drop { $0 == star }.reversed().map(KeyPattern.lowercased)
+        isPrefix = text.utf8.last == star && text.utf8.first != star
     }
 
-    private static func contains(_ wanted: Bytes, in key: Bytes) -> Bool {
-        key.indices.dropLast(wanted.count - 1).contains { start in
-            wanted.indices.allSatisfy { lowercased(key[start + $0]) == wanted[$0] }
+    func matches(_ key: Bytes) -> Bool {
+        guard key.count >= wanted.count else { return false }
+        return (0...(isPrefix ? 0 : key.count - wanted.count)).contains { start in
+            wanted.indices.allSatisfy { KeyPattern.lowercased(key[start + $0]) == wanted[$0] }
         }
     }
 

@@ -4,7 +4,7 @@ import RaftEvents
 extension Token {
     /// Splits a line into words.
     static func all(in line: String) throws(ScriptError) -> [Token] {
-        let reader = try LineReader(line, .strict)
+        let reader = try Tokenizer(line, .strict)
         if let flaw = reader.flaw { throw flaw }
         return reader.tokens
     }
@@ -14,7 +14,7 @@ extension Token {
 /// starts a message's number.
 ///
 /// It reads Unicode scalars, not characters: a combining mark after a quote must not hide the quote.
-struct LineReader {
+struct Tokenizer {
     /// The rules for quotes. The later ones count only for a line that is invalid by the earlier ones, because released
     /// versions read their signs as text.
     enum Quoting: Int, Comparable {
@@ -22,7 +22,7 @@ struct LineReader {
         case strict
         /// Single quotes enclose text, too.
         case singleQuotes
-        /// A JSON object or array is one word, too, and `|` is a letter.
+        /// A JSON object or array is one word, too, `|` is a letter, and so is the `#` of `#ff0000`.
         case data
 
         static func < (one: Quoting, other: Quoting) -> Bool { one.rawValue < other.rawValue }
@@ -43,15 +43,15 @@ struct LineReader {
     private static let strayQuote = #"a quote must start a word: put the whole text in quotes, and write \" inside"#
 
     init(_ line: String, _ quoting: Quoting) throws(ScriptError) {
-        guard line.utf8.count <= LineReader.lineBytesMax else {
-            throw ScriptError("a line has at most \(LineReader.lineBytesMax >> 20) MiB: shorten it", column: 1)
+        guard line.utf8.count <= Tokenizer.lineBytesMax else {
+            throw ScriptError("a line has at most \(Tokenizer.lineBytesMax >> 20) MiB: shorten it", column: 1)
         }
         scalars = Array(line.unicodeScalars)
         self.quoting = quoting
         while let token = try next() {
-            guard tokens.count < LineReader.wordsMax else {
+            guard tokens.count < Tokenizer.wordsMax else {
                 throw flaw
-                    ?? ScriptError("a line has at most \(LineReader.wordsMax) words: shorten it", column: token.column)
+                    ?? ScriptError("a line has at most \(Tokenizer.wordsMax) words: shorten it", column: token.column)
             }
             tokens.append(token)
         }
@@ -63,7 +63,8 @@ struct LineReader {
         let start = index
         if flaw == nil {
             let namesMessage = isNumberNext && MessageAction(rawValue: tokens.last?.name ?? "") != nil
-            guard scalars[index] != "#" || namesMessage else { return nil }
+            let beginsWord = quoting == .data && !endsWord(at: index + 1)
+            guard scalars[index] != "#" || namesMessage || beginsWord else { return nil }
             do { return try word() } catch {
                 // Without a closing quote, the end of the text is unknown.
                 guard error.column > start + 1 else { throw error }
@@ -96,7 +97,7 @@ struct LineReader {
             mayHaveJSON = false
         }
         while !endsWord(at: index) {
-            guard scalars[index] != "\"" else { throw ScriptError(LineReader.strayQuote, column: index + 1) }
+            guard scalars[index] != "\"" else { throw ScriptError(Tokenizer.strayQuote, column: index + 1) }
             index += 1
         }
         return token(from: start)
@@ -108,7 +109,7 @@ struct LineReader {
 
     private func token(from start: Int, isQuoted: Bool = false) -> Token {
         Token(
-            bytes: LineReader.bytes(of: scalars[start..<index]), column: start + 1, end: index + 1, isQuoted: isQuoted)
+            bytes: Tokenizer.bytes(of: scalars[start..<index]), column: start + 1, end: index + 1, isQuoted: isQuoted)
     }
 
     /// The index after the bracket that closes the one at ``index``; `nil` if the word isn't such a pair. Brackets in
@@ -165,7 +166,7 @@ struct LineReader {
         case "n": return Bytes("\n".utf8)
         case "t": return Bytes("\t".utf8)
         case "x":
-            let digits = String(decoding: LineReader.bytes(of: scalars.dropFirst(index).prefix(2)), as: UTF8.self)
+            let digits = String(decoding: Tokenizer.bytes(of: scalars.dropFirst(index).prefix(2)), as: UTF8.self)
             guard digits.count == 2, let byte = UInt8(digits, radix: 16) else {
                 throw ScriptError("\\x needs two hexadecimal digits", column: start + 1)
             }
