@@ -314,7 +314,7 @@ await on(laptop, '#v1', "after a reload in typed logs, Back leads to the user's 
   await seesStored(tab, 'mine', 7)
 })
 
-await on(phone, '#v1', 'long keys look different, a lock has one holder, and a tap shows a whole value', async tab => {
+await on(phone, '#v1', 'long keys look different, a lock has one holder, and the enlarged store leads to a whole value', async tab => {
   await tab.sees(/★ LEADER/)
   const lines = ['set user:1001:notification_settings {"mail": true}', 'set user:1002:notification_settings on', 'setnx lock alice']
   for (const line of lines) await tab.press(...`:${line}`, 'Enter')

@@ -171,6 +171,16 @@ struct StorePaneTests {
             "\(session.screen)")
     }
 
+    @Test("a click on a row of the enlarged pane opens its key")
+    func click() throws {
+        let session = start()
+        session.command("set a 1", "set b 2")
+        enlarge(in: session)
+        let area = try #require(BodyView(session.model.moment).picture.layout.inside(.store))
+        session.press(.mouse(Mouse(.press, row: area.row + 2, column: area.column + 12)))
+        #expect(session.model.overlays.top?.traits.page == .key(Bytes("b".utf8)))
+    }
+
     @Test("store separates nodes whose difference is beyond the first keys, and names that key")
     func storeCommand() {
         let session = start()
