@@ -74,7 +74,7 @@ struct LockTests {
         return audit.firstFinding?.property
     }
 
-    @Test("one client gets the lock, its retry says so, and all others learn its name")
+    @Test("one client gets the lock, its retry says so, and all others learn its name", .long)
     func race() throws {
         var unawareWinners = 0
         for seed in Effort.rounds(40, thorough: 1_000) {

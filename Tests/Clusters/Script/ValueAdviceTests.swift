@@ -72,7 +72,8 @@ struct ValueAdviceTests {
             "ｓｅｔ", "e\u{301}",
         ]
         var proposals = 0
-        for _ in Effort.rounds(3_000, thorough: 100_000) {
+        let rounds = Effort.rounds(3_000, thorough: 100_000)
+        for _ in rounds {
             let start = ["set k", "n2 set k", "n2", "setnx", "when leader do set k"][Int(random.below(5))]
             let line = (0..<random.below(6)).reduce(start) { line, _ in
                 line + " " + words[Int(random.below(UInt64(words.count)))]
@@ -81,7 +82,7 @@ struct ValueAdviceTests {
             proposals += 1
             #expect(error(String(proposal)) == nil, "\(line)")
         }
-        #expect(proposals > 300 && error("n2 set k") == "a value is missing")
+        #expect(proposals > rounds.count / 10 && error("n2 set k") == "a value is missing")
     }
 
     @Test("JSON needs no quotes, wherever a value goes")
