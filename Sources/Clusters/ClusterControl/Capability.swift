@@ -48,6 +48,9 @@ package enum Capability: Hashable, Sendable, CaseIterable {
     case reset
     /// A branch from an earlier moment can replace the cluster, because its nodes are simulated, too.
     case goingBack
+
+    /// True if the commands that need it are requests of clients.
+    package var isCall: Bool { self == .calls || self == .setIfAbsent }
 }
 
 extension Cluster {

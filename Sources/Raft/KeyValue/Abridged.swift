@@ -10,12 +10,19 @@ extension Bytes {
     /// look the same with a probability of 2⁻⁶⁴.
     package var abridged: Bytes {
         guard count > Bytes.unabridgedMax else { return self }
-        // Don't cut within a UTF-8 character, which has at most three bytes after its first.
-        var end = Bytes.unabridgedMax
-        while end > Bytes.unabridgedMax - 3, self[end] & 0xc0 == 0x80 { end -= 1 }
+        let end = startOfScalar(at: Bytes.unabridgedMax)
         let digits = String(digest, radix: 16)
         let zeros = String(repeating: "0", count: 16 - digits.count)
         return prefix(end) + Bytes("…[\(count) bytes, \(zeros)\(digits)]".utf8)
+    }
+
+    /// Returns the last position up to `place` at which a cut doesn't split a UTF-8 character. A character has at most
+    /// three bytes after its first.
+    package func startOfScalar(at place: Int) -> Int {
+        guard place < count else { return count }
+        var start = Swift.max(0, place)
+        while start > Swift.max(0, place - 3), self[start] & 0xc0 == 0x80 { start -= 1 }
+        return start
     }
 
     /// The longest value that a dashboard keeps whole, in bytes. A line at its prompt is shorter.

@@ -33,9 +33,6 @@ package enum CommandName: String, Hashable, Sendable, CaseIterable {
         case preparesNodes
     }
 
-    /// True if the commands are requests of clients.
-    package var isCall: Bool { [.set, .setnx, .get, .del, .incr, .cas, .keys].contains(self) }
-
     package var traits: Set<Trait> {
         switch self {
         case .kill, .power, .wipe: [.mayHarm, .stopsNodes]
@@ -57,8 +54,7 @@ package enum CommandName: String, Hashable, Sendable, CaseIterable {
         case .freeze, .thaw, .speed: [.changesClock]
         case .rule, .option: [.preparesNodes]
         case .set, .setnx, .get, .del, .incr, .cas, .keys, .load, .resume, .snapshot, .noop, .deliver, .duplicate,
-            .step,
-            .compact, .defragment:
+            .step, .compact, .defragment:
             []
         }
     }

@@ -69,15 +69,9 @@ package struct StoreState: Hashable, Sendable {
     /// Returns the first `limit` of ``someKeys`` in ascending order.
     package func keys(limit: Int = .max) -> [Bytes] {
         guard limit < known.count else { return someKeys.sorted { $0.lexicographicallyPrecedes($1) } }
-        // The smallest keys so far, in order. Most keys are larger than all of these and are skipped.
-        var smallest: [Bytes] = []
-        for key in someKeys {
-            if smallest.count == limit, let last = smallest.last, !key.lexicographicallyPrecedes(last) { continue }
-            let index = smallest.firstIndex { key.lexicographicallyPrecedes($0) } ?? smallest.endIndex
-            smallest.insert(key, at: index)
-            if smallest.count > limit { smallest.removeLast() }
-        }
-        return smallest
+        var first = FirstKeys(limit) { $0.lexicographicallyPrecedes($1) }
+        for key in someKeys { first.add(key) }
+        return first.sorted
     }
 
     /// Adds what a node's full state reveals.

@@ -28,7 +28,8 @@ extension NetworkPainter {
             guard let best = touching ?? best(by: { freePlace(for: $0, near: card) }) else { continue }
             var place = best.rect
             for line in best.lines {
-                // The end of a write has the value, which tells two clients apart. That of a read has only its mode.
+                // A write's tag keeps its end, because the value there distinguishes two clients.
+                // A read's tag keeps its beginning, because the key matters more than the mode.
                 let line = client.isRead ? line : line.abbreviated(to: best.rect.size.columns)
                 write(line.centred(in: best.rect.size.columns), at: place.takeTop(1), style: .plain.reversed)
             }

@@ -11,7 +11,7 @@ extension JSON {
     /// The most letters of a key or a value, and of an entry.
     private static let storeLettersMax = 13
     private static let entryLettersMax = 16
-    /// The number of the last entries that are told apart. A table has no room for the words of more.
+    /// The number of newest entries with which an abbreviation is compared. A browser rarely shows the words of more.
     private static let comparedEntriesMax = 8
 
     /// - Parameter cards: The card of each row.

@@ -31,8 +31,8 @@ extension Glyph {
         return Array(text.utf8).split(separator: UInt8(ascii: " ")).map { String(decoding: $0, as: UTF8.self) }
     }
 
-    /// Returns a word in pieces of at most `columns`.
-    private static func pieces(of word: String, columns: Int) -> [String] {
+    /// Returns a word in pieces of at most `columns`. Spaces count as letters.
+    package static func pieces(of word: String, columns: Int) -> [String] {
         var pieces = [""]
         var taken = 0
         for glyph in all(in: word) {

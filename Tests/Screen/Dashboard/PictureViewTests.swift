@@ -91,7 +91,7 @@ struct PictureViewTests {
         #expect(firstLine(stage).contains("no majority"))
     }
 
-    @Test("a pane says when it leaves out nodes, and marks a key that it cuts")
+    @Test("a pane says when it leaves out nodes, and marks a key and a value that it cuts")
     func cuts() {
         var stage = Stage(9, rows: 12, columns: 40)
         stage.act { $0.elect(NodeID(1)) }
@@ -102,7 +102,7 @@ struct PictureViewTests {
         stage.press(.tab)
         #expect(stage.screen.contains(/… \d more: .*n9/), "\(stage.screen)")
         stage.press(.tab)
-        #expect(stage.screen.contains(/k+…k+/) && stage.screen.contains("n9"), "\(stage.screen)")
+        #expect(stage.screen.contains(/k+…k+ +5…/) && stage.screen.contains("n9"), "\(stage.screen)")
     }
 
     @Test("a stale read keeps its mark after later reads")

@@ -110,7 +110,7 @@ struct PaneTests {
     func longKey() {
         session.command("set customer:1005 5")
         session.wait(1)
-        #expect(["1005\n", "keys 5"].allSatisfy(session.screen.contains), "\(session.screen)")
+        #expect(["…1005\n", "keys 5"].allSatisfy(session.screen.contains), "\(session.screen)")
     }
 
     @Test("a long answer in the console says how many logs it covers", arguments: [(80, 24), (40, 12)])

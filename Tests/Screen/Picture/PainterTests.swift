@@ -90,8 +90,8 @@ struct PainterTests {
         var session = try Session.led(nodes: 3)
         try session.run("hold 2>1 3>1", "set y 7 via 1", "hold 1>2 1>3", "release 2>1")
         let text = self.text(session.picture, 80, 15)
-        #expect(text.contains(/n1 ★ .*▐ *t1 y←7 *▌ +3 │ +1 +7/), "\(text)")
-        #expect(text.contains(/n2 .*\[ *t1 y←7 *\] +2 │stale  1 +–\n/), "\(text)")
+        #expect(text.contains(/n1 ★ .*▐ *t1 y←7 *▌ +3 │ +1   7/), "\(text)")
+        #expect(text.contains(/n2 .*\[ *t1 y←7 *\] +2 │stale  1   –\n/), "\(text)")
     }
 
     @Test("in a long log, the newest entry and the beginning of a conflict keep their words")

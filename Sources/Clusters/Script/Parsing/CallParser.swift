@@ -11,9 +11,7 @@ extension LineParser {
         let words = rest
         let isOneWord = words.count == 1 || words.count > 1 && words[1].beginsSuffix
         guard isOneWord, !words[0].hasStrayQuote else { throw errorInValue(of: key, ifAbsent: ifAbsent) }
-        let value = try bytes("a value")
-        return try call(
-            .write(ifAbsent ? .setIfAbsent(key: key.bytes, value: value) : .set(key: key.bytes, value: value)))
+        return try call(.set(key.bytes, to: bytes("a value"), ifAbsent: ifAbsent))
     }
 
     mutating func compareAndSet() throws(ScriptError) -> Operation {
@@ -87,6 +85,10 @@ extension Token {
 }
 
 extension Request {
+    static func set(_ key: Bytes, to value: Bytes, ifAbsent: Bool) -> Request {
+        .write(ifAbsent ? .setIfAbsent(key: key, value: value) : .set(key: key, value: value))
+    }
+
     /// The request with the option `nx`; `nil` if it has no such option.
     fileprivate var ifAbsent: Request? {
         switch self {

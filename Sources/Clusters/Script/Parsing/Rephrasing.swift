@@ -25,7 +25,7 @@ struct Rephrasing {
         guard let first = words.first else { return [Token("help", at: 1)] }
         var line = Rephrasing(name: first, arguments: Array(words.dropFirst()), knowsLaterWords: knowsLaterWords)
         line.rename()
-        if CommandName(rawValue: line.name.name)?.isCall == true {
+        if CommandName(rawValue: line.name.name)?.capability.isCall == true {
             line.rephraseCall()
             if line.subtracts { try line.negateAmount() }
         } else if CommandName(rawValue: line.name.name) != nil || ["status", "log"].contains(line.name.name) {
@@ -44,7 +44,7 @@ struct Rephrasing {
             let node = name
             name = arguments.removeFirst()
             rename()
-            let isCall = CommandName(rawValue: name.name)?.isCall == true
+            let isCall = CommandName(rawValue: name.name)?.capability.isCall == true
             arguments += isCall ? [Token("via", at: node.column), node] : [node]
             return
         }

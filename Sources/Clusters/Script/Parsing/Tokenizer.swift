@@ -17,15 +17,13 @@ extension Token {
 struct Tokenizer {
     /// The rules for quotes. The later ones count only for a line that is invalid by the earlier ones, because released
     /// versions read their signs as text.
-    enum Quoting: Int, Comparable {
+    enum Quoting: Comparable {
         /// Only double quotes enclose text, and `|` is a word by itself.
         case strict
         /// Single quotes enclose text, too.
         case singleQuotes
         /// A JSON object or array is one word, too, `|` is a letter, and so is the `#` of `#ff0000`.
         case data
-
-        static func < (one: Quoting, other: Quoting) -> Bool { one.rawValue < other.rawValue }
     }
 
     let scalars: [Unicode.Scalar]
@@ -62,9 +60,7 @@ struct Tokenizer {
         guard index < scalars.count else { return nil }
         let start = index
         if flaw == nil {
-            let namesMessage = isNumberNext && MessageAction(rawValue: tokens.last?.name ?? "") != nil
-            let beginsWord = quoting == .data && !endsWord(at: index + 1)
-            guard scalars[index] != "#" || namesMessage || beginsWord else { return nil }
+            guard !isAtComment else { return nil }
             do { return try word() } catch {
                 // Without a closing quote, the end of the text is unknown.
                 guard error.column > start + 1 else { throw error }
@@ -73,6 +69,13 @@ struct Tokenizer {
         }
         index = scalars[start...].firstIndex { $0.properties.isWhitespace } ?? scalars.count
         return token(from: start)
+    }
+
+    private var isAtComment: Bool {
+        guard scalars[index] == "#" else { return false }
+        let namesMessage = isNumberNext && MessageAction(rawValue: tokens.last?.name ?? "") != nil
+        let beginsWord = quoting == .data && !endsWord(at: index + 1)
+        return !namesMessage && !beginsWord
     }
 
     private mutating func word() throws(ScriptError) -> Token {

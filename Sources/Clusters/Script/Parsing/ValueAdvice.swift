@@ -29,7 +29,7 @@ extension LineParser {
         if words.contains(where: { $0.hasStrayQuote }) { value = value.withoutFailedQuoting }
         var parser = skipping(suffixStart)
         do {
-            let command = try parser.call(.write(write(value, to: key, ifAbsent: ifAbsent)))
+            let command = try parser.call(.set(key.bytes, to: Bytes(value.utf8), ifAbsent: ifAbsent))
             guard let flaw else {
                 return proposal(of: command, because: "a value with spaces needs quotes", column: skipping(1).column)
             }
@@ -76,11 +76,6 @@ extension LineParser {
         }
         let isTyped = text(in: word.column..<word.end).lowercased() == "via"
         return node.isNode && (isTyped || node.name.hasPrefix("n"))
-    }
-
-    private func write(_ value: String, to key: Token, ifAbsent: Bool) -> Operation {
-        ifAbsent
-            ? .setIfAbsent(key: key.bytes, value: Bytes(value.utf8)) : .set(key: key.bytes, value: Bytes(value.utf8))
     }
 
     private func proposal(of command: ClientCommand, because reason: String, column: Int) -> ScriptError {

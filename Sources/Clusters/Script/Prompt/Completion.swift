@@ -17,7 +17,7 @@ package struct Completion: Hashable, Sendable {
         let before = words.dropLast().filter { !$0.isEmpty }
         let prefix = typed
         let name = before.count == 1 ? CommandName(rawValue: Vocabulary.name(of: before[0])) : nil
-        guard name?.isCall != true || name == .keys else {
+        guard name?.capability.isCall != true || name == .keys else {
             let keys = Completion.keys(beginningWith: prefix, in: clusterState)
             candidates = keys == [prefix] ? [] : keys
             return

@@ -61,7 +61,7 @@ struct ShowHelp: ParsableCommand {
         }
         let name = entryNames.contains(name) ? name : Catalogue.entry(for: name)?.names.first ?? name
         let found = groupsOfNames.compactMap { group in group.filtered { $0.names.contains(name) } }
-        let isOfClient = CommandName(rawValue: name)?.isCall == true
+        let isOfClient = CommandName(rawValue: name)?.capability.isCall == true
         return isOfClient ? found + [Catalogue.suffixes] : found
     }
 

@@ -30,9 +30,11 @@ extension Action {
             does:
                 "Filter the events, or the keys of the enlarged Store. !prints hides what nodes print; Esc shows all again."
         ) {
-            if $0.moment.listsKeys { return $0.overlays.show(KeyFilter(LineEditor($0.run.viewport.keyList.filter))) }
+            if $0.moment.listsKeys {
+                return $0.overlays.show(PaneFilter(of: .keys, LineEditor($0.run.viewport.keyList.filter)))
+            }
             $0.run.viewport.focus = .history
-            $0.overlays.show(EventFilter(LineEditor($0.run.viewport.filter)))
+            $0.overlays.show(PaneFilter(of: .events, LineEditor($0.run.viewport.filter)))
         }
         .label(.bar) { $0.isPast ? "filter" : nil },
         Action(

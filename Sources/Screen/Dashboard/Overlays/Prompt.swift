@@ -133,8 +133,7 @@ struct Prompt: Sendable {
             text.append((" ", .plain))
         }
         // The words after a call are for later, when its arguments are known.
-        let isCall = entry?.capability == .calls || entry?.capability == .setIfAbsent
-        let isEarly = isCall && self.candidates.isEmpty && candidates.contains("via")
+        let isEarly = entry?.capability?.isCall == true && self.candidates.isEmpty && candidates.contains("via")
         guard !candidates.isEmpty, !isEarly else {
             return text + [(entry.map { " " + $0.sentence } ?? "Enter: run, Esc: cancel", .faint)]
         }

@@ -63,7 +63,7 @@ package struct Presentation: Sendable {
         lenses = script.lenses
         for case .question(let question, _) in allSlides where !question.commands.isEmpty { promises = Promises() }
         hasCalls = script.statements.contains { statement in
-            if case .command(let command) = statement.kind { command.name.isCall } else { false }
+            if case .command(let command) = statement.kind { command.capability.isCall } else { false }
         }
     }
 

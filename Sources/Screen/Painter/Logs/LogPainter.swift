@@ -7,8 +7,16 @@ struct LogPainter {
     let logs: Picture.Logs
     let layout: LogLayout
     let box: BoxPainter
-    /// The commands in other tables of the screen. Abbreviated entries must differ from these, too.
-    var otherCommands: [String] = []
+    /// The commands on the screen. Abbreviated entries must differ from them.
+    private let commands: [String]
+
+    /// - Parameter otherCommands: The commands in the screen's other tables.
+    init(logs: Picture.Logs, layout: LogLayout, box: BoxPainter, otherCommands: [String] = []) {
+        self.logs = logs
+        self.layout = layout
+        self.box = box
+        commands = logs.commands(at: layout.slots.filter { $0.hasWords }.map { $0.places.lowerBound }) + otherCommands
+    }
 
     /// Draws the indices. A bar runs through those that are committed in the cluster.
     func drawHeading(row: Int, on canvas: inout Canvas) {
@@ -84,8 +92,7 @@ struct LogPainter {
         let fits = entry.kind != .blank || entry.words.width + entry.terms.count + 3 <= slot.columns.count
         var words = slot.hasWords && fits ? entry.words : ""
         if entry.kind == .command, !words.isEmpty {
-            let commands = logs.commands(at: layout.slots.filter { $0.hasWords }.map { $0.places.lowerBound })
-            words = words.abbreviated(to: slot.columns.count - entry.terms.count - 3, among: commands + otherCommands)
+            words = words.abbreviated(to: slot.columns.count - entry.terms.count - 3, among: commands)
         }
         box.draw(
             entry.terms, words, look, entry.isAtFault ? .red : hue, at: Rect(row: row, columns: slot.columns),

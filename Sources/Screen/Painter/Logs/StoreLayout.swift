@@ -30,8 +30,7 @@ package struct StoreLayout {
         // The last column needs no gap.
         var free = area.count + 1
         for (place, key) in logs.keys.enumerated() {
-            let values = logs.values(at: place)
-            let now = values.reduce(0) { max($0, $1.spelledOut(among: values).width) }
+            let now = logs.values(at: place).widthSideBySide
             let usual = max(least, key.name.spelledOut(among: names).width, key.firstValue.width)
             let claim = min(max(min(usual, claimMax), min(now, StoreLayout.legibleWidth)), area.count)
             guard claim < free else { break }
@@ -39,11 +38,9 @@ package struct StoreLayout {
             free -= claim + 1
         }
         keys.sort { logs.keys[$0.place].rank < logs.keys[$1.place].rank }
-        while free > 0,
-            let narrowest = keys.indices.filter({ keys[$0].width < keys[$0].usual }).min(by: {
-                keys[$0].width < keys[$1].width
-            })
-        {
+        while free > 0 {
+            let cramped = keys.indices.filter { keys[$0].width < keys[$0].usual }
+            guard let narrowest = cramped.min(by: { keys[$0].width < keys[$1].width }) else { break }
             keys[narrowest].width += 1
             free -= 1
         }

@@ -19,14 +19,16 @@ struct StorePainter {
         let sizeWidth =
             logs.isSteady ? "1000 behind ".count : stores.reduce("2 keys".count) { max($0, $1.size.count) } + 1
         let hasSizes = logs.keys.isEmpty || logs.isSteady || !isFramed && rest.count >= sizeWidth + 3
-        func keys(after width: Int) -> [StoreLayout.Column] { StoreLayout(logs, in: rest.dropFirst(width)).columns }
         var width = hasSizes ? sizeWidth : 0
-        // Beside all keys, their number isn't shown, so the title's width is enough.
-        let titleWidth = Pane.store.title.count + 1
-        let lacksKeys = hasSizes && !logs.isSteady && keys(after: width).count < logs.keys.count
-        if lacksKeys, keys(after: titleWidth).count == logs.keys.count { width = titleWidth }
+        var keys = StoreLayout(logs, in: rest.dropFirst(width)).columns
+        if hasSizes, !logs.isSteady, keys.count < logs.keys.count {
+            // The pane omits the number of keys if all keys fit. The notes then need only the title's width.
+            let titleWidth = Pane.store.title.count + 1
+            let more = StoreLayout(logs, in: rest.dropFirst(titleWidth)).columns
+            if more.count == logs.keys.count { (width, keys) = (titleWidth, more) }
+        }
         sizes = rest.prefix(width)
-        self.keys = keys(after: width)
+        self.keys = keys
     }
 
     func draw(rowHeight: Int, on canvas: inout Canvas) {

@@ -66,12 +66,16 @@ extension String {
         let bytes = Array(utf8)
         var offsets: Set<Int> = []
         for text in texts where !text.utf8.elementsEqual(bytes) {
-            var offset = Swift.min(zip(bytes, text.utf8).prefix { $0 == $1 }.count, bytes.count - 1)
-            while offset > 0, bytes[offset] & 0xc0 == 0x80 { offset -= 1 }
-            offsets.insert(offset)
+            let common = zip(bytes, text.utf8).prefix { $0 == $1 }.count
+            offsets.insert(bytes.startOfScalar(at: Swift.min(common, bytes.count - 1)))
         }
         return offsets.sorted(by: >).map { Glyph.all(in: String(decoding: bytes.prefix($0), as: UTF8.self)).count }
     }
+}
+
+extension [String] {
+    /// The columns that the widest text needs beside the others, without an abbreviation.
+    package var widthSideBySide: Int { reduce(0) { Swift.max($0, $1.spelledOut(among: self).width) } }
 }
 
 /// A choice of a text's glyphs that fits into a cell.

@@ -6,10 +6,10 @@ extension Bytes {
 
     /// Returns what a cell may need of a long value: its beginning, its end, and the parts in which it first differs from
     /// each of `others`. Measuring whole values for each drawing would be too slow.
-    package func excerpt(beside others: [Bytes] = []) -> Bytes {
+    package func excerpt(beside others: @autoclosure () -> [Bytes] = []) -> Bytes {
         let reach = Bytes.excerptReach
         guard count > 4 * reach else { return self }
-        let differences = others.filter { $0 != self }.map { zip(self, $0).prefix { $0 == $1 }.count }
+        let differences = others().filter { $0 != self }.map { zip(self, $0).prefix { $0 == $1 }.count }
         var excerpt = Bytes()
         var end = 0
         for place in ([0, count] + differences).sorted() {
@@ -19,11 +19,5 @@ extension Bytes {
             excerpt += self[start..<end]
         }
         return excerpt
-    }
-
-    /// Returns the nearest position up to `place` that isn't within a UTF-8 sequence.
-    private func startOfScalar(at place: Int) -> Int {
-        guard place < count else { return count }
-        return (Swift.max(0, place - 3)...Swift.max(0, place)).last { self[$0] & 0xc0 != 0x80 } ?? Swift.max(0, place)
     }
 }

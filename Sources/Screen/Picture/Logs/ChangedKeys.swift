@@ -37,6 +37,7 @@ package struct ChangedKeys: Sendable {
         let old = store[key]
         guard old != applied.value else { return }
         latest = applied.index
+        if old != nil, keys.first == key { return }
         var origin = old.map { Origin(value: $0) } ?? Origin(index: applied.index, value: applied.value ?? [])
         if let place = keys.firstIndex(of: key) {
             keys.remove(at: place)

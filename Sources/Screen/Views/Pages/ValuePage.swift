@@ -40,17 +40,7 @@ struct ValuePage: View {
 
     /// Breaks the text wherever a line is full, so that it keeps all its spaces.
     private func wrapped(_ text: String, _ style: Style) -> [Page.Line] {
-        var lines = [""]
-        var width = 0
-        for glyph in Glyph.all(in: text) {
-            if width > 0, width + glyph.width > columns {
-                lines.append("")
-                width = 0
-            }
-            lines[lines.count - 1] += glyph.text
-            width += glyph.width
-        }
-        return lines.map { Page.Line($0, style) }
+        Glyph.pieces(of: text, columns: columns).map { Page.Line($0, style) }
     }
 }
 

@@ -46,10 +46,10 @@ struct EnlargedStore: View {
         let names = keys.map(stores.name)
         let columns = valueColumns(of: keys)
         let rows = keys.indices.map { row in columns.compactMap { $0.values?[row].text } }
-        let valueWidth = rows.reduce(0) { width, row in row.reduce(width) { max($0, $1.spelledOut(among: row).width) } }
+        let valueWidth = rows.reduce(0) { max($0, $1.widthSideBySide) }
         let wanted = max(valueWidth, EnlargedStore.valueWidthMin) + 1
         let nameMax = nameWidthMax(beside: columns.count, of: wanted)
-        let nameWidth = min(names.reduce(3) { max($0, $1.spelledOut(among: names).width) }, nameMax)
+        let nameWidth = min(max(3, names.widthSideBySide), nameMax)
         var rest = area
         let shortNames = names.map { $0.abbreviated(to: nameWidth, among: names) }
         let nameColumn = rest.takeLeft(nameWidth + 3)

@@ -19,8 +19,8 @@ package struct KeyList {
         self.position = position
         self.pageLength = pageLength
         all = position.filter.isEmpty ? keys : keys.filter(KeyPattern(position.filter).matches)
-        var earlier = Smallest(2 * pageLength) { $1.lexicographicallyPrecedes($0) }
-        var later = Smallest(2 * pageLength) { $0.lexicographicallyPrecedes($1) }
+        var earlier = FirstKeys(2 * pageLength) { $1.lexicographicallyPrecedes($0) }
+        var later = FirstKeys(2 * pageLength) { $0.lexicographicallyPrecedes($1) }
         for key in all { key.lexicographicallyPrecedes(position.first) ? earlier.add(key) : later.add(key) }
         let before = earlier.sorted
         near = before.reversed() + later.sorted
@@ -42,7 +42,7 @@ package struct KeyList {
         var next = KeyListPosition(filter: position.filter)
         guard let chosen, step >= -pageLength else { return next }
         guard step <= pageLength else {
-            var last = Smallest(pageLength) { $1.lexicographicallyPrecedes($0) }
+            var last = FirstKeys(pageLength) { $1.lexicographicallyPrecedes($0) }
             for key in all { last.add(key) }
             next.first = last.sorted.last ?? []
             next.chosen = last.sorted.first ?? []
@@ -76,31 +76,5 @@ private struct KeyPattern {
 
     private static func lowercased(_ byte: UInt8) -> UInt8 {
         (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) ? byte | 0x20 : byte
-    }
-}
-
-/// Collects the first keys of an order without sorting all of them.
-private struct Smallest {
-    private let limit: Int
-    private let precedes: (Bytes, Bytes) -> Bool
-    private var keys: [Bytes] = []
-    /// At least ``limit`` keys don't follow this one.
-    private var bound: Bytes?
-    private(set) var seen = 0
-
-    init(_ limit: Int, by precedes: @escaping (Bytes, Bytes) -> Bool) {
-        self.limit = limit
-        self.precedes = precedes
-    }
-
-    var sorted: [Bytes] { Array(keys.sorted(by: precedes).prefix(limit)) }
-
-    mutating func add(_ key: Bytes) {
-        seen += 1
-        if let bound, precedes(bound, key) { return }
-        keys.append(key)
-        guard keys.count > 2 * limit else { return }
-        keys = sorted
-        bound = keys.last
     }
 }
