@@ -37,7 +37,7 @@ struct EtcdLessons {
         try tmux.type("X", until: "You changed")
         try tmux.press("PageDown")
         try tmux.wait("the next step") {
-            $0.contains("Which write is committed?") && $0.contains("n2 ★ LEADER") && !$0.contains("✕ down")
+            $0.contains("Which is committed?") && $0.contains("n2 ★ LEADER") && !$0.contains("✕ down")
         }
     }
 
