@@ -49,9 +49,14 @@ package struct StatusTable: Hashable, Sendable {
         return all.reduce(into: []) { if !$0.contains($1.text) { $0.append($1.text) } }
             + unexplained.map { "\($0) doesn't count towards the leader's majority now: add its address to see why" }
             + ignored.subtracting(NodeSet(all.map(\.peer))).map {
-                "the leader doesn't count \($0) towards its majority: wait until \($0) has caught up, or else "
-                    + NodeProblem.remedy(for: $0)
+                "the leader doesn't count \($0) towards its majority: \(remedy(forIgnored: $0))"
             }
+    }
+
+    private func remedy(forIgnored node: NodeID) -> String {
+        hasFaults
+            ? "first undo the faults with raft-tui heal"
+            : "wait until \(node) has caught up, or else " + NodeProblem.remedy(for: node)
     }
 
     /// The nodes, or else their addresses, that are down or without a vote or a leader, report a fault or a problem, or
