@@ -140,7 +140,7 @@ package final class ProgramCluster: RunningCluster {
         case .load where hasPhones: CommandError("the logs of phones are too short for a load")
         case .clock where hasPhones || isSimulated, .calls, .faults, .messages, .load, .chaos, .reset: nil
         case .setIfAbsent: CommandError("the protocol of such nodes has no setnx: use cas")
-        case .members: CommandError("the protocol of such nodes has no changes of members")
+        case .members: CommandError("the protocol of such nodes can't change the members or transfer the leadership")
         case .powerCuts, .diskFaults, .preparedDisks: CommandError("the disks of such nodes can't be seen")
         case .snapshots: CommandError("the program decides when it takes snapshots")
         case .timers, .firstTimers, .timeouts: CommandError("the program's election timers can't be reached")
