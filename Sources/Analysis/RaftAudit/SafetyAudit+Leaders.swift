@@ -3,7 +3,8 @@ import RaftCore
 // Election Safety and Leader Completeness (paper §5.2, §5.4).
 
 extension SafetyAudit {
-    mutating func elect(_ node: NodeID, in term: Term) {
+    /// Records that a node leads a term, and checks that it is the only one.
+    mutating func lead(_ term: Term, by node: NodeID) {
         let server = servers[node]
         if let other = leaders[term], other.node != node || other.life != server.life {
             find(
@@ -12,6 +13,11 @@ extension SafetyAudit {
         latestLed = max(latestLed, term)
         forgetTerms(before: latestLed)
         leaders[term] = Leader(node: node, life: server.life, log: server.isLogKnown ? server.log : nil)
+    }
+
+    mutating func elect(_ node: NodeID, in term: Term) {
+        lead(term, by: node)
+        let server = servers[node]
         guard server.isLogKnown else { return verdict.unchecked += 1 }
         guard let index = missing(from: server.log, committedBefore: term), let known = committed[index] else { return }
         find(

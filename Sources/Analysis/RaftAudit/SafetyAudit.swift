@@ -130,6 +130,9 @@ struct SafetyAudit: Sendable {
         case .roleChanged(let change):
             servers[node].isLeader = change.role == .leader
             if change.role == .leader { elect(node, in: term) }
+        // Without this rule, a leader leads a later term although its role never changes.
+        case .skipped(let skipped) where skipped.rule == Rule.stepDownOnLaterTerm.name && servers[node].isLeader:
+            lead(term, by: node)
         case .appended(let appended): append(appended, to: node)
         case .truncated(let truncated): truncate(truncated, of: node)
         case .committed(let committed): commit(committed, on: node, in: term)
