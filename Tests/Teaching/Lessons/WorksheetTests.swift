@@ -41,8 +41,8 @@ struct WorksheetTests {
 
             Name:
 
-            1. The first sentence of this story is so long that it has to be wrapped, and so
-               it goes on here, \\*plainly\\*.
+            The first sentence of this story is so long that it has to be wrapped, and so it
+            goes on here, \\*plainly\\*.
 
             An entry is its term and what it writes. In parentheses: the node doesn't know
             it to be committed.

@@ -150,7 +150,6 @@ private struct Worksheet {
     var page = MarkdownPage()
     private let slides: [PaperSlide]
     private let isTest: Bool
-    private var sentences = 0
     private var questions = 0
     private var drawn: LogTable?
     /// Whether a question was asked about this cluster, so its logs may show the answer.
@@ -172,8 +171,7 @@ private struct Worksheet {
         if slide.isNewCluster { isAfterQuestion = false }
         switch slide.kind {
         case .say(let sentence) where questions == 0:
-            sentences += 1
-            page.add(sentence, after: "\(sentences). ")
+            page.add(sentence, after: "")
             draw(at: index)
         case .ask(let question) where question.isPrediction:
             draw(at: index)
