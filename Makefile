@@ -115,6 +115,7 @@ simulate: build ## run 10,000 simulated clusters with faults
 screenshots: setup-pictures build page ## update the README's pictures
 	@Tests/Tools/Screenshots/take.sh
 	@node Tests/Tools/Screenshots/browser.mjs
+	@node Tests/Tools/Screenshots/phones.mjs
 
 clean: ## delete all build output
 	@rm -rf .build .build-* raft-tui.html
