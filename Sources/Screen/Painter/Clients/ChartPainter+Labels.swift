@@ -50,7 +50,8 @@ extension ChartPainter {
             var forms = main.words
             if marks.count > 1 {
                 let joined = (0..<4).map { length in
-                    marks.map { $0.words[min(length, $0.words.count - 1)] }.joined(separator: ", ")
+                    let words = marks.map { $0.words[min(length, $0.words.count - 1)] }
+                    return Set(words).count == 1 ? words[0] : words.joined(separator: ", ")
                 }
                 forms = (marks.count > 3 ? [] : joined) + forms.suffix(1).map { "\($0) +\(marks.count - 1)" }
             }
