@@ -70,7 +70,7 @@ package enum RuleLine: String, Hashable, Sendable, CaseIterable {
             ("A node doesn't vote for a candidate with an older log", "§5.4.1", .electionRestriction)
         case .logMatching: ("A follower appends entries only if the previous entry matches", "§5.3", .logMatching)
         case .truncateOnConflict:
-            ("A follower removes an entry only if the leader's differs", "§5.3", .truncateOnlyOnConflict)
+            ("A follower removes entries only if one conflicts", "§5.3", .truncateOnlyOnConflict)
         case .truncateTail: ("A conflicting entry is removed with all entries after it", "§5.3", .truncateWholeTail)
         case .commitProven:
             ("A follower commits only entries known to match the leader's", "Figure 2", .commitOnlyProven)

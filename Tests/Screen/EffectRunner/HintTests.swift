@@ -84,6 +84,17 @@ struct HintTests {
         #expect(words.contains("Revive n3."))
     }
 
+    @Test("a student who cuts off the other rival first is led to a solution, and never told to use n1 as a voter")
+    func otherRival() {
+        open("exercise no-winner")
+        play("3ithh")
+        #expect(words.contains("Start an election at n5."), "\(session.screen)")
+        play("\n5thh")
+        #expect(words.contains("Heal the network."), "\(session.screen)")
+        play("\nH3t")
+        #expect(session.task?.isSolved == true)
+    }
+
     @Test("only G plays a solution, and only in an exercise")
     func solution() {
         open("exercise overwrite")
