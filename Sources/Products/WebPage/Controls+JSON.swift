@@ -12,10 +12,12 @@ extension Screen {
     /// Everything around the scene or the cells, in parts that `controls.js` shows.
     var controls: [(name: String, json: JSON)] {
         let (plan, notice) = (moment.plan, moment.run.notice)
+        let remarks = plan.remarks
         let lessons = plan.parts.map { part in
             JSON(fields: [
                 "name": JSON(part.name), "title": JSON(part.title), "isFinished": JSON(plan.isFinished(part)),
                 "chapter": JSON(part.chapter), "kind": JSON(part.kind.rawValue),
+                "remark": remarks[part.name].map { JSON($0) },
             ])
         }
         let questions = listedQuestions.map { questions, chosen in
@@ -34,6 +36,7 @@ extension Screen {
             ("lensButtons", JSON(buttons: isAnythingOpen ? [] : Surface.futures.buttons(at: moment))),
             ("status", status), ("questions", questions ?? .null), ("lessons", JSON(list: lessons)),
             ("chosenLesson", chosenLesson.map { JSON($0) } ?? .null), ("console", moment.hasConsole ? console : .null),
+            ("report", listedReport.map { JSON($0.report, chosen: $0.chosen) } ?? .null),
         ]
     }
 
@@ -90,6 +93,18 @@ extension JSON {
         self.init(fields: [
             "places": JSON(Ruler.places), "place": JSON(ruler.place), "bands": JSON(list: bands),
             "marks": JSON(list: marks),
+        ])
+    }
+}
+
+extension JSON {
+    fileprivate init(_ report: CourseReport, chosen: Int) {
+        let suggestions = report.suggestions.map {
+            JSON(fields: ["text": JSON($0.text), "reasons": JSON(strings: $0.reasons)])
+        }
+        self.init(fields: [
+            "title": JSON(report.title), "summary": JSON(report.summary), "suggestions": JSON(list: suggestions),
+            "chosen": JSON(chosen),
         ])
     }
 }

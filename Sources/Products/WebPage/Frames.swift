@@ -9,9 +9,10 @@ import WebPicture
 /// Encodes the screen for the browser: the scene or the terminal's cells, the buttons, and what a screen reader
 /// announces. A frame has only what has changed.
 struct Frames {
-    /// Text for the clipboard, and files to download. They go with the next frame.
+    /// Text for the clipboard, files to download, and lines of progress to store. They go with the next frame.
     var copied: String?
     var files: [(name: String, text: String)] = []
+    var progress: [String] = []
     private var wantsLink = false
     private var isStale = true
     private var cells = CellFrames()
@@ -69,6 +70,7 @@ struct Frames {
         wantsLink = false
         copied = nil
         files = []
+        progress = []
         return frame
     }
 
@@ -90,6 +92,7 @@ struct Frames {
             "lesson": screen.spokenLesson.map { JSON($0) }, "chosen": screen.chosenLine.map { JSON($0) },
             "work": bench.map { JSON($0.draft.text) }, "workProblem": bench?.problem.map { JSON($0) },
             "copied": copied.map { JSON($0) }, "files": JSON(list: files.map { JSON(strings: [$0.name, $0.text]) }),
+            "progress": JSON(strings: progress),
         ])
     }
 }

@@ -33,9 +33,9 @@ final class PageSession: EffectRunner {
     /// The name of a script from a link, among the lessons.
     private static let linkedName = "Script"
 
-    /// - Parameter finished: The names of the lessons that the student has played to their end.
+    /// - Parameter progress: The lines of the student's progress, as the browser has stored them.
     /// - Parameter play: The ``ownPlay`` from before a reload.
-    init(_ link: PageLink, size: Size, finished: Set<String>, play: String?) throws(CommandError) {
+    init(_ link: PageLink, size: Size, progress: Set<String>, play: String?) throws(CommandError) {
         let script = try link.script()
         origin = (link, script)
         resumed = play
@@ -52,7 +52,7 @@ final class PageSession: EffectRunner {
         model.setup.hasAutomaticPace = true
         model.setup.display.mouse = .on
         model.setup.display.hasButtons = true
-        update(.planned(LecturePlan(among: Lesson.forStudents, finished: finished)))
+        update(.planned(LecturePlan(among: Lesson.forStudents, progress: progress)))
         if let saved {
             var step: Bookmark?
             if case .lesson(let name) = link.content { step = Bookmark(lesson: name, number: link.step) }
@@ -194,7 +194,8 @@ final class PageSession: EffectRunner {
         case .screen(.audience(.open)):
             update(.action("close"))
             throw CommandError("a browser can't serve an audience: press L, and send them the link")
-        case .screen(.audience), .screen(.remember), .screen(.noteFinished): break
+        case .screen(.keepProgress(let line)): frames.progress.append(line)
+        case .screen(.audience), .screen(.remember): break
         }
     }
 

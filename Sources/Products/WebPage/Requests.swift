@@ -55,10 +55,10 @@ struct Requests {
         switch name {
         case .inspect: return try Requests.contents(of: PageLink(parsing: text))
         case .open:
-            // The link, and then a line for each finished lesson.
+            // The link, and then the lines of the student's progress.
             let lines = text.split(omittingEmptySubsequences: false) { $0 == "\n" }.map { String($0) }
             session = try PageSession(
-                PageLink(parsing: lines[0]), size: size, finished: Set(lines.dropFirst()), play: play)
+                PageLink(parsing: lines[0]), size: size, progress: Set(lines.dropFirst()), play: play)
             play = nil
         case .run: return JSON(strings: try Requests.run(text, seed: UInt64(numbers[0])))
         case .size:

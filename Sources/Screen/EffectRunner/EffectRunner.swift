@@ -102,6 +102,7 @@ extension EffectRunner {
 
     /// Starts a script on the cluster, which must be new.
     package func present(_ script: Script, _ start: Start) {
+        let start = dashboard?.classroom.plan.continuing(start, of: script) ?? start
         update(.presenting(script, start))
         // If the same lesson is presented again, the same nodes should win its elections.
         let before = stage.presenter?.subject == start.subject ? stage.presenter : nil

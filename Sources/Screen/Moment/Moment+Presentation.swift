@@ -9,6 +9,24 @@ extension Moment {
         if case .question(_, isAnswered: false)? = presentation?.slide { true } else { false }
     }
 
+    /// The test that a student takes on the screen.
+    package var test: ChapterTest? { presentation.flatMap { plan.test(named: $0.name) } }
+
+    /// The recorded answer to the question on the screen; `nil` if there is none.
+    package var earlierAnswer: AnswerBook.Answer? {
+        guard let presentation, case .question(let question, _)? = presentation.slide, question.isPrediction else {
+            return nil
+        }
+        return plan.book.answers(in: presentation.name)[presentation.numberOfQuestion(at: presentation.step)]
+    }
+
+    /// The choice that is marked at the question on the screen. Outside a test, a repeated question can be tried again.
+    package var markedChoice: Int? {
+        guard let presentation else { return nil }
+        if let earlierAnswer, test != nil || !presentation.isAtLatest { return earlierAnswer.choice }
+        return presentation.isAtLatest ? presentation.guess : nil
+    }
+
     /// The question of the lesson's latest step, and whether its answer is shown; `nil` if that step has no question.
     /// The lecturer's screen may show an earlier step.
     package var latestPoll: (question: Question, isAnswered: Bool)? {

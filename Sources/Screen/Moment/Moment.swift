@@ -131,7 +131,8 @@ package final class Moment: Sendable {
         if run.shownRecent.demand.hasTraffic(at: run.now) {
             let measured = run.chronicle.service.lastSecond(before: run.now).answered
             context.callsPerSecond = clusterState.load.map { min($0.rate, max(measured, 4 * $0.clients)) } ?? measured
-            context.isFast = !isInLesson && Double(clusterState.load?.rate ?? 10) * clusterState.rate >= 2
+            let showsEntries = isInLesson && presentation?.showsClients == false
+            context.isFast = !showsEntries && Double(clusterState.load?.rate ?? 10) * clusterState.rate >= 2
         }
         addFocus(to: &context)
         if context.chosenEntry != nil { context.heldLogs = nil }

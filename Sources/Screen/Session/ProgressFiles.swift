@@ -1,21 +1,22 @@
 import Platform
 import Shell
 
-/// A student's progress, in the XDG state directory: the finished items of the course, and the script of each task. If
-/// a file is damaged or can't be written, the session continues without it.
+/// A student's progress, in the XDG state directory: the finished items, the answers to tests, and the script of each
+/// task. If a file is damaged or can't be written, the session continues without it.
 enum ProgressFiles {
-    /// The names in the file `progress`, which has one on each line.
-    static var finished: Set<String> {
+    /// The lines of the file `progress`: the names of finished items, and those of ``AnswerBook``.
+    static var lines: Set<String> {
         let lines = (text(of: "progress") ?? "").split(whereSeparator: \.isNewline)
         return Set(lines.map { $0.split(whereSeparator: \.isWhitespace).joined(separator: " ") })
     }
 
-    /// Adds a name. Another session may be adding one, too.
-    static func noteFinished(_ name: String) {
+    /// Adds a line. Another session may be adding one, too. Returns a warning if the line isn't stored.
+    static func add(_ line: String) -> String? {
         if let bytes = bytes(of: "progress"), isUTF16(bytes), let path = path(of: "progress") {
             try? Files.write(bytes: Files.inUTF8(bytes), to: path)
         }
-        StateDirectory.append(line: name, to: "progress")
+        guard !StateDirectory.append(line: line, to: "progress"), let path = path(of: "progress") else { return nil }
+        return "your progress isn't saved: make \(path) writable"
     }
 
     static func script(ofTask name: String) -> String? { text(of: "task-\(name).raft") }

@@ -28,6 +28,7 @@ final class ScreenInterface: UserInterface {
     private var isTraceOver = true
     /// Whether something has changed since the last drawing.
     private var isStale = true
+    private var hasWarnedOfProgress = false
     /// The earliest time of the next drawing, in nanoseconds.
     private var nextDrawing: Int64 = 0
     /// When movement alone needs the next drawing; `nil` if nothing moved in the last one.
@@ -216,7 +217,10 @@ final class ScreenInterface: UserInterface {
     func carryOut(_ effect: ScreenEffect) throws {
         switch effect {
         case .remember(let line): if savesHistory { history.add(line) }
-        case .noteFinished(let name): ProgressFiles.noteFinished(name)
+        case .keepProgress(let line):
+            guard let warning = ProgressFiles.add(line), !hasWarnedOfProgress else { return }
+            hasWarnedOfProgress = true
+            show(.refused(CommandError(warning)))
         case .screenshot(let path): try writing { try saveScreen(to: Files.expanded(path)) }
         case .summary(let path): try writing { try saveSummary(to: Files.expanded(path)) }
         case .copy(let text): terminal.copy(text)

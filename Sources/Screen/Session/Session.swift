@@ -130,8 +130,7 @@ package final class Session: @MainActor EffectRunner {
         let parts = options.lecture.map { LecturePlan.Part(name: $0.name, title: $0.script.title ?? $0.name) }
         let plan = LecturePlan(
             options.isPlan ? parts : [], among: options.lessons, encores: options.encores,
-            finished: options.guest == nil && !options.isPlain ? ProgressFiles.finished : [], hasExercises: trace == nil
-        )
+            progress: options.guest == nil && !options.isPlain ? ProgressFiles.lines : [], hasExercises: trace == nil)
         update(.planned(plan))
         if let launch = options.launch, launch.resumed == nil, !options.isPlain, LastRun.isRecent {
             update(.done("to continue your previous run, press q, and start with --resume"))

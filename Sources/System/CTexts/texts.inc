@@ -227,6 +227,9 @@
 {"voteOncePerTerm.raft", (const char[]){
 #embed "../../Teaching/Lessons/Rules/voteOncePerTerm.raft"
 , 0}},
+{"availability.raft", (const char[]){
+#embed "../../Teaching/Lessons/Scripts/availability.raft"
+, 0}},
 {"basics.raft", (const char[]){
 #embed "../../Teaching/Lessons/Scripts/basics.raft"
 , 0}},

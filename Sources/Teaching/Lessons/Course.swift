@@ -50,7 +50,8 @@ package enum Course {
         Chapter(
             title: "Replication",
             contents: [
-                (.lesson, "commit"), (.exercise, "lone-commit"), (.lesson, "minority"), (.exercise, "overwrite"),
+                (.lesson, "commit"), (.exercise, "lone-commit"), (.lesson, "availability"), (.lesson, "minority"),
+                (.exercise, "overwrite"),
                 (.story, "refuseEarlierTerm"), (.lesson, "figure-7"), (.story, "logMatching"),
                 (.story, "truncateWholeTail"), (.story, "truncateOnlyOnConflict"), (.story, "commitOnlyProven"),
                 (.task, "lost-entry"), (.lesson, "snapshot"), (.story, "keepMatchingSuffix"),

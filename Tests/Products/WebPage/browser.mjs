@@ -134,6 +134,24 @@ await on(laptop, '', 'Learn Raft leads through a lesson by clicks, and the brows
   await tab.evaluate('localStorage.clear()')
 })
 
+await on(phone, '#v1&lesson=test-clients&step=13', "a test's answers outlast a reload, and its result opens what to review", async tab => {
+  await tab.tapButton('3')
+  await tab.sees(/That is right/)
+  await tab.evaluate("window.isOld = true, location.hash = '#v1&lesson=test-clients&step=15', location.reload()")
+  await tab.until('!window.isOld')
+  await tab.tapButton('1')
+  for (const words of [/Not quite/, /which has replaced y = 1/]) {
+    await tab.sees(words)
+    await tab.tap(await tab.placeOf("$('buttons').lastChild"))
+  }
+  await tab.sees(/You answered 1 of 7 questions right[^]*Question 7, wrong/)
+  await tab.tapButton('Review the lesson "Exactly once')
+  await tab.until("state.item === 'exactly-once'")
+  await tab.evaluate("trigger('lessons')")
+  await tab.sees(/Test on clients\s*best: 1 of 7/)
+  await tab.evaluate('localStorage.clear()')
+})
+
 await on(phone, '#v1&lesson=figure-7&step=2', "a phone shows where each of Figure 7's logs ends", async tab => {
   const ends = `[...document.querySelectorAll('.logs tr')].slice(1).map(row => {
     const last = [...row.cells].findLastIndex(cell => cell.querySelector('.box'))

@@ -49,7 +49,7 @@ extension LectureTests {
         stage.type(":lesson split-vote\n")
         stage.update(.presenting(Self.script, Start(Subject(named: "split-vote"), step: 1)))
         emit(.sentence("Three."), ending: Notice("The end."), &stage)
-        #expect(stage.effects == [.screen(.noteFinished("split-vote")), .lesson("test", step: 2)])
+        #expect(stage.effects == [.screen(.keepProgress("split-vote")), .lesson("test", step: 2)])
         stage.update(.presenting(Self.script, Start(Subject(named: "test"), step: 2)))
         emit(.sentence("Three."), ending: Notice("The end."), &stage)
         #expect(stage.effects == [])

@@ -85,6 +85,10 @@ struct LessonScreenTests {
         .joined(separator: "\n")
         // Each item is drawn in one of its forms.
         var needed = picture.cards.map { card in card.role.words.map { "\(card.id) \($0)" } }
+        if model.run.viewport.showsClients, model.moment.isNarrow {
+            // Above the chart, a narrow card has room for four letters of its role.
+            needed = picture.cards.map { ["\($0.id) \($0.role.words[0].drop { !$0.isLetter }.prefix(4))"] }
+        }
         let words = slide.text.split { !$0.isLetter && !$0.isNumber }
         // A value that doesn't exist yet is announced by the sentence, and can't be drawn.
         let entries = picture.logs.rows.flatMap(\.cells).compactMap {
@@ -104,7 +108,7 @@ struct LessonScreenTests {
             needed.append(model.run.presentation?.promises == nil ? calls : ["promised"])
         }
         // A sentence names only nodes that exist, unless it announces them.
-        if !slide.text.contains("Next") {
+        if !slide.text.contains("Next"), !slide.text.hasPrefix("Suppose") {
             needed += words.filter { $0.count == 2 && $0.first == "n" && $0.last?.isNumber == true }.map { ["\($0) "] }
         }
         for sign: Character in ["★", "✕", "►"] where slide.text.contains(sign) { needed.append([String(sign)]) }

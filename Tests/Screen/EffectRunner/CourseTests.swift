@@ -40,7 +40,7 @@ struct CourseTests {
     func selection() {
         session.update(
             .planned(
-                LecturePlan(finished: [
+                LecturePlan(progress: [
                     "copies", "task first-write", "basics", "exercise new-leader", "election", "exercise vote-twice",
                     "split-vote", "no such item",
                 ])))

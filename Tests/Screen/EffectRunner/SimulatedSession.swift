@@ -23,6 +23,8 @@ final class SimulatedSession: EffectRunner {
     private(set) var hasQuit: Bool = false
     /// The number of effects that a terminal would have answered, such as saving a file.
     private(set) var requestCount: Int = 0
+    /// The lines that a terminal would have added to the file `progress`.
+    private(set) var progress: Set<String> = []
     var keptScripts: [String: String] = [:]
     var scripts: [String: Script] = [:]
     /// Runs after each change of the cluster or the screen.
@@ -171,6 +173,7 @@ final class SimulatedSession: EffectRunner {
 
     func carryOut(_ effect: SessionEffect) {
         if case .screen(.remember) = effect { return }
+        if case .screen(.keepProgress(let line)) = effect { progress.insert(line) }
         requestCount += 1
         hasQuit = hasQuit || effect == .quit
     }

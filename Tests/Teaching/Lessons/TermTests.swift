@@ -36,7 +36,7 @@ struct TermTests {
         "heartbeat": "small messages", "CheckQuorum": "hears no majority", "ReadIndex": "asks a majority",
         " lease": "promise to elect no other", "configuration": "list of members",
         "joint consensus": "a majority of the old",
-        "2f+1": "survive two failures",
+        "2f+1": "survive two failures", "is safety": "nothing bad happens", "liveness": "something good happens",
     ]
 
     @Test(

@@ -35,7 +35,7 @@ function showControls(changes) {
   if ('clock' in changes) showClock(clock)
   if ('console' in changes) showConsole(controls.console)
   if ('ruler' in changes) showRuler(ruler)
-  if (['lessons', 'chosenLesson', 'questions'].some(name => name in changes)) showLists()
+  if (['lessons', 'chosenLesson', 'questions', 'report'].some(name => name in changes)) showLists()
   if ('status' in changes) {
     setText($('status'), status.text)
     $('status').className = classesOf('', { trouble: status.isTrouble, advice: status.isAdvice })

@@ -1,19 +1,19 @@
 // The course, and a student's progress on it.
 
-/** The names of the items that were finished in this browser. Private windows and some frames have no storage. */
-const finishedLessons = {
+/** The finished items and the answers to tests, a line each. Private windows and some frames have no storage. */
+const keptProgress = {
   key: 'raft-tui lessons',
-  names: new Set(),
+  lines: new Set(),
   read() {
-    try { for (const name of localStorage.getItem(this.key)?.split('\n') ?? []) this.names.add(name) } catch {}
-    return [...this.names]
+    try { for (const line of localStorage.getItem(this.key)?.split('\n') ?? []) this.lines.add(line) } catch {}
+    return [...this.lines]
   },
-  add(names) {
-    // Another tab may have finished lessons, too.
-    const known = this.read()
-    if (names.every(name => known.includes(name))) return
-    for (const name of names) this.names.add(name)
-    try { localStorage.setItem(this.key, [...this.names].join('\n')) } catch {}
+  add(lines) {
+    if (!lines.length) return
+    // Another tab may have added lines, too.
+    this.read()
+    for (const line of lines) this.lines.add(line)
+    try { localStorage.setItem(this.key, [...this.lines].join('\n')) } catch {}
   },
 }
 
@@ -21,18 +21,17 @@ const itemsOf = chapter => controls.lessons.filter(item => item.chapter === chap
 
 /** Starts the first lesson. A student who has finished some sees the list, where the next one is chosen. */
 function learn() {
-  if (controls.lessons.some(lesson => lesson.isFinished)) trigger('lessons')
+  if (controls.lessons.some(lesson => lesson.isFinished || lesson.remark)) trigger('lessons')
   else engine.send('lesson', controls.lessons[0].name)
 }
 
-/** Shows the list of lessons or of questions over the scene, if one is open. */
+/** Shows the list of lessons, the list of questions or a result over the scene, if one is open. */
 function showLists() {
-  const { lessons, chosenLesson, questions } = controls, isOpen = chosenLesson !== null || !!questions
-  finishedLessons.add(lessons.filter(lesson => lesson.isFinished).map(lesson => lesson.name))
+  const { lessons, chosenLesson, questions, report } = controls, isOpen = chosenLesson !== null || !!questions || !!report
   $('lessons').hidden = !isOpen
   $('scene').style.visibility = isOpen ? 'hidden' : ''
   if (!isOpen) return
-  $('lessons').replaceChildren(...questions ? questionList(questions) : lessonList(lessons, chosenLesson))
+  $('lessons').replaceChildren(...report ? reportList(report) : questions ? questionList(questions) : lessonList(lessons, chosenLesson))
   // `scrollIntoView` would also scroll the page around a frame.
   $('lessons').scrollTop = ($('lessons').querySelector('.chosen')?.offsetTop ?? 0) - $('lessons').clientHeight / 2
 }
@@ -50,12 +49,24 @@ function questionList({ list, chosen }) {
   return [make('h2', 'Questions that learners ask'), items.length ? make('div', ...items) : make('p', 'No question has these words.')]
 }
 
+function reportList({ title, summary, suggestions, chosen }) {
+  const items = suggestions.map(({ text, reasons }, index) => {
+    const button = htmlOf('button', classesOf('suggestion', { chosen: index === chosen }), text, ...reasons.map(reason => make('small', reason)))
+    button.onclick = () => {
+      trigger(`suggestion ${index}`)
+      focusScreen()
+    }
+    return button
+  })
+  return [make('h2', title), make('p', summary), htmlOf('div', 'report', ...items)]
+}
+
 function lessonList(lessons, chosenLesson) {
   const item = lesson => {
-    const { name, title, kind, isFinished } = lesson, index = lessons.indexOf(lesson)
+    const { name, title, kind, isFinished, remark } = lesson, index = lessons.indexOf(lesson)
     return startingLesson(name, htmlOf('button', classesOf('', { chosen: index === chosenLesson, finished: isFinished }),
       htmlOf('b', '', isFinished ? '✓' : index + 1), ' ', kind === 'lesson' ? title : `${capitalized(kind)}: ${title}`,
-      isFinished && htmlOf('span', 'unseen', ' (finished)')))
+      remark && make('small', remark), isFinished && htmlOf('span', 'unseen', ' (finished)')))
   }
   const group = (title, own) => [
     make('h2', title, ' ', make('small', `${own.filter(lesson => lesson.isFinished).length} of ${own.length} finished`)), make('div', ...own.map(item)),

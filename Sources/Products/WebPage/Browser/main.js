@@ -26,7 +26,7 @@ async function openLink(link, { isOwn = false, play } = {}) {
   opened = { ...contents, isOwn }
   showBanner(link)
   if (play) engine.send('resume', play)
-  engine.send(`open ${measure()}`, [link, ...finishedLessons.read()].join('\n'))
+  engine.send(`open ${measure()}`, [link, ...keptProgress.read()].join('\n'))
   followSystem()
   engine.send('hidden', document.hidden)
   // In a frame, the page around it keeps the focus.
@@ -59,6 +59,7 @@ function showFrame(frame, isLatest) {
   if (state.copied) copy(state.copied)
   if (state.wantsLink) showShare()
   state.files.forEach(offerFile)
+  keptProgress.add(state.progress)
   if (!before.link && chosenWay) chooseWay(chosenWay)
   chosenWay = null
 }

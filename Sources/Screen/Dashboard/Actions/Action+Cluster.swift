@@ -159,12 +159,13 @@ extension Action {
         },
     ]
 
-    /// Returns an action for each digit. It selects the node, and marks the choice if a question is open.
+    /// Returns an action for each digit. It marks the choice if a question is open, and selects the node, except at
+    /// the question of a test.
     static func digits(_ id: String, does sentence: String, while exists: @escaping Reading<Bool>) -> [Action] {
         (1...9).map { number in
             Action("\(id) \(number)", keys: "\(number)", shownAs: "1-9", does: sentence, while: exists) {
-                $0.select(NodeID(number))
-                $0.run.presentation?.guess(number)
+                if $0.run.presentation?.isAtTestQuestion != true { $0.select(NodeID(number)) }
+                $0.guess(number)
             }
         }
     }

@@ -28,6 +28,9 @@ extension Action {
             "next", keys: "Page Down", "n",
             does: "Go to the next step, show the answer, or begin the next lesson. Hurry a step that is playing.",
             warning: { moment in
+                if moment.wouldSkipQuestion {
+                    return "you haven't answered: press the same key again to skip the question"
+                }
                 guard moment.run.isUsed else { return nil }
                 return moment.continuation.map { "press the same key again for \($0.title), on a fresh cluster" }
             }
@@ -42,6 +45,7 @@ extension Action {
             guard let presentation = $0.presentation else {
                 return $0.activity.isTrace && !$0.isPast ? "1,000 events on" : nil
             }
+            if $0.wouldSkipQuestion { return "skip" }
             if $0.isAsking, presentation.guess != nil, $0.chosenCommand == nil { return "show the answer" }
             return presentation.typed != nil ? nil : presentation.isWorking ? "hurry" : "next"
         }
@@ -89,7 +93,7 @@ extension Action {
     ]
 
     private static let guesses: [Action] = digits(
-        "guess", does: "Mark the audience's guess while a question is open, and select that node.",
+        "guess", does: "Mark the answer while a question is open. Outside a test, also select that node.",
         while: { $0.isAsking })
 
     private static let room: [Action] = [
@@ -152,6 +156,12 @@ extension Action {
 extension Moment {
     fileprivate enum WayOn { case step, questions, lessons }
 
+    /// True if the next step would show the answer to a test's question that the student hasn't answered.
+    fileprivate var wouldSkipQuestion: Bool {
+        guard test != nil, isAsking, !isPast, presentation?.isPreparing == false else { return false }
+        return earlierAnswer == nil && markedChoice == nil
+    }
+
     /// The place to which `q` returns, in words.
     fileprivate var destination: String {
         switch exit {
@@ -181,15 +191,17 @@ extension Moment {
             return nil
         }
         guard presentation.isAtLatest, presentation.ending?.isTrouble == false else { return .step }
-        return presentation.subject.isAnswer
-            ? .questions : nextItem == nil ? .lessons : .step
+        if presentation.subject.isAnswer { return .questions }
+        return nextItem == nil && test == nil ? .lessons : .step
     }
 
     fileprivate var effectOfNext: String {
         guard let presentation, presentation.isAtLatest, !isPast else { return "next" }
         if presentation.ending?.isTrouble == true { return "repeat the step" }
+        if presentation.ending != nil, test != nil { return "your result" }
         if presentation.ending != nil { return "next \(nextItem?.kind.rawValue ?? "lesson")" }
         if presentation.isWorking { return isFrozen ? "continue" : "skip ahead" }
+        if wouldSkipQuestion { return "skip" }
         return isAsking && chosenCommand == nil ? "show the answer" : "next"
     }
 }

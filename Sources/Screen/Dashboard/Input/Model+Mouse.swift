@@ -26,7 +26,7 @@ extension Model {
         } else if case .message(let number) = target, overlays.top == nil || overlays.top?.traits.pick != nil {
             point(at: number, by: mouse)
         } else if overlays.top == nil, let choice = LessonText(moment).choice(row: mouse.row, column: mouse.column) {
-            run.presentation?.guess(choice)
+            guess(choice)
         } else if let button = screen.button(row: mouse.row, column: mouse.column) {
             if let action = button.action { trigger(action) }
         } else {
@@ -51,12 +51,13 @@ extension Model {
         case .command(let command): order(command)
         case .choice(let number):
             guard LessonStep(moment)?.takesGuess == true else { return }
-            if run.presentation?.guess != number { run.presentation?.guess(number) }
+            if run.presentation?.guess != number { guess(number) }
             turnForward()
         case .lesson(let name):
             // An answer is a detour, which returns to the lesson on the screen.
             let isAnswer = screen.listedQuestions != nil
             overlays.closeAll()
+            if !isAnswer { classroom.plan.route = [] }
             isAnswer ? visit(name) : effects.append(.lesson(name, step: 1))
         case .moment(let place): click(TimelineBar(moment).index(atColumn: place, of: Ruler.places).map { .moment($0) })
         case .event(let index): click(.historyLine(index))

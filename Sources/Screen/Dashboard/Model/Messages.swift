@@ -142,8 +142,8 @@ package enum SessionEffect: Hashable, Sendable {
 package enum ScreenEffect: Hashable, Sendable {
     /// Add a typed line to the history file.
     case remember(String)
-    /// Keep the progress that this item of the course is finished.
-    case noteFinished(String)
+    /// Store a line of the student's progress: the name of a finished item, or an answer to a test.
+    case keepProgress(String)
     /// Save the screen to this file.
     case screenshot(String)
     /// Save the summary of the lecture to this file, as a web page.

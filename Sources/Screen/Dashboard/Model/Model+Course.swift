@@ -4,6 +4,7 @@ import Moment
 import Picture
 import RaftCore
 import RaftEvents
+import Script
 
 // Tasks, and the student's progress through the course.
 
@@ -76,7 +77,48 @@ extension Model {
         effects.append(.lesson(next.name, step: 1))
     }
 
+    /// Records that an item has reached its end. A test is finished only if it is passed.
     mutating func noteFinished(_ name: String) {
-        if classroom.plan.finish(name) { effects.append(.screen(.noteFinished(name))) }
+        if let test = classroom.plan.test(named: name), !classroom.plan.hasPassed(test) { return }
+        if classroom.plan.finish(name) { effects.append(.screen(.keepProgress(name))) }
+    }
+
+    // MARK: - Answers
+
+    /// Marks a choice of the open question. A test doesn't accept a second answer.
+    mutating func guess(_ number: Int) {
+        guard case .question(let question, isAnswered: false)? = run.presentation?.slide else { return }
+        if moment.test != nil {
+            guard moment.earlierAnswer == nil else {
+                return reject("you have seen this answer already, and only your first try counts")
+            }
+            guard number <= question.choices.count else {
+                return reject("the choices are 1-\(question.choices.count): press the digit in front of your answer")
+            }
+            say("")
+        }
+        run.presentation?.guess(number)
+    }
+
+    /// Begins a new attempt at a lesson that starts before its first question. An unfinished test continues instead.
+    mutating func beginAttempt(at presentation: Presentation) {
+        if let test = moment.test, classroom.plan.openQuestion(in: test) != nil { return }
+        guard presentation.start.step <= presentation.script.step(ofQuestion: 1) else { return }
+        classroom.plan.book.beginAttempt(at: presentation.name)
+    }
+
+    /// Records the student's answer to the latest question, whose solution is now shown.
+    mutating func noteAnswer(to question: Question, in presentation: Presentation) {
+        let answer = AnswerBook.Answer(choice: presentation.guess, isRight: presentation.guess == question.answer)
+        let number = presentation.numberOfQuestion(at: presentation.slides.count)
+        guard let line = classroom.plan.book.note(answer, to: number, in: presentation.name), let test = moment.test
+        else { return }
+        effects.append(.screen(.keepProgress(line)))
+        if number == test.topics.count { noteFinished(test.name) }
+    }
+
+    mutating func showResult(of test: ChapterTest) {
+        classroom.plan.origin = nil
+        overlays.show(ReportList(CourseReport(of: test, in: classroom.plan)))
     }
 }

@@ -24,7 +24,7 @@ extension Model {
         if keepsView { run.show(.futures) }
         run.activity = .script(presentation)
         guard let name = presentation.subject.name else { return }
-        if presentation.start == Start(presentation.subject) { classroom.plan.forgetGuesses(in: name) }
+        beginAttempt(at: presentation)
         classroom.plan.begin(name)
         if !presentation.isSilent {
             classroom.plan.story.begin(name, title: presentation.title, from: presentation.start.step)
@@ -97,7 +97,7 @@ extension Model {
         effects.append(.start(start))
     }
 
-    /// Continues after a lesson's last step: back from a detour, to the lecture's next lesson, or to its summary.
+    /// Continues after a lesson's last step: back from a detour, to a test's result, or on in the lecture.
     private mutating func finish(_ presentation: Presentation) {
         if case .story(let story, let isInCourse) = presentation.subject {
             guard story.keepsRule else {
@@ -111,6 +111,7 @@ extension Model {
         if let typed = presentation.typed { return open(typed, after: presentation.script) }
         noteFinished(presentation.name)
         guard !presentation.isSilent else { return }
+        if let test = moment.test { return showResult(of: test) }
         if let left = classroom.plan.origin { return effects.append(.lesson(left)) }
         if presentation.subject.isAnswer, moment.hasOwnCluster { return leaveActivity() }
         guard classroom.plan.isChosen(presentation.name) else { return }
@@ -145,10 +146,8 @@ extension Model {
         if case .question(let question, isAnswered: false) = slide, !question.commands.isEmpty {
             classroom.plan.story[votesOn: question] = nil
         }
-        if case .question(let question, isAnswered: true) = slide, question.isPrediction, let guess = presentation.guess
-        {
-            classroom.plan.noteGuess(
-                in: presentation.name, at: presentation.slides.count, isRight: guess == question.answer)
+        if case .question(let question, isAnswered: true) = slide, question.isPrediction {
+            noteAnswer(to: question, in: presentation)
         }
         classroom.plan.story.show(slide, picture: BodyView(moment).picture.svg, number: presentation.slides.count)
         recordVotes()
@@ -173,6 +172,7 @@ extension Model {
         if presentation.ending != nil {
             if presentation.isSilent { return leaveActivity() }
             if presentation.subject.isAnswer { return listQuestions() }
+            if let test = moment.test { return showResult(of: test) }
             return continueLecture()
         }
         if case .command = presentation.start.sequel { run.presentation?.start.sequel = .turns(1) }

@@ -45,6 +45,7 @@ final class LessonList: Overlay {
     private func start(in model: inout Model) {
         let part = model.classroom.plan.parts[chosen]
         model.overlays.pop()
+        model.classroom.plan.route = []
         let isDetour = !model.classroom.plan.chosen.isEmpty && part.kind == .lesson
         isDetour ? model.visit(part.name) : model.effects.append(.lesson(part.name, step: 1))
     }
@@ -64,6 +65,7 @@ final class LessonList: Overlay {
         let plan = moment.plan
         let isNarrow = moment.isNarrow
         let parts = plan.parts
+        let remarks = plan.remarks
         var (items, places): ([(name: String, text: String)], [Int?]) = ([], [])
         for (index, part) in parts.enumerated() {
             if !part.chapter.isEmpty, index == 0 || parts[index - 1].chapter != part.chapter {
@@ -71,7 +73,8 @@ final class LessonList: Overlay {
                 items.append((part.chapter, "\(own.count(where: plan.isFinished)) of \(own.count) finished"))
                 places.append(nil)
             }
-            let title = isNarrow && part.kind != .lesson ? "\(part.kind.rawValue): \(part.title)" : part.title
+            var title = isNarrow && part.kind != .lesson ? "\(part.kind.rawValue): \(part.title)" : part.title
+            if let remark = remarks[part.name] { title = "(\(remark)) \(title)" }
             items.append((isNarrow ? "\(index + 1)" : part.kind == .story ? part.kind.rawValue : part.name, title))
             places.append(index)
         }

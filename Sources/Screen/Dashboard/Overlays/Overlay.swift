@@ -63,6 +63,7 @@ struct OverlayTraits: Sendable {
         case cells
         case lessons(chosen: Int)
         case questions([FrequentQuestion], chosen: Int)
+        case report(CourseReport, chosen: Int)
     }
 
     var covers: Cover = .nothing

@@ -37,7 +37,7 @@ package struct LessonStep: Hashable, Sendable {
     /// Returns `nil` without a lesson, and after the introduction of a typed board.
     init?(_ moment: Moment) {
         guard let presentation = moment.presentation, !presentation.isIntroductionOver else { return nil }
-        (name, title) = (presentation.name, presentation.title)
+        (name, title) = (presentation.name, presentation.heading)
         hasGivenLogs = presentation.typed != nil
         (number, count) = presentation.place
         if Course.firstLessons.contains(presentation.name) {
@@ -46,11 +46,11 @@ package struct LessonStep: Hashable, Sendable {
         if presentation.isPreparing {
             remark = "Preparing step \(number) on a fresh cluster …"
         } else if presentation.isAtLatest, let ending = presentation.ending {
-            let score = ending.isTrouble ? nil : moment.plan.score(of: presentation)
+            let score = ending.isTrouble ? nil : moment.plan.score(in: presentation.name)
             text = moment.run.spokenNames.put(into: ending.text) + (score.map { " " + $0 } ?? "")
             isTrouble = ending.isTrouble
             let next =
-                presentation.isSilent || presentation.subject.isAnswer || ending.isTrouble
+                presentation.isSilent || presentation.subject.isAnswer || ending.isTrouble || moment.test != nil
                 ? nil : moment.nextItem
             remark = next.map { "The next \($0.kind.rawValue) is \"\($0.title)\"." } ?? ""
         } else {
@@ -60,7 +60,7 @@ package struct LessonStep: Hashable, Sendable {
                 choices = question.choices.enumerated().map { index, text in
                     Choice(
                         text: text, isRight: isAnswered && question.answer == index + 1,
-                        isGuess: presentation.isAtLatest && presentation.guess == index + 1)
+                        isGuess: moment.markedChoice == index + 1)
                 }
                 takesGuess = !isAnswered && presentation.isAtLatest && presentation.isPresenting && !moment.isPast
             }
@@ -73,7 +73,7 @@ package struct LessonStep: Hashable, Sendable {
         if presentation.isDisturbed { return "You changed the cluster. The lesson continues on a fresh one." }
         if presentation.isWorking { return moment.isFrozen ? "The clock is frozen." : "Watch the cluster …" }
         guard case .question(let question, isAnswered: true)? = presentation.slide, question.isPrediction,
-            let guess = presentation.guess
+            let guess = moment.markedChoice
         else { return "" }
         if guess == question.answer { return "That is right." }
         guard case .sentence? = presentation.allSlides.dropFirst(presentation.step).first else {

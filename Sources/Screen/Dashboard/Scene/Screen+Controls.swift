@@ -54,6 +54,11 @@ extension Screen {
         if case .lessons(let index) = overlays.top?.traits.browserForm { index } else { nil }
     }
 
+    /// The open result of a test or of the course, and the index of its chosen suggestion.
+    package var listedReport: (report: CourseReport, chosen: Int)? {
+        if case .report(let report, let chosen) = overlays.top?.traits.browserForm { (report, chosen) } else { nil }
+    }
+
     /// The questions that match the typed words, and the index of the chosen one; `nil` while the list is closed.
     package var listedQuestions: (questions: [FrequentQuestion], chosen: Int)? {
         if case .questions(let all, let chosen) = overlays.top?.traits.browserForm { (all, chosen) } else { nil }

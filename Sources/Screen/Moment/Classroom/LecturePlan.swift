@@ -1,6 +1,4 @@
 import Lessons
-import RaftEvents
-import Script
 
 /// The order of the lessons, and which of them are finished.
 package struct LecturePlan: Sendable {
@@ -18,6 +16,12 @@ package struct LecturePlan: Sendable {
             self.title = title
         }
 
+        init(_ item: Course.Item) {
+            self.init(name: item.name, title: item.title)
+            chapter = item.chapter
+            kind = item.kind
+        }
+
         /// `the task "A stale read"`.
         package var label: String { "the \(kind.rawValue) \"\(title)\"" }
     }
@@ -31,8 +35,9 @@ package struct LecturePlan: Sendable {
     private var finished: Set<String>
     /// The items that were finished in earlier sessions. A lecture presents them again.
     private let finishedEarlier: Set<String>
-    /// For each lesson, whether the guess at each step was right.
-    private var guesses: [String: [Int: Bool]] = [:]
+    package var book: AnswerBook
+    /// The items of a review, which follow each other instead of the course's order.
+    package var route: [Part] = []
     /// The events of the lessons so far, counted for the summary.
     package var story: LectureStory = LectureStory()
     /// The part of the lecture that was presented last.
@@ -42,30 +47,26 @@ package struct LecturePlan: Sendable {
     /// The lesson and the step that a detour has left.
     package var origin: Bookmark?
 
-    /// - Parameter finished: The names of the items that were finished in earlier sessions.
+    /// - Parameter progress: The stored lines of earlier sessions: the names of finished items, and answers.
     /// - Parameter hasExercises: False if the cluster can't make room for stories and tasks.
     package init(
-        _ chosen: [Part] = [], among lessons: [Lesson] = Lesson.all, encores: [String] = [], finished: Set<String> = [],
+        _ chosen: [Part] = [], among lessons: [Lesson] = Lesson.all, encores: [String] = [], progress: Set<String> = [],
         hasExercises: Bool = true
     ) {
         self.chosen = chosen
         self.encores = encores
-        self.finished = []
-        finishedEarlier = chosen.isEmpty ? finished : []
+        finished = []
+        finishedEarlier = chosen.isEmpty ? progress : []
+        book = AnswerBook(lines: finishedEarlier)
         hasAnswers = lessons.contains { Course.firstLessons.contains($0.name) }
         guard hasAnswers else {
             self.lessons = lessons.map { Part(name: $0.name, title: $0.title) }
             return
         }
-        self.lessons = Course.items.compactMap { item in
-            guard item.kind == .lesson ? lessons.contains(where: { $0.name == item.name }) : hasExercises else {
-                return nil
-            }
-            var part = Part(name: item.name, title: item.title)
-            part.chapter = item.chapter
-            part.kind = item.kind
-            return part
+        let playable = Course.items.filter { item in
+            item.kind == .lesson ? lessons.contains { $0.name == item.name } : hasExercises
         }
+        self.lessons = playable.map { Part($0) }
     }
 
     /// The list of lessons: the chosen parts, then the other lessons.
@@ -78,6 +79,7 @@ package struct LecturePlan: Sendable {
 
     /// Records that a lesson is presented.
     package mutating func begin(_ name: String) {
+        if name == route.last?.name { route = [] }
         if name == origin?.lesson || isChosen(name) { origin = nil }
         if origin == nil, order.contains(where: { $0.name == name }) { latest = name }
     }
@@ -104,26 +106,14 @@ package struct LecturePlan: Sendable {
         finished.contains(part.name) || finishedEarlier.contains(part.name)
     }
 
-    /// Records the first guess at a question. A lesson that is taken again forgets them with ``forgetGuesses(in:)``.
-    package mutating func noteGuess(in name: String, at step: Int, isRight: Bool) {
-        if guesses[name]?[step] == nil { guesses[name, default: [:]][step] = isRight }
-    }
-
-    package mutating func forgetGuesses(in name: String) { guesses[name] = nil }
-
-    /// Returns how many of a lesson's questions were answered right, as a sentence; `nil` if it has none.
-    package func score(of presentation: Presentation) -> String? {
-        var count = 0
-        for case .question(let question, _) in presentation.allSlides where question.isPrediction { count += 1 }
-        guard count > 0, !presentation.subject.isAnswer else { return nil }
-        let results = guesses[presentation.name] ?? [:]
-        let skipped = results.count < count ? ", and skipped \(count - results.count)" : ""
-        return "You answered \(results.values.count { $0 }) of \(count.of("question", "questions")) right\(skipped)."
+    /// Returns the part that follows `name`, in a review or else in the usual order; `nil` at the end.
+    package func part(after name: String) -> Part? {
+        route.drop { $0.name != name }.dropFirst().first ?? partInOrder(after: name)
     }
 
     /// Returns the part that follows `name`; `nil` at the end of the lecture. After a lesson that isn't part of it, the
     /// lecture continues where it was. It skips finished stories and tasks, and finished lessons if parts were chosen.
-    package func part(after name: String) -> Part? {
+    func partInOrder(after name: String) -> Part? {
         let place = order.firstIndex { $0.name == name } ?? order.firstIndex { $0.name == latest }
         let next = order.dropFirst(place.map { $0 + 1 } ?? 0)
         return chosen.isEmpty

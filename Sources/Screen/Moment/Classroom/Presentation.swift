@@ -18,6 +18,8 @@ package struct Presentation: Sendable {
     let isTest: Bool
     /// Whether clients call the cluster in this lesson.
     package let hasCalls: Bool
+    /// True if the pane Clients is the lesson's picture: the lesson runs a load, and has no counter of its own for it.
+    package let showsClients: Bool
     /// All slides of the lesson, with the answers to its questions.
     package let allSlides: [Slide]
     package let notes: [Script.Note]
@@ -65,6 +67,8 @@ package struct Presentation: Sendable {
         hasCalls = script.statements.contains { statement in
             if case .command(let command) = statement.kind { command.capability.isCall } else { false }
         }
+        let hasLoad = script.statements.contains { if case .command(.load) = $0.kind { true } else { false } }
+        showsClients = hasLoad && promises == nil
     }
 
     package var subject: Subject { start.subject }
@@ -115,6 +119,17 @@ package struct Presentation: Sendable {
             || allSlides.prefix(step).contains { slide in
                 slide.text.split { !$0.isLetter }.contains { word in beginnings.contains { word.hasPrefix($0) } }
             }
+    }
+
+    /// Returns the number of questions with a right answer, up to this step.
+    package func numberOfQuestion(at step: Int) -> Int { allSlides.prefix(step).count { $0.isPrediction } }
+
+    /// True while the screen shows a question of a test, or its answer.
+    package var isAtTestQuestion: Bool { if case .question? = slide { isTest } else { false } }
+
+    /// The title above the step. In a test, it has the question's number, to which the result refers.
+    package var heading: String {
+        isAtTestQuestion && !isPreparing && ending == nil ? "\(title), question \(numberOfQuestion(at: step))" : title
     }
 
     /// Returns the number of the last step that began by a timeline index.
@@ -209,7 +224,19 @@ package struct EndedLesson: Codable, Sendable {
     }
 }
 
+extension Script {
+    /// Returns the step of a question with a right answer. Both are counted from 1.
+    package func step(ofQuestion number: Int) -> Int {
+        let slides = slides
+        return slides.indices.filter { slides[$0].isPrediction }.dropFirst(number - 1).first.map { $0 + 1 } ?? 1
+    }
+}
+
 extension Slide {
+    fileprivate var isPrediction: Bool {
+        if case .question(let question, _) = self { question.isPrediction } else { false }
+    }
+
     /// The sentence or the question.
     package var text: String {
         switch self {

@@ -8,13 +8,14 @@ extension Run {
     /// True while a load or HTTP clients run in the present.
     package var hasTraffic: Bool { chronicle.recent.demand.hasTraffic(at: presentNow) }
 
-    /// Opens the pane when traffic begins. It stays after the traffic, so that a class can discuss it. A lesson has its own
-    /// plan for the screen.
+    /// Opens the pane when traffic begins. It stays after the traffic, so that a class can discuss it. In a lesson, only
+    /// the lesson's own traffic opens it.
     package mutating func followTraffic() {
         let hasTraffic = hasTraffic
         guard hasTraffic != hadTraffic else { return }
         hadTraffic = hasTraffic
-        if hasTraffic, !activity.isTask, presentation?.isSilent != false { viewport.showClients(true) }
+        let isWanted = presentation.map { $0.isSilent || $0.showsClients } ?? !activity.isTask
+        if hasTraffic, isWanted { viewport.showClients(true) }
     }
 
     /// The time that nodes get to report a fault's effects, before its moment is shown.

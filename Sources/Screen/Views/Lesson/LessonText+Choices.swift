@@ -52,9 +52,9 @@ extension LessonText {
             let isRight = isAnswered && place.number == question.answer
             let style: Style = isRight ? .plain.bold.reversed : isAnswered && question.answer != nil ? .faint : .plain
             let used = lines[place.row].reduce(0) { $0 + Glyph.width(of: $1.text) }
-            let mark = presentation?.guess == place.number && place.isFirst ? symbols.selection : " "
+            let mark = moment.markedChoice == place.number && place.isFirst ? symbols.selection : " "
             lines[place.row].append((String(repeating: " ", count: max(0, place.column - used)) + mark, .plain))
-            let isWrong = isAnswered && question.isPrediction && presentation?.guess == place.number
+            let isWrong = isAnswered && question.isPrediction && moment.markedChoice == place.number
             let verdict = !place.isLast ? "" : isRight ? " \(symbols.tick)" : isWrong ? " ✕" : ""
             lines[place.row].append((place.text + verdict, style))
             guard isAnswered, place.isLast else { continue }

@@ -29,7 +29,9 @@ package struct LessonText: View {
             longest <= most
             || moment.size.columns >= Moment.fullSize.columns && moment.size.rows >= Moment.fullSize.rows
         let count = max(isSteady ? longest : own, lines(columns: moment.size.columns - 2).count)
-        return 1 + min(count, max(2, moment.body.rows - 5))
+        // A test can't be answered without its choices, so the picture gives way to them.
+        let needed = presentation.isAtTestQuestion ? min(own, moment.body.rows - 1) : 2
+        return 1 + min(count, max(needed, moment.body.rows - 5))
     }
 
     /// The number of lines that leaves the picture enough room for its ring.
@@ -75,7 +77,7 @@ package struct LessonText: View {
     /// Returns the lesson's title, its number in the lecture, and the number of the step on the screen.
     package func title(of presentation: Presentation) -> String {
         [
-            moment.plan.progress(at: presentation.name), presentation.title,
+            moment.plan.progress(at: presentation.name), presentation.heading,
             presentation.isSilent || moment.size.columns < 70 ? nil : presentation.progress,
         ].compactMap { $0 }
             .joined(separator: " \(symbols.separator) ")
@@ -95,7 +97,7 @@ package struct LessonText: View {
                 + lines(missingPhones ?? "", .plain)
         }
         if presentation.isAtLatest, let ending = presentation.ending {
-            let score = ending.isTrouble ? nil : moment.plan.score(of: presentation)
+            let score = ending.isTrouble ? nil : moment.plan.score(in: presentation.name)
             return lines(
                 moment.run.spokenNames.put(into: ending.text) + (score.map { " " + $0 } ?? ""),
                 ending.isTrouble ? .fault : .plain.bold)
@@ -139,6 +141,7 @@ package struct LessonText: View {
         }
         if presentation.isSilent { return "\(nextKey) closes the script. The cluster keeps running." }
         if presentation.subject.isAnswer { return "\(nextKey): more questions. Any command: use this cluster freely." }
+        if moment.test != nil { return "\(nextKey): your result, and what to review." }
         let next = moment.nextItem.map { "\(nextKey): next \($0.kind.rawValue), \"\($0.title)\"." }
         if presentation.subject.isDemonstration {
             return (next ?? "") + " \(moment.hint(forKey: "q q")): leave the story."

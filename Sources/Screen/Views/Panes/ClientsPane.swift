@@ -52,8 +52,8 @@ package struct ClientsPane: View {
         }
         let title = titles.first { $0.width <= columns.count } ?? titles[titles.count - 1]
         canvas.write(title, row: place.row, column: columns.lowerBound, limit: columns.count, cutMark: "…")
-        // The chart would give away the answer to a lesson's question.
-        guard !moment.hidesWords else { return }
+        // The chart would give away the answer to a lesson's question, unless the lesson is about the chart.
+        guard !moment.hidesWords || presentation?.showsClients == true else { return }
         painter.draw(on: &canvas)
         calls?.draw(on: &canvas)
         guard isFramed, viewport.focus != .clients else { return }

@@ -25,9 +25,9 @@ struct LogTable: Equatable {
     /// The names of the safety rules that are switched off.
     let rulesOff: [String]
 
-    /// The table of a running cluster; `nil` before the nodes start.
+    /// The table of a running cluster; `nil` before the nodes start, and under a load, whose entries fit on no page.
     init?(_ clusterState: ClusterState) {
-        guard clusterState.nodes.contains(where: { $0.isRunning }) else { return nil }
+        guard clusterState.load == nil, clusterState.nodes.contains(where: { $0.isRunning }) else { return nil }
         rulesOff = clusterState.settings?.rulesOff ?? []
         rows = clusterState.nodes.map { node in
             Row(

@@ -1,0 +1,175 @@
+import Canvas
+import EffectRunner
+import Effort
+import Lessons
+import Moment
+import RaftCore
+import Script
+import Testing
+
+@testable import Dashboard
+
+/// A chapter's test, from its answers to the items that it recommends.
+struct ScoreTests {
+    private let session = SimulatedSession()
+
+    @Test("a test without a single answer gets no tick, and the list shows its score and what to review")
+    func skipped() {
+        session.takeTest("test-clients") { _, _ in nil }
+        #expect(session.screen.contains("You answered 0 of 7 questions right, and skipped 7. You need 6 to pass."))
+        #expect(!session.progress.contains("test-clients"))
+        let later = SimulatedSession(progress: session.progress)
+        later.type("s")
+        for _ in 1...3 { later.press(.tab) }
+        #expect(later.screen.contains(/exactly-once +\(review\)/), "\(later.screen)")
+        later.press(.tab)
+        #expect(later.screen.contains(/│  test-clients +\(best: 0 of 7\)/), "\(later.screen)")
+    }
+
+    @Test("the result lists each missed question, and its reviews lead back to the test")
+    func review() {
+        session.takeTest("test-clients") { number, right in number == 1 ? 1 : number == 3 ? nil : right }
+        #expect(session.screen.contains("Question 1, wrong: a read at a new leader"), "\(session.screen)")
+        #expect(session.screen.contains("Question 3, skipped: a retry") && !session.screen.contains("Question 2"))
+        session.press(.enter)
+        for item in ["story readIndexNeedsOwnTermCommit", "test-clients"] {
+            session.playToEnd()
+            session.press(.pageDown)
+            #expect(session.model.moment.courseItem == item)
+        }
+    }
+
+    @Test("a passed test gets its tick, and a worse attempt changes neither the tick nor the best score", .long)
+    func best() {
+        session.takeTest("test-clients") { number, right in number == 1 ? nil : right }
+        #expect(session.screen.contains("You have passed.") && session.progress.contains("test-clients"))
+        #expect(session.model.screen.chosenLine?.contains("Continue with the lesson \"Membership") == true)
+        session.takeTest("test-clients") { number, right in number == 1 ? right : nil }
+        #expect(session.screen.contains("You answered 1 of 7"))
+        #expect(LecturePlan(progress: session.progress).remarks["test-clients"] == "best: 6 of 7")
+    }
+
+    @Test("answers are still marked and counted in a later session, and can't be changed there")
+    func resumed() {
+        session.execute(.lesson("test-clients", step: 3))
+        session.awaitStep()
+        session.type("1n")
+        let later = SimulatedSession(progress: session.progress)
+        later.execute(.lesson("test-clients", step: 3))
+        later.awaitStep()
+        later.type("3")
+        #expect(later.screen.contains("only your first try counts") && later.screen.contains("▌1 at once"))
+        later.playToEnd { _, right in right }
+        #expect(later.screen.contains("You answered 6 of 7 questions right. "), "\(later.screen)")
+    }
+
+    @Test("a test that was left in the middle continues at its open question, however it is opened")
+    func unfinished() {
+        session.execute(.lesson("test-clients", step: 3))
+        session.awaitStep()
+        session.type("3n")
+        let later = SimulatedSession(progress: session.progress)
+        #expect(later.model.moment.plan.remarks["test-clients"] == "at question 2")
+        later.execute(.lesson("test-clients", step: 1))
+        later.awaitStep()
+        #expect(later.screen.contains("Test on clients, question 2"), "\(later.screen)")
+        later.playToEnd { _, right in right }
+        #expect(later.screen.contains("You answered 7 of 7"))
+    }
+
+    @Test("one key too many doesn't skip a question")
+    func skipping() {
+        session.execute(.lesson("test-clients", step: 3))
+        session.awaitStep()
+        session.type("n", every: 1)
+        #expect(session.model.moment.isAsking && session.progress.isEmpty)
+        session.type("n", every: 1)
+        #expect(session.progress == ["test-clients attempt 1 question 1 skipped"])
+    }
+
+    @Test("the smallest window shows all choices of each question", .long, arguments: Course.tests)
+    func smallWindow(name: String) {
+        session.send(.resized(Size(rows: 12, columns: 40)))
+        session.takeTest(name) { _, right in
+            if case .question(let question, _)? = session.presentation?.slide {
+                for line in question.lines { #expect(session.screen.contains(line.prefix(20)), "\(session.screen)") }
+            }
+            return right
+        }
+    }
+
+    @Test("an earlier question shows its own answer, and not the one that is marked at the latest question")
+    func back() {
+        session.execute(.lesson("test-clients", step: 3))
+        for keys in ["1nn", "n", "3pp"] {
+            session.awaitStep()
+            session.type(keys)
+        }
+        #expect(session.screen.contains("▌1 at once: x doesn't exist ✕") && !session.screen.contains("▌3"))
+        session.type("nn")
+        #expect(session.screen.contains("▌3 It waits for a retry."), "\(session.screen)")
+    }
+
+    @Test("in a test, a digit selects no node, even if it isn't a choice")
+    func digits() {
+        session.execute(.lesson("test-replication", step: 4))
+        session.awaitStep()
+        session.type("25")
+        #expect(session.presentation?.guess == 2 && session.model.moment.selected == NodeID(1))
+        #expect(session.screen.contains("the choices are 1-3"))
+    }
+
+    @Test("the course ends with the scores of its tests, and with what is unfinished")
+    func endOfCourse() {
+        let finished = Course.items.map(\.name).filter { !["snapshot", "test-safety", "test-members"].contains($0) }
+        let student = SimulatedSession(progress: Set(finished))
+        student.takeTest("test-members") { _, right in right }
+        student.press(.pageDown)
+        for words in [
+            "The end of the course", "Test on members and outages: 7 of 7, passed", "Test on elections: finished",
+            "Test on safety: not finished", "Unfinished: the lesson \"Snapshot",
+        ] { #expect(student.screen.contains(words), "\(student.screen)") }
+        student.press(.enter)
+        #expect(student.presentation?.name == "test-safety")
+    }
+
+    @Test("a lesson that begins at a later step doesn't count its earlier questions as skipped")
+    func lesson() {
+        session.execute(.lesson("exactly-once", step: 6))
+        session.playToEnd { _, right in right }
+        #expect(session.screen.contains("You answered 1 of 1 question right.") && session.progress == ["exactly-once"])
+    }
+
+    @Test(
+        "a damaged line of progress is ignored",
+        arguments: [
+            "test-clients attempt", "test-clients attempt -1 question 7 skipped",
+            "test-clients attempt 9223372036854775807 question 7 skipped", "test-clients attempt 1 question 7 right",
+            "test-clients attempt 1 question 7 choice x right", "test-clients attempt 1 question 7 choice 3",
+        ])
+    func damage(line: String) { #expect(LecturePlan(progress: [line]).remarks.isEmpty) }
+}
+
+extension SimulatedSession {
+    fileprivate convenience init(progress: Set<String>) {
+        self.init()
+        update(.planned(LecturePlan(progress: progress)))
+    }
+
+    fileprivate func takeTest(_ name: String, choosing choice: (_ question: Int, _ right: Int) -> Int?) {
+        execute(.lesson(name, step: 1))
+        playToEnd(choosing: choice)
+    }
+
+    /// Plays the lesson on the screen. `choice` returns the answer to each question, or `nil` to skip it.
+    fileprivate func playToEnd(choosing choice: (_ question: Int, _ right: Int) -> Int? = { _, _ in nil }) {
+        while awaitStep(), let presentation, presentation.ending == nil {
+            if case .question(let question, isAnswered: false)? = presentation.slide, let right = question.answer,
+                let number = choice(presentation.numberOfQuestion(at: presentation.step), right)
+            {
+                type("\(number)")
+            }
+            press(.pageDown, andWait: 1)
+        }
+    }
+}
