@@ -34,13 +34,18 @@ struct LessonsInTmux {
     func present(_ slides: [Slide], in tmux: Tmux) throws {
         for (index, slide) in slides.enumerated() {
             let place = " \(index + 1) of \(slides.count) "
-            let screen = try waitInLesson(tmux, for: "step\(place)") { lesson(in: $0).contains(place) && waits($0) }
+            var screen = try waitInLesson(tmux, for: "step\(place)") { lesson(in: $0).contains(place) && waits($0) }
+            // A test doesn't skip a question with one key.
+            if case .question = slide, screen.contains(/Test on .*, question/) {
+                try tmux.press("1")
+                screen = try settled(tmux) { $0.contains("▌1") }
+            }
             try tmux.press("PageDown")
             guard case .question = slide else { continue }
             try waitInLesson(tmux, for: "the answer") { waits($0) && hasNewText($0, since: screen) }
             try tmux.press("PageDown")
         }
-        try waitInLesson(tmux, for: "the end") { $0.contains("The end.") }
+        try waitInLesson(tmux, for: "the end") { $0.contains(/The end[.:]/) }
     }
 
     /// Returns a screen that fulfils the condition. Throws if the lesson stops before that.
@@ -77,6 +82,7 @@ struct LessonsInTmux {
         let tmux = try Tmux(columns: 100, rows: 32)
         try tmux.shell("\(Program.path) lesson \(lesson.name) --speed 1 --simulated")
         try present(lesson.script().slides, in: tmux)
+        if Course.tests.contains(lesson.name) { try tmux.press("Escape", until: "your result") }
         try tmux.type("qq")
         try tmux.wait("the cluster alone") { !$0.contains("q q end") && $0.contains("q quit") }
         try tmux.type("q")

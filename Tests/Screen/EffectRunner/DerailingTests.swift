@@ -30,6 +30,8 @@ struct DerailingTests {
             // A fault in the past returns to the step of that moment.
             session.wait { session.presentation?.isPreparing == false && session.presentation?.start.sequel == nil }
             let (step, wasAsking) = (try #require(session.presentation?.step), session.model.moment.isAsking)
+            // A test doesn't skip a question with one key.
+            if wasAsking, session.model.moment.test != nil, session.presentation?.guess == nil { session.type("1") }
             session.press(.pageDown)
             if wasAsking {
                 try #require(
