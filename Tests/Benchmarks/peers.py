@@ -273,9 +273,9 @@ def main():
     # Not in the system's temporary directory, which may be no disk at all.
     os.makedirs(BUILT, exist_ok=True)
     rounds = measure_rounds(problems)
-    table("Clients on a socket: writes a second", ON_A_SOCKET, rounds, rate, 0)
+    table("Clients on a socket: writes per second", ON_A_SOCKET, rounds, rate, 0)
     table("Clients on a socket: 99th percentile in ms", ON_A_SOCKET, rounds, p99, 1)
-    table("Clients in the process: writes a second", IN_THE_PROCESS, rounds, rate, 0)
+    table("Clients in the process: writes per second", IN_THE_PROCESS, rounds, rate, 0)
     plot.draw(said.plot, CLIENTS, {
         who: [
             (clients, statistics.median(map(rate, runs)), statistics.median(map(p99, runs)))
