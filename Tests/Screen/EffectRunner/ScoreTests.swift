@@ -51,12 +51,10 @@ struct ScoreTests {
 
     @Test("answers are still marked and counted in a later session, and can't be changed there")
     func resumed() {
-        session.execute(.lesson("test-clients", step: 3))
-        session.awaitStep()
+        session.open("test-clients", at: 3)
         session.type("1n")
         let later = SimulatedSession(progress: session.progress)
-        later.execute(.lesson("test-clients", step: 3))
-        later.awaitStep()
+        later.open("test-clients", at: 3)
         later.type("3")
         #expect(later.screen.contains("only your first try counts") && later.screen.contains("▌1 at once"))
         later.playToEnd { _, right in right }
@@ -65,13 +63,11 @@ struct ScoreTests {
 
     @Test("a test that was left in the middle continues at its open question, however it is opened")
     func unfinished() {
-        session.execute(.lesson("test-clients", step: 3))
-        session.awaitStep()
+        session.open("test-clients", at: 3)
         session.type("3n")
         let later = SimulatedSession(progress: session.progress)
         #expect(later.model.moment.plan.remarks["test-clients"] == "at question 2")
-        later.execute(.lesson("test-clients", step: 1))
-        later.awaitStep()
+        later.open("test-clients", at: 1)
         #expect(later.screen.contains("Test on clients, question 2"), "\(later.screen)")
         later.playToEnd { _, right in right }
         #expect(later.screen.contains("You answered 7 of 7"))
@@ -79,8 +75,7 @@ struct ScoreTests {
 
     @Test("one key too many doesn't skip a question")
     func skipping() {
-        session.execute(.lesson("test-clients", step: 3))
-        session.awaitStep()
+        session.open("test-clients", at: 3)
         session.type("n", every: 1)
         #expect(session.model.moment.isAsking && session.progress.isEmpty)
         session.type("n", every: 1)
@@ -112,8 +107,7 @@ struct ScoreTests {
 
     @Test("in a test, a digit selects no node, even if it isn't a choice")
     func digits() {
-        session.execute(.lesson("test-replication", step: 4))
-        session.awaitStep()
+        session.open("test-replication", at: 4)
         session.type("25")
         #expect(session.presentation?.guess == 2 && session.model.moment.selected == NodeID(1))
         #expect(session.screen.contains("the choices are 1-3"))
@@ -154,6 +148,12 @@ extension SimulatedSession {
     fileprivate convenience init(progress: Set<String>) {
         self.init()
         update(.planned(LecturePlan(progress: progress)))
+    }
+
+    /// Starts a lesson, and waits until its step is on the screen.
+    fileprivate func open(_ name: String, at step: Int) {
+        execute(.lesson(name, step: step))
+        awaitStep()
     }
 
     fileprivate func takeTest(_ name: String, choosing choice: (_ question: Int, _ right: Int) -> Int?) {
