@@ -18,8 +18,10 @@ package struct Released: Sendable, CustomStringConvertible {
     package static let eighth = Released(description: "c6de2e1")
     /// Version 0.6.0, with samples of wire version 10, and of disks that list the known logs.
     package static let ninth = Released(description: "56198f6")
+    /// Version 0.7.0, with samples of wire version 11, `setnx`, the tests' scores, and faults to undo after `--resume`.
+    package static let tenth = Released(description: "55d324d")
     package static let all =
-        [first, Released(description: "7f972f3")] + withHomework + [fifth, sixth, seventh, eighth, ninth]
+        [first, Released(description: "7f972f3")] + withHomework + [fifth, sixth, seventh, eighth, ninth, tenth]
 
     /// The versions that have links, homework, folders of results and a list of the fields of `why --json`.
     package static let withHomework = [Released(description: "eaea8c3"), fourth]

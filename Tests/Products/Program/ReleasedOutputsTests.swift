@@ -137,6 +137,7 @@ import Testing
             (Released.fifth, ["1,2", "1,2", "1,3", "1", "1"]), (.sixth, ["1,2", "1,2", "1,2", "1", "1,3"]),
             (.seventh, ["1,1,2", "1,1", "1", "leader=1"]), (.eighth, ["node,1,2,3\nS1,1,1,2\nS2,1,1,\nS3,1,,"]),
             (.ninth, ["Server ID,1,2,3\nMachine 1,1,1,2\nMachine 2,1,1,\nMachine 3,1,,"]),
+            (.tenth, ["1,1,2", "1,1,2", "1,1,3", "1,1", "1"]),
         ])
     func futures(version: Released, logs: [String]) throws {
         let old = try version.text("futures.json")

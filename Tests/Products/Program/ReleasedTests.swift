@@ -72,10 +72,21 @@ import Testing
         #expect(ending.output.contains("get x → ok 2\n"))
     }
 
+    @Test("a session that a released version saved with a lock, an undo, traffic and chaos has the same answers")
+    func sessionWithChaos() throws {
+        let script = Released.tenth.directory + "/session.raft"
+        let output = try Program.run(["run", "--simulated", "--strict", script]).output
+        let answers = [
+            "setnx lock alice → ok", "setnx lock bob → mismatch alice", "incr stock -2 → ok -2", "get lock → ok alice",
+            "get x → ok 2",
+        ]
+        for answer in answers { #expect(output.contains(answer + "\n"), "\(output)") }
+    }
+
     @Test("a copy of a released version's lesson still passes", .long, arguments: [[], ["--paper"]] as [[String]])
     func lesson(options: [String]) throws {
         try Program.run(["run", "--simulated", "\(Released.fourth.directory)/split-vote.raft"] + options)
-        for version in [Released.sixth, .seventh, .eighth, .ninth] {
+        for version in [Released.sixth, .seventh, .eighth, .ninth, .tenth] {
             try Program.run(["run", "--simulated", "\(version.directory)/figure-7.raft"] + options)
         }
     }

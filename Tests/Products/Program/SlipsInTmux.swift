@@ -153,13 +153,34 @@ struct SlipsInTmux {
         "a run that a released version has saved resumes with its settings", .long, arguments: ["live", "simulated"],
         [
             (Released.fifth, "150ms..300ms"), (.sixth, "150ms..900ms"), (.seventh, "150ms..900ms"),
-            (.eighth, "150ms..900ms"), (.ninth, "150ms..900ms"),
+            (.eighth, "150ms..900ms"), (.ninth, "150ms..900ms"), (.tenth, "150ms..900ms"),
         ])
     func releasedRun(kind: String, saved: (version: Released, timeouts: String)) throws {
         let file = "\(saved.version.directory)/last-run-\(kind).json.gz"
         try tmux.shell("mkdir -p ~/state/raft-tui; gzip -dc '\(file)' > \(lastRun); \(Program.path) --resume")
         try tmux.wait { screen in ["│       2", "n2 ✕ down", "> console"].allSatisfy(screen.contains) }
         try tmux.type("o", until: saved.timeouts)
+    }
+
+    @Test("after --resume of a released version's run, undo reverts its faults from the newest to the oldest")
+    func releasedFaults() throws {
+        // The run has these faults, the oldest first: kill 2, partition 1,2,3,4 | 5, latency 3 20ms, wipe 5.
+        let file = Released.tenth.directory + "/last-run-live.json.gz"
+        try tmux.shell("mkdir -p ~/state/raft-tui; gzip -dc '\(file)' > \(lastRun); \(Program.path) --resume")
+        try tmux.wait { screen in ["│       2", "n2 ✕ down", "disk wiped"].allSatisfy(screen.contains) }
+        // The history shows only two lines. With a frozen clock, no later event replaces them.
+        try tmux.type(":freeze\n", until: "FROZEN")
+        try tmux.type(":undo\n", until: "n5 got its disk back")
+        // n5 is still cut off, so the entry can only come from its disk.
+        try tmux.wait("the log of n5") { screen in
+            screen.split(separator: "\n").contains { $0.contains("n5") && $0.contains("x:1→2") }
+        }
+        try tmux.type(":undo\n", until: "links of n3 became 10 to 14 ms")
+        try tmux.type(":undo\n", until: "The network was healed")
+        try tmux.type(":undo\n", until: "n2 started again")
+        try tmux.type(":undo\n", until: "there is no fault to undo")
+        try tmux.type(":thaw\n")
+        try tmux.wait("the value on all nodes") { $0.ranges(of: "│       2").count == 5 }
     }
 
     @Test("a course that was begun in a released version keeps its ticks, its solution and its unfinished task")
@@ -195,6 +216,21 @@ struct SlipsInTmux {
         let state = Released.ninth.directory + "/state"
         try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path) course")
         try tmux.wait(for: "Replication  7 of")
+    }
+
+    @Test("tests that were taken in a released version keep their scores, their reviews and their open question")
+    func releasedScores() throws {
+        let state = Released.tenth.directory + "/state"
+        try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path) course")
+        // The first attempt at this test has six right answers, the second has four, and the third is unfinished.
+        let marks = ["✓ test-elections", "(best: 6 of 7, at question 3)", "(review) Election"]
+        try tmux.wait { screen in marks.allSatisfy(screen.contains) }
+        try tmux.press("Tab", "Tab", "Tab", "Tab", until: "(best: 5 of 7) Test on clients")
+        #expect(try !tmux.screen.contains("✓ test-clients"))
+        try tmux.press("Escape", until: "q quit")
+        try tmux.type(":lesson test-elections\n", until: "Test on elections, question 3")
+        try tmux.type(":lesson add-twice\n", until: "This rule is off")
+        try tmux.press("Enter", until: "Solved!")
     }
 
     @Test("a write that a node rejects doesn't replace the saved data")

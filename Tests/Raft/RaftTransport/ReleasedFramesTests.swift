@@ -6,12 +6,14 @@ import Testing
 
 @testable import RaftTransport
 
-/// Frames of wire versions 7 to 10, recorded between nodes of released versions.
+/// Frames of wire versions 7 to 11, recorded between nodes of released versions.
 struct ReleasedFramesTests {
     private var frames: [String: Frame] = [:]
 
     init() throws {
-        let prefixes: [(Released, String)] = [(.fourth, ""), (.fifth, "8-"), (.sixth, "9-"), (.ninth, "10-")]
+        let prefixes: [(Released, String)] = [
+            (.fourth, ""), (.fifth, "8-"), (.sixth, "9-"), (.ninth, "10-"), (.tenth, "11-"),
+        ]
         for line in try prefixes.flatMap({ version, prefix in try version.lines("frames").map { prefix + $0 } }) {
             let words = line.split(separator: " ")
             let digits: [Int] = words[1].compactMap { $0.hexDigitValue }
@@ -125,5 +127,17 @@ struct ReleasedFramesTests {
             return
         }
         #expect(stamp == KnownLogs.Stamp(KnownLogs(Configuration(count: 2).members), voters: [1, 2]))
+    }
+
+    @Test("the addressee of version 11 has the same meaning, and a node that reads its disk is still recognized")
+    func version11() {
+        guard case .version(11)? = frames["11-version"], case .addressee(let addressee)? = frames["11-addressee"],
+            case .refusal(let reason)? = frames["11-reading-disk"]
+        else {
+            Issue.record("a frame has the wrong kind: \(frames)")
+            return
+        }
+        #expect(addressee == Incarnation.first)
+        #expect(reason == Endpoint.refusal(byReading: NodeID(2)))
     }
 }
