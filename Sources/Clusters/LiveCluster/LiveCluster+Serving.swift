@@ -18,8 +18,7 @@ extension LiveCluster {
         let clients = try? loop.submit {
             let clients = ClientHost(
                 loop: loop, events: events, clock: clock, callNumbers: numbers, sessionSuffix: suffix,
-                callTimeout: Client.callTimeout, onlyNode: node)
-            clients.setHosts([node: host])
+                callTimeout: Client.callTimeout, onlyNode: host)
             return NIOLoopBound(clients, eventLoop: loop)
         }.wait()
         guard let clients else { return nil }

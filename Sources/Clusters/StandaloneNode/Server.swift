@@ -89,9 +89,7 @@ package final class Server: Sendable {
         clients = try loop.submit { [id] in
             let clients = ClientHost(
                 loop: loop, events: events, clock: clock, callNumbers: CallNumbers(of: id),
-                sessionSuffix: ClientHost.randomSuffix,
-                callTimeout: options.callTimeout, onlyNode: id)
-            clients.setHosts([id: host])
+                sessionSuffix: ClientHost.randomSuffix, callTimeout: options.callTimeout, onlyNode: host)
             return NIOLoopBound(clients, eventLoop: loop)
         }.wait()
         host.execute { [peers = options.peers] host in

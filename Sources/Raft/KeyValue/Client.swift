@@ -182,6 +182,9 @@ package struct Client: Sendable {
         return actions
     }
 
+    /// Ends all calls with an unknown result, and sends none of them again. A request may have reached the leader already.
+    package mutating func abandonCalls() -> [Action] { calls.indices.reversed().map { finish($0, with: .unknown) } }
+
     // MARK: - Attempts
 
     /// Returns the event for a request that was just sent; `nil` if its call names the node, or belongs to a load.

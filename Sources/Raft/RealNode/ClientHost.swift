@@ -21,8 +21,10 @@ package final class ClientHost {
     private var lastRequestID: RequestID = 0
     private var wake: (task: Scheduled<Void>, at: Instant)?
     private let callNumbers: CallNumbers
-    /// Whether the clients know only one node, which forwards the requests that only the leader can handle.
-    private let knowsOnlyOne: Bool
+    /// The node whose HTTP server has these clients; `nil` if they know all nodes. That node forwards the requests that only
+    /// the leader can handle.
+    private let ownNode: NodeHost?
+    private var knowsOnlyOne: Bool { ownNode != nil }
     /// Whether calls and their results are emitted as events.
     package var isObserved = true
     /// The clients without a call that ``request(_:once:completion:)`` can use, and the number of all clients that were
@@ -60,14 +62,14 @@ package final class ClientHost {
     /// A random suffix that makes the session names of this run unique.
     package static var randomSuffix: String { "~" + String(UInt32.random(in: .min ... .max), radix: 36) }
 
-    /// - Parameter node: The only node that the clients know; `nil` if they know all.
+    /// - Parameter node: The only node that the clients know, which must be on `loop`; `nil` if they know all.
     package init(
         loop: any EventLoop, events: EventQueue, clock: ClusterClock, callNumbers: CallNumbers, sessionSuffix: String,
-        callTimeout: Interval, onlyNode node: NodeID? = nil
+        callTimeout: Interval, onlyNode node: HostReference? = nil
     ) {
-        knowsOnlyOne = node != nil
+        ownNode = node?.onLoop
         gate = events.isWeighed ? CallGate(loop: loop, events: events) : nil
-        namePrefix = node.map { "\($0)-" } ?? ""
+        namePrefix = ownNode.map { "\($0.id)-" } ?? ""
         self.callTimeout = callTimeout
         self.loop = loop
         self.events = events
@@ -75,6 +77,9 @@ package final class ClientHost {
         self.callNumbers = callNumbers
         self.sessionSuffix = sessionSuffix
         if isRecorded { events.record(.clientsBegan(sessionSuffix: sessionSuffix)) }
+        guard let node, let ownNode else { return }
+        setHosts([ownNode.id: node])
+        ownNode.onCrash = { [weak self] in self?.forgetCalls() }
     }
 
     /// The journal has the clients of commands, but only the events of those of HTTP servers.
@@ -153,6 +158,7 @@ package final class ClientHost {
 
     private func start(_ request: Request, once key: String?, completion: @escaping (ClientResult) -> Void) {
         guard !isOver, !isDraining else { return completion(.error("the node is stopping: ask another node")) }
+        if let ownNode, ownNode.hasCrashed { return completion(.error(.down(ownNode.id))) }
         guard openCalls < ClientHost.openCallsMax else {
             return completion(.error("too many requests at a time: retry later"))
         }
@@ -183,6 +189,15 @@ package final class ClientHost {
         if let replaced = hosted.replaced.take() { hosted.client = replaced }
         idle.append(hosted)
         completion(answer.result)
+    }
+
+    /// Ends the calls of a node that has crashed, because they were in its memory. Otherwise the node would send them again
+    /// after its restart, and an old write could replace a later one.
+    private func forgetCalls() {
+        gate?.open()
+        for (_, hosted) in clients.sorted(by: { $0.key < $1.key }) where hosted.client.openCalls > 0 {
+            carryOut(hosted.client.abandonCalls(), for: hosted, after: .deadline)
+        }
     }
 
     /// Drops all clients, and ends their open calls with an unknown result.

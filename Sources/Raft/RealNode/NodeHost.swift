@@ -28,6 +28,8 @@ package final class NodeHost {
     }
     /// Receives the events of each turn, on this event loop, even while the node isn't observed.
     package var listener: ((NodeHost, [Event.Kind]) -> Void)?
+    /// Runs on this event loop after each crash of the node, when the clients have got the replies of its earlier turns.
+    var onCrash: (() -> Void)?
     private var isLeader = false
     /// The node itself. Always access its parts in place: a variable would hold a copy, and the next step would copy
     /// the whole log.
@@ -96,6 +98,9 @@ package final class NodeHost {
         events.record(.created(self.replica))
     }
 
+    /// True from a crash until the node runs again.
+    var hasCrashed: Bool { replica.runCount > 0 && !replica.isRunning }
+
     // MARK: - Turns
 
     /// Adds an input to the current turn.
@@ -156,6 +161,8 @@ package final class NodeHost {
         resources?.endpoint.flush()
         let isToWriteHere = !beginWriting()
         beginSnapshots()
+        // This must be queued first, or the crash could count as settled before the clients know of it.
+        if case .close = actions.diskOperation, let onCrash { loop.assumeIsolated().execute(onCrash) }
         if let operation = actions.diskOperation { perform(operation) }
         for request in actions.forwarded { forward(request) }
         if !actions.replies.isEmpty { deliverReplies() }
