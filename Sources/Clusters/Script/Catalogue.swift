@@ -379,7 +379,10 @@ extension ConditionName {
         case .entry:
             [
                 "entry KEY = VALUE [on N]":
-                    "The leader's log, or node N's, has an entry that writes this value, committed or not.",
+                    """
+                The leader's log, or node N's, has a set or setnx with this value, committed or not. A setnx that has \
+                lost counts too.
+                """,
                 "role any leader or log any = 1,2 or value KEY = VALUE on any":
                     "With any instead of N: true if it is true of at least one running node.",
             ]

@@ -66,14 +66,17 @@ extension NodeState {
 }
 
 extension LogState {
-    /// Whether an entry sets `key` to `value`; `nil` if only an entry with unknown content could.
+    /// Whether an entry is a `set` or a `setnx` of `key` to `value`; `nil` if only an entry with unknown content could be.
+    /// The log doesn't say whether a `setnx` has won.
     func writes(_ value: Bytes, to key: Bytes) -> Bool? {
         // The entries of etcd and of the user's own nodes are known only by texts like these.
         let texts = ["put", "set"].map {
             ObservedEntry.Content.text("\($0) \(Word.quoted(key)) \(Word.quoted(value))")
         }
-        let operation = Operation.set(key: key, value: value)
-        let operations: [Operation?] = [operation, operation.abridged]
-        return contains { operations.contains($0.command?.operation) || texts.contains($0.content) }
+        let whole: [Operation] = [.set(key: key, value: value), .setIfAbsent(key: key, value: value)]
+        let operations = whole + whole.map { $0.abridged }
+        return contains { entry in
+            entry.command.map { operations.contains($0.operation) } ?? texts.contains(entry.content)
+        }
     }
 }
