@@ -7,6 +7,17 @@ package enum Word {
         return isPlain && !keywords.contains(text) ? text : inQuotes(bytes)
     }
 
+    /// Returns `bytes` for a line of `KEY=VALUE` pairs, which a script can split into words. Letters and digits of any
+    /// alphabet need no quotes there.
+    package static func inPair(_ bytes: Bytes) -> String {
+        // Scripts have always got these quotes.
+        if bytes.last == UInt8(ascii: "*") { return inQuotes(bytes) }
+        guard let text = String(validating: bytes, as: UTF8.self), text.utf8.contains(where: { $0 >= 0x80 }),
+            text.unicodeScalars.allSatisfy({ $0.properties.isAlphabetic || $0.properties.numericType != nil })
+        else { return quoted(bytes) }
+        return text
+    }
+
     /// Returns `bytes` for a table of keys and values. There, text of any alphabet and JSON need no quotes. Different
     /// bytes never have the same text.
     package static func shown(_ bytes: Bytes) -> String {

@@ -152,9 +152,9 @@ package struct Plain: Sendable {
         case .command(let command): perform(command)
         case .shorthand(let shorthand): perform(shorthand)
         case .status: (clusterState.table, [])
-        case .store: (clusterState.storeLines { "\($0)" }, [])
+        case .store: (clusterState.storeLines(isForScript: true) { "\($0)" }, [])
         case .nodes(let count):
-            clusterState.hasData
+            clusterState.hasUserData
                 ? ([Plain.error("a new cluster deletes all data: run reset first")], []) : ([], [.newCluster(count)])
         case .expect(let condition): ([condition.answer(for: auditedState)], [])
         case .say(let sentence): (["» \(sentence)"], [])

@@ -69,6 +69,26 @@ struct PlainTests {
         #expect(output.contains("but without the last 2 commands"), "\(output.suffix(300))")
     }
 
+    @Test("store quotes what a script couldn't split into pairs otherwise")
+    func storeQuotes() throws {
+        let values = [#""{\"x\": 1}""#, #""[1] b=[2]""#, #""a|b""#, "Grüße", "x*", #""via""#, "€"]
+        let input = values.enumerated().map { "set k\($0) \($1)\n" }.joined() + "store\n"
+        let output = try Program.run(["--plain", "--simulated", "-n", "1"], input: input).output
+        let expected = #"n1: k0="{\"x\": 1}" k1="[1] b=[2]" k2="a|b" k3=Grüße k4="x*" k5="via" k6="€""#
+        #expect(output.split(separator: "\n").contains { $0 == expected }, "\(output)")
+    }
+
+    @Test(
+        "store lists the first keys of a large store, unless those would hide a difference",
+        arguments: [("set z 1", "n3: k10=1 k11=1"), ("set k31 2", "n3: k31=1 k10=1")])
+    func largeStore(write: String, expected: String) throws {
+        let input = (10...31).map { "set k\($0) 1\n" }.joined()
+        // One more write lets the followers apply the others.
+        let ending = "set k10 1\nisolate 3\n\(write)\nstore\n"
+        let output = try Program.run(["--plain", "--simulated", "-n", "3"], input: input + ending).output
+        #expect(output.contains(expected), "\(output.suffix(900))")
+    }
+
     @Test("quit ends the program and ignores the remaining input")
     func quit() throws {
         let ending = try Program.run(["--plain", "--nodes", "1"], input: "quit\nfrobnicate\n")

@@ -186,7 +186,7 @@ struct StorePaneTests {
         let session = start()
         for number in 10...30 { set("k\(number)", "1", in: session) }
         session.command("set x 1", "isolate 3", "set x 2")
-        let lines = session.model.present.storeLines { "\($0)" }
+        let lines = session.model.present.storeLines(isForScript: false) { "\($0)" }
         #expect(lines.map { String($0.prefix(11)) } == ["n1, n2: x=2", "n3: x=1 k10"])
     }
 

@@ -1,43 +1,79 @@
 import KeyValue
 import RaftCore
 import RaftEvents
-import Views
 
 // The answer to `store`.
 
 extension ClusterState {
     /// Returns the nodes' stores, such as `n1, n2: x=1 y=2`. Nodes with the same data share a line.
-    package func storeLines(naming name: (NodeID) -> String) -> [String] {
+    ///
+    /// Of a large store, a line has the keys in which the nodes differ, the first keys, and the size.
+    ///
+    /// - Parameter isForScript: True for `--plain`, whose format is fixed. There, differing keys come first only if the
+    ///   lines would otherwise be equal.
+    package func storeLines(isForScript: Bool, naming name: (NodeID) -> String) -> [String] {
         if isOnlyAsked { return ["these nodes don't report their stores: keys lists the keys"] }
-        if isDerived { return ["as clients have seen it last: \(clientStore.listing(beside: []))"] }
-        let groups = nodeGroups { $0.store == $1.store }
-        let stores = groups.filter { $0[0].isRunning }.map { $0[0].store }
-        return groups.map { nodes in
-            let text = nodes[0].isRunning ? nodes[0].store.listing(beside: stores) : "not running"
-            return nodes.map { name($0.id) }.joined(separator: ", ") + ": " + text
+        var listing = StoreListing(notesUnknownKeys: !isForScript)
+        if isDerived { return ["as clients have seen it last: \(listing.text(of: clientStore))"] }
+        let shown = nodes.filter { !$0.hasLeft }
+        let differing = StoreState.differingKeys(among: shown.filter { $0.isRunning }.map { $0.store }) {
+            !isForScript || listing.text(of: $0) == listing.text(of: $1)
         }
+        listing.leadingKeys = differing
+        var groups: [(names: String, text: String)] = []
+        for node in shown {
+            let text = node.isRunning ? listing.text(of: node.store) : "not running"
+            if let index = groups.firstIndex(where: { $0.text == text }) {
+                groups[index].names += ", " + name(node.id)
+            } else {
+                groups.append((name(node.id), text))
+            }
+        }
+        return groups.map { "\($0.names): \($0.text)" }
+    }
+}
+
+/// The form of a store's line.
+private struct StoreListing {
+    let notesUnknownKeys: Bool
+    /// The keys with which the line of a large store begins.
+    var leadingKeys: [Bytes] = []
+
+    static let keysMax = 20
+
+    func text(of store: StoreState) -> String {
+        if store.isEmpty { return "empty" }
+        func pair(_ key: Bytes) -> String {
+            "\(Word.inPair(key.abridged))=\(store[key].map { Word.inPair($0.abridged) } ?? "–")"
+        }
+        let first = store.keys(limit: StoreListing.keysMax)
+        if store.isWhole, first.count == store.count { return first.map(pair).joined(separator: " ") }
+        let keys = leadingKeys.filter(store.knows) + first.filter { !leadingKeys.contains($0) }
+        let note = notesUnknownKeys && !store.isWhole ? ", not all known" : ""
+        return (keys.prefix(StoreListing.keysMax).map(pair) + ["… (\(store.size)\(note))"]).joined(separator: " ")
     }
 }
 
 extension StoreState {
-    private static let listedMax = 20
+    /// Returns as many keys as a line has room for. They include one for each pair of stores that differ and are compared.
+    fileprivate static func differingKeys(
+        among stores: [StoreState], comparing isCompared: (StoreState, StoreState) -> Bool
+    ) -> [Bytes] {
+        var distinct: [StoreState] = []
+        var differences: [[Bytes]] = []
+        for store in stores where !distinct.contains(store) {
+            differences += distinct.filter { isCompared($0, store) }.map { store.firstKeys(differingFrom: $0) }
+            distinct.append(store)
+        }
+        var keys: [Bytes] = []
+        for key in differences.compactMap({ $0.first }) + differences.joined() where !keys.contains(key) {
+            keys.append(key)
+        }
+        return keys.prefix(StoreListing.keysMax).sorted { $0.lexicographicallyPrecedes($1) }
+    }
 
-    /// Returns the keys with their values. Of a larger store, these are the keys in which it differs from `others`, the
-    /// first keys, and its size.
-    fileprivate func listing(beside others: [StoreState]) -> String {
-        if isEmpty { return "empty" }
-        var keys = keys(limit: StoreState.listedMax)
-        let isComplete = isWhole && keys.count == count
-        if !isComplete, others.count > 1 {
-            let differing = Set(others.flatMap { $0.allKeys }).filter { key in
-                others.contains { differs(from: $0, in: key) }
-            }
-            keys = differing.sorted { $0.lexicographicallyPrecedes($1) } + keys.filter { !differing.contains($0) }
-        }
-        let pairs = keys.prefix(StoreState.listedMax).map { key in
-            "\(Word.shown(key.abridged))=\(self[key].map { Word.shown($0.abridged) } ?? "–")"
-        }
-        let rest = isWhole ? "… (\(size))" : "… (\(size), not all known)"
-        return (isComplete ? pairs : pairs + [rest]).joined(separator: " ")
+    private func firstKeys(differingFrom other: StoreState) -> [Bytes] {
+        let keys = Set(allKeys + other.allKeys).filter { differs(from: other, in: $0) }
+        return Array(keys.sorted { $0.lexicographicallyPrecedes($1) }.prefix(StoreListing.keysMax))
     }
 }

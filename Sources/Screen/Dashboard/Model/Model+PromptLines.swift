@@ -58,7 +58,7 @@ extension Model {
             return .node(node)
         case .log: return .entries
         case .store:
-            let lines = run.clusterState.storeLines { run.spokenNames.put(into: "\($0)") }
+            let lines = run.clusterState.storeLines(isForScript: false) { run.spokenNames.put(into: "\($0)") }
             say(lines.joined(separator: overlays.hasConsole ? "\n" : "; "))
         case .futures(let board): open(board)
         case .nodes(let count): resize(to: count)

@@ -46,7 +46,7 @@ struct ValuePage: View {
 
 extension ClusterState {
     /// Groups the nodes that haven't left: running nodes if they are alike, and the others by whether they can be seen.
-    package func nodeGroups(by areAlike: (NodeState, NodeState) -> Bool) -> [[NodeState]] {
+    fileprivate func nodeGroups(by areAlike: (NodeState, NodeState) -> Bool) -> [[NodeState]] {
         var groups: [[NodeState]] = []
         for node in nodes where !node.hasLeft {
             let index = groups.firstIndex { group in
