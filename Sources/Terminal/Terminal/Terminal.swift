@@ -169,15 +169,21 @@ package final class Terminal {
         guard let canvas = waiting, waitingSignal == nil, relay?.isBehind != true else { return }
         relay = relay ?? OutputRelay()
         cn_divert(output)
-        // Terminals that know these marks show everything between them at once.
-        write("\u{1b}[?2026h")
-        for row in 0..<min(canvas.size.rows, size.rows) { draw(row: row, of: canvas) }
-        cn_cursor(Int32(canvas.cursor?.row ?? -1), Int32(canvas.cursor?.column ?? 0))
-        cn_refresh()
-        cn_divert(STDOUT_FILENO)
-        write("\u{1b}[?2026l")
+        writeFrame {
+            for row in 0..<min(canvas.size.rows, size.rows) { draw(row: row, of: canvas) }
+            cn_cursor(Int32(canvas.cursor?.row ?? -1), Int32(canvas.cursor?.column ?? 0))
+            cn_refresh()
+            cn_divert(STDOUT_FILENO)
+        }
         shown = canvas
         waiting = nil
+    }
+
+    /// Puts marks around the output of `body`. Terminals that know them show everything in between at once.
+    private func writeFrame(_ body: () -> Void) {
+        write("\u{1b}[?2026h")
+        body()
+        write("\u{1b}[?2026l")
     }
 
     /// Waits until the terminal has taken all output, so that ncurses can write to it directly.
@@ -314,7 +320,7 @@ package final class Terminal {
 
     private func resume() {
         finishOutput()
-        cn_resume()
+        writeFrame { cn_resume() }
         enterModes()
         resize()
     }

@@ -7,8 +7,7 @@ struct DashboardInTmux {
     /// Starts the dashboard and waits for its first leader.
     private func start(_ tmux: Tmux, _ arguments: String = "") throws -> String {
         try tmux.shell("\(Program.path) \(arguments)")
-        // The screen may be read while it is being drawn.
-        return try tmux.wait("a leader") { $0.contains("leader n") && $0.contains("LEADER") }
+        return try tmux.wait(for: "leader n")
     }
 
     private func leader(in screen: String) throws -> String {
@@ -332,7 +331,7 @@ struct DashboardInTmux {
         let process = try tmux.process()
         #expect(isAlive(process))
         try tmux.end()
-        try Tmux().wait("its end") { _ in !isAlive(process) }
+        try Tmux().poll("its end") { !isAlive(process) }
         let left = try FileManager.default.contentsOfDirectory(atPath: tmux.homePath)
         #expect(left.filter { $0.hasPrefix("raft-tui-") }.isEmpty)
     }
@@ -348,7 +347,7 @@ struct DashboardInTmux {
         #expect(left.count == 1)
         let process = try tmux.process()
         _ = try Program.command(["kill", "-KILL", "\(process)"])
-        try tmux.wait("its end") { _ in !isAlive(process) }
+        try tmux.poll("its end") { !isAlive(process) }
         try next.shell("export TMPDIR=\(tmux.homePath)")
         _ = try start(next, "--nodes 3")
         try next.wait("the removal") { _ in try directories().isDisjoint(with: left) }

@@ -24,12 +24,6 @@ struct LessonsInTmux {
         screen.prefix { $0 != "\n" }.contains("Page Down") || screen.contains("The end.")
     }
 
-    /// Whether the lesson has a row that an earlier screen lacked. Rows that have only moved don't count: curses scrolls
-    /// before it rewrites the first line, so a half-drawn screen can still ask for Page Down.
-    private func hasNewText(_ screen: String, since earlier: String) -> Bool {
-        !Set(lesson(in: screen).split(separator: "\n")).isSubset(of: earlier.split(separator: "\n"))
-    }
-
     /// Presses Page Down once for each sentence and twice for each question. Returns when the lesson has ended.
     func present(_ slides: [Slide], in tmux: Tmux) throws {
         for (index, slide) in slides.enumerated() {
@@ -38,11 +32,11 @@ struct LessonsInTmux {
             // A test doesn't skip a question with one key.
             if case .question = slide, screen.contains(/Test on .*, question/) {
                 try tmux.press("1")
-                screen = try settled(tmux) { $0.contains("▌1") }
+                screen = try tmux.wait(for: "▌1")
             }
             try tmux.press("PageDown")
             guard case .question = slide else { continue }
-            try waitInLesson(tmux, for: "the answer") { waits($0) && hasNewText($0, since: screen) }
+            try waitInLesson(tmux, for: "the answer") { waits($0) && lesson(in: $0) != lesson(in: screen) }
             try tmux.press("PageDown")
         }
         try waitInLesson(tmux, for: "the end") { $0.contains(/The end[.:]/) }
@@ -54,17 +48,6 @@ struct LessonsInTmux {
         try tmux.wait(what) { screen in
             if screen.contains("The lesson stopped") { throw Stopped(screen: screen) }
             return condition(screen)
-        }
-    }
-
-    /// Returns a screen that fulfils the condition, twice in a row and with the same text of the lesson. A terminal can be
-    /// read while it is drawn, and a key that is pressed too early would act on the next step.
-    private func settled(_ tmux: Tmux, _ condition: (String) -> Bool) throws -> String {
-        var last: String?
-        return try tmux.wait("a screen that stays") { now in
-            let text = condition(now) ? lesson(in: now) : nil
-            defer { last = text }
-            return text != nil && text == last
         }
     }
 
@@ -131,7 +114,7 @@ struct LessonsInTmux {
         try tmux.shell("\(Program.path) lesson \(name) --speed 1 --simulated")
         let steps = try #require(Lesson(named: name)).script().slideCount
         func step(in screen: String) -> Int { (1...steps).last { screen.contains(" \($0) of \(steps) ") } ?? 0 }
-        var screen = try settled(tmux) { step(in: $0) == 1 && waits($0) }
+        var screen = try tmux.wait("the first step") { step(in: $0) == 1 && waits($0) }
         while !screen.contains("The end.") {
             let before = step(in: screen)
             let keys = ["X", "xw", "Hz", "t.", "c2.i", "bu", "M[", "rx"][(before - 1) % 8]
@@ -139,13 +122,15 @@ struct LessonsInTmux {
             // Keys are handled in order, so they all have acted when the help opens.
             try tmux.press("Escape", "?", until: "Help: ")
             try tmux.press("Escape")
-            screen = try settled(tmux) { !$0.contains("Help: ") }
+            screen = try tmux.wait("no help any more") { !$0.contains("Help: ") }
             // The answer to a question appears on the changed cluster, and the next step on a fresh one.
             // On a busy machine, a press can come while a step still plays, and so pass the next one.
             while step(in: screen) <= before, !screen.contains("The end.") {
                 let shown = screen
                 try tmux.press("PageDown")
-                screen = try settled(tmux) { (waits($0) || $0.contains("You changed")) && hasNewText($0, since: shown) }
+                screen = try tmux.wait("the next page") {
+                    (waits($0) || $0.contains("You changed")) && lesson(in: $0) != lesson(in: shown)
+                }
             }
         }
         #expect(step(in: screen) == steps)

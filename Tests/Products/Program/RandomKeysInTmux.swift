@@ -39,9 +39,8 @@ struct RandomKeysInTmux {
     /// earlier ones have taken effect. Random keys open the help too, so this searches it for a word that they don't type.
     private func settle(_ tmux: Tmux) throws {
         try tmux.type("?/settled")
-        // The screen may be read while it is drawn. The end of the key bar is drawn last.
         // Ten thousand keys take ten seconds of a core, which the program shares with other tests.
-        try tmux.wait("the help", within: 480) { $0.contains("Help on 'settled'") && $0.contains("Esc close") }
+        try tmux.wait(for: "Help on 'settled'", within: 480)
         try tmux.press("Escape")
         try tmux.wait("no help any more") { !$0.contains("Help on ") && showsWayOut($0) }
     }
@@ -55,7 +54,7 @@ struct RandomKeysInTmux {
     private func closeAll(in tmux: Tmux) throws -> String {
         try tmux.pressAtOnce(["C-u"] + Array(repeating: "Escape", count: 24))
         try settle(tmux)
-        // The screen may be read while it is drawn, or while a lesson starts.
+        // A lesson that the keys have chosen may still be starting.
         return try tmux.wait("the picture or the panes") { screen in
             // The keys may have started traffic, whose chart can take the room of the logs.
             let hasPanes = [" Logs ", "last commit", " Clients  "].contains { screen.contains($0) }

@@ -89,7 +89,7 @@ struct TerminalsInTmux {
         let children = try Program.command(["pgrep", "-P", "\(shell)"]).output
         let program = Int32(children.dropLast()) ?? shell
         kill(script, SIGSTOP)
-        try tmux.wait("a full buffer") { _ in
+        try tmux.poll("a full buffer") {
             try Program.command(["sh", "-c", "cat /proc/\(program)/task/*/wchan"]).output.contains("wait_woken")
         }
         return (script, program)
@@ -120,7 +120,7 @@ struct TerminalsInTmux {
         let (script, program) = try block(tmux)
         defer { kill(script, SIGCONT) }
         kill(program, SIGTERM)
-        try tmux.wait("the program's end") { _ in
+        try tmux.poll("the program's end") {
             try kill(program, 0) != 0
                 || Program.command(["ps", "-o", "stat=", "-p", "\(program)"]).output.hasPrefix("Z")
         }

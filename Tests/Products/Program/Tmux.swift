@@ -9,6 +9,9 @@ final class Tmux {
     private let connection: TmuxConnection
     private let socketPath: String
 
+    /// The usual timeout in seconds. It is long enough for the slowest machine.
+    private static let patience: Double = 60
+
     init(columns: Int = 80, rows: Int = 24) throws {
         home = try TemporaryDirectory()
         // `swift test` may set NO_COLOR, and the developer's terminal COLORFGBG.
@@ -18,8 +21,9 @@ final class Tmux {
             "env \(variables) TMPDIR='\(home.path)' LC_ALL=C.UTF-8 PS1='$ ' sh",
         ])
         guard ending.status == 0 else { throw TmuxError(description: "tmux: \(ending.errors)") }
-        connection = try TmuxConnection(to: socket, in: home.path)
-        socketPath = try connection.run(["display-message", "-p", "#{socket_path}"]).trimmingCharacters(in: .newlines)
+        connection = try TmuxConnection(to: socket)
+        socketPath = try connection.run(["display-message", "-p", "#{socket_path}"]).text
+            .trimmingCharacters(in: .newlines)
         // The server ends with the tests' process, also if that crashes.
         try tmux("set-option", "-g", "destroy-unattached", "on")
         try wait(for: "$")
@@ -42,7 +46,7 @@ final class Tmux {
     var homePath: String { home.path }
 
     @discardableResult
-    private func tmux(_ arguments: String...) throws -> String { try connection.run(arguments) }
+    private func tmux(_ arguments: String...) throws -> String { try connection.run(arguments).text }
 
     /// Types text as it is, and waits until the screen shows `answer`.
     func type(_ text: String, until answer: String = "") throws {
@@ -76,7 +80,18 @@ final class Tmux {
         try tmux("resize-window", "-x", "\(columns)", "-y", "\(rows)")
     }
 
-    var screen: String { get throws { try tmux("capture-pane", "-p") } }
+    var screen: String { get throws { try capture() } }
+
+    /// Returns the screen between two frames of the program, so that it is never half drawn.
+    private func capture(_ options: String...) throws -> String {
+        let end = Date.now.addingTimeInterval(Tmux.patience)
+        while true {
+            let answer = try connection.run(["capture-pane", "-p"] + options)
+            guard answer.isInFrame else { return answer.text }
+            guard Date.now < end else { throw TmuxError(description: "a frame never ends; it is\n\(answer.text)") }
+            connection.waitForOutput()
+        }
+    }
 
     /// Whether a program in the terminal has turned on mouse reports.
     var reportsMouse: Bool { get throws { try tmux("display-message", "-p", "#{mouse_any_flag}").hasPrefix("1") } }
@@ -97,7 +112,7 @@ final class Tmux {
     }
 
     /// The screen with the sequences that set colours and attributes.
-    var colouredScreen: String { get throws { try tmux("capture-pane", "-p", "-e") } }
+    var colouredScreen: String { get throws { try capture("-e") } }
 
     /// Returns the number of the shell's process, which is also that of the terminal's session.
     private func shellProcess() throws -> String {
@@ -113,10 +128,10 @@ final class Tmux {
         return try #require(Int32(child.split(separator: "\n").first ?? ""))
     }
 
-    /// Reads the screen after each output, until `isThere` returns true. The timeout is long enough for the slowest machine.
+    /// Reads the screen after each output, until `isThere` returns true.
     @discardableResult
     func wait(
-        _ what: String = "the screen", within seconds: Double = 60, until isThere: (String) throws -> Bool
+        _ what: String = "the screen", within seconds: Double = Tmux.patience, until isThere: (String) throws -> Bool
     ) throws -> String {
         let end = Date.now.addingTimeInterval(seconds)
         while true {
@@ -129,8 +144,17 @@ final class Tmux {
         }
     }
 
+    /// Waits for a condition without reading the screen, because the program may have stopped in the middle of a frame.
+    func poll(_ what: String, until isThere: () throws -> Bool) throws {
+        let end = Date.now.addingTimeInterval(Tmux.patience)
+        while try !isThere() {
+            guard Date.now < end else { throw TmuxError(description: "waited for \(what) in vain") }
+            connection.waitForOutput()
+        }
+    }
+
     @discardableResult
-    func wait(for text: String, within seconds: Double = 60) throws -> String {
+    func wait(for text: String, within seconds: Double = Tmux.patience) throws -> String {
         try wait("'\(text)'", within: seconds) { $0.contains(text) }
     }
 

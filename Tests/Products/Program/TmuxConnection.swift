@@ -1,85 +1,49 @@
 import Foundation
 import Platform
 
-/// A control client of a tmux server. It runs commands without a new process, and signals the output of the pane.
+/// A control client of a tmux server. It runs commands without a new process, and follows the output of the pane.
+///
+/// tmux sends the pane's output and the answers to commands in one stream, in the order in which it has handled them. So
+/// the connection knows whether the program was in the middle of a frame when a command ran.
 final class TmuxConnection {
     private let process: pid_t
     private let commands: Int32
-    private let answers: Int32
-    /// A pipe with a copy of the pane's output.
-    private let output: Int32
-    private var unread: ArraySlice<UInt8> = []
+    private let replies: TmuxReplies
 
-    /// - Parameter directory: A place for the pipe.
-    init(to socket: String, in directory: String) throws {
+    init(to socket: String) throws {
         // A write to a client that has ended must throw, and not end the tests.
         signal(SIGPIPE, SIG_IGN)
         let (commands, answers) = (try PrivatePipe(), try PrivatePipe())
         defer { for end in [commands.reader, answers.writer] { close(end) } }
-        // A client that gets the output itself would block the pane while it doesn't read.
         process = try ChildProcess.start(
-            "tmux", ["-u", "-L", socket, "-C", "attach", "-f", "no-output,ignore-size"],
+            "tmux", ["-u", "-L", socket, "-C", "attach", "-f", "ignore-size"],
             environment: ProcessInfo.processInfo.environment, descriptors: [commands.reader, answers.writer, nil],
             group: getpgrp())
         self.commands = commands.writer
-        self.answers = answers.reader
-        mkfifo(directory + "/output", 0o600)
-        output = open(directory + "/output", O_RDWR | O_NONBLOCK | O_CLOEXEC)
-        _ = try readAnswer()
-        try run(["pipe-pane", "exec cat > '\(directory)/output'"])
+        replies = TmuxReplies(from: answers.reader)
+        _ = try replies.next()
     }
 
     deinit {
-        for descriptor in [commands, answers, output] { close(descriptor) }
+        close(commands)
         kill(process, SIGKILL)
         ChildProcess.wait(for: process)
     }
 
-    /// Runs a command of tmux, and returns what it prints.
+    /// Runs a command of tmux.
     @discardableResult
-    func run(_ words: [String]) throws -> String {
+    func run(_ words: [String]) throws -> TmuxReplies.Answer {
         let line = Array((words.map(TmuxConnection.quoted).joined(separator: " ") + "\n").utf8)
         guard write(commands, line, line.count) == line.count else { throw TmuxError(description: "tmux has ended") }
-        return try readAnswer()
+        return try replies.next()
     }
 
-    /// Returns when the pane has new output. It returns after a tenth of a second, too, because a condition may be
-    /// about something else than the screen.
-    func waitForOutput() {
-        RealTime.wait(forReadable: [output], nanoseconds: 100_000_000)
-        var block = [UInt8](repeating: 0, count: 1 << 16)
-        while read(output, &block, block.count) == block.count {}
-    }
+    /// Returns when the pane has new output, and isn't in the middle of a frame. It returns after a tenth of a second,
+    /// too, because a condition may be about something else than the screen.
+    func waitForOutput() { replies.waitForOutput(nanoseconds: 100_000_000) }
 
     /// Writes each byte as an octal number, so that tmux interprets nothing.
     private static func quoted(_ word: String) -> String {
         "\"" + word.utf8.map { "\\\($0 >> 6)\($0 >> 3 & 7)\($0 & 7)" }.joined() + "\""
-    }
-
-    /// Reads the lines between `%begin` and `%end`. Other lines are notifications.
-    private func readAnswer() throws -> String {
-        var line = try readLine()
-        while !line.hasPrefix("%begin ") { line = try readLine() }
-        let name = line.dropFirst("%begin ".count)
-        var answer = ""
-        while true {
-            line = try readLine()
-            if line == "%end \(name)" { return answer }
-            if line == "%error \(name)" { throw TmuxError(description: "tmux: \(answer)") }
-            answer += line + "\n"
-        }
-    }
-
-    private func readLine() throws -> String {
-        while true {
-            if let end = unread.firstIndex(of: UInt8(ascii: "\n")) {
-                defer { unread = unread[(end + 1)...] }
-                return String(decoding: unread[..<end], as: UTF8.self)
-            }
-            var block = [UInt8](repeating: 0, count: 1 << 16)
-            let count = read(answers, &block, block.count)
-            guard count > 0 else { throw TmuxError(description: "tmux has ended") }
-            unread = ArraySlice(Array(unread) + block[..<count])
-        }
     }
 }

@@ -36,7 +36,7 @@ const start = Date.now(), text = screen => screen.split('\n').slice(1, 5).join('
 for (let presses = 0, shown; ; presses++) {
   await room.sees(screen => /^.*Page Down|The end/.test(screen) && text(screen) !== shown)
   await setTimeout(hasPhones ? 700 : 100)
-  const screen = room.screen()
+  const screen = await room.screen()
   shown = text(screen)
   assert.doesNotMatch(screen, /lesson stopped|refused/)
   if (/No leader in this term|are a majority\.|To remember|Phones:/.test(screen)) console.log(screen)

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { setTimeout } from 'node:timers/promises'
+import { followScreen } from './terminal.mjs'
 import { whenInterrupted } from './test.mjs'
 
 export const phone = { width: 390, height: 760, isTouch: true, isAlone: true }
@@ -9,10 +10,13 @@ export const phone = { width: 390, height: 760, isTouch: true, isAlone: true }
 export async function openRoom(command, [columns, rows] = [100, 36]) {
   const socket = `raft-tui-room-${process.pid}-${Date.now()}`
   const tmux = (...words) => execFileSync('tmux', ['-u', '-L', socket, '-f', '/dev/null', ...words], { encoding: 'utf8' })
-  tmux('new-session', '-d', '-x', `${columns}`, '-y', `${rows}`, 'env', 'LC_ALL=C.UTF-8', 'XDG_STATE_HOME=/dev/null', ...command)
+  tmux('new-session', '-d', '-x', `${columns}`, '-y', `${rows}`, 'cat')
   const cancel = whenInterrupted(() => tmux('kill-server'))
+  // The program starts only now, so that the mark of its first frame is seen.
+  const screen = await followScreen(socket)
+  tmux('respawn-pane', '-k', 'env', 'LC_ALL=C.UTF-8', 'XDG_STATE_HOME=/dev/null', ...command)
   const room = {
-    screen: () => tmux('capture-pane', '-p'),
+    screen,
     press: (...keys) => tmux('send-keys', ...keys),
     command(line) {
       tmux('send-keys', '-l', `:${line}`)
@@ -21,9 +25,9 @@ export async function openRoom(command, [columns, rows] = [100, 36]) {
     /** Waits for a pattern on the screen, or until a function returns something. Returns the match. */
     async sees(pattern) {
       for (const end = Date.now() + 120_000; ; await setTimeout(30)) {
-        const screen = room.screen(), match = pattern.exec ? screen.match(pattern) : pattern(screen)
+        const shown = await screen(), match = pattern.exec ? shown.match(pattern) : pattern(shown)
         if (match) return match
-        assert(Date.now() < end, `waited in vain for ${pattern}\n${screen}`)
+        assert(Date.now() < end, `waited in vain for ${pattern}\n${shown}`)
       }
     },
     close() {
