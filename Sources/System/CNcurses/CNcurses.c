@@ -9,10 +9,12 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/time.h>
 #include <termios.h>
+#include <time.h>
 #include <unistd.h>
 
 static SCREEN *screen;
@@ -170,7 +172,48 @@ static void restore_terminal(void) {
     tcsetattr(guarded_terminal, TCSANOW, &modes_before);
 }
 
+// The number of threads that are writing to standard output.
+static atomic_int writers;
+
+long cn_send(int descriptor, const void *bytes, size_t count) {
+    if (descriptor != STDOUT_FILENO) return write(descriptor, bytes, count);
+    writers++;
+    ssize_t written = write(descriptor, bytes, count);
+    writers--;
+    return written;
+}
+
+// Makes all later writes to the terminal go nowhere, except those to `guarded_terminal`.
+static void disconnect_output(void) {
+    int nowhere = open("/dev/null", O_WRONLY);
+    if (nowhere < 0) return;
+    dup2(nowhere, STDOUT_FILENO);
+    dup2(nowhere, output);
+    close(nowhere);
+}
+
+// Discards the output that the terminal hasn't taken. A blocked write continues as soon as the buffer has room, but one
+// flush may not be enough for it.
+static void unblock_output(void) {
+    tcflush(guarded_terminal, TCOFLUSH);
+    tcflow(guarded_terminal, TCOON);
+    // On Linux, a flush doesn't wake the writing thread, but setting the modes does.
+    tcsetattr(guarded_terminal, TCSANOW, &modes_before);
+}
+
+// The other threads run on during a crash, and must not draw over the shell's screen. The wait has a limit, because the
+// crash may have interrupted a write of its own thread.
+static void end_output(void) {
+    static const struct timespec millisecond = {0, 1000000};
+    disconnect_output();
+    for (int waited = 0; writers > 0 && waited < 2000; waited++) {
+        unblock_output();
+        nanosleep(&millisecond, NULL);
+    }
+}
+
 static void restore_and_reraise(int number) {
+    end_output();
     restore_terminal();
     if (error_file >= 0) {
         dup2(real_error_file, STDERR_FILENO);
@@ -204,20 +247,9 @@ static volatile sig_atomic_t is_given_up;
 
 void cn_give_up_output(int number) {
     int before = errno;
-    if (!is_given_up) {
-        int nowhere = open("/dev/null", O_WRONLY);
-        if (nowhere >= 0) {
-            dup2(nowhere, STDOUT_FILENO);
-            dup2(nowhere, output);
-            close(nowhere);
-        }
-        is_given_up = 1;
-    }
-    // A blocked write continues as soon as the buffer has room. One flush may not be enough for it.
-    tcflush(guarded_terminal, TCOFLUSH);
-    tcflow(guarded_terminal, TCOON);
-    // On Linux, a flush doesn't wake the writing thread, but setting the modes does.
-    tcsetattr(guarded_terminal, TCSANOW, &modes_before);
+    if (!is_given_up) disconnect_output();
+    is_given_up = 1;
+    unblock_output();
     struct itimerval again = {{0, 0}, {0, 50000}};
     setitimer(ITIMER_REAL, &again, NULL);
     errno = before;

@@ -1,3 +1,4 @@
+import CNcurses
 import Dispatch
 import Platform
 import Synchronization
@@ -51,7 +52,7 @@ final class OutputRelay: Sendable {
     static func write(_ bytes: ArraySlice<UInt8>, to descriptor: Int32) {
         var rest = bytes
         while !rest.isEmpty {
-            let count = rest.withUnsafeBytes { Platform.write(descriptor, $0.baseAddress, $0.count) }
+            let count = rest.withUnsafeBytes { cn_send(descriptor, $0.baseAddress, $0.count) }
             if count < 0, errno == EINTR { continue }
             if count < 0, errno == EAGAIN {
                 // Another program has left the terminal in non-blocking mode.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 // The screen through ncurses, as plain functions. curses.h itself stays in the C file: its macros, its variables and
@@ -57,6 +58,9 @@ const char *cn_capability(const char *name);
 /// From now on a crash of the process gives the terminal back first: fixed bytes, the modes it had, and what went to
 /// standard error meanwhile, which is in the file `errors` (-1 for none).
 void cn_guard_crashes(int terminal, int errors, int real_errors);
+
+/// Writes as `write` does. A crash waits for such a write to standard output before it gives the terminal back.
+long cn_send(int descriptor, const void *bytes, size_t count);
 
 /// Discards all output to the terminal from now on, so that no write blocks. Safe in a signal handler. It is in effect
 /// until `cn_unguard_crashes`.
