@@ -1,6 +1,6 @@
 extension Canvas {
-    /// Returns the grid in ASCII. Letters lose their marks, and signs without a similar ASCII character become question
-    /// marks.
+    /// Returns the grid in ASCII. Letters lose their marks, and the dashboard's signs become similar ones. Other characters
+    /// of the user's text become question marks.
     package func inASCII() -> Canvas {
         var canvas = self
         for row in 0..<size.rows {
@@ -23,12 +23,14 @@ extension Canvas {
         return words[1] == "SMALL" ? words[3].lowercased() : String(words[3])
     }
 
-    private static let likenesses: [String: String] = [
-        "→": ">", "←": "=", "…": "~", "»": ">", "«": "<", "–": "-", "—": "-", "─": "-", "│": "|", "┃": "|", "·": ".",
-        "▏": "_", "§": "S", "≥": ">", "≤": "<", "≠": "#", "✓": "y", "✗": "n", "×": "x", "◐": "%", "◔": "?", "★": "*",
-        "○": "o", "●": "@", "ß": "s", "æ": "a", "œ": "o",
-        "Æ": "A", "Œ": "O", "►": ">", "◄": "<", "▲": "^", "▼": "v", "✕": "x", "‖": "=", "›": ">", "▱": ".", "╭": "+",
-        "╮": "+",
-        "╰": "+", "╯": "+", "≈": "~", "•": "o", "‹": "<", "↑": "^",
+    private static let likenesses: [String: String] = Dictionary(
+        uniqueKeysWithValues: signsByLikeness.flatMap { likeness, signs in signs.map { (String($0), likeness) } })
+
+    /// ASCII characters, each with the signs that it stands for.
+    private static let signsByLikeness: KeyValuePairs<String, String> = [
+        ">": "→»≥►›▸", "<": "«≤◄‹", "^": "▲↑", "v": "▼", "-": "–—─━", "=": "←‖═", "~": "…≈",
+        "|": "│┃┫", ":": "╎", "/": "╱▒", ".": "·▱╌", "_": "▏▁▂▃",
+        "+": "╭╮╰╯┌┐└┘┏┓┗┛▷◁△▽", "#": "≠▰█▀▄▅▆▇▌▐▖▗▘▝", "%": "◐", "*": "★", "@": "●",
+        "y": "✓", "n": "✗", "x": "×✕░", "o": "○•œ", "S": "§", "s": "ß", "a": "æ", "A": "Æ", "O": "Œ",
     ]
 }

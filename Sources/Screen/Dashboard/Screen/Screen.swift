@@ -11,7 +11,10 @@ package struct Screen: View {
 
     var footer: Footer { Footer(moment: moment, overlay: overlays.top, isCovered: overlays.visible != nil) }
 
-    package func draw() -> Canvas {
+    package func draw() -> Canvas { moment.setup.isASCII ? drawWithAllSigns().inASCII() : drawWithAllSigns() }
+
+    /// Returns the screen before the signs that ASCII lacks are replaced.
+    func drawWithAllSigns() -> Canvas {
         let (size, least) = (moment.size, Moment.leastSize)
         var canvas = Canvas(size)
         guard moment.isLargeEnough else {
@@ -28,7 +31,7 @@ package struct Screen: View {
         if moment.hasConsole { overlays.top?.draw(moment, on: &canvas) }
         footer.draw(with: keyBar, on: &canvas)
         if showsCluster { LessonText(moment).drawVoteCount(on: &canvas) }
-        return moment.setup.isASCII ? canvas.inASCII() : canvas
+        return canvas
     }
 
     /// The screen for `screenshot`. A lens is meant for slides, so it comes without the rows of keys.

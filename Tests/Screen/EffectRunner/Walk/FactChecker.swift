@@ -97,6 +97,7 @@ final class FactChecker {
 
     /// Checks the whole screen after a move.
     func lookClosely(at session: SimulatedSession) {
+        report(signsLostInASCII(in: session.model), in: session)
         if session.task != nil { return lookAtTask(in: session) }
         guard let cluster = session.cluster, cluster.isSettled, session.time >= settledAt else { return }
         check(session, against: cluster)
@@ -129,6 +130,13 @@ final class FactChecker {
         if task.isSolved != (try? Assessment(of: whole.script, by: workbench.assignment.task))?.isPassed {
             report(["the screen and grade disagree"], in: session)
         }
+    }
+
+    /// A walk types only ASCII, so each other character is one of the dashboard's signs.
+    private func signsLostInASCII(in model: Model) -> [String] {
+        var model = model
+        model.setup.isASCII = true
+        return model.screen.drawWithAllSigns().signsLostInASCII.map { "ASCII has a question mark for \($0)" }
     }
 
     /// Notes that the next events span several turns, so that the nodes' memory can't confirm each.
