@@ -96,7 +96,7 @@ struct CauseSearch {
         case .stepped: nearestCommand { $0.name == .step }
         case .settings: nearestCommand { $0.name == .rule || $0.name == .option }
         case .load: nearestCommand { $0.name == .load || $0.name == .reset }
-        case .called(let call) where Load.number(of: call.client) != nil:
+        case .called(let call) where call.owner == .traffic:
             nearest { if case .load = events[$0].kind { true } else { false } }
         case .called(let call): nearestCommand { $0.asks(call) }
         case .attempted(let attempt):

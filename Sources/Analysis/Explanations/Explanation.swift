@@ -58,8 +58,8 @@ extension Event {
         switch kind {
         case .delivered, .node(_, _, .raft(.persisted)): true
         case .node(_, _, .applied(let applied)): !applied.isDuplicate
-        case .called(let call): Load.number(of: call.client) != nil
-        case .returned(let answer): Load.number(of: answer.client) != nil
+        case .called(let call): call.owner == .traffic
+        case .returned(let answer): answer.owner == .traffic
         default: false
         }
     }

@@ -1,4 +1,5 @@
 import ClusterTime
+import KeyValue
 import Platform
 import RaftCore
 import RaftEvents
@@ -33,7 +34,7 @@ package protocol Cluster: AnyObject {
     /// - Returns: The number of the client's call; `nil` if `command` isn't a client's request.
     /// - Throws: ``CommandError`` if the command can't be carried out. Nothing has changed then.
     @discardableResult
-    func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64?
+    func perform(_ command: Command, by owner: Owner, given clusterState: ClusterState) throws(CommandError) -> UInt64?
 
     /// The commands that undo all present faults and restore the settings that the cluster was started with. Nodes that
     /// are down stay down.
@@ -42,7 +43,12 @@ package protocol Cluster: AnyObject {
     /// True if `undo` would revert a fault.
     var canUndo: Bool { get }
 
-    // Embedded Swift can call only requirements on `any Cluster`. No cluster replaces the defaults of these two.
+    /// The fault that chaos owns after all commands so far.
+    var chaosFault: ChaosFault { get }
+
+    // Embedded Swift can call only requirements on `any Cluster`. No cluster replaces the defaults of these three.
+    @discardableResult
+    func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64?
     var limits: [Capability: String] { get }
     func restore(given clusterState: ClusterState)
 
@@ -69,6 +75,13 @@ extension Cluster {
     /// By default empty, because the cluster may belong to another process.
     package var restoringCommands: [Command] { [] }
     package var canUndo: Bool { false }
+    package var chaosFault: ChaosFault { ChaosFault() }
+
+    /// Starts to carry out a command of the user.
+    @discardableResult
+    package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
+        try perform(command, by: .user, given: clusterState)
+    }
 
     package func waitForEvents(until moment: Instant?) { waitForEvents(until: moment, orReadable: -1) }
 

@@ -46,7 +46,8 @@ extension CommandPlanner {
         ids.map { order(.link(to: $0.to, change), to: $0.from) }
     }
 
-    mutating func partition(_ groups: [[NodeReference]], _ names: Names) throws(CommandError) -> [Order] {
+    /// Returns the links that cross a partition, those from the first group first. The nodes without a group form one more.
+    func links(between groups: [[NodeReference]], _ names: Names) throws(CommandError) -> [ClusterState.LinkID] {
         var side: [NodeID: Int] = [:]
         for (number, group) in groups.enumerated() {
             for reference in group {
@@ -55,8 +56,14 @@ extension CommandPlanner {
                 side[node] = number
             }
         }
-        let cut = allLinks.filter { side[$0.from] != side[$0.to] && !link($0).isCut }
-        let healed = allLinks.filter { side[$0.from] == side[$0.to] && link($0).isCut }
+        let crossing = allLinks.filter { side[$0.from] != side[$0.to] }
+        return crossing.filter { side[$0.from] == 0 } + crossing.filter { side[$0.from] != 0 }
+    }
+
+    mutating func partition(_ groups: [[NodeReference]], _ names: Names) throws(CommandError) -> [Order] {
+        let crossing = try links(between: groups, names)
+        let cut = allLinks.filter { crossing.contains($0) && !link($0).isCut }
+        let healed = allLinks.filter { !crossing.contains($0) && link($0).isCut }
         guard !cut.isEmpty || !healed.isEmpty else {
             throw CommandError("the cluster is already partitioned like this")
         }

@@ -5,7 +5,7 @@ import RaftEvents
 
 extension CommandPlanner {
     mutating func start(_ node: NodeID) -> [Order] {
-        forgetWipedDisk(of: node)
+        forgetStops(of: node)
         return [order(.start, to: node)]
     }
 

@@ -1,7 +1,8 @@
+import KeyValue
 import RaftCore
 import RaftEvents
 
-// Undoes the latest command whose fault is still present.
+// Undoes the user's latest command whose fault is still present. Without one, it ends the fault of chaos.
 //
 // The steps that undo a command follow from its orders. A step counts only while ``CommandPlanner/faults`` still has its
 // fault, because other commands may have repaired that.
@@ -65,7 +66,20 @@ extension CommandPlanner {
         }
         if !links.isEmpty { undos.append(.links(links)) }
         guard !undos.isEmpty else { return }
-        undoable = undoable.suffix(CommandPlanner.undoableMax - 1) + [Fault(undos: undos, text: command.description)]
+        undoable.append(Fault(undos: undos, text: command.description))
+        if undoable.count > CommandPlanner.undoableMax { undoable = reachable.suffix(CommandPlanner.undoableMax) }
+    }
+
+    /// The faults that repeated undos would revert. Some of them aren't present: undoing a partition, for example, restores
+    /// the cuts that it has healed.
+    private var reachable: [Fault] {
+        var planner = self
+        var reached: [Fault] = []
+        while let index = planner.latestStanding {
+            reached.append(undoable[index])
+            _ = planner.takeBack(at: index)
+        }
+        return reached.reversed()
     }
 
     private func setsUnusualLatency(_ command: Command) -> Bool {
@@ -76,23 +90,43 @@ extension CommandPlanner {
         }
     }
 
-    /// Notes that a node starts with its new disk, so that the wiped one can't be restored any more.
-    mutating func forgetWipedDisk(of node: NodeID) {
+    /// Notes that a node starts. A wiped disk can't be restored any more, and a later stop is another fault.
+    mutating func forgetStops(of node: NodeID) {
         for index in undoable.indices {
-            undoable[index].undos.removeAll { if case .unwipe(node, _) = $0 { true } else { false } }
+            undoable[index].undos.removeAll { undo in
+                switch undo {
+                case .revive(node), .unwipe(node, _): true
+                default: false
+                }
+            }
         }
     }
 
     // MARK: - Undoing
 
     /// True if `undo` would revert a fault.
-    package var canUndo: Bool { undoable.contains { $0.undos.contains(where: isStanding) } }
+    package var canUndo: Bool { latestStanding != nil || !chaosFault.isEmpty }
 
-    mutating func takeBack() throws(CommandError) -> [Order] {
-        while let last = undoable.last, !last.undos.contains(where: isStanding) { undoable.removeLast() }
-        guard let last = undoable.popLast() else { throw CommandError("there is no fault to undo") }
-        takenBack = last.text
-        return last.undos.reversed().filter(isStanding).flatMap { takeBack($0) }
+    /// The text of the command that `undo` would revert, if ``canUndo`` is true.
+    var nextToUndo: String? { latestStanding.map { undoable[$0].text } ?? chaosCommand?.description }
+
+    /// Returns true if a part of that command's effect is still there in `other`. It may have been there before the command.
+    func nextToUndoStands(in other: CommandPlanner) -> Bool {
+        latestStanding.map { undoable[$0].undos.contains(where: other.isStanding) } ?? false
+    }
+
+    private var latestStanding: Int? { undoable.lastIndex { $0.undos.contains(where: isStanding) } }
+
+    mutating func takeBack(_ names: Names) throws(CommandError) -> [Order] {
+        if let index = latestStanding { return takeBack(at: index) }
+        guard let repair = chaosFault.repair else { throw CommandError("there is no fault to undo") }
+        return try carryOut(repair, names)
+    }
+
+    private mutating func takeBack(at index: Int) -> [Order] {
+        let undos = undoable[index].undos.reversed().filter(isStanding)
+        undoable.removeSubrange(index...)
+        return undos.flatMap { takeBack($0) }
     }
 
     private mutating func takeBack(_ undo: Undo) -> [Order] {
@@ -100,19 +134,24 @@ extension CommandPlanner {
         case .revive(let node): start(node)
         case .unwipe(let node, let revives): [order(.unwipe, to: node)] + (revives ? start(node) : [])
         case .resume(let node): [order(.resume, to: node)]
-        case .links(let changes):
-            changes.filter { isInEffect($0.done, on: $0.id) }.flatMap { change([$0.id], $0.inverse) }
+        case .links(let changes): changes.filter(isInEffect).flatMap { change([$0.id], $0.inverse) }
         case .disk(let node): [order(.disk(.ok), to: node)]
         }
     }
 
     private func isStanding(_ undo: Undo) -> Bool {
         switch undo {
-        case .revive(let node), .unwipe(let node, _): faults[node].isDown
-        case .resume(let node): faults[node].isPaused && !faults[node].isDown
+        case .revive(let node), .unwipe(let node, _): userHas(.down(node))
+        case .resume(let node): userHas(.paused(node))
         // A partition also heals links. Once its cuts are healed, no fault is left.
-        case .links(let changes): changes.contains { $0.done != .heal && isInEffect($0.done, on: $0.id) }
+        case .links(let changes): changes.contains { $0.done != .heal && isInEffect($0) }
         case .disk(let node): faults[node].disk != .ok
         }
     }
+
+    private func isInEffect(_ change: LinkUndo) -> Bool {
+        change.done == .cut ? userHas(.cut(change.id)) : isInEffect(change.done, on: change.id)
+    }
+
+    private func userHas(_ part: ChaosFault.Part) -> Bool { faults.has(part) && chaosFault.owner(of: part) == .user }
 }

@@ -24,10 +24,12 @@ package struct CommandPlanner: Sendable {
 
     /// The faults that the orders so far lead to, with the state of each link.
     var faults = Faults()
-    /// The faults that can be undone, the latest last. Each element has everything that one command did.
+    /// The user's faults that can be undone, the latest last. Each element has everything that one command did.
     package var undoable: [Fault] = []
-    /// The command that the latest `undo` reverted; `nil` if the latest command wasn't `undo`.
-    package internal(set) var takenBack: String?
+    /// The part of ``faults`` that isn't the user's.
+    package internal(set) var chaosFault: ChaosFault = ChaosFault()
+    /// The command that has caused ``chaosFault``.
+    var chaosCommand: Command?
     private var lastWrites: [String: Request] = [:]
     package private(set) var load: Load?
 
@@ -50,19 +52,23 @@ package struct CommandPlanner: Sendable {
         faults = Faults(links: allLinks.map(untouchedLink))
     }
 
-    /// Returns the orders that carry out `command`, in order.
+    /// Returns the orders that carry out `command`, in order, and the event that reports it.
     ///
     /// - Parameter clusterState: The known state of the cluster: its leader, and the messages in flight.
     /// - Throws: ``CommandError`` if the command can't be carried out. Nothing has changed then.
-    package mutating func orders(for command: Command, given clusterState: ClusterState) throws(CommandError) -> [Order]
-    {
+    package mutating func plan(
+        _ command: Command, by owner: Owner = .user, given clusterState: ClusterState
+    ) throws(CommandError) -> (orders: [Order], done: CommandDone) {
+        let names = Names(clusterState: clusterState, nodes: nodes)
         // Work on a copy, so that a command that fails halfway changes nothing.
-        var copy = self
-        copy.takenBack = nil
-        let orders = try copy.carryOut(command, Names(clusterState: clusterState, nodes: nodes))
-        copy.remember(command, carriedOutBy: orders, after: faults)
-        self = copy
-        return orders
+        var next = self
+        let orders = try owner == .chaos ? next.carryOutForChaos(command, names) : next.carryOutForUser(command, names)
+        next.dropRepairedChaos()
+        var done = CommandDone(command, takesBack: command == .undo ? nextToUndo : nil)
+        done.chaosFault = next.chaosFault
+        done.equivalent = try equivalent(of: command, leadingTo: next, names)
+        self = next
+        return (orders, done)
     }
 
     /// Returns the orders that start all nodes for the first time.
@@ -71,6 +77,7 @@ package struct CommandPlanner: Sendable {
     /// Marks a node as down, because it failed without being ordered to stop.
     package mutating func noteFailure(of node: NodeID) {
         if !faults[node].isDown { faults.apply(.stop(.kill), to: node) }
+        dropRepairedChaos()
     }
 
     /// Returns an order to a node, and plans with its effect from now on.
@@ -116,7 +123,7 @@ package struct CommandPlanner: Sendable {
 
     // MARK: - Commands
 
-    private mutating func carryOut(_ command: Command, _ names: Names) throws(CommandError) -> [Order] {
+    mutating func carryOut(_ command: Command, _ names: Names) throws(CommandError) -> [Order] {
         switch command {
         case .client(let client): return try call(client, names)
         case .nodes(.freeTimer, []): return try freeAllTimers()
@@ -159,7 +166,7 @@ package struct CommandPlanner: Sendable {
         case .speed(let rate): return try setSpeed(rate)
         case .step(let count): return try step(count)
         case .load(let load): return try setLoad(load)
-        case .undo: return try takeBack()
+        case .undo: return try takeBack(names)
         case .reset: return reset()
         case .chaos: throw CommandError("chaos works only at the prompt of raft-tui, and in scripts")
         }
@@ -214,7 +221,7 @@ package struct CommandPlanner: Sendable {
     }
 
     private mutating func call(_ command: ClientCommand, _ names: Names) throws(CommandError) -> [Order] {
-        if Load.number(of: command.client) != nil {
+        if Owner(ofClient: command.client) == .traffic {
             throw CommandError("\(command.client) belongs to the load: choose another client name")
         }
         var via: NodeID?
@@ -255,6 +262,10 @@ struct Names {
             }
             return node
         }
+    }
+
+    func nodes(_ references: [NodeReference]) throws(CommandError) -> [NodeID] {
+        try references.map { (reference) throws(CommandError) in try node(reference) }
     }
 
     /// Returns the directed links that `reference` means.

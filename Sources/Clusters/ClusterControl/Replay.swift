@@ -1,4 +1,5 @@
 import ClusterTime
+import KeyValue
 import RaftCore
 import RaftEvents
 
@@ -67,7 +68,9 @@ package final class Replay: RunningCluster {
     }
 
     /// Moves through the trace. All other commands fail.
-    package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
+    package func perform(
+        _ command: Command, by owner: Owner, given clusterState: ClusterState
+    ) throws(CommandError) -> UInt64? {
         switch command {
         case .freeze:
             if clock.isFrozen { throw .alreadyFrozen }

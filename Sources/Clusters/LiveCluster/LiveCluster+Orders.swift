@@ -14,6 +14,7 @@ extension LiveCluster {
     /// The commands that undo all faults and restore the initial settings.
     package var restoringCommands: [Command] { planner.restoringCommands }
     package var canUndo: Bool { planner.canUndo }
+    package var chaosFault: ChaosFault { planner.chaosFault }
 
     /// The faults in the order in which they were caused. A resumed cluster takes over those of the earlier run.
     package var undoStack: [CommandPlanner.Fault] {
@@ -26,16 +27,17 @@ extension LiveCluster {
 
     /// Starts to carry out `command`. Returns the number of the client's call; `nil` if `command` isn't a client's.
     @discardableResult
-    package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
+    package func perform(
+        _ command: Command, by owner: Owner, given clusterState: ClusterState
+    ) throws(CommandError) -> UInt64? {
         let before = planner
-        let orders = try planner.orders(for: command, given: clusterState)
+        let (orders, done) = try planner.plan(command, by: owner, given: clusterState)
         if orders.contains(where: { if case .create = $0 { true } else { false } }) {
             do { try LiveCluster.requireOpenFiles(nodes: nodes.count + 1) } catch {
                 planner = before
                 throw error
             }
         }
-        let done = CommandDone(command, takesBack: planner.takenBack)
         announce([.command(done)], with: orders)
         var call: UInt64?
         for order in orders {

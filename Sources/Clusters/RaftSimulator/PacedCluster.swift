@@ -1,5 +1,6 @@
 import ClusterControl
 import ClusterTime
+import KeyValue
 import RaftCore
 import RaftEvents
 
@@ -65,12 +66,15 @@ package final class PacedCluster: RunningCluster {
     /// The commands that undo all present faults and restore the initial settings.
     package var restoringCommands: [Command] { cluster.restoringCommands }
     package var canUndo: Bool { cluster.canUndo }
+    package var chaosFault: ChaosFault { cluster.chaosFault }
 
     /// Starts to carry out `command`.
-    package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
+    package func perform(
+        _ command: Command, by owner: Owner, given clusterState: ClusterState
+    ) throws(CommandError) -> UInt64? {
         advance()
         if !cluster.isFrozen { cluster.pass(to: clock.now) }
-        let call = try cluster.perform(command, given: clusterState)
+        let call = try cluster.perform(command, by: owner, given: clusterState)
         clock = ClusterClock(rate: cluster.rate / slowdown, from: cluster.now)
         return call
     }

@@ -96,11 +96,13 @@ package final class SimulatedCluster: Cluster {
     /// The commands that undo all present faults and restore the initial settings.
     package var restoringCommands: [Command] { planner.restoringCommands }
     package var canUndo: Bool { planner.canUndo }
+    package var chaosFault: ChaosFault { planner.chaosFault }
 
     @discardableResult
-    package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
-        let orders = try planner.orders(for: command, given: clusterState)
-        let done = CommandDone(command, takesBack: planner.takenBack)
+    package func perform(
+        _ command: Command, by owner: Owner, given clusterState: ClusterState
+    ) throws(CommandError) -> UInt64? {
+        let (orders, done) = try planner.plan(command, by: owner, given: clusterState)
         // A value is in the event, in the request, and in each node's log file and store.
         let bytes = planner.bytes + 2 * (1 + members.count) * done.text.utf8.count
         return change(bytes: bytes) { [planner] cluster in

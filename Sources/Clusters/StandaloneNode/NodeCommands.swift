@@ -116,7 +116,7 @@ final class NodeCommands: Sendable {
     private func orders(for command: Command) throws(CommandError) -> [Order] {
         try planner.withLock { planner throws(CommandError) in
             var next = planner
-            let orders = try next.orders(for: command, given: ClusterState())
+            let orders = try next.plan(command, given: ClusterState()).orders
             try check(orders)
             planner = next
             return orders

@@ -22,7 +22,9 @@ struct SentCommand {
 }
 
 extension WatchedCluster {
-    package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
+    package func perform(
+        _ command: Command, by owner: Owner, given clusterState: ClusterState
+    ) throws(CommandError) -> UInt64? {
         if let refusal = refusal(of: command.capability) { throw refusal }
         // The planner's state is wrong after a failed command, and doesn't include nodes that joined later.
         if hasFailedOrders || clusterState.nodes.contains(where: { !planner.nodes.contains($0.id) }) {
@@ -30,7 +32,7 @@ extension WatchedCluster {
             hasFailedOrders = false
         }
         var copy = planner
-        let orders = try copy.orders(for: command, given: clusterState)
+        let orders = try copy.plan(command, given: clusterState).orders
         if case .call(let call, let via)? = orders.first {
             let number = try begin(call, via: via, given: clusterState)
             planner = copy

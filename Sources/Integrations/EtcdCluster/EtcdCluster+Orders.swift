@@ -33,14 +33,14 @@ extension EtcdCluster {
     }
 
     @discardableResult
-    package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
+    package func perform(
+        _ command: Command, by owner: Owner, given clusterState: ClusterState
+    ) throws(CommandError) -> UInt64? {
         if let refusal = refusal(of: command.capability(isFirst: !hasStarted)) { throw refusal }
         try check(command)
-        var planned = planner
-        let orders = try planned.orders(for: command, given: clusterState)
-        planner = planned
+        let (orders, done) = try planner.plan(command, by: owner, given: clusterState)
         observer.advance(to: clock.now)
-        observer.emit(.command(CommandDone(command, takesBack: planned.takenBack)))
+        observer.emit(.command(done))
         var call: UInt64?
         for order in orders {
             if case .call(let client, let via) = order { call = startCall(client, via: via) } else { carryOut(order) }

@@ -157,6 +157,7 @@ package final class EtcdCluster: ObservedEtcd {
 
     package var restoringCommands: [Command] { planner.restoringCommands }
     package var canUndo: Bool { planner.canUndo }
+    package var chaosFault: ChaosFault { planner.chaosFault }
 
     func handle(_ sighting: Sighting) {
         switch sighting {

@@ -134,6 +134,7 @@ package final class ProgramCluster: RunningCluster {
 
     package var restoringCommands: [Command] { planner.restoringCommands }
     package var canUndo: Bool { planner.canUndo }
+    package var chaosFault: ChaosFault { planner.chaosFault }
 
     package func refusal(of capability: Capability) -> CommandError? {
         switch capability {
@@ -164,11 +165,12 @@ package final class ProgramCluster: RunningCluster {
     }
 
     @discardableResult
-    package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
+    package func perform(
+        _ command: Command, by owner: Owner, given clusterState: ClusterState
+    ) throws(CommandError) -> UInt64? {
         if let refusal = refusal(of: command.capability(isFirst: !hasStarted)) { throw refusal }
         if command.capability == .clock, hasOwnClock { throw ProgramCluster.ownClock }
-        let orders = try planner.orders(for: command, given: clusterState)
-        let done = CommandDone(command, takesBack: planner.takenBack)
+        let (orders, done) = try planner.plan(command, by: owner, given: clusterState)
         act { $0.observer.emit(.command(done)) }
         return carryOut(orders)
     }

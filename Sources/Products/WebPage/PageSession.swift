@@ -75,7 +75,7 @@ final class PageSession: EffectRunner {
     var ownPlay: String? {
         guard model.run.activity.acceptsInput else { return resumed }
         return stage.suspended[.questioned]?.occupant.workbench ?? workbench == nil
-            ? ownCluster?.view.run.savedScript(savedAt: date) : nil
+            ? ownCluster?.view.run.scriptToResume(savedAt: date) : nil
     }
 
     /// True while the user waits for a moment, so that time should pass as fast as the device allows.

@@ -189,7 +189,7 @@ package struct Client: Sendable {
 
     /// Returns the event for a request that was just sent; `nil` if its call names the node, or belongs to a load.
     package func attempt(of request: RequestID) -> ClientAttempt? {
-        guard Load.number(of: name) == nil, let open = calls.first(where: { $0.request == request }),
+        guard Owner(ofClient: name) == .user, let open = calls.first(where: { $0.request == request }),
             open.call.via == nil, let target = open.target
         else { return nil }
         let origin = open.redirect?.to == target ? open.redirect?.from : nil

@@ -31,6 +31,15 @@ package struct Load: Hashable, Sendable, Codable {
 
     /// Returns the request of the call with this number.
     package static func request(ofCall call: UInt64) -> Request {
-        .write(.set(key: Array("\(name)-\(call % keys)".utf8), value: Array(String(call).utf8)))
+        .write(.set(key: key(call % keys), value: Array(String(call).utf8)))
     }
+
+    /// Returns true if `key` is one of those that the clients write.
+    static func writes(_ key: Bytes) -> Bool {
+        let digits = key.dropFirst(name.utf8.count + 1)
+        guard let number = UInt64(String(decoding: digits, as: UTF8.self)) else { return false }
+        return number < keys && key == Load.key(number)
+    }
+
+    private static func key(_ number: UInt64) -> Bytes { Array("\(name)-\(number)".utf8) }
 }

@@ -21,6 +21,12 @@ package struct ClusterState: Sendable {
     package private(set) var settings: SettingsChanged?
     /// The steady load of client writes; `nil` while no load runs.
     package private(set) var load: Load?
+    /// The part of the faults that isn't the user's. A trace doesn't record it.
+    package private(set) var chaosFault: ChaosFault = ChaosFault()
+    /// True once the traffic has sent a write.
+    package private(set) var hasTrafficWrites: Bool = false
+    /// True if the user has sent a write, or if the nodes had data before the traffic's first write.
+    private var hasUserWrites = false
     /// The values that this program's clients have written or read last, if the nodes' stores can't be seen.
     package private(set) var clientStore = StoreState()
     /// The calls without a result, oldest first.
@@ -100,10 +106,23 @@ package struct ClusterState: Sendable {
         return faults != faults.restored()
     }
 
+    /// The faults as they will be when chaos has repaired its own.
+    package var userFaults: Faults { Faults(self).without(chaosFault) }
+
+    /// True if the nodes may have values of the user. Those of the traffic don't count.
+    package var hasUserData: Bool { hasTrafficWrites ? hasUserWrites : hasWrites }
+
+    /// True if any node has a key, or a log with a client's write. Leaders append at most one empty entry in each term,
+    /// so a longer log has other entries.
+    private var hasWrites: Bool {
+        nodes.contains { $0.store.count > 0 || $0.snapshot != nil || $0.log.last.rawValue > $0.term.rawValue }
+    }
+
     /// Updates the state with the next event.
     package mutating func apply(_ event: Event) {
         now = max(now, event.at)
         sequence = event.sequence
+        chaosFault.apply(event.kind)
         switch event.kind {
         case .began(let began): begin(began)
         case .node(let node, let term, let event):
@@ -128,9 +147,10 @@ package struct ClusterState: Sendable {
         case .clock(let rate): self.rate = rate
         case .settings(let changed): settings = changed
         case .load(let load): self.load = load
-        case .called(let call): openCalls.append(call)
+        case .called(let call): open(call)
         case .returned(let answer): close(answer)
         case .foreignWrite(let write):
+            hasUserWrites = true
             if foreignKeys.count < ClusterState.foreignKeysMax { foreignKeys.insert(write.key) }
         case .attempted, .stepped, .command, .violation, .printed: break
         case .dropped(let count, _):
@@ -191,9 +211,20 @@ package struct ClusterState: Sendable {
         }
     }
 
+    private mutating func open(_ call: ClientCall) {
+        openCalls.append(call)
+        guard !call.request.isRead else { return }
+        if call.owner == .user {
+            hasUserWrites = true
+        } else if !hasTrafficWrites {
+            hasUserWrites = hasUserWrites || hasWrites
+            hasTrafficWrites = true
+        }
+    }
+
     private mutating func close(_ answer: ClientReturn) {
         let index = openCalls.firstIndex { $0.client == answer.client && $0.call == answer.call }
-        if Load.number(of: answer.client) == nil {
+        if answer.owner == .user {
             lastReturn = answer
             lastAnswered = index.map { openCalls[$0].request }
         }

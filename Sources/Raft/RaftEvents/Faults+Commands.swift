@@ -44,12 +44,7 @@ extension Faults {
         var changed: [LinkChange: [LinkReference]] = [:]
         for case (let from, .link(let to, let change)) in changes {
             if changed[change] == nil { kinds.append(change) }
-            let back = LinkReference(from: .node(to), to: .node(from), isBothWays: false)
-            if let index = changed[change]?.firstIndex(of: back) {
-                changed[change]?[index].isBothWays = true
-            } else {
-                changed[change, default: []].append(LinkReference(from: back.to, to: back.from, isBothWays: false))
-            }
+            changed[change, default: []].add(from: from, to: to)
         }
         return kinds.flatMap { commands(for: $0, on: changed[$0] ?? []) }
     }
@@ -61,6 +56,17 @@ extension Faults {
             changed.count { $0.isBothWays } * 2 == links.count
                 ? [.links(change, [])] : changed.map { .links(change, [$0]) }
         case .cut, .heal, .hold, .release: [.links(change, changed)]
+        }
+    }
+}
+
+extension [LinkReference] {
+    /// Adds one direction of a link. Both directions share one reference.
+    mutating func add(from: NodeID, to: NodeID) {
+        if let back = firstIndex(of: LinkReference(from: .node(to), to: .node(from), isBothWays: false)) {
+            self[back].isBothWays = true
+        } else {
+            append(LinkReference(from: .node(from), to: .node(to), isBothWays: false))
         }
     }
 }

@@ -20,6 +20,8 @@ package struct StoreState: Hashable, Sendable {
     /// The most keys that are remembered of a store in another process.
     private static let rememberedMax = 100_000
 
+    package init() {}
+
     /// A store of which nothing is known.
     static var unknown: StoreState {
         var store = StoreState()

@@ -25,11 +25,12 @@ extension EffectRunner {
         if !dashboard.moment.canBranch || dashboard.isAfterLetter {
             let slot: SuspensionSlot = dashboard.moment.canBranch ? .typing : .real
             attempt([.freeze])
-            suspend(stage.occupant, with: Faults(present), in: slot)
+            suspend(stage.occupant, with: present.userFaults, in: slot)
             stage.changeView(in: slot) { $0.console.noteWhatIf() }
         }
         stage.presenter = nil
         replaceOccupant(by: .cluster(nodes))
+        stage.chaos = Chaos(inheriting: nodes, given: state)
         update(.branched(limits: nodes.limits, isFrozen: branch.freezes || state.rate == 0))
         for call in calls { update(call) }
         // The screen may have taken a while to go back, and that time must not count.

@@ -158,21 +158,21 @@ extension EffectRunner {
         if !frozen.faults.isFrozen { attempt([.thaw]) }
     }
 
-    /// Returns nodes, disks, links and options to an earlier state.
+    /// Returns the user's faults and the options to an earlier state. The fault of chaos is left to chaos.
     ///
     /// - Parameter onlyRepairs: True to leave out the faults that have ended since.
     package func revert(to faults: Faults, onlyRepairs: Bool = false) {
         settle()
-        var now = Faults(present)
+        var now = present.userFaults
         // A node that seems to be down may be starting, because its first event comes later.
         for node in faults.downNodes where now[node].isDown && !now[node].isWiped { now.apply(.start, to: node) }
         attempt(faults.commands(from: now).filter { !onlyRepairs || !$0.isFault })
     }
 
-    /// Stops the clock, and returns the state before that.
+    /// Stops the clock, and returns the user's faults before that.
     private func freeze() -> Faults {
         settle()
-        let faults = Faults(present)
+        let faults = present.userFaults
         attempt([.freeze])
         settle()
         return faults

@@ -13,7 +13,7 @@ extension EffectRunner {
         stage.suspended[.real] ?? stage.suspended[.questioned]
             ?? dashboard.map {
                 Stage.SuspendedCluster(
-                    occupant: stage.occupant, presenter: nil, faults: Faults(present), view: SuspendedRun($0.moment))
+                    occupant: stage.occupant, presenter: nil, faults: present.userFaults, view: SuspendedRun($0.moment))
             }
     }
 

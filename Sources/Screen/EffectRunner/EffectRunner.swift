@@ -118,21 +118,14 @@ extension EffectRunner {
     package func takeEvents() -> [Event] {
         let events = stage.cluster?.takeEvents() ?? []
         stage.presenter?.handle(events, after: auditedState)
-        stage.chaos.handle(events, given: present)
+        stage.chaos.handle(events)
         return events
-    }
-
-    /// Repairs the random fault that the cluster has, and causes no further one.
-    package func endChaos() {
-        guard stage.chaos.isOn else { return }
-        execute(.perform(.chaos(isOn: false)))
-        settle()
     }
 
     /// Plays the lesson as far as possible, and causes the random fault or repair that is due.
     package func advanceLesson() {
         guard let cluster = stage.cluster else { return }
-        if stage.chaos.isOn {
+        if stage.chaos.deadline != nil {
             stage.chaos.advance(on: cluster, given: present, isBroken: auditedState.audit.firstFinding != nil)
             if !stage.chaos.isOn { reportStage() }
         }

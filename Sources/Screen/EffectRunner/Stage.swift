@@ -37,7 +37,7 @@ package struct Stage {
         package let occupant: Occupant
         let presenter: Presenter?
         var chaos = Chaos()
-        /// The state before it was frozen.
+        /// The user's faults before it was frozen.
         package var faults: Faults
         package var view: SuspendedRun
 
@@ -121,6 +121,8 @@ package struct Stage {
         guard let cluster else { return }
         // For the lesson's `when` lines, nodes have paused after each step. These lines are gone now.
         cluster.isWatched = false
+        // The script's own chaos is gone, too, and may have left its fault.
+        if !chaos.isOn { chaos.end(on: cluster, given: present) }
         // A script runs without these options, and the settings of one without slides aren't restored after it.
         guard isPaperMode, cluster.hasStarted, present.settings?.mode == .paper else { return }
         _ = try? cluster.perform(.option(.stayCandidate(true)), given: present)

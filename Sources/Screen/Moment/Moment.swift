@@ -166,11 +166,3 @@ package final class Moment: Sendable {
             : "No decision\(node.map { " of \($0)" } ?? "") is kept up to this moment. A vote or a write needs one."
     }
 }
-
-extension ClusterState {
-    /// Whether any node has a key, or a log with a client's write. Leaders append at most one empty entry in
-    /// each term, so a longer log has other entries.
-    package var hasData: Bool {
-        nodes.contains { $0.store.count > 0 || $0.snapshot != nil || $0.log.last.rawValue > $0.term.rawValue }
-    }
-}

@@ -50,7 +50,7 @@ struct RecentCalls: Sendable {
     /// Applies an event that `state` doesn't include yet.
     mutating func apply(_ event: Event, before state: ClusterState) {
         switch event.kind {
-        case .called(let call) where Load.number(of: call.client) == nil:
+        case .called(let call) where call.owner == .user:
             outdateResults()
             if records.count >= RecentCalls.recordsMax {
                 let old = records.remove(at: records.firstIndex { $0.result != nil } ?? 0)

@@ -16,6 +16,7 @@ package struct LastRun: Codable {
     package struct Cluster: Codable {
         package let nodes: Int
         package var contents: Contents
+        /// The user's faults. Chaos ends with its run, and so does its fault.
         var faults: Faults
         let console: [ConsoleLog.Entry]
         /// The lesson that `n` returns to.

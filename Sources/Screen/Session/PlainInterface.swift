@@ -172,7 +172,7 @@ final class PlainInterface: UserInterface {
         let (answers, effects) = plain.enter(line)
         print(answers)
         // A script can't answer a question.
-        if unconfirmed.take() != line, !waitsForResponses, !isInLesson, clusterState.hasData,
+        if unconfirmed.take() != line, !waitsForResponses, !isInLesson, clusterState.hasUserData,
             effects.contains(where: \.discardsCluster)
         {
             unconfirmed = line
@@ -218,7 +218,7 @@ final class PlainInterface: UserInterface {
         }
         let isPlaying = situation.presenter.map { !$0.isOver && !$0.isWaiting } ?? false
         // The calls of a `load` don't count, because it never ends by itself.
-        let isAnswered = clusterState.openCalls.allSatisfy { Load.number(of: $0.client) != nil }
+        let isAnswered = clusterState.openCalls.allSatisfy { $0.owner == .traffic }
         return clusterState.rate == 0 || isAnswered && !isPlaying
     }
 }

@@ -88,7 +88,7 @@ extension Session {
     /// Saves the run if it has done something, and prints how to resume it. The nodes can't be used afterwards.
     func keepRun(_ launch: Launch) {
         endDetours()
-        endChaos()
+        settle()
         guard let model = dashboard else { return }
         let advice = "To continue where you were:\n\(launch.command)\n"
         // The file still has the whole session that was being restored.
@@ -112,7 +112,10 @@ extension Session {
                 Console.report(
                     "only your own cluster is saved, so the typed logs will start again without your changes")
             }
-            if isEarlierKept { Console.report("this run wrote nothing, so the earlier run's cluster is kept") }
+            if isEarlierKept {
+                let traffic = ownCluster?.view.run.present.hasTrafficWrites == true ? " but traffic" : ""
+                Console.report("this run wrote nothing\(traffic), so the earlier run's cluster is kept")
+            }
             Console.writeError(advice)
         } catch {
             Console.report("this run can't be resumed: \(error)")
@@ -147,7 +150,7 @@ extension Session {
         own.faults.isFrozen = false
         let contents =
             try live.map { try Session.contents(of: $0, wiped: own.faults.wipedNodes) }
-            ?? .script(run.savedScript(savedAt: "at its end"))
+            ?? .script(run.scriptToResume(savedAt: "at its end"))
         return LastRun.Cluster(
             nodes: run.present.began?.nodes ?? run.present.nodes.count, contents: contents, faults: own.faults,
             console: run.console.entries, ended: run.ended, committed: run.lastCommitted, undoStack: live?.undoStack,

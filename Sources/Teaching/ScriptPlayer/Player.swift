@@ -139,7 +139,7 @@ package struct Player {
 
     /// Processes the cluster's events.
     package mutating func handle(_ events: [Event]) {
-        chaos.handle(events, given: auditedState.clusterState)
+        chaos.handle(events)
         for event in events {
             auditedState.apply(event)
             performance?.apply(event)
@@ -158,7 +158,7 @@ package struct Player {
     /// - Parameter auditedState: The host's state before these events.
     package mutating func handle(_ events: [Event], after auditedState: @autoclosure () -> AuditedState) {
         guard !armed.waiting.isEmpty else {
-            chaos.handle(events, given: auditedState().clusterState)
+            chaos.handle(events)
             for event in events {
                 performance?.apply(event)
                 noteAnswer(event)

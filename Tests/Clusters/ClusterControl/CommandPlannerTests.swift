@@ -17,12 +17,12 @@ struct CommandPlannerTests {
     private mutating func orders(_ command: Command, given clusterState: ClusterState = ClusterState()) throws
         -> [Order]
     {
-        try planner.orders(for: command, given: clusterState)
+        try planner.plan(command, given: clusterState).orders
     }
 
     private mutating func refusal(_ command: Command, given clusterState: ClusterState = ClusterState()) -> String? {
         do {
-            _ = try planner.orders(for: command, given: clusterState)
+            _ = try planner.plan(command, given: clusterState)
             return nil
         } catch {
             return error.description
@@ -51,13 +51,9 @@ struct CommandPlannerTests {
     mutating func takenBack() throws {
         _ = try orders(.nodes(.kill, [node(1), node(2)]))
         _ = try orders(.disk(node(3), .full))
-        #expect(planner.takenBack == nil)
-        _ = try orders(.undo)
-        #expect(planner.takenBack == "disk 3 full")
-        _ = try orders(.undo)
-        #expect(planner.takenBack == "kill 1 2")
-        _ = try orders(.freeze)
-        #expect(planner.takenBack == nil)
+        #expect(try planner.plan(.undo, given: ClusterState()).done.takesBack == "disk 3 full")
+        #expect(try planner.plan(.freeze, given: ClusterState()).done.takesBack == nil)
+        #expect(try planner.plan(.undo, given: ClusterState()).done.takesBack == "kill 1 2")
     }
 
     @Test("undo still reverts a whole command after more faults than are kept")

@@ -21,7 +21,7 @@ struct RestoringTests {
     }
 
     private mutating func perform(_ commands: [Command]) throws {
-        for command in commands { _ = try planner.orders(for: command, given: ClusterState()) }
+        for command in commands { _ = try planner.plan(command, given: ClusterState()) }
     }
 
     private func node(_ number: Int) -> NodeReference { .node(NodeID(number)) }
@@ -62,7 +62,7 @@ struct RestoringTests {
     mutating func undo() throws {
         try perform([.nodes(.kill, [node(3)])] + Self.faults)
         try perform(planner.restoringCommands)
-        #expect(try planner.orders(for: .undo, given: ClusterState()) == [.node(NodeID(3), .start)])
-        #expect(throws: CommandError.self) { try planner.orders(for: .undo, given: ClusterState()) }
+        #expect(try planner.plan(.undo, given: ClusterState()).orders == [.node(NodeID(3), .start)])
+        #expect(throws: CommandError.self) { try planner.plan(.undo, given: ClusterState()).orders }
     }
 }

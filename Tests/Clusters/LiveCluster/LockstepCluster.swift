@@ -1,5 +1,6 @@
 import ClusterControl
 import ClusterTime
+import KeyValue
 import NIOCore
 import Platform
 import RaftCore
@@ -50,10 +51,14 @@ final class LockstepCluster: Cluster {
         live.start()
     }
 
-    func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
+    func perform(
+        _ command: Command, by owner: Owner, given clusterState: ClusterState
+    ) throws(CommandError) -> UInt64? {
         rest = nil
-        return try live.perform(command, given: clusterState)
+        return try live.perform(command, by: owner, given: clusterState)
     }
+
+    var chaosFault: ChaosFault { live.chaosFault }
 
     func close() { live.close() }
 

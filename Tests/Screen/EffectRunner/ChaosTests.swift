@@ -67,6 +67,41 @@ struct ChaosTests {
         #expect(session.present[node]?.isRunning == false)
     }
 
+    @Test(
+        "a command for all nodes takes over the node that chaos has stopped in the same way",
+        arguments: [(CommandName.kill, "kill all"), (.kill, "power all"), (.pause, "pause all")])
+    func allNodes(name: CommandName, line: String) throws {
+        let session = try session(with: name)
+        session.command(line, "chaos off")
+        #expect(Faults(session.present).nodes.allSatisfy { !$0.isAwake })
+        session.command("undo")
+        #expect(Faults(session.present).nodes.allSatisfy { $0.isAwake })
+    }
+
+    @Test("simulated nodes that go back into a random fault have it repaired, although chaos is off")
+    func branch() {
+        let session = SimulatedSession(standsInForReal: false)
+        session.type("%", every: 0.5)
+        session.command("chaos off")
+        while session.model.run.clusterState.chaosFault.isEmpty { session.press(.left) }
+        session.command("latency 5ms")
+        #expect(Faults(session.present) != session.present.userFaults)
+        session.wait(5)
+        #expect(!session.present.hasFaults && session.present.nodes.allSatisfy(\.isRunning))
+    }
+
+    @Test("leaving a script repairs the fault of its chaos")
+    func leftScript() throws {
+        let session = SimulatedSession()
+        let text = "wait leader\nchaos on\nwait role 1 down within 300s\nsay \"Down.\"\nsay \"End.\""
+        session.scripts["election"] = try Script(parsing: text, nodes: nil)
+        session.command("lesson election")
+        session.awaitStep()
+        #expect(session.present[NodeID(1)]?.isRunning == false)
+        session.type("qq", every: 0.5)
+        #expect(session.model.run.activity.isFreeUse && session.present.nodes.allSatisfy(\.isRunning))
+    }
+
     @Test("chaos stops at a violation, which the pane shows", .long)
     func violation() {
         let session = SimulatedSession(size: Size(rows: 40, columns: 120))
@@ -81,14 +116,14 @@ struct ChaosTests {
         #expect(session.screen.contains("chaos stops at a violation"))
     }
 
-    @Test("a what-if gets no further random faults, and the real nodes get them again")
+    @Test("a what-if gets the repair of its random fault and no further one, and the real nodes get more")
     func whatIf() throws {
         let session = try session(with: .partition)
         session.type("(")
         session.command("kill 1")
         let count = commands(of: session).count
-        session.wait(5)
-        #expect(session.model.run.isWhatIf && commands(of: session).count == count)
+        session.wait(10)
+        #expect(session.model.run.isWhatIf && commands(of: session)[count...].map(\.name) == [.heal])
         session.type("qq", every: 2.5)
         #expect(session.model.classroom.stage.hasChaos && commands(of: session).contains { $0.name == .heal })
     }

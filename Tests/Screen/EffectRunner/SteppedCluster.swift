@@ -1,5 +1,6 @@
 import ClusterControl
 import ClusterTime
+import KeyValue
 import RaftCore
 import RaftEvents
 
@@ -30,6 +31,7 @@ final class SteppedCluster: RunningCluster {
     var isSettled: Bool { cluster.isSettled }
     var restoringCommands: [Command] { cluster.restoringCommands }
     var canUndo: Bool { cluster.canUndo }
+    var chaosFault: ChaosFault { cluster.chaosFault }
     var eventDescriptor: Int32? { nil }
     var past: (any ClusterPast)? { cluster.recorder?.past }
     var delay: Int64? { nil }
@@ -53,8 +55,10 @@ final class SteppedCluster: RunningCluster {
         cluster.waitForEvents(until: moment)
     }
 
-    func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
-        try cluster.perform(command, given: clusterState)
+    func perform(
+        _ command: Command, by owner: Owner, given clusterState: ClusterState
+    ) throws(CommandError) -> UInt64? {
+        try cluster.perform(command, by: owner, given: clusterState)
     }
 
     func branch(at point: BranchPoint, given clusterState: ClusterState) throws(CommandError) -> any RunningCluster {

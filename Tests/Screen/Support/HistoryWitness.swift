@@ -23,7 +23,7 @@ package enum HistoryWitness {
             defer { state.apply(event) }
             guard state.nodes.contains(where: { !$0.isStarting }) else { continue }
             switch event.kind {
-            case .returned(let answer) where Load.number(of: answer.client) == nil: answers += 1
+            case .returned(let answer) where answer.owner == .user: answers += 1
             case .node(_, _, .raft(.roleChanged(let change))) where change.role == .leader: elections += 1
             case .node(let node, _, .stopped): expect(event, "\(node)", "killed|power|wiped|stopped")
             case .node(let node, _, .paused): expect(event, "\(node)", "paused")

@@ -356,8 +356,8 @@ package struct Truth {
     var openCallCount: Int {
         events.reduce(0) { count, event in
             switch event.kind {
-            case .called(let call) where Load.number(of: call.client) == nil: count + 1
-            case .returned(let answer) where Load.number(of: answer.client) == nil: count - 1
+            case .called(let call) where call.owner == .user: count + 1
+            case .returned(let answer) where answer.owner == .user: count - 1
             default: count
             }
         }

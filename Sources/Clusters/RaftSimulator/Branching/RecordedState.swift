@@ -148,7 +148,7 @@ struct RecordedState {
         clients[turn.client.name] = turn.client
         now = max(now, turn.at)
         transit.add(turn)
-        if case .call = turn.cause, Load.number(of: turn.client.name) == nil {
+        if case .call = turn.cause, Owner(ofClient: turn.client.name) == .user {
             removeOrder { if case .call = $0 { true } else { false } }
         }
     }

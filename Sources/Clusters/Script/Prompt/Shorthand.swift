@@ -1,10 +1,11 @@
 import ClusterControl
+import KeyValue
 import RaftCore
 import RaftEvents
 
 /// A line whose command depends on the cluster's state, such as `revive all`. Events and saved scripts have the command.
 package enum Shorthand: Hashable, Sendable {
-    /// Acts on all nodes that the action can change.
+    /// Acts on all nodes that the action can change, and on a node that has the same fault from chaos.
     case all(NodeAction)
     /// Cuts the leader and its neighbours off from the majority.
     case partition
@@ -23,7 +24,7 @@ package enum Shorthand: Hashable, Sendable {
     package func command(in state: ClusterState, speed: Double) throws(CommandError) -> Command {
         switch self {
         case .all(let action):
-            let nodes = state.nodes.filter { $0.isChanged(by: action) }
+            let nodes = state.nodes.filter { $0.isChanged(by: action) || state.chaosHasDone(action, to: $0.id) }
             guard !nodes.isEmpty else {
                 throw CommandError(
                     "no node is \(action == .revive ? "down" : action == .resume ? "paused" : "running")")
@@ -100,6 +101,16 @@ extension LineParser {
         default:
             guard let action = NodeAction(rawValue: name), LineParser.actionsOnAll.contains(action) else { return nil }
             return takes("all") ? .all(action) : nil
+        }
+    }
+}
+
+extension ClusterState {
+    fileprivate func chaosHasDone(_ action: NodeAction, to node: NodeID) -> Bool {
+        switch action {
+        case .kill, .power: chaosFault.owner(of: .down(node)) == .chaos
+        case .pause: chaosFault.owner(of: .paused(node)) == .chaos
+        default: false
         }
     }
 }

@@ -28,7 +28,9 @@ extension RunningEtcd {
     private static let confirmationMax = Interval.seconds(60)
 
     @discardableResult
-    package func perform(_ command: Command, given clusterState: ClusterState) throws(CommandError) -> UInt64? {
+    package func perform(
+        _ command: Command, by owner: Owner, given clusterState: ClusterState
+    ) throws(CommandError) -> UInt64? {
         if let refusal = refusal(of: command.capability) { throw refusal }
         switch command {
         case .client(let client):

@@ -35,10 +35,9 @@ struct RecentLetters: Sendable {
     mutating func add(_ letter: Character, in model: Model) {
         let run = model.run
         let before = Snapshot(
-            clusterNumber: model.classroom.clusterNumber, faults: Faults(run.present), leader: run.present.leader?.id,
-            isUsed: run.isUsed, overlays: model.overlays, setup: model.setup, plan: model.classroom.plan,
-            viewport: run.viewport,
-            past: run.past, activity: run.activity)
+            clusterNumber: model.classroom.clusterNumber, faults: run.present.userFaults,
+            leader: run.present.leader?.id, isUsed: run.isUsed, overlays: model.overlays, setup: model.setup,
+            plan: model.classroom.plan, viewport: run.viewport, past: run.past, activity: run.activity)
         let isText = model.isAtPrompt || model.overlays.hasHelp
         letters = letters.suffix(1) + [Letter(letter: letter, before: isText ? nil : before)]
     }

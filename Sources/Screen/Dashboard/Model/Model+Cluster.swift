@@ -103,7 +103,7 @@ extension Command {
     /// screen.
     package var isOfClock: Bool { capability == .clock }
 
-    /// Whether the command never begins a what-if. A what-if gets only the faults of chaos.
+    /// Whether the command never begins a what-if.
     fileprivate var isOfPresent: Bool { isOfClock || name == .chaos }
 
     var actsOnMessages: Bool { if case .messages = self { true } else { false } }

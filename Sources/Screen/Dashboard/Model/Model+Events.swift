@@ -81,12 +81,7 @@ extension Model {
             let isTrouble = isStale || !answer.result.isOK && !answer.result.isRedirect
             show(Notice(words + (isStale ? ": STALE" : "") + overlap + hint, isTrouble: isTrouble), asEndOf: call.line)
             showKeys(answer.result)
-        case .called(let call) where !call.request.isRead && run.activity.savesCluster && !run.isWhatIf:
-            run.isUsed = true
-            // A node that doesn't lead rejects the write, which must not cost the user an earlier cluster.
-            if let via = call.via, !present.leaders.contains(where: { $0.id == via }) { return }
-            run.hasOwnWrite = true
-            if run.activity.isFreeUse { discardReplaced() }
+        case .called(let call) where call.owner == .user && !call.request.isRead: noteOwnWrite(call)
         case .node(let node, _, .raft(.skipped(let skipped))): noteSkip(skipped, of: node)
         case .node(let node, _, .failed(let reason)):
             reject("\(node): \(reason)")
@@ -129,6 +124,16 @@ extension Model {
         case .clock(let rate) where rate > 0 && !run.activity.isScript && !run.activity.isTask: setup.speed = rate
         default: break
         }
+    }
+
+    /// Makes the cluster the one to save, in preference to those of earlier runs and resets.
+    private mutating func noteOwnWrite(_ call: ClientCall) {
+        guard run.activity.savesCluster, !run.isWhatIf else { return }
+        run.isUsed = true
+        // A node that doesn't lead rejects the write, which must not cost the user an earlier cluster.
+        if let via = call.via, !present.leaders.contains(where: { $0.id == via }) { return }
+        run.hasOwnWrite = true
+        if run.activity.isFreeUse { discardReplaced() }
     }
 
     private mutating func note(_ outcome: OpenCommands.Outcome) {

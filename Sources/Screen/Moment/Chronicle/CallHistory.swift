@@ -26,10 +26,10 @@ package struct CallHistory: Sendable {
     mutating func apply(_ event: Event, index: Int) {
         switch event.kind {
         case .began: operations = []
-        case .called(let call) where Load.number(of: call.client) == nil:
+        case .called(let call) where call.owner == .user:
             operations.append(Operation(call: call, at: event.at, index: index))
             if operations.count > 2 * CallHistory.operationsMax { operations.removeFirst(CallHistory.operationsMax) }
-        case .returned(let answer) where Load.number(of: answer.client) == nil:
+        case .returned(let answer) where answer.owner == .user:
             guard let number = operations.lastIndex(where: { $0.call.call == answer.call }) else { return }
             operations[number].answer = Answer(result: answer.result, at: event.at, index: index)
         default: break

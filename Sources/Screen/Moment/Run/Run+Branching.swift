@@ -44,7 +44,7 @@ extension Run {
 
     /// The calls that were open at that moment get their answers again.
     private mutating func reopenCalls() {
-        let calls = present.openCalls.filter { Load.number(of: $0.client) == nil }.map { call in
+        let calls = present.openCalls.filter { $0.owner == .user }.map { call in
             (call: call.call, line: call.request.abridged.line + (call.via.map { " via \($0.rawValue)" } ?? ""))
         }
         let note =

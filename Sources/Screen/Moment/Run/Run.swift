@@ -45,7 +45,7 @@ package struct Run: Sendable {
 
     /// True if the user or a client has changed the cluster outside a lesson.
     package var isUsed: Bool = false
-    /// True if that change includes a write, also one before a resume.
+    /// True if that change includes a write of the user, also one before a resume.
     package var hasOwnWrite: Bool = false
 
     @Indirect package var activity: Activity = .freeUse
@@ -87,9 +87,9 @@ package struct Run: Sendable {
     /// The timeline index of the last event at the moment on the screen.
     package var shownIndex: Int { past?.index ?? chronicle.timeline.endIndex - 1 }
 
-    /// Whether a client has written to this cluster, or its disks had data at the start.
+    /// True if the user has written to this cluster, or its disks had data at the start.
     package var hasData: Bool {
-        present.hasData || chronicle.transcript.hadDisks
+        present.hasUserData || chronicle.transcript.hadDisks
             || chronicle.calls.operations.contains { !$0.call.request.isRead }
     }
 
@@ -112,6 +112,11 @@ package struct Run: Sendable {
     package func savedScript(for path: String = "Your cluster", savedAt time: String, isPinned: Bool = false) -> String
     {
         chronicle.transcript.text(for: path, savedAt: time, endingIn: chronicle.auditedState, isPinned: isPinned)
+    }
+
+    /// Returns the script with which `--resume` and a reload continue this run.
+    package func scriptToResume(savedAt time: String) -> String {
+        chronicle.transcript.textToResume(for: "Your cluster", savedAt: time, endingIn: chronicle.auditedState)
     }
 
     /// Discards all events.
@@ -181,6 +186,6 @@ package struct Notice: Hashable, Sendable {
 extension Event {
     /// The number of the call that has ended; `nil` for other events, and for the calls of a load.
     fileprivate var answeredCall: UInt64? {
-        if case .returned(let answer) = kind, Load.number(of: answer.client) == nil { answer.call } else { nil }
+        if case .returned(let answer) = kind, answer.owner == .user { answer.call } else { nil }
     }
 }

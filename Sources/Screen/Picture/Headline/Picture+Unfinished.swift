@@ -18,7 +18,7 @@ extension ClusterView {
         let first = reasons.firstIndex { $0 != nil } ?? 0
         let claim = reasons[first] ?? .waits(open[0].words, .unknown)
         guard let latest = open.indices.last(where: { $0 != first }) else { return [claim] }
-        let count = state.openCalls.count { Load.number(of: $0.client) == nil }
+        let count = state.openCalls.count { $0.owner == .user }
         return [claim, .othersWait(max(count, open.count) - 1, latest: open[latest].words)]
     }
 

@@ -116,7 +116,7 @@ package struct History: Sendable {
         }
         freshSince = nil
         fold(hidingNewest: lines.last?.news.isFullyToldByRun ?? true)
-        let isAnyCallOpen = state.openCalls.contains { Load.number(of: $0.client) == nil }
+        let isAnyCallOpen = state.openCalls.contains { $0.owner == .user }
         lines.removeAll { line in
             if case .askedForPreVotes(let node) = line.news { return state[node]?.leader != nil }
             return line.news.topicOfStep == .passing || line.news.topicOfStep == .call && !isAnyCallOpen

@@ -89,7 +89,7 @@ extension Reporter {
     }
 
     func news(in answer: ClientReturn, _ state: ClusterState, _ calls: RecentCalls) -> [News] {
-        guard Load.number(of: answer.client) == nil,
+        guard answer.owner == .user,
             let call = state.openCalls.first(where: { $0.call == answer.call && $0.client == answer.client })
         else { return [] }
         let record = calls[answer.call]

@@ -110,7 +110,7 @@ struct Reporter: Sendable {
 
     private mutating func raftNews(in event: Event, before state: ClusterState, _ recent: RecentEvents) -> [News] {
         let calls = recent.calls
-        isLoaded = state.load != nil || isLoaded && state.openCalls.contains { Load.number(of: $0.client) != nil }
+        isLoaded = state.load != nil || isLoaded && state.openCalls.contains { $0.owner == .traffic }
         switch event.kind {
         case .load(let load): return load == state.load ? [] : [.load(load?.rate)]
         case .sent(let sent) where sent.copyOf != nil:

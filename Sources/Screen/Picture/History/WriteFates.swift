@@ -86,7 +86,7 @@ struct WriteFates: Sendable {
             watches.removeAll { $0.fate != nil || $0.wasCommitted && state.leader != nil || calls[$0.call] == nil }
             let isThreat = command.isFault || command.has(.decidesLeader) || command.name == .drop
             if isThreat, !state.isForeign { watch(recent, at: event.at, state) }
-        case .called(let call) where Load.number(of: call.client) == nil:
+        case .called(let call) where call.owner == .user:
             watches.removeAll { $0.fate != nil || $0.wasCommitted }
         case .node(let id, _, .raft(.committed(let committed))) where !watches.isEmpty:
             // Without a rule, a commit proves nothing.

@@ -78,11 +78,11 @@ package struct Pace: Sendable {
     ) {
         switch event.kind {
         case .began: self = Pace()
-        case .called(let call) where Load.number(of: call.client) == nil:
+        case .called(let call) where call.owner == .user:
             add(.call)
             // The logs make room for the next entry before it appears.
             if !call.request.isRead { logsBeforeNews = nil }
-        case .returned(let answer) where Load.number(of: answer.client) == nil: add(.result(answer.result))
+        case .returned(let answer) where answer.owner == .user: add(.result(answer.result))
         default: break
         }
         guard !lines.isEmpty else { return }

@@ -84,12 +84,12 @@ package struct DiagramLog: Sendable {
             mark([text, short], isFault: command.isFault || command.name == .rule, at: moment)
         case .printed(let printed) where printed.reportsFailure: mark(["the test fails"], isFault: true, at: moment)
         case .dropped where marks.last?.words != DiagramLog.gap: mark(DiagramLog.gap, isFault: false, at: moment)
-        case .called(let call) where Load.number(of: call.client) == nil:
+        case .called(let call) where call.owner == .user:
             calls.append(
                 TimeDiagram.Call(
                     number: call.call, client: call.client, isRead: call.request.isRead,
                     request: call.request.abridged.line, node: call.via, start: moment))
-        case .returned(let answer) where Load.number(of: answer.client) == nil: end(answer, at: moment)
+        case .returned(let answer) where answer.owner == .user: end(answer, at: moment)
         default: break
         }
     }

@@ -41,7 +41,7 @@ package struct PictureView: View {
 
     /// The waiting calls, if the headline has no room for them.
     var callsOutOfSight: [String] {
-        guard clusterState.openCalls.contains(where: { Load.number(of: $0.client) == nil }) else { return [] }
+        guard clusterState.openCalls.contains(where: { $0.owner == .user }) else { return [] }
         let headline = moment.headline
         let version = moment.hidesWords ? nil : Painter.version(of: headline, in: layout.headline.size)
         return version?.hasCalls == true ? [] : headline.waitingCalls

@@ -23,19 +23,30 @@ import Script
 extension Transcript {
     /// Returns the script for a file. It has the file's name as its title, and tolerates the audit's findings.
     ///
-    /// `save`, `--resume`, links and reloads all use it.
-    ///
-    /// - Parameter isPinned: True for a script that fails unless a what-if ends in the same way. A script that restores
-    ///   a session must go on instead.
+    /// - Parameter isPinned: True for a script that fails unless a what-if ends in the same way. The script of a link
+    ///   must go on instead.
     package func text(for path: String, savedAt time: String, endingIn state: AuditedState, isPinned: Bool) -> String {
+        let ending = isPinned ? ending(in: state.clusterState) : []
+        let outcome = outcome(in: state.clusterState, with: Faults(state.clusterState))
+        return text(for: path, savedAt: time, endingIn: state, isPinned: isPinned, ending: ending + outcome)
+    }
+
+    /// Returns the script for `--resume` and reloads. It ends without traffic, and with only the user's faults.
+    package func textToResume(for path: String, savedAt time: String, endingIn state: AuditedState) -> String {
+        let ending = cleanup.map { $0.description }
+        let outcome = outcome(in: state.clusterState, with: state.clusterState.userFaults)
+        return text(for: path, savedAt: time, endingIn: state, isPinned: false, ending: ending + outcome)
+    }
+
+    private func text(
+        for path: String, savedAt time: String, endingIn state: AuditedState, isPinned: Bool, ending: [String]
+    ) -> String {
         if let whole = origin.wholeScript { return "\(Script.savedMark), \(time).\n" + whole }
         let name = path.split { $0 == "/" }.last.map { String($0) } ?? path
         let broken = Set(state.audit.findings.map { $0.property }).sorted { $0.rawValue < $1.rawValue }
         let title = name.hasSuffix(".raft") ? String(name.dropLast(5)) : name
-        let ending = isPinned ? ending(in: state.clusterState) : []
         return text(titled: title, savedAt: time, breaking: broken, isPinned: isPinned)
             + ending.map { $0 + "\n" }.joined()
-            + outcome(in: state.clusterState).map { Script.outcomeMark + $0 + "\n" }.joined()
             + (origin.look.map { $0.comment + "\n" } ?? "")
     }
 

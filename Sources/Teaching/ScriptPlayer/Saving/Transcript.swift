@@ -78,6 +78,8 @@ package struct Transcript: Sendable {
     private(set) var steps: [Step] = []
     /// Number of commands dropped because of `stepsMax`.
     private(set) var omitted = 0
+    /// The fault that chaos owns after the last step.
+    private var chaosFault = ChaosFault()
     /// The indices of the clients' commands whose calls haven't begun yet.
     private var uncalled: [Int] = []
     /// Number of writes without a command, such as those over HTTP.
@@ -142,6 +144,13 @@ package struct Transcript: Sendable {
             ? nil : "but without " + gaps.joined(separator: ", and without ")
     }
 
+    /// The commands that end the traffic and the fault of chaos after the last step.
+    var cleanup: [Command] {
+        let load = steps.last { $0.command.name == .load }?.command
+        let hasTraffic = load != nil && load != .load(nil)
+        return [hasTraffic ? .load(nil) : nil, chaosFault.repair].compactMap { $0 }
+    }
+
     /// Returns the part after a prologue.
     func dropping(_ prologue: Prologue) -> Transcript {
         var rest = self
@@ -163,7 +172,7 @@ package struct Transcript: Sendable {
         }
         now = max(now, event.at)
         switch event.kind {
-        case .command(let done): if let command = done.command { apply(command, given: clusterState) }
+        case .command(let done): apply(done, given: clusterState)
         case .link(let state) where steps.isEmpty: latency = state.latencyMin...state.latencyMax
         case .called(let call): note(call)
         case .delivered(let delivered): if steps.last?.progress != nil { note(delivered) }
@@ -180,6 +189,12 @@ package struct Transcript: Sendable {
         case .node(_, _, let change): apply(change, given: clusterState)
         default: break
         }
+    }
+
+    private mutating func apply(_ done: CommandDone, given clusterState: ClusterState) {
+        guard let command = done.command else { return }
+        for command in done.equivalent ?? [command] { apply(command, given: clusterState) }
+        if omitted == 0 { chaosFault = done.chaosFault }
     }
 
     private mutating func apply(_ command: Command, given clusterState: ClusterState) {
@@ -243,7 +258,7 @@ package struct Transcript: Sendable {
 
     /// Adds a call's number to the command that made the call. Clients call in the order of their commands.
     private mutating func note(_ call: ClientCall) {
-        guard Load.number(of: call.client) == nil else { return }
+        guard call.owner == .user else { return }
         let place = uncalled.firstIndex { index in
             guard case .client(let command) = steps[index].command else { return false }
             let isSameRequest = command.request.shortened == call.request.shortened

@@ -1,0 +1,248 @@
+import EffectRunner
+import Effort
+import KeyValue
+import Moment
+import RaftCore
+import RaftEvents
+import Script
+import Testing
+
+@testable import ClusterControl
+@testable import Dashboard
+
+/// Traffic and chaos leave the user's values and faults alone.
+struct OwnerTests {
+    @Test("after a reset, traffic neither costs the old cluster nor replaces it in the saved run")
+    func trafficAfterReset() throws {
+        let session = SimulatedSession()
+        session.command("set mine 7", "reset")
+        session.type("&", every: 1)
+        #expect(session.present.acknowledgedWrites > 0 && !session.model.run.hasOwnWrite)
+        #expect(session.ownCluster?.view.run.hasOwnWrite == true)
+        session.command("undo")
+        #expect(session.storeTable.contains("mine=7"))
+    }
+
+    @Test("only the user's values make a new size ask first", arguments: [true, false])
+    func question(hasValue: Bool) {
+        let session = SimulatedSession()
+        if hasValue { session.command("set mine 7") }
+        session.type("&&", every: 1)
+        session.command("nodes 3")
+        #expect(session.screen.contains("deletes all data") == hasValue)
+        #expect(session.present.nodes.count == (hasValue ? 5 : 3))
+    }
+
+    @Test("a resumed run has no traffic, and the traffic's writes don't become the user's")
+    func resumedTraffic() throws {
+        let session = SimulatedSession()
+        session.type("&", every: 1)
+        let script = try Script(parsing: session.model.run.scriptToResume(savedAt: "noon"), nodes: nil)
+        let resumed = SimulatedSession(opening: script, seed: 2, isRestoring: true)
+        resumed.wait { resumed.model.run.activity.isFreeUse }
+        #expect(resumed.present.acknowledgedWrites > 0 && resumed.present.load == nil)
+        #expect(!resumed.model.run.hasOwnWrite && !resumed.model.run.notice.isTrouble, "\(resumed.screen)")
+    }
+
+    @Test(
+        "whatever the user does beside traffic and chaos, exactly the user's faults and values remain",
+        arguments: Effort.rounds(40, thorough: 400))
+    func property(seed: UInt64) throws {
+        var user = BusyUser(seed: seed)
+        for _ in 1...30 { try user.move() }
+        try user.finish()
+    }
+}
+
+/// Makes random moves, and gives the same commands to a planner that has never had chaos.
+private struct BusyUser {
+    /// The user's work on one cluster.
+    private struct Work {
+        var planner: CommandPlanner
+        /// The keys whose writes were acknowledged.
+        var keys: [String] = []
+    }
+
+    private let seed: UInt64
+    private var random: Generator
+    private var session: SimulatedSession
+    /// The work on the cluster on the screen, and on those that `undo` can bring back, the oldest first.
+    private var work = BusyUser.newWork
+    private var replaced: [Work] = []
+    private var moves: [String] = []
+
+    private static var newWork: Work {
+        var planner = CommandPlanner(
+            nodes: (1...5).map { NodeID($0) }, settings: Settings(), speed: 1, latency: ClusterTiming.standard.latency)
+        _ = planner.startAll()
+        return Work(planner: planner)
+    }
+
+    init(seed: UInt64) {
+        self.seed = seed
+        random = Generator(seed: seed, stream: 1)
+        session = SimulatedSession(seed: seed)
+        write()
+        session.type("%")
+    }
+
+    private var story: Comment { "seed \(seed): \(moves.joined(separator: "; "))\n\(session.screen)" }
+
+    mutating func move() throws {
+        switch random.below(20) {
+        case 0...6: try give(fault())
+        case 7, 8: try give(repair())
+        case 9...12: try undo()
+        case 13, 14: write()
+        case 15: press("&")
+        case 16: try visitLesson()
+        case 17: reset()
+        case 18: try resume()
+        default: try checkSavedScript()
+        }
+        if !session.model.classroom.stage.hasChaos, random.chance(0.7) { press("%") }
+        session.wait(.random(in: 0...2, using: &random))
+        try expectUserFaults(session.present.userFaults)
+    }
+
+    /// Ends the chaos, undoes all faults, and looks for the values.
+    mutating func finish() throws {
+        session.command("chaos off")
+        try expectUserFaults(Faults(session.present))
+        while work.planner.canUndo {
+            try undo()
+            try expectUserFaults(Faults(session.present))
+        }
+        session.command("revive all", "heal")
+        let keys = work.keys.map { Bytes($0.utf8) }
+        let hasValues = session.wait(atMost: 10) { [session] in
+            keys.allSatisfy { session.present.leader?.store[$0] != nil }
+        }
+        try #require(hasValues, story)
+    }
+
+    // MARK: - Moves
+
+    /// Half of the faults are aimed at the node that chaos has hit.
+    private mutating func fault() -> String {
+        let hit = session.present.nodes.first { !$0.faults.isAwake }.map { Int($0.id.rawValue) }
+        let node = hit.flatMap { random.chance(0.5) ? $0 : nil } ?? Int.random(in: 1...5, using: &random)
+        let other = node % 5 + 1
+        return random.choice([
+            "kill \(node)", "power \(node) \(other)", "wipe \(node)", "pause \(node)", "kill all", "isolate \(node)",
+            "cut \(node)>\(other)", "partition \(node),\(other)", "partition \(node)", "latency \(node) \(other)ms",
+            "loss \(node) 1%",
+        ])
+    }
+
+    private mutating func repair() -> String {
+        let node = random.choice(session.present.nodes)
+        // A node that starts without its disk has no vote, and the cluster might never work again.
+        return random.choice(["heal", "resume \(node.id)", node.isWiped ? "heal" : "revive \(node.id)"])
+    }
+
+    private mutating func give(_ line: String) throws {
+        moves.append(line)
+        let running = work.planner.nodes.filter { !work.planner.faults[$0].isDown }
+        let command: Command =
+            try line == "kill all" ? .nodes(.kill, running.map { .node($0) }) : .reading(line, nodes: 5)
+        // A node that chaos has killed can't be paused.
+        let down = session.present.nodes.filter { !$0.isRunning }
+        if down.contains(where: { command == .nodes(.pause, [.node($0.id)]) }) { return }
+        _ = try? work.planner.plan(command, given: ClusterState())
+        enter(line)
+    }
+
+    /// Lets the command take effect, but leaves chaos next to no time.
+    private func enter(_ line: String) {
+        session.type(":\(line)\n")
+        session.wait(0.01)
+    }
+
+    private mutating func press(_ key: String) {
+        moves.append(key)
+        session.type(key)
+    }
+
+    private mutating func undo() throws {
+        moves.append("undo")
+        if work.planner.canUndo {
+            _ = try work.planner.plan(.undo, given: ClusterState())
+        } else if session.stage.cluster?.chaosFault.isEmpty == true, let earlier = replaced.popLast() {
+            work = earlier
+        }
+        enter("undo")
+    }
+
+    private mutating func write() {
+        let key = "k\(moves.count)"
+        moves.append("set \(key) 1")
+        replaced = []
+        enter("set \(key) 1")
+        session.wait(atMost: 6) { [session] in session.model.run.openCall == nil }
+        if session.present.lastReturn?.result == .ok { work.keys.append(key) }
+    }
+
+    /// A second reset without a write in between would leave it open which cluster is saved.
+    private mutating func reset() {
+        guard replaced.isEmpty, !work.keys.isEmpty else { return }
+        moves.append("reset")
+        replaced = [work]
+        work = BusyUser.newWork
+        enter("reset")
+        session.wait(1)
+    }
+
+    private mutating func visitLesson() throws {
+        moves.append("lesson")
+        session.command("lesson election")
+        if random.chance(0.5) { return try resume() }
+        session.type("qq", every: 0.5)
+    }
+
+    /// Quits, and continues with the saved cluster. That is the one with the user's values.
+    private mutating func resume() throws {
+        moves.append("resume")
+        work = replaced.first ?? work
+        replaced = []
+        session.wait(0.01)
+        let own = try #require(session.ownCluster, story)
+        // Real nodes get these faults back, and simulated ones replay the script.
+        try expectUserFaults(own.faults)
+        session = try open(own.view.run.scriptToResume(savedAt: "noon"))
+        try #require(session.present.load == nil && !session.model.classroom.stage.hasChaos, story)
+        try expectUserFaults(Faults(session.present))
+        excuseWritesThatTimedOut()
+    }
+
+    /// A replay may elect a leader too late for a write, or one that a one-way cut keeps from committing. The screen must
+    /// say so then.
+    private mutating func excuseWritesThatTimedOut() {
+        let run = session.model.run
+        guard run.notice.isTrouble else { return }
+        let failed = run.shownCalls.operations.filter { $0.answer?.result == .unknown }.map(\.call.request.line)
+        work.keys.removeAll { failed.contains("set \($0) 1") }
+    }
+
+    private mutating func checkSavedScript() throws {
+        moves.append("save")
+        session.wait(0.01)
+        let text = session.model.run.savedScript(savedAt: "noon")
+        let replay = try open(text)
+        let expected = Faults(session.present).lastingFaults
+        try #require(Faults(replay.present).lastingFaults == expected, "\(text)\n\(story)")
+    }
+
+    private func open(_ text: String) throws -> SimulatedSession {
+        let replay = SimulatedSession(opening: try Script(parsing: text, nodes: nil), seed: seed + 1, isRestoring: true)
+        replay.wait { replay.model.run.activity.isFreeUse }
+        replay.wait(0.01)
+        let refusals = replay.model.run.chronicle.log.lines.map(\.text).filter { $0.contains("refused:") }
+        try #require(replay.failures.isEmpty && refusals.isEmpty, "\(text)\n\(replay.screen)\n\(story)")
+        return replay
+    }
+
+    private func expectUserFaults(_ faults: Faults) throws {
+        try #require(faults.lastingFaults == work.planner.faults.lastingFaults, story)
+    }
+}
