@@ -19,7 +19,7 @@ struct CommandLineTests {
     @Test("the program's version is the changelog's latest")
     func version() throws {
         let changes = try String(contentsOf: Page.root.appending(path: "CHANGELOG.md"), encoding: .utf8)
-        let latest = try #require(changes.firstMatch(of: /\n## ([^ \n]+)/))
+        let latest = try #require(changes.firstMatch(of: /\n## (\d[^ \n]+)/))
         #expect(try Program.run(["--version"]).output == "raft-tui \(latest.1)\n")
     }
 
