@@ -420,8 +420,8 @@ const solutions = {
 }
 for (const [task, lines] of Object.entries(solutions)) {
   await on(phone, `#v1&task=${task}`, `fingers alone solve the task ${task}, and its file passes grade`, async tab => {
-    // Until the task opens, "Check" would match the button "Checks".
-    await tab.until("$('task').open")
+    // Until the task opens, "Check" would match the button "Checks". The script arrives later, and clears a verdict.
+    await tab.until("$('task').open && $('workText').value")
     await tab.tapButton('Check')
     await tab.until("$('verdict').textContent.startsWith('Not passed')")
     await tab.tapButton('Go to the nodes')
