@@ -32,6 +32,8 @@ package struct CommandDone: Hashable, Sendable {
 
     package var name: CommandName? { command?.name }
     package var isFault: Bool { command?.isFault == true }
+    /// True for a fault of the user that has covered or replaced one of chaos.
+    package var takesOverChaos: Bool { isFault && equivalent != nil }
 
     package func has(_ trait: CommandName.Trait) -> Bool { command?.has(trait) == true }
 }

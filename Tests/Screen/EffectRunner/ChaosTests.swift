@@ -72,7 +72,9 @@ struct ChaosTests {
         arguments: [(CommandName.kill, "kill all"), (.kill, "power all"), (.pause, "pause all")])
     func allNodes(name: CommandName, line: String) throws {
         let session = try session(with: name)
-        session.command(line, "chaos off")
+        session.command(line)
+        #expect(session.screen.contains("this fault is yours now"), "\(session.screen)")
+        session.command("chaos off")
         #expect(Faults(session.present).nodes.allSatisfy { !$0.isAwake })
         session.command("undo")
         #expect(Faults(session.present).nodes.allSatisfy { $0.isAwake })

@@ -100,6 +100,8 @@ extension Model {
             run.openCall = nil
         case .node(_, _, .raft(.roleChanged(let change))) where change.role == .leader:
             if run.notice.awaitsLeader { say("") }
+        case .command(let command) where command.takesOverChaos:
+            say("this fault is yours now, so chaos won't repair it")
         case .command(let command):
             guard let before = command.takesBack, overlays.hasConsole || !isAtPrompt && !showsHistory else { return }
             say("\(command.text): reverts \(before)")
