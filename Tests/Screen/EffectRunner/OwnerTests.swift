@@ -1,10 +1,14 @@
+import Canvas
 import EffectRunner
 import Effort
 import KeyValue
 import Moment
+import RaftAudit
 import RaftCore
 import RaftEvents
+import RaftSimulator
 import Script
+import ScriptPlayer
 import Testing
 
 @testable import ClusterControl
@@ -21,6 +25,26 @@ struct OwnerTests {
         #expect(session.ownCluster?.view.run.hasOwnWrite == true)
         session.command("undo")
         #expect(session.storeTable.contains("mine=7"))
+    }
+
+    @Test("a script that was saved under traffic reaches its last fault, although other logs are ahead", .long)
+    func replayUnderTraffic() throws {
+        let session = SimulatedSession()
+        let followers = (1...5).filter { $0 != session.leader }
+        // After the leader's death, only one node reaches a majority. It wins only if its log isn't behind.
+        session.command("cut \(followers[0])-\(followers[1])", "pause \(followers[2])", "load 40/s")
+        for _ in 1...4 {
+            let leader = session.leader
+            session.command("kill \(leader)")
+            session.wait(2)
+            session.command("revive \(leader)")
+            session.wait { session.present.leader != nil }
+        }
+        let script = try Script(parsing: session.model.run.savedScript(savedAt: "noon", isPinned: true), nodes: nil)
+        for seed: UInt64 in 1...20 {
+            var replay = Rehearsal(script)
+            #expect(replay.play(on: SimulatedCluster(.init(seed: seed))) == .passed(expectations: 0))
+        }
     }
 
     @Test("only the user's values make a new size ask first", arguments: [true, false])
@@ -227,10 +251,13 @@ private struct BusyUser {
     private mutating func checkSavedScript() throws {
         moves.append("save")
         session.wait(0.01)
-        let text = session.model.run.savedScript(savedAt: "noon")
-        let replay = try open(text)
-        let expected = Faults(session.present).lastingFaults
-        try #require(Faults(replay.present).lastingFaults == expected, "\(text)\n\(story)")
+        let text = session.model.run.savedScript(savedAt: "noon", isPinned: true)
+        var replay = Rehearsal(try Script(parsing: text, nodes: nil))
+        let outcome = replay.play(on: SimulatedCluster(.init(seed: seed + 1)))
+        let report: Comment = "\(text)\n\(story)"
+        try #require(outcome == .passed(expectations: 0) && replay.player.omissions.isEmpty, report)
+        let faults = Faults(replay.auditedState.clusterState)
+        try #require(faults.lastingFaults == Faults(session.present).lastingFaults, report)
     }
 
     private func open(_ text: String) throws -> SimulatedSession {

@@ -73,6 +73,9 @@ private struct TranscriptWriter {
     private let steps: [Transcript.Step]
     private let elections: [Int: RepeatedElections.Election]
     private let pins: [Pin]
+    /// True if the script must not fail for lack of a leader. Under traffic, other logs are ahead in each replay, and the
+    /// only node that reaches a majority may be behind. A script that restores a session tolerates that by itself.
+    private let mayLackLeader: Bool
     /// The nodes whose timers the script holds for an election.
     private var heldTimers: [NodeID] = []
     /// Time that has passed and that no `sleep` covers yet.
@@ -84,6 +87,7 @@ private struct TranscriptWriter {
         self.transcript = transcript
         steps = transcript.steps
         pins = isPinned ? transcript.pins : []
+        mayLackLeader = isPinned && steps.contains { $0.command.name == .load }
         elections = RepeatedElections(in: transcript, around: pins).elections
     }
 
@@ -220,7 +224,9 @@ private struct TranscriptWriter {
             let half = Interval(nanoseconds: timeout.nanoseconds / 2)
             sleep(until - since, atLeast: election.held.isEmpty ? half : timeout + timeout)
             holdTimers(of: [])
-            if !election.held.isEmpty { waitForLeader() }
+            if !election.held.isEmpty {
+                if mayLackLeader { sleep(timeout) } else { waitForLeader() }
+            }
         } else {
             sleep(until - since)
         }
