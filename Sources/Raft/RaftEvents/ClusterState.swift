@@ -25,8 +25,11 @@ package struct ClusterState: Sendable {
     package private(set) var chaosFault: ChaosFault = ChaosFault()
     /// True once the traffic has sent a write.
     package private(set) var hasTrafficWrites: Bool = false
-    /// True if the user has sent a write, or if the nodes had data before the traffic's first write.
-    private var hasUserWrites = false
+    /// True once any other client has.
+    package private(set) var hasUserWrites: Bool = false
+    /// True if a disk wasn't empty at the start.
+    package private(set) var hadDisks: Bool = false
+    private var startCount = 0
     /// The values that this program's clients have written or read last, if the nodes' stores can't be seen.
     package private(set) var clientStore = StoreState()
     /// The calls without a result, oldest first.
@@ -106,18 +109,6 @@ package struct ClusterState: Sendable {
         return faults != faults.restored()
     }
 
-    /// The faults as they will be when chaos has repaired its own.
-    package var userFaults: Faults { Faults(self).without(chaosFault) }
-
-    /// True if the nodes may have values of the user. Those of the traffic don't count.
-    package var hasUserData: Bool { hasTrafficWrites ? hasUserWrites : hasWrites }
-
-    /// True if any node has a key, or a log with a client's write. Leaders append at most one empty entry in each term,
-    /// so a longer log has other entries.
-    private var hasWrites: Bool {
-        nodes.contains { $0.store.count > 0 || $0.snapshot != nil || $0.log.last.rawValue > $0.term.rawValue }
-    }
-
     /// Updates the state with the next event.
     package mutating func apply(_ event: Event) {
         now = max(now, event.at)
@@ -130,6 +121,7 @@ package struct ClusterState: Sendable {
                 hasHadNoops = isForeign || settings?.options.contains("noop") != false
                 if !hasHadNoops { lastBareTerm = term }
             }
+            if case .started(let started) = event { note(started) }
             if event.isOutOfSight { forgetFlights(of: node) }
             let moment = isForeign && event.restartsElectionTimer ? now : nil
             let hidesStores = isDerived || isOnlyAsked
@@ -211,15 +203,16 @@ package struct ClusterState: Sendable {
         }
     }
 
+    private mutating func note(_ started: NodeStarted) {
+        startCount += 1
+        let isFirst = startCount <= began?.nodes ?? 0
+        if isFirst, !started.log.isEmpty || started.snapshot != nil || started.vote != nil { hadDisks = true }
+    }
+
     private mutating func open(_ call: ClientCall) {
         openCalls.append(call)
         guard !call.request.isRead else { return }
-        if call.owner == .user {
-            hasUserWrites = true
-        } else if !hasTrafficWrites {
-            hasUserWrites = hasUserWrites || hasWrites
-            hasTrafficWrites = true
-        }
+        if call.owner == .user { hasUserWrites = true } else { hasTrafficWrites = true }
     }
 
     private mutating func close(_ answer: ClientReturn) {

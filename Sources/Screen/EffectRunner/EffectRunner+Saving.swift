@@ -25,7 +25,7 @@ extension EffectRunner {
         let used = (replaced + [stage.suspended[.own] ?? mainCluster].compactMap { $0 }).filter {
             $0.view.run.isUsed && $0.view.run.activity.savesCluster && !$0.view.run.present.isForeign
         }
-        return used.last { $0.view.run.hasData } ?? used.last
+        return used.last { $0.view.run.hasOwnWrite } ?? used.last { $0.view.run.hasData } ?? used.last
     }
 
     /// Starts a script from the command line on the cluster, which must be new.

@@ -113,8 +113,7 @@ extension Session {
                     "only your own cluster is saved, so the typed logs will start again without your changes")
             }
             if isEarlierKept {
-                let traffic = ownCluster?.view.run.present.hasTrafficWrites == true ? " but traffic" : ""
-                Console.report("this run wrote nothing\(traffic), so the earlier run's cluster is kept")
+                Console.report("this run wrote nothing of your own, so the earlier run's cluster is kept")
             }
             Console.writeError(advice)
         } catch {

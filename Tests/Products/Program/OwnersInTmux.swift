@@ -27,7 +27,7 @@ struct OwnersInTmux {
         try start("--speed 1 \(arguments)")
         try tmux.type("&")
         try tmux.wait("the traffic's writes") { $0.contains(/commit \d\d/) }
-        try tmux.press("C-c", until: "this run wrote nothing but traffic")
+        try tmux.press("C-c", until: "this run wrote nothing of your own")
         try start("--resume")
         try expectValue()
     }

@@ -27,6 +27,26 @@ struct OwnerTests {
         #expect(session.storeTable.contains("mine=7"))
     }
 
+    @Test(
+        "after a reset, a cluster with entries but without a value doesn't replace the old one in the saved run",
+        arguments: ["add 6", "set b 1 via"])
+    func entriesAfterReset(line: String) {
+        let session = SimulatedSession()
+        session.command("set mine 7", "reset")
+        session.wait(1)
+        session.command(line == "add 6" ? line : "\(line) \(session.leader % 5 + 1)")
+        #expect(session.model.run.hasData && session.ownCluster?.view.run.hasOwnWrite == true)
+    }
+
+    @Test("on disks from an earlier run, the keys say whether the user has values", arguments: ["load-7", "mine"])
+    func earlierDisks(key: String) throws {
+        let boots = (1...3).map { "boot \($0) term=9 log=1:\(key)=1\n" }.joined()
+        let script = try Script(parsing: "cluster 3\n\(boots)load 20/s\nwait leader\nsleep 1s", nodes: nil)
+        let session = SimulatedSession(opening: script, seed: 1, isRestoring: true)
+        session.wait { session.model.run.activity.isFreeUse }
+        #expect(session.present.hasUserData == (key == "mine") && session.model.run.hasData == (key == "mine"))
+    }
+
     @Test("a script that was saved under traffic reaches its last fault, although other logs are ahead", .long)
     func replayUnderTraffic() throws {
         let session = SimulatedSession()

@@ -34,7 +34,8 @@ extension Model {
     /// Continues with free use, or with the lesson that was on the screen. A warning must be seen first.
     mutating func endRestoring(with notice: Notice) {
         guard case .restoring(_, let step, let remark) = run.presentation?.subject else { return }
-        (run.isUsed, run.hasOwnWrite) = (true, run.hasData)
+        run.isUsed = true
+        run.hasOwnWrite = present.hasUserWrites || present.hadDisks
         closePresentation(at: 0)
         run.pace = Pace()
         effects += [.endLesson, .perform(.speed(setup.speed))]

@@ -87,10 +87,9 @@ package struct Run: Sendable {
     /// The timeline index of the last event at the moment on the screen.
     package var shownIndex: Int { past?.index ?? chronicle.timeline.endIndex - 1 }
 
-    /// True if the user has written to this cluster, or its disks had data at the start.
+    /// True if the user has written to this cluster, or its disks had more than traffic at the start.
     package var hasData: Bool {
-        present.hasUserData || chronicle.transcript.hadDisks
-            || chronicle.calls.operations.contains { !$0.call.request.isRead }
+        present.hasUserWrites || (present.hadDisks ? !present.hasOnlyTraffic : present.hasUserData)
     }
 
     /// The last entry that is committed in the cluster; `nil` if no log has it any more.

@@ -102,7 +102,6 @@ package struct Transcript: Sendable {
     /// Number of the current freeze; `nil` if the clock is running.
     private(set) var frozen: Int?
     private var freezes = 0
-    private var starts = 0
     private var rounds = RecentRounds()
 
     /// Maximum number of commands that are kept.
@@ -273,10 +272,8 @@ package struct Transcript: Sendable {
 
     private mutating func apply(_ change: NodeEvent, given clusterState: ClusterState) {
         switch change {
-        case .started(let started):
-            starts += 1
-            let isFirst = starts <= began?.nodes ?? 0
-            if isFirst, !started.log.isEmpty || started.snapshot != nil || started.vote != nil { hadDisks = true }
+        case .started:
+            hadDisks = clusterState.hadDisks
             start = start ?? now
         case .timerHeld, .timerFreed: hasHeldTimers = clusterState.nodes.contains { $0.isTimerHeld }
         case .raft(.termChanged), .stopped, .failed, .state: break
