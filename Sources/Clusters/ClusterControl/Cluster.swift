@@ -40,7 +40,7 @@ package protocol Cluster: AnyObject {
     /// are down stay down.
     var restoringCommands: [Command] { get }
 
-    /// True if `undo` would revert a fault.
+    /// True if `undo` would revert a fault of the user.
     var canUndo: Bool { get }
 
     /// The fault that chaos owns after all commands so far.

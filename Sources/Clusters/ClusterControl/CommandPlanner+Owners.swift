@@ -4,8 +4,8 @@ import RaftEvents
 
 // Keeps the faults of chaos apart from the user's.
 //
-// A command of the user means what it would mean without chaos. So `kill 2` succeeds if chaos has killed n2 already. It
-// needs no order then, but the fault becomes the user's: chaos won't repair it, and `undo` will.
+// A command of the user can cover the fault of chaos. So `kill 2` succeeds if chaos has killed n2 already. It needs no
+// order then, but the fault becomes the user's: chaos won't repair it, and `undo` will.
 
 extension CommandPlanner {
     /// The faults as they will be when chaos has repaired its own.

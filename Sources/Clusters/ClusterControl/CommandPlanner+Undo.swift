@@ -104,10 +104,10 @@ extension CommandPlanner {
 
     // MARK: - Undoing
 
-    /// True if `undo` would revert a fault.
-    package var canUndo: Bool { latestStanding != nil || !chaosFault.isEmpty }
+    /// True if `undo` would revert a fault of the user.
+    package var canUndo: Bool { latestStanding != nil }
 
-    /// The text of the command that `undo` would revert, if ``canUndo`` is true.
+    /// The text of the command that `undo` reverts, if it succeeds.
     var nextToUndo: String? { latestStanding.map { undoable[$0].text } ?? chaosCommand?.description }
 
     /// Returns true if a part of that command's effect is still there in `other`. It may have been there before the command.

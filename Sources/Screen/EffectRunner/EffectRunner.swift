@@ -88,9 +88,8 @@ extension EffectRunner {
             return try stage.chaos.turn(
                 on: isOn, cluster, given: present, isBroken: auditedState.audit.firstFinding != nil)
         }
-        if command == .undo, dashboard?.run.activity.isFreeUse == true, let slot = stage.slotToUndo {
-            return try bringBack(from: slot)
-        }
+        let mayUndoReset = dashboard?.run.activity.isFreeUse == true && cluster.chaosFault.isEmpty
+        if command == .undo, mayUndoReset, let slot = stage.slotToUndo { return try bringBack(from: slot) }
         if case .speed(let rate) = command, stage.presenter?.play(at: rate) == true { return }
         let timeout = stage.presenter?.subject.callTimeout ?? Client.callTimeout
         if let call = try cluster.perform(

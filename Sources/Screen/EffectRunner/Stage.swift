@@ -96,7 +96,7 @@ package struct Stage {
         (0..<suspended.count).map { .replaced($0) }.filter { suspended[$0] != nil }
     }
 
-    /// The cluster that `undo` brings back; `nil` if there is none, or if a later fault comes first.
+    /// The cluster that `undo` brings back; `nil` if there is none, or if a later fault of the user comes first.
     var slotToUndo: SuspensionSlot? {
         cluster?.canUndo != false || presenter != nil || suspended[.real] != nil ? nil : replaced.last
     }

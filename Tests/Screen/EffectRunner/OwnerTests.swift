@@ -67,6 +67,19 @@ struct OwnerTests {
         }
     }
 
+    @Test("u u undoes a reset, also if a random fault comes before or between the presses", arguments: [0.5, 0])
+    func chaosAfterReset(delay: Double) {
+        let session = SimulatedSession()
+        session.command("set mine 7", "reset")
+        session.type("%", every: delay)
+        #expect(session.present.chaosFault.isEmpty == (delay == 0))
+        session.send(.key(.character("u")))
+        session.wait(0.5)
+        #expect(session.screen.contains("press u again") && session.present.chaosFault.isEmpty == (delay > 0))
+        session.send(.key(.character("u")))
+        #expect(session.storeTable.contains("mine=7"), "\(session.screen)")
+    }
+
     @Test("only the user's values make a new size ask first", arguments: [true, false])
     func question(hasValue: Bool) {
         let session = SimulatedSession()

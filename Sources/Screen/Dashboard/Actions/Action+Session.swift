@@ -24,9 +24,9 @@ extension Action {
         Action(
             "undo", keys: "u", needs: .faults, in: .pages(areClosed: true),
             does: "Undo the last fault. Twice after r r or #: bring the old cluster back, until the next write.",
-            warning: { $0.canUndoReplacement ? "press u again to bring the old cluster back" : nil }
+            warning: { $0.canUndoReplacement && $0.clusterState.chaosFault.isEmpty ? Model.offerOfOldCluster : nil }
         ) {
-            $0.order(.undo)
+            $0.undo()
         }
         .label(.bar) {
             let hasFault = $0.hasCutLink || $0.clusterState.nodes.contains { $0.isPaused || $0.disk != .ok }
@@ -34,7 +34,7 @@ extension Action {
         }
         .label(.help, text: "Take the last step back")
         .button(.task) { $0.activity.task.map { Button("undo", isEnabled: $0.canUndo, isPrimary: $0.hasTrouble) } },
-        Action("old-cluster", shownAs: "u u") { $0.order(.undo) }.label(.browser) {
+        Action("old-cluster", shownAs: "u u") { $0.bringBackReplaced() }.label(.browser) {
             $0.canUndoReplacement ? "undo" : nil
         },
         Action(

@@ -78,6 +78,8 @@ extension Model {
         if action.reach != .everywhere { dismissNotices() }
         guard !isConfirmed, action.refusal(in: setup) == nil, let warning = action.warning(moment) else {
             isLossAccepted = isConfirmed && action.isDouble
+            isSecondPress = isConfirmed
+            defer { isSecondPress = false }
             return action.attempt(in: &self)
         }
         say(warning)

@@ -1,3 +1,4 @@
+import Canvas
 import ClusterControl
 import Moment
 import Picture
@@ -57,6 +58,23 @@ extension Model {
         let count = classroom.stage.replaced.count
         return moment.canSetAside && !run.activity.isTask && (count == 0 || run.isUsed) && count < Model.replacedMax
             ? .replaced(count) : nil
+    }
+
+    static let offerOfOldCluster: String = "press u again to bring the old cluster back"
+
+    /// Carries out the key for undo. Two presses undo a reset, whatever chaos does before or between them.
+    mutating func undo() {
+        guard moment.canUndoReplacement else { return order(.undo) }
+        guard !isSecondPress else { return bringBackReplaced() }
+        // The first press has no warning to show while it can end a fault of chaos.
+        order(.undo)
+        say(Model.offerOfOldCluster)
+        keyboard.unconfirmed = .character("u")
+    }
+
+    mutating func bringBackReplaced() {
+        guard moment.canUndoReplacement, let slot = classroom.stage.replaced.last else { return order(.undo) }
+        effects.append(.bringBack(slot))
     }
 
     /// Real nodes keep their threads and files while they are set aside.

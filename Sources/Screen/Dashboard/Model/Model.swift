@@ -24,6 +24,8 @@ package struct Model: Sendable {
     var effects: [Effect] = []
     /// True if the current input has confirmed a warning already.
     var isLossAccepted = false
+    /// True while an action runs whose key was pressed to confirm it.
+    var isSecondPress = false
 
     package init(_ setup: Setup, activity: Activity = .freeUse) { (self.setup, run.activity) = (setup, activity) }
 

@@ -40,7 +40,7 @@ package struct StageSummary: Equatable, Sendable {
     package var suspended: [SuspensionSlot: Cluster] = [:]
     /// The slots of the replaced clusters, the latest last.
     package var replaced: [SuspensionSlot] = []
-    /// True if the next undo brings a replaced cluster back, because no fault has followed the replacement.
+    /// True if undo can bring a replaced cluster back, because no fault of the user has followed the replacement.
     package var undoesReplacement: Bool = false
     /// True while the cluster on the screen gets random faults.
     package var hasChaos: Bool = false
