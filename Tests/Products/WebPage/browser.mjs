@@ -595,6 +595,20 @@ await on(laptop, '#v1', 'the console shows answers, and its cluster survives an 
   await tab.sees(/your commands were repeated on new nodes/)
 })
 
+await on(laptop, '#v1', 'a reload ends the traffic and the chaos, and repairs its fault', async tab => {
+  await tab.sees(/★ LEADER/)
+  await tab.press('&', '%')
+  // The stored script ends like this while a random fault stands.
+  await tab.until('/load off\\n(revive|resume|heal) /.test(JSON.parse(sessionStorage.getItem(ownPlay.key))?.script)')
+  await tab.evaluate('self.isOld = true, location.reload()')
+  await tab.until('!self.isOld')
+  await tab.sees(/your commands were repeated on new nodes/)
+  await tab.press(...':load off', 'Enter')
+  await tab.sees(/there is no load/)
+  await tab.press(...':undo', 'Enter')
+  await tab.sees(/there is no fault to undo/)
+})
+
 for (const device of [laptop, phone]) {
   await on(device, '#v1', `a ${device.isTouch ? 'tap' : 'click'} on a message shows its fields, and a second one drops it`, async tab => {
     await tab.until("document.querySelectorAll('.box.committed').length >= 5")
