@@ -14,6 +14,9 @@ struct OwnersInTmux {
         try tmux.shell("clear; \(Program.path) \(arguments)", until: "★ leader n")
     }
 
+    /// Simulated nodes repeat the run first. Until then, the dashboard refuses keys and doesn't offer the console.
+    private func resume() throws { try tmux.shell("clear; \(Program.path) --resume", until: "> console") }
+
     private func expectValue() throws {
         try tmux.type(">get mine\n")
         try tmux.wait("the value") { $0.contains(/get mine +→ +(ok )?precious/) }
@@ -28,7 +31,7 @@ struct OwnersInTmux {
         try tmux.type("&")
         try tmux.wait("the traffic's writes") { $0.contains(/commit \d\d/) }
         try tmux.press("C-c", until: "this run wrote nothing of your own")
-        try start("--resume")
+        try resume()
         try expectValue()
     }
 
@@ -41,7 +44,7 @@ struct OwnersInTmux {
         try start("--speed 1 --nodes 1 --http \(port)")
         try tmux.wait("the write") { _ in NodeProcesses.ask(port: port, "PUT /kv/mine", "precious").status == 200 }
         try tmux.press("C-c", until: "To continue where you were")
-        try start("--resume")
+        try resume()
         try expectValue()
     }
 
@@ -56,7 +59,7 @@ struct OwnersInTmux {
         try tmux.wait("a random fault") { $0.contains(/(is|are) (down|paused|cut)|cut off/) }
         try tmux.type(":lesson election\n", until: " 1 of ")
         try tmux.press("C-c", until: "To continue where you were")
-        try tmux.shell("clear; \(Program.path) --resume", until: "> console")
+        try resume()
         try tmux.type(">speed 1\n")
         try tmux.type("load off\n", until: "there is no load")
         try tmux.type("undo\n", until: "reverts loss 1-2 1%")

@@ -64,7 +64,9 @@ struct SlipsInTmux {
         try tmux.type("q", until: "To continue where you were")
         #expect(try FileManager.default.attributesOfItem(atPath: lastRun)[.posixPermissions] as? Int == 0o600)
         try tmux.shell("cd /; \(Program.path) --resume")
-        try tmux.wait { screen in ["│       7", "n5 ✕ down", "H heal", " paper"].allSatisfy(screen.contains) }
+        try tmux.wait { screen in
+            ["│       7", "n5 ✕ down", "H heal", " paper", "> console"].allSatisfy(screen.contains)
+        }
         try tmux.type(">", until: "> set mine 7")
     }
 
