@@ -21,8 +21,9 @@ struct WatchInTmux {
         try tmux.shell("clear; \(Program.path) watch \(nodes.addresses) --secret-file \(nodes.secretFile)")
         try tmux.wait("all three") { $0.contains("WATCHED") || $0.contains("leader n") }
         try tmux.type(":set x 17")
-        try tmux.press("Enter", until: "set x 17: ok")
-        let screen = try tmux.screen
+        try tmux.press("Enter")
+        // The history names the node that answered only if that node's events arrive before the answer.
+        let screen = try tmux.wait("the answer") { $0.contains(/set x 17( was answered)?: ok/) }
         #expect(screen.contains("safe ?") && screen.contains("start wasn't seen"))
         let leader = try #require(screen.firstMatch(of: #/leader n(\d)/#)?.1.first?.wholeNumberValue)
         nodes.kill(leader)
