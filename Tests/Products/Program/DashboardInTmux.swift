@@ -72,7 +72,7 @@ struct DashboardInTmux {
         try tmux.type(" ", until: "LIVE")
 
         try tmux.type("q")
-        try tmux.wait("the shell") { !$0.contains("? help") && $0.contains("ready") }
+        #expect(try tmux.waitForPrompt().contains("ready"), "the shell's screen is back")
         try tmux.shell(
             "stty -a > \(tmux.homePath)/after; cmp \(tmux.homePath)/before \(tmux.homePath)/after && echo sa''me")
         try tmux.wait(for: "same")
@@ -125,7 +125,7 @@ struct DashboardInTmux {
         _ = try start(tmux, "--speed 1 --nodes 1")
         try tmux.type(":set remembered 1\n", until: "→ ok")
         try tmux.type("q")
-        try tmux.wait("the shell") { !$0.contains("? help") }
+        try tmux.waitForPrompt()
         _ = try start(tmux, "--speed 1 --nodes 1")
         try tmux.type(":")
         try tmux.press("Up", until: ":set remembered 1")
@@ -212,7 +212,7 @@ struct DashboardInTmux {
         try tmux.type("m", until: "mouse: click selects")
         #expect(try tmux.reportsMouse)
         try tmux.type("q")
-        try tmux.wait("the shell") { !$0.contains("? help") }
+        try tmux.waitForPrompt()
         #expect(try !tmux.reportsMouse)
     }
 
@@ -239,7 +239,7 @@ struct DashboardInTmux {
         _ = try start(tmux, "--nodes 3")
         #expect(try !hasColors())
         try tmux.type("q")
-        try tmux.wait("the shell") { !$0.contains("? help") }
+        try tmux.waitForPrompt()
         _ = try start(tmux, "--nodes 3 --theme light")
         #expect(try hasColors())
         #expect(try tmux.colouredScreen.contains("38;5;241m"), "the light theme's grey")

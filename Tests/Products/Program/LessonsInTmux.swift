@@ -69,7 +69,7 @@ struct LessonsInTmux {
         try tmux.type("qq")
         try tmux.wait("the cluster alone") { !$0.contains("q q end") && $0.contains("q quit") }
         try tmux.type("q")
-        try tmux.wait("the shell") { !$0.contains("? help") }
+        try tmux.waitForPrompt()
     }
 
     @Test("a step back shows the cluster at that time, and a lesson that was quit resumes at the same step")

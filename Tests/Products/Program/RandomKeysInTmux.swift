@@ -103,7 +103,7 @@ struct RandomKeysInTmux {
         try checkScreen(of: tmux)
         #expect(try tmux.process() == process, "it is the same program still")
         try tmux.type(":quit\n")
-        try tmux.wait("the shell") { !$0.contains("? help") }
+        try tmux.waitForPrompt()
     }
 
     @Test("the program survives five hundred random window sizes, with keys in between")
@@ -119,6 +119,6 @@ struct RandomKeysInTmux {
         try tmux.resize(columns: 100, rows: 30)
         try checkScreen(of: tmux)
         try tmux.type(":quit\n")
-        try tmux.wait("the shell") { !$0.contains("? help") }
+        try tmux.waitForPrompt()
     }
 }

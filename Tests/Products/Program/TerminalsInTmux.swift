@@ -143,7 +143,7 @@ struct TerminalsInTmux {
         let tmux = try Tmux()
         try tmux.shell("tmux set-option -w alternate-screen off; \(Program.path) --nodes 3", until: "leader n")
         try tmux.press("q")
-        try tmux.wait("a clean prompt") { $0.split(separator: "\n").last == "$" }
+        try tmux.waitForPrompt()
     }
 
     @Test("on Linux's text console, the help has the signs that the dashboard draws there")

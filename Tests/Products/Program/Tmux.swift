@@ -26,7 +26,7 @@ final class Tmux {
             .trimmingCharacters(in: .newlines)
         // The server ends with the tests' process, also if that crashes.
         try tmux("set-option", "-g", "destroy-unattached", "on")
-        try wait(for: "$")
+        try waitForPrompt()
     }
 
     deinit {
@@ -71,7 +71,13 @@ final class Tmux {
     }
 
     /// Types a line for the shell, and waits until the screen shows `answer`.
+    ///
+    /// It first waits until the shell has the terminal. The dashboard leaves the screen before it restores the terminal's
+    /// modes, and a line that is typed in between never reaches the shell.
     func shell(_ line: String, until answer: String = "") throws {
+        try poll("the shell") {
+            try ["sh\n", "bash\n"].contains(tmux("display-message", "-p", "#{pane_current_command}"))
+        }
         try type(line)
         try press("Enter", until: answer)
     }
@@ -156,6 +162,12 @@ final class Tmux {
     @discardableResult
     func wait(for text: String, within seconds: Double = Tmux.patience) throws -> String {
         try wait("'\(text)'", within: seconds) { $0.contains(text) }
+    }
+
+    /// Waits until the last line is the shell's empty prompt.
+    @discardableResult
+    func waitForPrompt() throws -> String {
+        try wait("the shell's prompt") { $0.split(separator: "\n").last == "$" }
     }
 
     /// Waits until the first line names another leader. The history still names the old one.

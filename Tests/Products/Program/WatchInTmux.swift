@@ -36,7 +36,8 @@ struct WatchInTmux {
         try nodes.wait { !$0.contains("down") }
         try tmux.wait("the node again") { !$0.contains("✕ down") }
         try tmux.press("Space", until: "can't be stopped")
-        try tmux.press("q", until: "$")
+        try tmux.press("q")
+        try tmux.waitForPrompt()
     }
 
     @Test("the errors for invalid addresses and for nodes that don't answer name them")
