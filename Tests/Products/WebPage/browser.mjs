@@ -595,6 +595,24 @@ await on(laptop, '#v1', 'the console shows answers, and its cluster survives an 
   await tab.sees(/your commands were repeated on new nodes/)
 })
 
+await on(laptop, '#v1', 'a reload finds a cluster that was saved only during an answer', async tab => {
+  const holdSaving = 'clearTimeout(ownPlay.timer), ownPlay.timer = -1'
+  await tab.sees(/★ LEADER/)
+  await tab.evaluate(`${holdSaving}, ownPlay.freeLink = undefined`)
+  await tab.press(...']]:set mine 7', 'Enter')
+  await seesStored(tab, 'mine', 7)
+  await tab.press(...':faq 4', 'Enter')
+  await tab.until('state.isLesson')
+  await tab.evaluate('ownPlay.timer = null, ownPlay.saveSoon()')
+  await tab.until("sessionStorage.getItem(ownPlay.key)?.includes('set mine 7')")
+  await tab.evaluate(holdSaving)
+  await tab.tapButton('Your cluster')
+  await tab.until("location.hash === '#v1'")
+  await tab.evaluate('self.isOld = true, location.reload()')
+  await tab.until('!self.isOld')
+  await seesStored(tab, 'mine', 7)
+})
+
 await on(laptop, '#v1', 'a reload ends the traffic and the chaos, and repairs its fault', async tab => {
   await tab.sees(/★ LEADER/)
   await tab.press('&', '%')

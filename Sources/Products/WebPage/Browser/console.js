@@ -25,12 +25,13 @@ const ownPlay = {
   /** The link before the present lesson. The Back button leads there. */
   freeLink: undefined,
   saveSoon() {
+    // A lesson may begin before the timer ends.
+    if (!state.isLesson) this.freeLink = state.link
     this.timer ??= setTimeout(async () => {
       this.timer = null
       // A lesson may end while the program answers, so both fields are read first.
       const { link, isLesson } = state, script = await engine.ask('ownPlay')
       if (!script && isLesson) return
-      if (!isLesson) this.freeLink = link
       try { sessionStorage.setItem(this.key, JSON.stringify({ link, script, freeLink: this.freeLink })) } catch {}
     }, this.pause)
   },
