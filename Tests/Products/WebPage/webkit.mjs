@@ -50,7 +50,9 @@ const inWebKit = (name, variables, body) => test(name, async () => {
     await call(`${session}/url`, { url: `${pageAddress}#v1&lesson=commit` })
     await body({
       evaluate,
-      sees: pattern => until(pattern, () => evaluate(`${pattern}.test(document.body.innerText)`)),
+      sees: pattern => until(pattern, () => evaluate(`${pattern}.test(document.body.innerText)`)).catch(async error => {
+        throw new Error(`${error.message}\n${await evaluate('document.body.innerText')}`)
+      }),
       async click(selector) {
         const [element] = Object.values(await call(`${session}/element`, { using: 'css selector', value: selector }))
         await call(`${session}/element/${element}/click`, {})
