@@ -93,6 +93,12 @@ class Tab {
     return this.until(`[document.body.innerText, ...${labels}].join('\\n').match(${pattern})`)
   }
 
+  /** Reloads the page, and waits until the old one is gone. */
+  async reload() {
+    await this.evaluate('self.isOld = true, location.reload()')
+    await this.until('!self.isOld')
+  }
+
   async press(...keys) {
     for (const key of keys) {
       const text = key === 'Enter' ? '\r' : key.length === 1 ? key : undefined
