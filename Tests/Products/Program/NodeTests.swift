@@ -60,6 +60,21 @@ struct NodeTests {
         #expect(!alone.contains("warning"))
     }
 
+    #if os(Linux)
+        @Test("an ACL on the secret causes a warning only if it names another user", arguments: [0, 1])
+        func accessList(offset: Int) throws {
+            // As systemd's LoadCredential= sets it: the owner, one user, the group, the mask, and all others.
+            let grant = """
+                import os, struct
+                entries = [(1, 4, 0), (2, 4, os.geteuid() + \(offset)), (4, 0, 0), (16, 4, 0), (32, 0, 0)]
+                packed = b"".join(struct.pack("<HHI", *entry) for entry in entries)
+                os.setxattr("secret", "system.posix_acl_access", struct.pack("<I", 2) + packed)
+                """
+            let output = try play("cat log", "--http 127.0.0.1:0 --secret-file secret", before: "python3 -c '\(grant)'")
+            #expect(output.contains("file=secret ") == (offset != 0))
+        }
+    #endif
+
     @Test("if the process may have only few files open, the node allows fewer HTTP connections and logs that")
     func fewFiles() throws {
         let output = try play("cat log", before: "ulimit -n 600")

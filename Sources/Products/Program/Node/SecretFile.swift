@@ -43,17 +43,11 @@ struct SecretFile {
         }
         self.secret = secret
         token = SecretFile.token(of: secret)
-        isOpen = SecretFile.isOpen(path)
+        isOpen = FileAccess(path: path)?.isOpen(beyond: geteuid()) ?? false
     }
 
     /// Returns the token of a secret, in hexadecimal digits.
     static func token(of secret: Secret) -> String {
         secret.digest(of: Array(tokenText.utf8)).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
-    }
-
-    /// Whether users other than the file's owner may read or change it.
-    private static func isOpen(_ path: String) -> Bool {
-        var status = stat()
-        return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG && status.st_mode & 0o077 != 0
     }
 }

@@ -1,4 +1,5 @@
 // The few lines of C that the program needs, by concern.
+#include "AccessList.h"
 #include "Allocator.h"
 #include "Checksum.h"
 #include "Curl.h"

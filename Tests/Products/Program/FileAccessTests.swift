@@ -1,0 +1,33 @@
+import Foundation
+import Testing
+
+@testable import Program
+
+/// Whether other users can read a secret.
+struct FileAccessTests {
+    private typealias Entry = FileAccess.Entry
+
+    private static let (root, node, stranger): (UInt32, UInt32, UInt32) = (0, 998, 1_000)
+
+    private func isOpen(_ mode: mode_t, _ entries: Entry...) -> Bool {
+        FileAccess(mode: mode, owner: Self.root, entries: entries).isOpen(beyond: Self.node)
+    }
+
+    @Test("without an ACL, the mode decides")
+    func modes() {
+        #expect([0o400, 0o600, 0o700].allSatisfy { !isOpen($0) })
+        #expect([0o640, 0o620, 0o604, 0o602].allSatisfy { isOpen($0) })
+    }
+
+    @Test("an ACL may grant access to the node's user, and to no other")
+    func lists() {
+        let own = Entry(tag: Entry.namedUser, permissions: 4, id: Self.node)
+        #expect(!isOpen(0o440, own, Entry(tag: Entry.owningGroup, permissions: 0, id: .max)))
+        #expect(isOpen(0o444, own))
+        for tag in [Entry.namedUser, Entry.owningGroup, Entry.namedGroup] {
+            let other = Entry(tag: tag, permissions: 4, id: Self.stranger)
+            #expect(isOpen(0o440, own, other))
+            #expect(!isOpen(0o400, own, other), "the mask takes the access away")
+        }
+    }
+}
