@@ -212,4 +212,23 @@ import Testing
             #expect(try await site.ask("PUT", "/kv/x", headers).code == 200, "\(headers)")
         }
     }
+
+    @Test("a redirected write may have its first URL as Referer, and no other page")
+    func redirectedWrites() async throws {
+        for (method, target, first) in [
+            ("PUT", "/kv/x?redirect=1", "/kv/x?redirect=1"), ("GET", "/del?key=x&redirect=1", "/del?key=x&redirect=1"),
+            ("PUT", "/kv/%2E%2E?redirect=true", "/behind/a/proxy/kv/..?redirect=true#top"),
+            ("POST", "/set?key=%C3%A9&value=1&redirect=1", "/set?key=é&value=1&redirect=1"),
+        ] {
+            let referer = "Referer: http://node-2:9000" + first
+            #expect(try await site.ask(method, target, [referer]).code == 200, "\(target)")
+            for browser in ["Origin: http://node-2:9000", "Sec-Fetch-Site: cross-site"] {
+                #expect(try await site.ask(method, target, [referer, browser]).code == 403, "\(target)")
+            }
+            for page in ["/", "/kv/y?redirect=1", "/page#" + first] {
+                #expect(try await site.ask(method, target, ["Referer: http://node-2:9000" + page]).code == 403)
+            }
+        }
+        #expect(try await site.ask("GET", "/del?key=x", ["Referer: http://evil.example/del?key=x"]).code == 403)
+    }
 }

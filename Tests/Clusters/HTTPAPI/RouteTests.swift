@@ -260,6 +260,8 @@ import Testing
         let answer = try await site.ask("POST", "/set?redirect=1", body: #"{"key":"x","value":"1"}"#)
         #expect(answer.code == 307)
         #expect(answer.headers["location"] == "http://127.0.0.1:8002/set?redirect=1")
+        let dots = try await site.ask("PUT", "/kv/a/../.b//.?redirect=1&c=/..")
+        #expect(dots.headers["location"] == "http://127.0.0.1:8002/kv/a/%2E%2E/.b//%2E?redirect=1&c=/..")
         #expect(site.node.calls.isEmpty)
         #expect(try await site.ask("GET", "/kv?redirect=0").code == 200)
         site.node.follow(2, at: nil)

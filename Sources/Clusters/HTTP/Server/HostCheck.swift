@@ -38,15 +38,27 @@ package struct HostCheck: Sendable {
     /// Rejects a write that a page of another origin sends. Browsers send `Origin` with a POST, and `Sec-Fetch-Site`
     /// with every request to this machine. With a GET to another machine they send at most `Referer`, which the page
     /// can suppress. To be safe, don't let browsers reach the server.
-    package func checkOrigin(of request: WebRequest) throws(HTTPError) {
+    ///
+    /// - Parameter mayBeRedirected: Whether another node may have redirected the request. Go's client then sends the
+    ///   first URL as `Referer`. That node's name is unknown here, so only the target is compared. A page that imitates
+    ///   this gains nothing over one that suppresses the header.
+    package func checkOrigin(of request: WebRequest, mayBeRedirected: Bool = false) throws(HTTPError) {
         var own: [String] { ["http://", "https://"].map { $0 + (request.host ?? "") } }
         if let origin = request.header("Origin"), !own.contains(origin) { throw foreign(origin) }
         if let site = request.header("Sec-Fetch-Site"), site != "same-origin", site != "none" { throw foreign(site) }
-        if let page = request.header("Referer"), !page.isEmpty,
-            !own.contains(where: { page == $0 || page.hasPrefix($0 + "/") })
-        {
-            throw foreign(page)
+        guard let page = request.header("Referer"), !page.isEmpty else { return }
+        let isOwn = own.contains { page == $0 || page.hasPrefix($0 + "/") }
+        guard isOwn || mayBeRedirected && HostCheck.url(page, endsWith: request.target) else { throw foreign(page) }
+    }
+
+    /// Compares the decoded bytes, because a redirect may encode more of them.
+    private static func url(_ url: String, endsWith target: String) -> Bool {
+        let withoutFragment = url.utf8.prefix { $0 != UInt8(ascii: "#") }
+        guard let url = [UInt8](percentEncoded: withoutFragment), let target = [UInt8](percentEncoded: target.utf8)
+        else {
+            return false
         }
+        return url.suffix(target.count).elementsEqual(target)
     }
 
     private func foreign(_ origin: String) -> HTTPError {

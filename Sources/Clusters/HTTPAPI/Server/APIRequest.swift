@@ -28,6 +28,18 @@ struct APIRequest: Sendable {
     var channel: any Channel { exchange.channel }
     var target: String { http.target }
 
+    /// The target, with the segments `.` and `..` encoded. A client would remove them from a `Location` (RFC 3986, 5.2.4),
+    /// and so write another key.
+    var targetForRedirect: String {
+        let segments = encodedPath.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false).map {
+            segment in
+            let text = String(decoding: segment, as: UTF8.self)
+            return text == "." || text == ".." ? String(repeating: "%2E", count: text.count) : text
+        }
+        return segments.joined(separator: "/")
+            + String(decoding: target.utf8.dropFirst(encodedPath.count), as: UTF8.self)
+    }
+
     /// The routes with this path. They differ in their methods.
     private var routes: [Route] { Route.all.filter { $0.matches(encodedPath) } }
 

@@ -83,9 +83,10 @@ final class HTTPHandler: Responder {
                 "unsupported Expect header \(Bytes(expectation.utf8).quoted): send 100-continue, or leave it out")
         }
         guard let route = request.route else { throw request.routeError }
-        if route.changesState { try guards.hosts.checkOrigin(of: request.http) }
         try request.readArguments(for: route, limits: guards.limits)
-        guard try request.takeRedirect() else { return try route.handler(self, request) }
+        let wantsRedirect = try request.takeRedirect()
+        if route.changesState { try guards.hosts.checkOrigin(of: request.http, mayBeRedirected: wantsRedirect) }
+        guard wantsRedirect else { return try route.handler(self, request) }
         return .wait { [request] in
             try await self.redirect(request).map { .respond($0) } ?? route.handler(self, request)
         }
@@ -98,7 +99,7 @@ final class HTTPHandler: Responder {
         else { return nil }
         return Response(
             json: ["leader": leader], status: .temporaryRedirect,
-            headers: ["Location": "http://\(address)\(request.target)"])
+            headers: ["Location": "http://\(address)\(request.targetForRedirect)"])
     }
 
     package func endStreams() { readers.end() }
