@@ -17,11 +17,22 @@ extension [UInt8] {
     }
 
     /// Decodes a part of a URL. Returns `nil` if a % isn't followed by two hexadecimal digits.
+    ///
+    /// It is inlined, because a generic collection from another module would cost ten times as much for each byte.
+    @inlinable
     package init?(percentEncoded text: some Collection<UInt8>) {
+        self.init(decodingPercents: [UInt8](text))
+    }
+
+    @usableFromInline
+    init?(decodingPercents text: [UInt8]) {
+        guard text.contains(UInt8(ascii: "%")) else {
+            self = text
+            return
+        }
         self = []
         reserveCapacity(text.count)
-        // A generic iterator from another module would cost ten times as much for each byte.
-        var rest = [UInt8](text).makeIterator()
+        var rest = text.makeIterator()
         while let byte = rest.next() {
             guard byte == UInt8(ascii: "%") else {
                 append(byte)
