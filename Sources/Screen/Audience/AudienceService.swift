@@ -119,7 +119,7 @@ private struct PageResponder: Responder {
                 "Content-Type": "text/html; charset=utf-8", "Cache-Control": "no-store",
                 "Content-Security-Policy":
                     "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; connect-src 'self'; img-src data:",
-            ], body: PageResponder.text)
+            ], sharedBody: PageResponder.text)
     }
 
     /// The page with the scene's style, and its further scripts.

@@ -36,9 +36,9 @@ package struct OwnCluster: Sendable {
                 "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval'; worker-src blob:; "
                 + "style-src 'unsafe-inline'; img-src data:",
         ]
-        guard acceptsGzip, let packed else { return Response(headers: headers, body: page) }
+        guard acceptsGzip, let packed else { return Response(headers: headers, sharedBody: page) }
         headers.add(name: "Content-Encoding", value: "gzip")
-        return Response(headers: headers, body: packed)
+        return Response(headers: headers, sharedBody: packed)
     }
 
     /// Most of the page is a compressed program written in 85 letters. Huffman codes alone undo that, in milliseconds.

@@ -9,15 +9,20 @@ import Synchronization
 final class EmbeddedConnection {
     private let channel = EmbeddedChannel()
     private let socket = SlowSocket()
-    private let responder = PatientResponder()
+    private let responder: PatientResponder
 
-    init() throws {
+    /// Connections with the same `guards` belong to one server.
+    init(_ guards: ServerGuards = ServerGuards(ServiceOptions())) throws {
+        responder = PatientResponder(guards)
         try channel.connect(to: SocketAddress(ipAddress: "127.0.0.1", port: 80)).wait()
         try channel.pipeline.syncOperations.addHandler(socket)
         try Connection.serve(channel, with: responder, idleness: Idleness())
     }
 
     var isOpen: Bool { channel.isActive }
+
+    /// The status of each response that the client has read.
+    var statuses: [Int] { String(buffer: received).matches(of: #/HTTP/1\.1 (\d{3}) /#).compactMap { Int($0.1) } }
 
     /// All that the client has read.
     var received: ByteBuffer { socket.received }
@@ -37,6 +42,12 @@ final class EmbeddedConnection {
         pass(.zero)
     }
 
+    /// Breaks the connection off, as a reset by the client does.
+    func reset() {
+        channel.close(promise: nil)
+        pass(.zero)
+    }
+
     func read(_ count: Int = .max) {
         socket.deliver(count)
         pass(.zero)
@@ -47,6 +58,21 @@ final class EmbeddedConnection {
         guard let exchange = responder.open.withLock({ $0.take() }) else { return }
         exchange.respond(response(exchange.request))
         pass(.zero)
+    }
+
+    /// Responds to each complete request, and reads the responses. Returns the requests.
+    @discardableResult
+    func serve() -> [WebRequest] {
+        var requests: [WebRequest] = []
+        read()
+        while responder.open.withLock({ $0 != nil }) {
+            respond { request in
+                requests.append(request)
+                return Response(status: request.body == nil ? .payloadTooLarge : .ok)
+            }
+            read()
+        }
+        return requests
     }
 
     func pass(_ time: Duration) { channel.embeddedEventLoop.advanceTime(by: TimeAmount(time)) }
@@ -60,10 +86,21 @@ final class EmbeddedConnection {
     }
 }
 
+extension ServerGuards {
+    /// Guards with changed limits.
+    init(limits change: (inout ServiceLimits) -> Void) {
+        var options = ServiceOptions()
+        change(&options.limits)
+        self.init(options)
+    }
+}
+
 /// Keeps each request until the test responds.
 private final class PatientResponder: Responder {
-    let guards = ServerGuards(ServiceOptions())
+    let guards: ServerGuards
     let open = Mutex<Exchange?>(nil)
+
+    init(_ guards: ServerGuards) { self.guards = guards }
 
     func bodyMax(of head: HTTPRequestHead) -> Int { guards.limits.body }
     func handle(_ exchange: Exchange) { open.withLock { $0 = exchange } }

@@ -17,7 +17,7 @@ private let host = "Host: localhost\r\n"
         [0x16, 3, 1, 2, 0, 1, 0, 1, 0xfc, 3, 3], Bytes(repeating: 0, count: 100_000),
         Bytes("GET / HTTP/1.1\r\nHost\r\n\r\n".utf8), Bytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".utf8),
         Bytes("GET /\u{1} HTTP/1.1\r\n\r\n".utf8),
-        Bytes(("GET / HTTP/1.1\r\nX: " + String(repeating: "x", count: 200_000)).utf8),
+        Bytes("*1\r\n$4\r\nPING\r\n".utf8), Bytes("GET / HTTP/1.1\r\nHost: localhost\n\n".utf8),
     ]
 
     @Test("malformed requests get 400, and the connection is closed")
@@ -27,7 +27,7 @@ private let host = "Host: localhost\r\n"
             wire.push(bytes)
             let answer = try await wire.answer()
             #expect((answer.code, answer.headers["connection"]) == (400, "close"))
-            #expect(answer.text.contains(bytes.count > 200_000 ? "80 KiB" : "HTTP/1.1"))
+            #expect(answer.text.contains("HTTP/1.1"))
             #expect(await wire.rest() == "")
         }
         #expect(site.log.texts == [Complaint.garbage.message])

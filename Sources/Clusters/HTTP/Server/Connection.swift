@@ -14,7 +14,12 @@ final class Connection: ChannelDuplexHandler {
     private let responder: any Responder
     private let guards: ServerGuards
     private let idleness: Idleness
-    private let reader = RequestReader()
+    private var reader: RequestReader
+    private var share: MemoryBudget.Share
+    /// The size of the request that the responder has.
+    private var requestSize = 0
+    /// The size of the response that waits for the socket, without a body that responses share.
+    private var responseSize = 0
     private var state = ConnectionState.closed
     private var timer: Scheduled<Void>?
     /// `nil` once the connection has closed.
@@ -22,19 +27,21 @@ final class Connection: ChannelDuplexHandler {
 
     /// A response is written in pieces of this size. Each one that the socket takes shows that the client reads.
     private static let pieceSize = 16 << 10
-    /// While more bytes than these wait to be decoded, no more are read, so that a client can't fill the memory.
+    /// While more bytes than these wait behind the open request, no more are read.
     private static let backlogMax = 64 << 10
 
-    private init(_ responder: any Responder, idleness: Idleness) {
+    private init(_ channel: any Channel, _ responder: any Responder, idleness: Idleness) {
         self.responder = responder
         self.idleness = idleness
         guards = responder.guards
+        reader = RequestReader(limits: guards.limits.head)
+        share = MemoryBudget.Share(of: guards.memory, for: channel)
     }
 
     /// Serves a channel that was just accepted. Call this on its event loop.
     static func serve(_ channel: any Channel, with responder: any Responder, idleness: Idleness) throws {
-        let connection = Connection(responder, idleness: idleness)
-        try channel.pipeline.syncOperations.addHandlers(connection, connection.reader)
+        let connection = Connection(channel, responder, idleness: idleness)
+        try channel.pipeline.syncOperations.addHandlers(connection, connection.reader.heads)
     }
 
     func handlerAdded(context: ChannelHandlerContext) {
@@ -50,6 +57,9 @@ final class Connection: ChannelDuplexHandler {
         timer?.cancel()
         timer = nil
         self.context = nil
+        reader.stop(context)
+        responseSize = 0
+        recordUsage()
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) { close(context) }
@@ -62,19 +72,20 @@ final class Connection: ChannelDuplexHandler {
     // MARK: - Requests
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        if case .lingering = state { return }
         reader.append(unwrapInboundIn(data))
+        // A request that these bytes complete can no longer be evicted afterwards.
+        recordUsage()
         readOn(context)
     }
 
     func read(context: ChannelHandlerContext) {
-        if case .lingering = state { return context.read() }
-        if reader.backlog <= Connection.backlogMax { context.read() }
+        if state.wantsInput || reader.backlog <= Connection.backlogMax { context.read() }
     }
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         if event is ChannelShouldQuiesceEvent { return scheduleCheck(context) }
         if event is ServerHasEnded { return endWithServer(context) }
+        if event is MemoryBudget.Eviction { return evict(context) }
         guard case ChannelEvent.inputClosed = event else { return }
         reader.isAtEnd = true
         switch state {
@@ -97,14 +108,16 @@ final class Connection: ChannelDuplexHandler {
     /// Decodes until a request is complete, or more bytes are needed.
     private func readOn(_ context: ChannelHandlerContext) {
         guard state.wantsInput else { return }
+        defer { recordUsage() }
         let now = context.eventLoop.now
         do {
             while let part = try reader.next(context) {
                 let action: ConnectionState.Action
                 switch part {
-                case .head(let head):
+                case .head(let head, let length):
                     guard idleness.wake() else { return close(context) }
-                    action = state.receive(head, bodyMax: responder.bodyMax(of: head), at: now)
+                    action = state.receive(head, length: length, bodyMax: responder.bodyMax(of: head), at: now)
+                case .chunkSize(let size): action = state.expect(size, at: now)
                 case .body(let piece): action = state.receive(piece, at: now)
                 case .end: action = state.receive(nil, at: now)
                 }
@@ -112,13 +125,12 @@ final class Connection: ChannelDuplexHandler {
                 case .readOn: break
                 case .invite: context.writeAndFlush(wrapOutboundOut(Framing.invitation), promise: nil)
                 case .handle(let request):
+                    requestSize = request.head.size + (request.body?.readableBytes ?? 0)
                     return responder.handle(Exchange(request, on: context.channel, connection: self))
                 }
             }
-        } catch HTTPParserError.headerOverflow {
-            return reject(with: .headTooLarge, context)
         } catch {
-            return reject(with: .malformedRequest, context)
+            return reject(with: error, context)
         }
         if reader.isAtEnd { return reader.isInRequest ? reject(with: .incompleteRequest, context) : close(context) }
         if reader.isInRequest { state.noteIncompleteHead(at: now) }
@@ -126,7 +138,7 @@ final class Connection: ChannelDuplexHandler {
     }
 
     private func reject(with error: HTTPError, _ context: ChannelHandlerContext) {
-        guards.clientErrors.note(.garbage)
+        guards.clientErrors.note(error.complaint ?? .garbage)
         state.abandonRequest(at: context.eventLoop.now)
         send(error.response)
     }
@@ -136,11 +148,19 @@ final class Connection: ChannelDuplexHandler {
     /// Begins the response to the open request. Does nothing if the client has gone.
     func send(_ response: Response) {
         guard let context else { return }
-        let isLast = guards.connections.isEnding || reader.isAtEnd && reader.backlog == 0
+        let hasNoMoreRequests = reader.isStopped || reader.isAtEnd && reader.backlog == 0
+        let isLast = guards.connections.isEnding || hasNoMoreRequests
         guard let framing = state.beginResponse(isStream: response.isStream, isLast: isLast, at: context.eventLoop.now)
         else { return }
-        let bytes = framing.encode(response, date: guards.dates.now)
-        guard case .stream(let writeBody) = response.body else { return _ = write(bytes, context) }
+        if framing.isLast { reader.stop(context) }
+        requestSize = 0
+        defer { recordUsage() }
+        let (bytes, rest) = framing.encode(response, date: guards.dates.now)
+        guard case .stream(let writeBody) = response.body else {
+            responseSize = bytes.readableBytes + (response.isShared ? 0 : rest?.readableBytes ?? 0)
+            if rest != nil { context.write(wrapOutboundOut(bytes), promise: nil) }
+            return _ = write(rest ?? bytes, context)
+        }
         context.writeAndFlush(wrapOutboundOut(bytes), promise: nil)
         let writer = ResponseWriter(connection: NIOLoopBound(self, eventLoop: context.eventLoop))
         Task(executorPreference: LoopExecutor(context.eventLoop)) { [channel = context.channel] in
@@ -175,6 +195,8 @@ final class Connection: ChannelDuplexHandler {
 
     private func finishWrite(_ context: ChannelHandlerContext) {
         state.noteProgress(isAll: true, at: context.eventLoop.now)
+        responseSize = 0
+        recordUsage()
         switch state {
         case .idle where reader.backlog > 0:
             // A client with many pipelined requests must not keep the loop to itself.
@@ -203,6 +225,34 @@ final class Connection: ChannelDuplexHandler {
             guards.connections.makeRoom()
         case .readingBody, .waiting, .streaming, .sending, .closed: break
         }
+    }
+
+    // MARK: - Memory
+
+    private var usage: MemoryBudget.Usage {
+        MemoryBudget.Usage(evictable: reader.backlog + state.partialRequestSize + responseSize, fixed: requestSize)
+    }
+
+    /// Reports the bytes that the connection holds. If that exceeds the budget, this or another connection is evicted.
+    private func recordUsage() {
+        let evicted = share.record(usage)
+        for channel in evicted { channel.pipeline.fireUserInboundEventTriggered(MemoryBudget.Eviction()) }
+    }
+
+    private func evict(_ context: ChannelHandlerContext) {
+        defer { recordUsage() }
+        // If the event comes from another event loop, the connection may have finished meanwhile.
+        guard guards.memory.counts(usage) else { return }
+        reader.stop(context)
+        switch state {
+        case .idle, .readingHead, .readingBody: return reject(with: .memoryIsFull(guards.limits), context)
+        // The client gets this response, and must send its pipelined requests again (RFC 9112, 9.3.2).
+        case .waiting: break
+        case .streaming, .sending, .lingering, .closed:
+            responseSize = 0
+            close(context)
+        }
+        guards.clientErrors.note(.memoryIsFull)
     }
 
     // MARK: - Timeouts

@@ -23,7 +23,7 @@ enum ConnectionState {
         let head: HTTPRequestHead
         let bodyMax: Int
         let since: NIODeadline
-        var body: ByteBuffer?
+        var body = ByteBuffer()
     }
 
     /// The connection's next step after it has read a part of a request.
@@ -41,6 +41,11 @@ enum ConnectionState {
         }
     }
 
+    /// The size of the head and the body of a request whose body is still arriving.
+    var partialRequestSize: Int {
+        if case .readingBody(let request) = self { request.head.size + request.body.readableBytes } else { 0 }
+    }
+
     /// The time at which the request that is arriving began.
     private func requestStart(_ now: NIODeadline) -> NIODeadline {
         switch self {
@@ -55,24 +60,28 @@ enum ConnectionState {
         if case .idle = self { self = .readingHead(since: requestStart(now)) }
     }
 
-    mutating func receive(_ head: HTTPRequestHead, bodyMax: Int, at now: NIODeadline) -> Action {
-        guard head.contentLength ?? 0 <= bodyMax else { return complete(head, body: nil, at: now) }
+    mutating func receive(_ head: HTTPRequestHead, length: Int?, bodyMax: Int, at now: NIODeadline) -> Action {
+        guard length ?? 0 <= bodyMax else { return complete(head, body: nil, at: now) }
         self = .readingBody(PartialRequest(head: head, bodyMax: bodyMax, since: requestStart(now)))
         // An HTTP/1.0 client's `Expect` is ignored (RFC 9110, 10.1.1). The responder rejects other expectations.
         let expects = head.version != .http1_0 && head.headers.first(name: "expect")?.lowercased() == "100-continue"
         return expects ? .invite : .readOn
     }
 
+    /// Takes the size of the next chunk.
+    mutating func expect(_ size: Int, at now: NIODeadline) -> Action {
+        guard case .readingBody(let request) = self else { preconditionFailure("a chunk without a head") }
+        let fits = request.body.readableBytes + size <= request.bodyMax
+        return fits ? .readOn : complete(request.head, body: nil, at: now)
+    }
+
     /// Takes a piece of the body, or `nil` for its end.
     mutating func receive(_ piece: ByteBuffer?, at now: NIODeadline) -> Action {
         guard case .readingBody(var request) = self else { preconditionFailure("a body without a head") }
-        guard var piece else { return complete(request.head, body: request.body ?? ByteBuffer(), at: now) }
+        guard let piece else { return complete(request.head, body: request.body, at: now) }
         // Without a second reference, the body grows in place.
         self = .closed
-        request.body.setOrWriteBuffer(&piece)
-        guard request.body?.readableBytes ?? 0 <= request.bodyMax else {
-            return complete(request.head, body: nil, at: now)
-        }
+        request.body.writeImmutableBuffer(piece)
         self = .readingBody(request)
         return .readOn
     }
@@ -137,4 +146,9 @@ enum ConnectionState {
         case .streaming(_, progress: nil), .closed: nil
         }
     }
+}
+
+extension HTTPRequestHead {
+    /// The number of bytes in the target and the headers.
+    var size: Int { headers.reduce(uri.utf8.count) { $0 + $1.name.utf8.count + $1.value.utf8.count } }
 }

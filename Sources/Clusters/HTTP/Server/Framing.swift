@@ -23,10 +23,15 @@ struct Framing {
     /// Whether a body of unknown length is sent in chunks.
     var hasChunks: Bool { !isHead && !isOldClient }
 
-    /// Returns the whole response, or the head of a stream.
-    func encode(_ response: Response, date: String) -> ByteBuffer {
+    /// A larger body isn't copied behind the head.
+    private static let copiedBodyMax = 16 << 10
+
+    /// Returns a whole response, or the head of a stream. A large body is returned separately, as `rest`.
+    func encode(_ response: Response, date: String) -> (bytes: ByteBuffer, rest: ByteBuffer?) {
         let body: ByteBuffer? = if case .bytes(let body) = response.body { body } else { nil }
-        var bytes = ByteBufferAllocator().buffer(capacity: 224 + (body?.readableBytes ?? 0))
+        let bodySize = body?.readableBytes ?? 0
+        let isLarge = bodySize > Framing.copiedBodyMax
+        var bytes = ByteBufferAllocator().buffer(capacity: 224 + (isLarge ? 0 : bodySize))
         func add(_ name: String, _ value: String) {
             bytes.writeString(name)
             bytes.writeStaticString(": ")
@@ -37,13 +42,15 @@ struct Framing {
         bytes.writeString(
             status.code == 200 ? "HTTP/1.1 200 OK\r\n" : "HTTP/1.1 \(status.code) \(status.reasonPhrase)\r\n")
         for index in response.headers.indices { add(response.headers[index].name, response.headers[index].value) }
-        if let body, status.mayHaveResponseBody { add("Content-Length", String(body.readableBytes)) }
+        if body != nil, status.mayHaveResponseBody { add("Content-Length", String(bodySize)) }
         if body == nil, hasChunks { add("Transfer-Encoding", "chunked") }
         add("Date", date)
         if isLast || isOldClient { add("Connection", isLast ? "close" : "keep-alive") }
         bytes.writeStaticString("\r\n")
-        if let body, !isHead { bytes.writeImmutableBuffer(body) }
-        return bytes
+        guard let body, !isHead else { return (bytes, nil) }
+        if isLarge { return (bytes, body) }
+        bytes.writeImmutableBuffer(body)
+        return (bytes, nil)
     }
 
     /// Returns a piece of a stream, or its end for `nil` (RFC 9112, 7.1).

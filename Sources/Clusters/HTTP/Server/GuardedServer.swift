@@ -9,6 +9,7 @@ package struct ServerGuards: Sendable {
     package let hosts: HostCheck
     package let clientErrors: ClientErrorLog
     let connections: Connections
+    let memory: MemoryBudget
     let dates = DateLine()
 
     package var connectionCount: Int { connections.count }
@@ -18,6 +19,7 @@ package struct ServerGuards: Sendable {
         hosts = HostCheck(host: options.host, names: options.names, advice: options.hostAdvice)
         clientErrors = ClientErrorLog(interval: options.limits.complaint, warn: options.warn)
         connections = Connections(grace: options.limits.grace)
+        memory = MemoryBudget(options.limits)
     }
 }
 
@@ -94,6 +96,8 @@ package struct GuardedServer: Sendable {
                 }
             }
             .childChannelOption(.allowRemoteHalfClosure, value: true)
+            // SwiftNIO keeps one receive buffer, of up to 64 KiB, for each read of a turn.
+            .childChannelOption(.maxMessagesPerRead, value: 1)
             .childChannelInitializer { channel in
                 let idleness = guards.connections.add(channel)
                 // Serve the connection even if these options can't be set.

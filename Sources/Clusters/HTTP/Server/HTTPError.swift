@@ -41,8 +41,35 @@ package struct HTTPError: Error, Sendable {
 
     static let stoppingServer = unavailable("the server is stopping, and nothing was changed: ask another node")
 
-    static let headTooLarge = HTTPError(
-        .badRequest, "the address and the headers are too long: together they have at most 80 KiB")
+    static let ambiguousLength = HTTPError(
+        .badRequest,
+        "the length of the body is ambiguous: send one Content-Length, or Transfer-Encoding: chunked with HTTP/1.1")
+
+    static let malformedChunks = HTTPError(
+        .badRequest, "malformed chunk in the body: send each size in hexadecimal digits, and end each line with CRLF")
+
+    static func targetTooLong(_ limits: HeadLimits) -> HTTPError {
+        let reason = "the URL is too long: shorten the request line to \(limits.requestLine) bytes"
+        return HTTPError(.uriTooLong, reason, complaint: .tooLarge)
+    }
+
+    static func headersTooLong(_ limits: HeadLimits) -> HTTPError {
+        let reason =
+            "the headers, chunk extensions and trailers are too long: shorten them to \(limits.headers) bytes in all"
+        return HTTPError(.requestHeaderFieldsTooLarge, reason, complaint: .tooLarge)
+    }
+
+    static func tooManyHeaders(_ limits: HeadLimits) -> HTTPError {
+        let reason = "the request has too many headers: send at most \(limits.headerCount)"
+        return HTTPError(.requestHeaderFieldsTooLarge, reason, complaint: .tooLarge)
+    }
+
+    static func memoryIsFull(_ limits: ServiceLimits) -> HTTPError {
+        var error = unavailable(
+            "the open requests have reached their limit of \(limits.memory) bytes, and nothing was changed: retry")
+        error.complaint = .memoryIsFull
+        return error
+    }
 
     package static func tooLarge(_ reason: String) -> HTTPError {
         HTTPError(.payloadTooLarge, reason, complaint: .tooLarge)

@@ -12,9 +12,17 @@ package struct Response: Sendable {
     package var status: HTTPResponseStatus
     package var headers: HTTPHeaders
     var body: Body
+    /// True if all clients get the same buffer as the body, so that a slow client needs no memory for it.
+    private(set) var isShared = false
 
     package init(status: HTTPResponseStatus = .ok, headers: HTTPHeaders = [:], body: ByteBuffer = ByteBuffer()) {
         (self.status, self.headers, self.body) = (status, headers, .bytes(body))
+    }
+
+    /// A response whose body stays in memory anyway, such as a page.
+    package init(headers: HTTPHeaders, sharedBody: ByteBuffer) {
+        self.init(headers: headers, body: sharedBody)
+        isShared = true
     }
 
     package init(headers: HTTPHeaders, stream: @escaping @Sendable (ResponseWriter) async throws -> Void) {

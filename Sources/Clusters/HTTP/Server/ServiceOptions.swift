@@ -46,6 +46,11 @@ extension ServiceOptions {
 package struct ServiceLimits: Sendable {
     /// Maximum size of a request body in bytes, without the encoding as JSON or as a form.
     package var body = 1 << 20
+    package var head = HeadLimits()
+    /// Maximum size of all requests and responses that connections hold, in bytes.
+    package var memory = 256 << 20
+    /// The number of bytes that a connection may hold without counting towards ``memory``.
+    package var allowance = 16 << 10
     /// Maximum length of a fault command in bytes.
     package var faultLine = 1_024
     /// Maximum length of an Idempotency-Key in bytes.
