@@ -115,15 +115,46 @@ import Testing
         for key in keys.reversed() + ["b"] {
             #expect(try await site.ask("POST", "/set", body: #"{"key":"\#(key)","value":""}"#).code == 200)
         }
-        var (pages, target): ([[String]], String?) = ([], "/kv?prefix=a&limit=\(limit)")
-        while let next = target {
-            let answer = try await site.ask("GET", next)
-            let fields = try #require(JSONSerialization.jsonObject(with: Data(answer.body)) as? [String: Any])
-            pages.append(try #require(fields["keys"] as? [String]))
-            target = fields["next"] as? String
-        }
+        let pages = try await pages(from: "/kv?prefix=a&limit=\(limit)")
         #expect(pages.flatMap(\.self) == keys && pages.count == (keys.count + limit - 1) / limit)
         #expect(try await site.ask("GET", "/kv?limit=1&read=leader").code == 400)
         #expect(try await site.ask("GET", "/kv?limit=-1").code == 400)
+    }
+
+    @Test("the next page can be read after the longest key, even with all of it as the prefix")
+    func longestNext() async throws {
+        let prefix = String(repeating: "k", count: (64 << 10) - 1)
+        for end in ["a", "b"] { #expect(try await site.ask("PUT", "/kv/" + prefix + end).code == 200) }
+        let pages = try await pages(from: "/kv?read=local&limit=1&prefix=" + prefix)
+        #expect(pages.map { $0.map(\.last) } == [["a"], ["b"]])
+    }
+
+    @Test("a page that ends at a key from the dashboard, too long for a URL, has a next page or says why not")
+    func overlongKeys() async throws {
+        let long = String(repeating: "é", count: 100_000)
+        for key in ["a" + long, "b", "c" + long + "1", "c" + long + "2"] {
+            _ = await site.node.call(.write(.set(key: Bytes(key.utf8), value: [])), once: nil)
+        }
+        #expect(try await pages(from: "/kv?limit=2").map(\.count) == [2, 2])
+        let first = try await site.ask("GET", "/kv?limit=1")
+        let next = try #require(try fields(of: first)["next"] as? String)
+        #expect(try fields(of: await site.ask("GET", next))["keys"] as? [String] == ["b"])
+        let refusal = try await site.ask("GET", "/kv?limit=3")
+        #expect(refusal.code == 400 && refusal.text.contains("change 'limit'"))
+    }
+
+    /// Returns the keys of each page of a list.
+    private func pages(from first: String) async throws -> [[String]] {
+        var (pages, target): ([[String]], String?) = ([], first)
+        while let next = target {
+            let fields = try fields(of: await site.ask("GET", next))
+            pages.append(try #require(fields["keys"] as? [String]))
+            target = fields["next"] as? String
+        }
+        return pages
+    }
+
+    private func fields(of answer: Answer) throws -> [String: Any] {
+        try #require(JSONSerialization.jsonObject(with: Data(answer.body)) as? [String: Any])
     }
 }

@@ -66,7 +66,7 @@ extension HTTPHandler {
         case (.write, .value(let sum)): Response(json: WriteBody(value: Int64(String(decoding: sum, as: UTF8.self))))
         case (.get, .value(let value)): Response(value: request.path == "/get" ? value + [UInt8(ascii: "\n")] : value)
         case (.keys(let prefix, let mode, let page?), .keys(let keys)) where page.isOverfull(with: keys):
-            Response(json: KeysBody(keys.dropLast(), beginning: page, prefix: prefix, mode))
+            Response(json: try KeysBody(overfull: keys, page, prefix: prefix, mode))
         case (.keys, .keys(let keys)): Response(json: KeysBody(keys))
         default: throw HTTPError(of: result, to: call, isOnce: isOnce)
         }
@@ -104,8 +104,8 @@ extension HTTPHandler {
             headers: ["Cache-Control": "no-store"])
     }
 
-    /// Maximum length of a key that is written, in bytes of a URL. The head of a request can have 80 KiB.
-    private static let keyMax = 64 << 10
+    /// Maximum length of a key that is written, in bytes of a URL. A request line has room for two of them.
+    static let keyMax = 64 << 10
 
     private func readMode(_ request: APIRequest) throws(HTTPError) -> ReadMode {
         guard let name = try request.text("read") else { return .readindex }
