@@ -19,6 +19,13 @@ struct FileAccessTests {
         #expect([0o640, 0o620, 0o604, 0o602].allSatisfy { isOpen($0) })
     }
 
+    @Test("the remedy leaves the file readable for the node")
+    func remedies() {
+        let file = FileAccess(mode: 0o640, owner: Self.root, entries: [])
+        #expect(file.remedy(for: Self.root) == "run chmod 600")
+        #expect(file.remedy(for: Self.node) == "run chown 998 and chmod 600")
+    }
+
     @Test("an ACL may grant access to the node's user, and to no other")
     func lists() {
         let own = Entry(tag: Entry.namedUser, permissions: 4, id: Self.node)

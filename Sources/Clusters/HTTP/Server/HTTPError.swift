@@ -49,7 +49,7 @@ package struct HTTPError: Error, Sendable {
         .badRequest, "malformed chunk in the body: send each size in hexadecimal digits, and end each line with CRLF")
 
     static func targetTooLong(_ limits: HeadLimits) -> HTTPError {
-        let reason = "the URL is too long: shorten the request line to \(limits.requestLine) bytes"
+        let reason = "the URL is too long: shorten the request line to \(limits.requestLine) bytes, including its CRLF"
         return HTTPError(.uriTooLong, reason, complaint: .tooLarge)
     }
 

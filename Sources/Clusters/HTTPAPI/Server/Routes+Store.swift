@@ -84,7 +84,8 @@ extension HTTPHandler {
             }
         }
         guard operation.bytes <= Operation.bytesMax else {
-            throw HTTPError.tooLarge("the write is too large: key and value have at most \(Operation.bytesMax) bytes")
+            let parts = if case .compareAndSet = operation { "key, old value and new value" } else { "key and value" }
+            throw HTTPError.tooLarge("the write is too large: \(parts) have at most \(Operation.bytesMax) bytes")
         }
         return .call(.write(operation), once: try idempotencyKey(request))
     }

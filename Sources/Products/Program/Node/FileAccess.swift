@@ -35,6 +35,12 @@ struct FileAccess {
             }
         }
     }
+
+    /// How to close the file to others, so that `user` can still read it. `nil` if it isn't open.
+    func remedy(for user: uid_t) -> String? {
+        guard isOpen(beyond: user) else { return nil }
+        return user == owner ? "run chmod 600" : "run chown \(user) and chmod 600"
+    }
 }
 
 extension FileAccess {

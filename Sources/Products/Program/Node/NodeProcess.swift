@@ -108,8 +108,8 @@ struct NodeProcess: ParsableCommand {
         let journal = Journal(id: id, hasPeers: !peers.addresses.isEmpty)
         defer { journal.flush() }
         let (raft, http) = (try resolve(raft, of: "--raft", journal), try resolve(http, of: "--http", journal))
-        if let secretFile, secret?.isOpen == true {
-            journal.warn("secret file is open to other users: run chmod 600", ["file": "\(secretFile)"])
+        if let secretFile, let remedy = secret?.remedy {
+            journal.warn("secret file is open to other users: \(remedy)", ["file": "\(secretFile)"])
         }
         if let secretFile, secret?.secret.hasByteOrderMark == true {
             // Dropping the mark would change the secret of a running cluster.

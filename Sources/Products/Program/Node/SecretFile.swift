@@ -10,8 +10,8 @@ struct SecretFile {
     /// clear, so that the secret itself never is. An eavesdropper can send the token again, but it allows nothing
     /// except faults.
     let token: String
-    /// Whether other users of the machine can read or change the file.
-    let isOpen: Bool
+    /// What to do if other users of the machine can read or change the file. `nil` if they can't.
+    let remedy: String?
 
     /// The text whose digest is the token.
     private static let tokenText = "raft-tui fault"
@@ -43,7 +43,7 @@ struct SecretFile {
         }
         self.secret = secret
         token = SecretFile.token(of: secret)
-        isOpen = FileAccess(path: path)?.isOpen(beyond: geteuid()) ?? false
+        remedy = FileAccess(path: path)?.remedy(for: geteuid())
     }
 
     /// Returns the token of a secret, in hexadecimal digits.
