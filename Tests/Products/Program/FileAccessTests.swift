@@ -19,6 +19,12 @@ struct FileAccessTests {
         #expect([0o640, 0o620, 0o604, 0o602].allSatisfy { isOpen($0) })
     }
 
+    @Test("another owner counts, unless the node runs as root")
+    func owners() {
+        let file = FileAccess(mode: 0o600, owner: Self.stranger, entries: [])
+        #expect([Self.node, Self.root, Self.stranger].map(file.isOpen) == [true, false, false])
+    }
+
     @Test("the remedy leaves the file readable for the node")
     func remedies() {
         let file = FileAccess(mode: 0o640, owner: Self.root, entries: [])

@@ -16,20 +16,23 @@ struct FileAccess {
     var owner: uid_t
     var entries: [Entry]
 
+    private static let root: uid_t = 0
     private static let readAndWrite: mode_t = 0o6
     /// The list begins with the number of its format.
     private static let headerSize = 4
     private static let listSizeMax = 4_096
 
-    /// Whether anyone except `user` and the file's owner may read or change the file.
+    /// Whether anyone except `user` and root may read or change the file. If `user` is root, as with `sudo`, the owner
+    /// doesn't count.
     func isOpen(beyond user: uid_t) -> Bool {
-        guard mode & FileAccess.readAndWrite == 0 else { return true }
+        let hasForeignOwner = user != FileAccess.root && ![user, FileAccess.root].contains(owner)
+        guard mode & FileAccess.readAndWrite == 0, !hasForeignOwner else { return true }
         // With an ACL, the group's bits are only the most that an entry can grant.
         let groupBits = mode >> 3 & FileAccess.readAndWrite
         guard !entries.isEmpty else { return groupBits != 0 }
         return entries.filter { mode_t($0.permissions) & groupBits != 0 }.contains { entry in
             switch entry.tag {
-            case Entry.namedUser: entry.id != user && entry.id != owner
+            case Entry.namedUser: ![user, owner, FileAccess.root].contains(entry.id)
             case Entry.owningGroup, Entry.namedGroup: true
             default: false
             }
