@@ -202,6 +202,7 @@ import Testing
             ] {
                 #expect(try await site.ask(method, path, headers).code == 403, "\(method) \(path) \(headers)")
             }
+            #expect(try await site.ask("POST", "/set", headers, body: "{damaged").code == 403)
             #expect(try await site.ask("GET", "/kv", headers).code == 200)
         }
         #expect(!site.node.calls.contains { !$0.request.isRead })
@@ -218,6 +219,7 @@ import Testing
         for (method, target, first) in [
             ("PUT", "/kv/x?redirect=1", "/kv/x?redirect=1"), ("GET", "/del?key=x&redirect=1", "/del?key=x&redirect=1"),
             ("PUT", "/kv/%2E%2E?redirect=true", "/behind/a/proxy/kv/..?redirect=true#top"),
+            ("PUT", "/kv/x?redirect=1&note=100%", "/kv/x?redirect=1&note=100%"),
             ("POST", "/set?key=%C3%A9&value=1&redirect=1", "/set?key=é&value=1&redirect=1"),
         ] {
             let referer = "Referer: http://node-2:9000" + first

@@ -43,21 +43,23 @@ package struct HostCheck: Sendable {
     ///   first URL as `Referer`. That node's name is unknown here, so only the target is compared. A page that imitates
     ///   this gains nothing over one that suppresses the header.
     package func checkOrigin(of request: WebRequest, mayBeRedirected: Bool = false) throws(HTTPError) {
-        var own: [String] { ["http://", "https://"].map { $0 + (request.host ?? "") } }
-        if let origin = request.header("Origin"), !own.contains(origin) { throw foreign(origin) }
+        if let origin = request.header("Origin"), !request.ownOrigins.contains(origin) { throw foreign(origin) }
         if let site = request.header("Sec-Fetch-Site"), site != "same-origin", site != "none" { throw foreign(site) }
+        try checkReferer(of: request, mayBeRedirected: mayBeRedirected)
+    }
+
+    /// The part of ``checkOrigin(of:mayBeRedirected:)`` that depends on the redirect.
+    package func checkReferer(of request: WebRequest, mayBeRedirected: Bool) throws(HTTPError) {
         guard let page = request.header("Referer"), !page.isEmpty else { return }
-        let isOwn = own.contains { page == $0 || page.hasPrefix($0 + "/") }
+        let isOwn = request.ownOrigins.contains { page == $0 || page.hasPrefix($0 + "/") }
         guard isOwn || mayBeRedirected && HostCheck.url(page, endsWith: request.target) else { throw foreign(page) }
     }
 
     /// Compares the decoded bytes, because a redirect may encode more of them.
     private static func url(_ url: String, endsWith target: String) -> Bool {
         let withoutFragment = url.utf8.prefix { $0 != UInt8(ascii: "#") }
-        guard let url = [UInt8](percentEncoded: withoutFragment), let target = [UInt8](percentEncoded: target.utf8)
-        else {
-            return false
-        }
+        let url = [UInt8](percentEncoded: withoutFragment) ?? Array(withoutFragment)
+        let target = [UInt8](percentEncoded: target.utf8) ?? Array(target.utf8)
         return url.suffix(target.count).elementsEqual(target)
     }
 
@@ -101,6 +103,10 @@ package struct HostCheck: Sendable {
         let parts = name.split(separator: ".", omittingEmptySubsequences: false)
         return parts.count == 4 && parts.allSatisfy { UInt8($0) != nil }
     }
+}
+
+extension WebRequest {
+    fileprivate var ownOrigins: [String] { ["http://", "https://"].map { $0 + (host ?? "") } }
 }
 
 extension String {

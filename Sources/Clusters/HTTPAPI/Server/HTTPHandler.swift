@@ -83,9 +83,11 @@ final class HTTPHandler: Responder {
                 "unsupported Expect header \(Bytes(expectation.utf8).quoted): send 100-continue, or leave it out")
         }
         guard let route = request.route else { throw request.routeError }
+        // A foreign page is rejected before its body costs anything.
+        if route.changesState { try guards.hosts.checkOrigin(of: request.http, mayBeRedirected: true) }
         try request.readArguments(for: route, limits: guards.limits)
         let wantsRedirect = try request.takeRedirect()
-        if route.changesState { try guards.hosts.checkOrigin(of: request.http, mayBeRedirected: wantsRedirect) }
+        if route.changesState { try guards.hosts.checkReferer(of: request.http, mayBeRedirected: wantsRedirect) }
         guard wantsRedirect else { return try route.handler(self, request) }
         return .wait { [request] in
             try await self.redirect(request).map { .respond($0) } ?? route.handler(self, request)
