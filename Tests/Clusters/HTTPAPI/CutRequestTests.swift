@@ -68,7 +68,8 @@ struct CutRequestTests {
         let insertions = [
             "\r", "\n", " ", ";", "0", "f", "\0", "é", "A:\r\n", "Content-Length: 1\r\n", "Transfer-Encoding:\r\n",
         ]
-        let insertion = Array(insertions[Int(random.below(UInt64(insertions.count)))].utf8)
+        let choices = insertions.map { Array($0.utf8) } + [[0xff]]
+        let insertion = choices[Int(random.below(UInt64(choices.count)))]
         let place = Int.random(in: 0...bytes.count, using: &random)
         switch random.below(4) {
         case 0: bytes.removeSubrange(place..<min(bytes.count, place + Int.random(in: 1...20, using: &random)))

@@ -59,6 +59,7 @@ struct FramingTests {
             "1\r\nx\n0\r\n\r\n",
             "1\r\nxy\r\n0\r\n\r\n", "1\r\nx0\r\n\r\n", "0\r\n\n", "0\r\n", "0\r\nA\r\n\r\n", "0\r\n: b\r\n\r\n",
             "0\r\nA : b\r\n\r\n", "0\r\nA: b\n\r\n", "0\r\nA: b\r\n c\r\n\r\n",
+            "1;a=\"b\r\nx\r\n0\r\n\r\n", "1;a=\"b\\\"\r\nx\r\n0\r\n\r\n", "1;a=\"\\\r\nx\r\n0\r\n\r\n",
         ])
     func malformedChunks(_ body: String) throws {
         try expectRefusal(of: chunked + body, 400, naming: "malformed chunk")
@@ -67,7 +68,7 @@ struct FramingTests {
     @Test(
         "extensions and trailers are dropped",
         arguments: [
-            "2\r\n\r\n\r\n0\r\n\r\n", "1;a=f\r\n\r\r\n01 \t; a = \"b;c\"\r\n\n\r\n000;é\r\n\r\n",
+            "2\r\n\r\n\r\n0\r\n\r\n", "1;a=f\r\n\r\r\n01 \t; a = \"b;\\\"c\"\r\n\n\r\n000;é\r\n\r\n",
             "00000000000000000002\r\n\r\n\r\n0\r\nContent-Length: 9\r\nConnection: close\r\nA:\r\n\r\n",
         ], ["chunked", "CHUNKED \t", "gzip , chunked", "gzip\r\nTransfer-Encoding: chunked"])
     func chunks(_ body: String, coding: String) throws {
@@ -107,6 +108,16 @@ struct FramingTests {
         let longest = before + String(repeating: character, count: (135_168 - before.count - after.utf8.count) / size)
         #expect(try bodies(of: longest + after + "\r\n") == ["", ""])
         try expectRefusal(of: longest + character + after + "\r\n", 414, naming: "135168 bytes")
+    }
+
+    @Test("a header's bytes that aren't UTF-8 count as the three that replace them", arguments: [87_000, 88_000])
+    func damagedHeader(size: Int) throws {
+        let connection = try EmbeddedConnection()
+        connection.send(start + "A: ")
+        connection.send(ByteBuffer(repeating: 0xff, count: size))
+        connection.send("\r\n\r\n")
+        connection.serve()
+        #expect(connection.statuses == [3 * size < 262_144 ? 200 : 431])
     }
 
     @Test("a request has 256 headers")

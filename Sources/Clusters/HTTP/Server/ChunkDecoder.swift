@@ -6,7 +6,7 @@ import NIOCore
 /// extension.
 struct ChunkDecoder {
     private enum Place {
-        case size(digits: Int), blanksAfterSize, extensions, sizeLineFeed
+        case size(digits: Int), blanksAfterSize, extensions, quoted, escaped, sizeLineFeed
         case data, dataReturn, dataLineFeed
         case trailerStart, trailerName, trailerValue, trailerLineFeed, lastLineFeed
     }
@@ -56,6 +56,12 @@ struct ChunkDecoder {
         case (.size(1...), _) where byte.isBlank: try drop(movingTo: .blanksAfterSize)
         case (.blanksAfterSize, _) where byte.isBlank: try drop(movingTo: .blanksAfterSize)
         case (.size(1...), UInt8(ascii: ";")), (.blanksAfterSize, UInt8(ascii: ";")): try drop(movingTo: .extensions)
+        // A proxy might read on after a line break in quotation marks, so it is an error.
+        case (.extensions, UInt8(ascii: "\"")): try drop(movingTo: .quoted)
+        case (.quoted, UInt8(ascii: "\"")): try drop(movingTo: .extensions)
+        case (.quoted, UInt8(ascii: "\\")): try drop(movingTo: .escaped)
+        case (.quoted, _) where byte.isFieldText: try drop(movingTo: .quoted)
+        case (.escaped, _) where byte.isFieldText: try drop(movingTo: .quoted)
         case (.extensions, _) where byte.isFieldText: try drop(movingTo: .extensions)
         case (.sizeLineFeed, .lineFeed):
             place = size == 0 ? .trailerStart : .data

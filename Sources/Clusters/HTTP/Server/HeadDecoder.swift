@@ -60,7 +60,10 @@ final class HeadDecoder: ChannelInboundHandler {
         reset(context)
         bytes.moveReaderIndex(forwardBy: end)
         head.headers.trimValues()
-        return (head, end - lineSize)
+        // The decoder replaces a byte that isn't UTF-8 with three others.
+        let headersSize = max(end - lineSize, head.headers.reduce(0) { $0 + $1.name.utf8.count + $1.value.utf8.count })
+        guard headersSize <= limits.headers else { throw .headersTooLong(limits) }
+        return (head, headersSize)
     }
 
     /// Drops what the decoder has of a head.
