@@ -12,11 +12,12 @@ final class EmbeddedConnection {
     private let responder: PatientResponder
 
     /// Connections with the same `guards` belong to one server.
-    init(_ guards: ServerGuards = ServerGuards(ServiceOptions())) throws {
+    init(_ guards: ServerGuards = ServerGuards(ServiceOptions()), listener: EmbeddedChannel? = nil) throws {
+        listener?.pipeline.fireChannelRead(channel as any Channel)
         responder = PatientResponder(guards)
         try channel.connect(to: SocketAddress(ipAddress: "127.0.0.1", port: 80)).wait()
         try channel.pipeline.syncOperations.addHandler(socket)
-        try Connection.serve(channel, with: responder, idleness: Idleness())
+        try Connection.serve(channel, of: listener, with: responder, idleness: Idleness())
     }
 
     var isOpen: Bool { channel.isActive }

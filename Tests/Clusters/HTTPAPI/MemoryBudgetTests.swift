@@ -1,5 +1,6 @@
 import Effort
 import NIOCore
+import NIOEmbedded
 import NIOHTTP1
 import RaftCore
 import Testing
@@ -18,8 +19,9 @@ struct MemoryBudgetTests {
         "PUT /kv/x HTTP/1.1\r\nContent-Length: \(size)\r\n\r\n" + filler(size)
     }
 
-    private func connection(sending text: String) throws -> EmbeddedConnection {
+    private func connection(sending text: String, after time: Duration = .zero) throws -> EmbeddedConnection {
         let connection = try EmbeddedConnection(guards)
+        connection.pass(time)
         connection.send(text)
         connection.read()
         return connection
@@ -57,17 +59,55 @@ struct MemoryBudgetTests {
         #expect(eager.statuses == [200] && String(buffer: eager.received).contains("Connection: close"))
     }
 
-    @Test("an unread response counts, unless all clients share its body", arguments: [true, false])
+    private func reader(of size: Int, isShared: Bool = false, after time: Duration = .zero) throws -> EmbeddedConnection
+    {
+        let reader = try connection(sending: question, after: time)
+        let body = ByteBuffer(string: filler(size))
+        reader.respond { _ in isShared ? Response(headers: [:], sharedBody: body) : Response(body: body) }
+        return reader
+    }
+
+    @Test(
+        "a response without room is refused before it begins, unless all clients share its body",
+        arguments: [true, false])
     func responses(isShared: Bool) throws {
-        let readers = try [40_000, 45_000, 30_000].map { size in
-            let reader = try connection(sending: question)
-            let body = ByteBuffer(string: filler(size))
-            reader.respond { _ in isShared ? Response(headers: [:], sharedBody: body) : Response(body: body) }
-            return reader
-        }
-        #expect(readers.map(\.isOpen) == [true, isShared, true])
+        let readers = try [40_000, 45_000, 30_000].map { try reader(of: $0, isShared: isShared) }
         for reader in readers { reader.read() }
+        #expect(readers.map(\.statuses) == [[200], [200], [isShared ? 200 : 503]])
+        #expect(readers.allSatisfy { $0.isOpen })
         #expect(guards.memory.total == 0)
+    }
+
+    @Test("only a slow client loses a response that has begun")
+    func slowReaders() throws {
+        let readers = try [40_000, 45_000].map { try reader(of: $0) }
+        #expect(try connection(sending: write(of: 30_000)).statuses == [503])
+        #expect(try connection(sending: write(of: 30_000), after: guards.limits.grace).serve().count == 1)
+        #expect(readers.map(\.isOpen) == [true, false])
+    }
+
+    @Test("slow clients make room for a larger request or response")
+    func slowWriters() throws {
+        let slow = try [30_000, 35_000, 25_000].map { try connection(sending: "GET /" + filler($0)) }
+        #expect(try connection(sending: write(of: 40_000), after: guards.limits.grace).serve().count == 1)
+        let good = try reader(of: 60_000, after: guards.limits.grace)
+        for connection in slow + [good] { connection.read() }
+        #expect((slow + [good]).map(\.statuses) == [[503], [503], [], [200]])
+    }
+
+    @Test("a small request whose client has gone keeps its connection's place until the responder is done with it")
+    func orphan() throws {
+        let guards = ServerGuards { $0.connections = 1 }
+        let socket = ListeningSocket()
+        let listener = EmbeddedChannel(handlers: [socket, ConnectionLimit(guards: guards)])
+        var gone: EmbeddedConnection? = try EmbeddedConnection(guards, listener: listener)
+        listener.read()
+        gone?.send(question)
+        gone?.reset()
+        #expect(!socket.accepts)
+        gone?.respond()
+        gone = nil
+        #expect(socket.accepts)
     }
 
     @Test("the unfinished requests of random clients never have more bytes than the limit")
@@ -90,4 +130,12 @@ struct MemoryBudgetTests {
             #expect(guards.memory.total == 0, "seed \(seed)")
         }
     }
+}
+
+private final class ListeningSocket: ChannelOutboundHandler {
+    typealias OutboundIn = Never
+
+    private(set) var accepts = false
+
+    func read(context: ChannelHandlerContext) { accepts = true }
 }

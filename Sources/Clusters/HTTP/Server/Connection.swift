@@ -14,6 +14,7 @@ final class Connection: ChannelDuplexHandler {
     private let responder: any Responder
     private let guards: ServerGuards
     private let idleness: Idleness
+    private let listener: (any Channel)?
     private var reader: RequestReader
     private var share: MemoryBudget.Share
     /// The size of the request that the responder has.
@@ -22,6 +23,8 @@ final class Connection: ChannelDuplexHandler {
     private var responseSize = 0
     private var state = ConnectionState.closed
     private var timer: Scheduled<Void>?
+    /// Set if the connection has closed while the responder had a request. It is fulfilled when the responder is done.
+    private var release: EventLoopPromise<Void>?
     /// `nil` once the connection has closed.
     private var context: ChannelHandlerContext?
 
@@ -30,17 +33,22 @@ final class Connection: ChannelDuplexHandler {
     /// While more bytes than these wait behind the open request, no more are read.
     private static let backlogMax = 64 << 10
 
-    private init(_ channel: any Channel, _ responder: any Responder, idleness: Idleness) {
+    private init(_ channel: any Channel, of listener: (any Channel)?, _ responder: any Responder, idleness: Idleness) {
         self.responder = responder
         self.idleness = idleness
+        self.listener = listener
         guards = responder.guards
         reader = RequestReader(limits: guards.limits.head)
         share = MemoryBudget.Share(of: guards.memory, for: channel)
     }
 
+    deinit { release?.succeed() }
+
     /// Serves a channel that was just accepted. Call this on its event loop.
-    static func serve(_ channel: any Channel, with responder: any Responder, idleness: Idleness) throws {
-        let connection = Connection(channel, responder, idleness: idleness)
+    static func serve(
+        _ channel: any Channel, of listener: (any Channel)?, with responder: any Responder, idleness: Idleness
+    ) throws {
+        let connection = Connection(channel, of: listener, responder, idleness: idleness)
         try channel.pipeline.syncOperations.addHandlers(connection, connection.reader.heads)
     }
 
@@ -60,6 +68,11 @@ final class Connection: ChannelDuplexHandler {
         reader.stop(context)
         responseSize = 0
         recordUsage()
+        guard requestSize > 0 else { return }
+        let release = context.eventLoop.makePromise(of: Void.self)
+        self.release = release
+        listener?.pipeline.fireUserInboundEventTriggered(
+            ConnectionLimit.Orphan(end: release.futureResult))
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) { close(context) }
@@ -85,7 +98,7 @@ final class Connection: ChannelDuplexHandler {
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         if event is ChannelShouldQuiesceEvent { return scheduleCheck(context) }
         if event is ServerHasEnded { return endWithServer(context) }
-        if event is MemoryBudget.Eviction { return evict(context) }
+        if event is MemoryBudget.Eviction { return giveUpMemory(context) }
         guard case ChannelEvent.inputClosed = event else { return }
         reader.isAtEnd = true
         switch state {
@@ -148,6 +161,10 @@ final class Connection: ChannelDuplexHandler {
     /// Begins the response to the open request. Does nothing if the client has gone.
     func send(_ response: Response) {
         guard let context else { return }
+        guard makeRoom(for: response, context) else {
+            guards.clientErrors.note(.memoryIsFull)
+            return send(HTTPError.memoryIsFull(guards.limits).response)
+        }
         let hasNoMoreRequests = reader.isStopped || reader.isAtEnd && reader.backlog == 0
         let isLast = guards.connections.isEnding || hasNoMoreRequests
         guard let framing = state.beginResponse(isStream: response.isStream, isLast: isLast, at: context.eventLoop.now)
@@ -230,16 +247,26 @@ final class Connection: ChannelDuplexHandler {
     // MARK: - Memory
 
     private var usage: MemoryBudget.Usage {
-        MemoryBudget.Usage(evictable: reader.backlog + state.partialRequestSize + responseSize, fixed: requestSize)
+        MemoryBudget.Usage(
+            refusable: reader.backlog + state.partialRequestSize, sending: responseSize, fixed: requestSize)
     }
 
     /// Reports the bytes that the connection holds. If that exceeds the budget, this or another connection is evicted.
-    private func recordUsage() {
-        let evicted = share.record(usage)
-        for channel in evicted { channel.pipeline.fireUserInboundEventTriggered(MemoryBudget.Eviction()) }
+    private func recordUsage() { evict(share.record(usage)) }
+
+    /// Returns whether the budget has room for a response. Only a request that has changed nothing has a large one.
+    private func makeRoom(for response: Response, _ context: ChannelHandlerContext) -> Bool {
+        guard case .waiting = state, response.ownSize > guards.limits.allowance else { return true }
+        let evicted = share.record(MemoryBudget.Usage(refusable: reader.backlog + response.ownSize))
+        evict(evicted.filter { $0 !== context.channel })
+        return !evicted.contains { $0 === context.channel }
     }
 
-    private func evict(_ context: ChannelHandlerContext) {
+    private func evict(_ channels: [any Channel]) {
+        for channel in channels { channel.pipeline.fireUserInboundEventTriggered(MemoryBudget.Eviction()) }
+    }
+
+    private func giveUpMemory(_ context: ChannelHandlerContext) {
         defer { recordUsage() }
         // If the event comes from another event loop, the connection may have finished meanwhile.
         guard guards.memory.counts(usage) else { return }

@@ -123,6 +123,12 @@ final class ConnectionLimit: ChannelDuplexHandler {
     typealias InboundIn = any Channel
     typealias OutboundIn = Never
 
+    /// The event for a request whose client has reset the connection. It needs memory until its `end`, so it keeps the
+    /// connection's place.
+    struct Orphan: Sendable {
+        let end: EventLoopFuture<Void>
+    }
+
     private let guards: ServerGuards
     private var count = 0
     /// Whether the listener accepts further connections as soon as others have closed.
@@ -131,15 +137,24 @@ final class ConnectionLimit: ChannelDuplexHandler {
     init(guards: ServerGuards) { self.guards = guards }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        count += 1
+        occupyPlace(until: unwrapInboundIn(data).closeFuture, context)
         if count == guards.limits.connections { guards.clientErrors.note(.tooManyConnections) }
+        context.fireChannelRead(data)
+    }
+
+    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+        guard let orphan = event as? Orphan else { return context.fireUserInboundEventTriggered(event) }
+        occupyPlace(until: orphan.end, context)
+    }
+
+    private func occupyPlace(until end: EventLoopFuture<Void>, _ context: ChannelHandlerContext) {
+        count += 1
         makeRoom()
-        unwrapInboundIn(data).closeFuture.hop(to: context.eventLoop).assumeIsolated().whenComplete { _ in
+        end.hop(to: context.eventLoop).assumeIsolated().whenComplete { _ in
             self.count -= 1
             self.makeRoom()
             if self.isReadPending { self.read(context: context) }
         }
-        context.fireChannelRead(data)
     }
 
     func read(context: ChannelHandlerContext) {

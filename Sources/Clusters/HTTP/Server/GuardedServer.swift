@@ -105,7 +105,7 @@ package struct GuardedServer: Sendable {
                 // A full send buffer can have megabytes, which would hide a slow reader's progress for minutes.
                 channel.setOption(.tcpOption(.init(rawValue: TCP_NOTSENT_LOWAT)), value: 64 << 10).whenComplete { _ in }
                 return channel.eventLoop.makeCompletedFuture {
-                    try Connection.serve(channel, with: responder, idleness: idleness)
+                    try Connection.serve(channel, of: channel.parent, with: responder, idleness: idleness)
                 }
             }
     }

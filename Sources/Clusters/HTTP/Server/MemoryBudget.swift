@@ -2,19 +2,22 @@ import NIOCore
 import Synchronization
 
 /// Limits the bytes that all connections of a server hold together. At the limit, the connection that holds the most
-/// must give them up, so that other clients still get in.
+/// must give them up, so that other clients still get in. Slow clients go first: otherwise many small requests that never
+/// end would lock out every large one.
 final class MemoryBudget: Sendable {
     /// The event that makes a connection give up its bytes.
     struct Eviction: Sendable {}
 
     /// The bytes that a connection holds.
     struct Usage {
-        /// The bytes of unfinished requests, and of a response that the client hasn't read.
-        var evictable = 0
+        /// The bytes of unfinished requests, and of a response that hasn't begun. The client can be told to retry.
+        var refusable = 0
+        /// The bytes of a response that has begun. Only a slow client loses them.
+        var sending = 0
         /// The bytes of a request that the responder is working on.
         var fixed = 0
 
-        var total: Int { evictable + fixed }
+        var total: Int { refusable + sending + fixed }
     }
 
     /// A connection's part of the budget. It ends when the connection is released, which may be after it has closed: the
@@ -46,7 +49,15 @@ final class MemoryBudget: Sendable {
 
     private struct Entry {
         let channel: any Channel
-        var usage: Usage
+        /// The time from which the client counts as slow.
+        let slowFrom: NIODeadline
+        var usage = Usage()
+
+        /// The connection with the highest rank is evicted, unless its `bytes` are 0.
+        func rank(at now: NIODeadline) -> (slowness: Int, bytes: Int) {
+            let all = usage.refusable + usage.sending
+            return slowFrom <= now && all > 0 ? (1, all) : (0, usage.refusable)
+        }
     }
 
     private struct Ledger {
@@ -57,10 +68,12 @@ final class MemoryBudget: Sendable {
     private let ledger = Mutex(Ledger())
     private let totalMax: Int
     private let allowance: Int
+    private let grace: TimeAmount
 
     init(_ limits: ServiceLimits) {
         totalMax = limits.memory
         allowance = limits.allowance
+        grace = TimeAmount(limits.grace)
     }
 
     /// The bytes of all connections that count.
@@ -70,16 +83,18 @@ final class MemoryBudget: Sendable {
     func counts(_ usage: Usage) -> Bool { usage.total > allowance }
 
     private func record(_ usage: Usage, of channel: any Channel) -> [any Channel] {
-        ledger.withLock { ledger in
-            let old = ledger.entries.updateValue(
-                Entry(channel: channel, usage: usage), forKey: ObjectIdentifier(channel))
-            ledger.total += usage.total - (old?.usage.total ?? 0)
+        let now = channel.eventLoop.now
+        return ledger.withLock { ledger in
+            var own = ledger.entries[ObjectIdentifier(channel)] ?? Entry(channel: channel, slowFrom: now + grace)
+            ledger.total += usage.total - own.usage.total
+            own.usage = usage
+            ledger.entries[ObjectIdentifier(channel)] = own
             var evicted: [any Channel] = []
             while ledger.total > totalMax {
-                let largest = ledger.entries.max { $0.value.usage.evictable < $1.value.usage.evictable }
-                guard let (id, entry) = largest, entry.usage.evictable > 0 else { break }
-                ledger.total -= entry.usage.evictable
-                ledger.entries[id]?.usage.evictable = 0
+                let largest = ledger.entries.max { $0.value.rank(at: now) < $1.value.rank(at: now) }
+                guard let (id, entry) = largest, entry.rank(at: now).bytes > 0 else { break }
+                ledger.total -= entry.usage.total - entry.usage.fixed
+                ledger.entries[id]?.usage = Usage(fixed: entry.usage.fixed)
                 evicted.append(entry.channel)
             }
             return evicted

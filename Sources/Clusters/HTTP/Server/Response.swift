@@ -41,6 +41,9 @@ package struct Response: Sendable {
         self.init(headers: ["Content-Type": type], body: ByteBuffer(string: text))
     }
 
+    /// The bytes of the body that are in memory only for this response.
+    var ownSize: Int { if case .bytes(let bytes) = body, !isShared { bytes.readableBytes } else { 0 } }
+
     var isStream: Bool { if case .stream = body { true } else { false } }
 }
 

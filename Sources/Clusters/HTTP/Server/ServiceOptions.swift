@@ -58,7 +58,8 @@ package struct ServiceLimits: Sendable {
     /// Maximum number of open connections. It is lower if the process may open fewer files. Further connections wait to
     /// be accepted.
     package var connections = 2_048
-    /// Minimum idle time before a connection is closed to make room for another.
+    /// Minimum idle time before a connection is closed to make room for another. A client that holds memory for longer is
+    /// slow.
     package var grace: Duration = .seconds(1)
     /// Maximum number of event streams.
     package var readers = 16
