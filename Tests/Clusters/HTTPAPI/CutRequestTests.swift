@@ -16,7 +16,9 @@ struct CutRequestTests {
     }
 
     /// Limits that random requests often reach.
-    private static let (lineMax, headersMax, bodyMax) = (80, 200, 100)
+    private static let lineMax = 80
+    private static let headersMax = 200
+    private static let bodyMax = 100
 
     private func outcome(of bytes: [UInt8], pieceSize: () -> Int) throws -> (Outcome, heldMax: Int) {
         let guards = ServerGuards { limits in
@@ -25,7 +27,9 @@ struct CutRequestTests {
             limits.allowance = 0
         }
         let connection = try EmbeddedConnection(guards)
-        var (outcome, heldMax, rest) = (Outcome(), 0, bytes[...])
+        var outcome = Outcome()
+        var heldMax = 0
+        var rest = bytes[...]
         while !rest.isEmpty {
             let piece = rest.prefix(pieceSize())
             rest = rest.dropFirst(piece.count)

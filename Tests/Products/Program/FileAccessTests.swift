@@ -7,7 +7,9 @@ import Testing
 struct FileAccessTests {
     private typealias Entry = FileAccess.Entry
 
-    private static let (root, node, stranger): (UInt32, UInt32, UInt32) = (0, 998, 1_000)
+    private static let root: UInt32 = 0
+    private static let node: UInt32 = 998
+    private static let stranger: UInt32 = 1_000
 
     private func isOpen(_ mode: mode_t, _ entries: Entry...) -> Bool {
         FileAccess(mode: mode, owner: Self.root, entries: entries).isOpen(beyond: Self.node)

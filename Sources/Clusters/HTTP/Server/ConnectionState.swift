@@ -150,5 +150,5 @@ enum ConnectionState {
 
 extension HTTPRequestHead {
     /// The number of bytes in the target and the headers.
-    var size: Int { headers.reduce(uri.utf8.count) { $0 + $1.name.utf8.count + $1.value.utf8.count } }
+    var size: Int { uri.utf8.count + headers.size }
 }

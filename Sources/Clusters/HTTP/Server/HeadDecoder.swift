@@ -61,15 +61,17 @@ final class HeadDecoder: ChannelInboundHandler {
         bytes.moveReaderIndex(forwardBy: end)
         head.headers.trimValues()
         // The decoder replaces a byte that isn't UTF-8 with three others.
-        let headersSize = max(end - lineSize, head.headers.reduce(0) { $0 + $1.name.utf8.count + $1.value.utf8.count })
+        let headersSize = max(end - lineSize, head.headers.size)
         guard headersSize <= limits.headers else { throw .headersTooLong(limits) }
         return (head, headersSize)
     }
 
-    /// Drops what the decoder has of a head.
+    /// Drops what the decoder has of a head. The connection also calls this when it closes.
     func reset(_ context: ChannelHandlerContext) {
         decoder.take()?.decoderRemoved(context: context)
-        (searched, decoded, lineSize) = (0, 0, nil)
+        searched = 0
+        decoded = 0
+        lineSize = nil
     }
 
     private func begin(_ bytes: inout ByteBuffer, _ context: ChannelHandlerContext) {
@@ -128,8 +130,6 @@ final class HeadDecoder: ChannelInboundHandler {
 
     /// Ignores the decoder's error, which it also throws.
     func errorCaught(context: ChannelHandlerContext, error: any Error) {}
-
-    func handlerRemoved(context: ChannelHandlerContext) { reset(context) }
 }
 
 extension UnsafeRawBufferPointer {
@@ -156,6 +156,9 @@ extension ByteBuffer {
 }
 
 extension HTTPHeaders {
+    /// The number of bytes in the names and the values.
+    var size: Int { reduce(0) { $0 + $1.name.utf8.count + $1.value.utf8.count } }
+
     /// Removes the blanks after each value (RFC 9112, 5). The decoder has removed those before it.
     fileprivate mutating func trimValues() {
         guard contains(where: { $0.value.utf8.last?.isBlank ?? false }) else { return }

@@ -10,9 +10,9 @@ final class MemoryBudget: Sendable {
 
     /// The bytes that a connection holds.
     struct Usage {
-        /// The bytes of unfinished requests, and of a response that hasn't begun. The client can be told to retry.
+        /// The bytes of unfinished requests and of an unsent response. The server can free them by answering 503.
         var refusable = 0
-        /// The bytes of a response that has begun. Only a slow client loses them.
+        /// The bytes of a partly sent response. The server frees them only if the client is slow.
         var sending = 0
         /// The bytes of a request that the responder is working on.
         var fixed = 0
@@ -35,13 +35,9 @@ final class MemoryBudget: Sendable {
         /// Records the connection's usage. Returns the channels to evict, which may include its own.
         mutating func record(_ usage: Usage) -> [any Channel] {
             let isLarge = budget.counts(usage)
-            guard isLarge || isCounted else { return [] }
+            if isCounted, !isLarge { budget.remove(channel) }
             isCounted = isLarge
-            guard isLarge else {
-                budget.remove(channel)
-                return []
-            }
-            return budget.record(usage, of: channel)
+            return isLarge ? budget.record(usage, of: channel) : []
         }
 
         deinit { if isCounted { budget.remove(channel) } }

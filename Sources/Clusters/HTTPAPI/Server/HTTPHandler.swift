@@ -87,7 +87,9 @@ final class HTTPHandler: Responder {
         if route.changesState { try guards.hosts.checkOrigin(of: request.http, mayBeRedirected: true) }
         try request.readArguments(for: route, limits: guards.limits)
         let wantsRedirect = try request.takeRedirect()
-        if route.changesState { try guards.hosts.checkReferer(of: request.http, mayBeRedirected: wantsRedirect) }
+        if route.changesState, !wantsRedirect {
+            try guards.hosts.checkReferer(of: request.http, mayBeRedirected: false)
+        }
         guard wantsRedirect else { return try route.handler(self, request) }
         return .wait { [request] in
             try await self.redirect(request).map { .respond($0) } ?? route.handler(self, request)

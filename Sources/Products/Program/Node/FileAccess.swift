@@ -9,7 +9,9 @@ struct FileAccess {
         var permissions: UInt16
         var id: UInt32
 
-        static let (namedUser, owningGroup, namedGroup): (UInt16, UInt16, UInt16) = (0x02, 0x04, 0x08)
+        static let namedUser: UInt16 = 0x02
+        static let owningGroup: UInt16 = 0x04
+        static let namedGroup: UInt16 = 0x08
     }
 
     var mode: mode_t
@@ -39,7 +41,7 @@ struct FileAccess {
         }
     }
 
-    /// How to close the file to others, so that `user` can still read it. `nil` if it isn't open.
+    /// Returns the advice for restricting the file to `user`. Returns `nil` if no other user has access.
     func remedy(for user: uid_t) -> String? {
         guard isOpen(beyond: user) else { return nil }
         return user == owner ? "run chmod 600" : "run chown \(user) and chmod 600"

@@ -10,7 +10,7 @@ struct SecretFile {
     /// clear, so that the secret itself never is. An eavesdropper can send the token again, but it allows nothing
     /// except faults.
     let token: String
-    /// What to do if other users of the machine can read or change the file. `nil` if they can't.
+    /// The advice for restricting the file's permissions. It is `nil` if no other user can read or change the file.
     let remedy: String?
 
     /// The text whose digest is the token.
