@@ -13,31 +13,31 @@ struct CellFrames {
         canvas = next
         self.theme = theme
         return JSON(fields: [
-            "whole": before == nil ? CellFrames.whole(next.size, theme) : nil,
+            "whole": before == nil ? CellFrames.whole(next.size) : nil,
             "rows": JSON(list: rows.map { JSON(list: [JSON($0)] + CellFrames.runs(ofRow: $0, of: next, theme)) }),
         ])
     }
 
-    private static func whole(_ size: Size, _ theme: Theme) -> JSON {
+    private static func whole(_ size: Size) -> JSON {
         JSON(fields: [
-            "rows": JSON(size.rows), "columns": JSON(size.columns), "paper": JSON(theme.background),
-            "inks": JSON(strings: Ink.allCases.map { theme.color(of: $0).hex }),
+            "rows": JSON(size.rows), "columns": JSON(size.columns),
+
         ])
     }
 
-    /// Returns each run as its ink, its attributes as bits, and its cells. These are a list if a letter has marks or
+    /// Returns each run as its two colours, its attributes as bits, and its cells. These are a list if a letter has marks or
     /// takes two cells, and a string otherwise.
     private static func runs(ofRow row: Int, of canvas: Canvas, _ theme: Theme) -> [JSON] {
-        canvas.runs(ofRow: row).map { run in
-            let style = theme.appearance(of: run.style)
-            let bits = [style.isUnderlined, style.isReversed, style.isBold].reduce(0) {
-                2 * $0 + ($1 ? 1 : 0)
-            }
+        let palette = Palette(theme)
+        return canvas.runs(ofRow: row).map { run in
+            let look = palette.look(of: run.style)
+            let (foreground, background) = palette.css(of: run.style)
+            let bits = (look.isBold ? 1 : 0) + (look.isUnderlined ? 2 : 0)
             let isSimple =
                 run.text.unicodeScalars.count == run.columns.count
                 && !run.columns.contains { canvas[row, $0].text.isEmpty }
             let cells = isSimple ? JSON(run.text) : JSON(strings: run.columns.map { canvas[row, $0].text })
-            return JSON(list: [JSON(Int(style.ink.rawValue)), JSON(bits), cells])
+            return JSON(list: [JSON(foreground), JSON(background), JSON(bits), cells])
         }
     }
 }

@@ -18,6 +18,8 @@ struct ScreenFeed: Sendable {
         /// The lines that changed, by row. Each is a list of texts with their CSS classes. A wide letter, or one with marks,
         /// is a text of its own with its number of columns, which browsers don't know.
         var lines: [String: [[String]]]
+        /// The text's colour and its background, by the first class of a text.
+        var colors: [String: [String]] = [:]
     }
 
     /// Sets the next frame. Returns whether anything changed.
@@ -40,6 +42,7 @@ struct ScreenFeed: Sendable {
         var frame = Frame(columns: canvas.size.columns, rows: canvas.size.rows, lines: [:])
         for row in 0..<canvas.size.rows where changes[row] > seen {
             frame.lines["\(row)"] = canvas.spans(ofRow: row)
+            for style in Set(canvas.row(row).map(\.style)) { frame.colors[style.colorClass] = style.colors }
         }
         let text = try AudienceEvent.text("frame", frame)
         texts[seen] = text
@@ -74,12 +77,17 @@ extension Canvas {
 }
 
 extension Style {
+    /// The name of the style's colours, such as `sky-deep-text`.
+    fileprivate var colorClass: String { "\(ink)-\(fill)-\(part)" }
+
+    fileprivate var colors: [String] {
+        let (foreground, background) = Palette(.dark).css(of: self)
+        return [foreground, background == Theme.dark.background ? "none" : background]
+    }
+
     /// The CSS classes for the style, separated by blanks.
     fileprivate var classes: String {
-        let names: [String?] = [
-            ink == .plain ? nil : "\(ink)", isBold ? "bold" : nil,
-            isReversed ? "reversed" : nil, isUnderlined ? "underlined" : nil,
-        ]
+        let names = [colorClass, isBold ? "bold" : nil, isUnderlined ? "underlined" : nil]
         return names.compactMap { $0 }.joined(separator: " ")
     }
 }

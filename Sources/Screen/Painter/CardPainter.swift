@@ -29,11 +29,11 @@ struct CardPainter {
         }
     }
 
-    private var base: Style { Style(ink, isBold: isFilled, isReversed: isFilled) }
+    private var base: Style { Style(ink, isBold: isFilled).filled(if: isFilled) }
 
     private var titleStyle: Style {
         switch card.role {
-        case .leader, .halted, .candidate: Style(ink, isBold: true, isReversed: true)
+        case .leader, .halted, .candidate: Style(ink, isBold: true).filled
         case .paused, .down: .fault
         default: .plain.bold
         }
@@ -44,7 +44,7 @@ struct CardPainter {
     private var textStyle: Style { isFilled ? base : .plain }
 
     private func style(of fact: Picture.Fact) -> Style {
-        fact.isFault ? Style(.red, isBold: true, isReversed: isFilled) : textStyle
+        fact.isFault ? .fault.filled(if: isFilled) : textStyle
     }
 
     private var terms: [String] { card.term.map { ["term \($0)", "t\($0)"] } ?? [] }

@@ -82,8 +82,8 @@ extension Checks.Answer {
     fileprivate var style: Style {
         switch self {
         case .yes: .plain.bold
-        case .no: .plain.bold.reversed
-        case .skipped: .fault.reversed
+        case .no: .plain.bold.filled
+        case .skipped: .fault.filled
         case .off: Style(.red)
         case .done, .unknown: .faint
         }

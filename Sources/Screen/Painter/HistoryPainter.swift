@@ -93,7 +93,7 @@ package struct HistoryPainter {
         func rows(at place: Int) -> [Row] {
             var style = HistoryPainter.style(of: history.tone(of: all[place]), isNewest: place == chosen)
             if place >= history.lines.count, place != chosen { style = Style(.shade) }
-            style.isReversed = place == chosen
+            style = style.filled(if: place == chosen)
             return self.rows(of: all[place], limit: height, timeWidth: timeWidth, style: style)
         }
         let later = all.indices.dropFirst(chosen + 1).prefix(height).flatMap(rows)

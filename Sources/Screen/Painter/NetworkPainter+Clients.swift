@@ -31,9 +31,9 @@ extension NetworkPainter {
                 // A write's tag keeps its end, because the value there distinguishes two clients.
                 // A read's tag keeps its beginning, because the key matters more than the mode.
                 let line = client.isRead ? line : line.abbreviated(to: best.rect.size.columns)
-                write(line.centred(in: best.rect.size.columns), at: place.takeTop(1), style: .plain.reversed)
+                write(line.centred(in: best.rect.size.columns), at: place.takeTop(1), style: .plain.filled)
             }
-            if best.lines.isEmpty { write(" client ", at: place.takeLeft(8), style: .plain.reversed) }
+            if best.lines.isEmpty { write(" client ", at: place.takeLeft(8), style: .plain.filled) }
             var answer = client.words.fitting(place.size.columns) ?? client.words[0]
             if case .answered(let text) = client.outcome, answer.width > place.size.columns {
                 answer = text.abbreviated(to: place.size.columns)
@@ -44,9 +44,9 @@ extension NetworkPainter {
 
     private func style(of outcome: Picture.Outcome) -> Style {
         switch outcome {
-        case .waiting: Style(.grey, isReversed: true)
-        case .answered, .redirected: .plain.bold.reversed
-        case .stale, .failed: .fault.reversed
+        case .waiting: Style(.grey).filled
+        case .answered, .redirected: .plain.bold.filled
+        case .stale, .failed: .fault.filled
         }
     }
 

@@ -26,7 +26,7 @@ extension NetworkPainter {
             guard var place = places.min(by: { $0.cost < $1.cost }) else { continue }
             // On the wall, the label is a part of it.
             let isOnWall = place.rect.rows.contains { row in place.rect.columns.contains { room[row, $0] == .wall } }
-            let style = isOnWall ? Style.fault.reversed : side.hasMajority == false ? .fault : .plain.bold
+            let style = isOnWall ? Style.fault.filled : side.hasMajority == false ? .fault : .plain.bold
             for line in place.lines {
                 write(line.centred(in: place.rect.size.columns), at: place.rect.takeTop(1), style: style)
             }
@@ -44,7 +44,7 @@ extension NetworkPainter {
             let texts = (links.count <= 3 ? [" ✕ \(name) cut ", "✕ \(name)", "✕\(name)"] : []) + [" \(short) ", short]
             for text in texts {
                 guard let place = place(width: text.width, on: path, at: 0.5) else { continue }
-                write(text, at: place, style: .fault.reversed)
+                write(text, at: place, style: .fault.filled)
                 break
             }
         }

@@ -86,7 +86,7 @@ extension NetworkPainter {
         guard let rect = place(width: width, on: path, at: share(of: message, on: path, width: width), isSign: isSign)
         else { return nil }
         var style = Style(message.ink, isBold: true)
-        if message.isChosen { style = style.reversed }
+        if message.isChosen { style = style.filled }
         messagePlaces.append((message.number, rect))
         // The mark is at the message's front, where it ends or waits.
         let isLeft = path.to.centre.x < path.from.centre.x

@@ -40,7 +40,7 @@ package struct NodeRows {
 extension Canvas {
     /// Highlights the name of the selected node, which begins at this cell.
     mutating func markSelection(of node: NodeID, row: Int, column: Int) {
-        write("›\(node)", row: row, column: column - 1, style: .plain.bold.reversed)
+        write("›\(node)", row: row, column: column - 1, style: .plain.bold.filled)
     }
 
     mutating func noteHidden(_ nodes: NodeSet, atEndOf area: Rect) {

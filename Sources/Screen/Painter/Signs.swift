@@ -5,14 +5,9 @@ import RaftCore
 extension Ink {
     /// The colour of a term. Eight terms in a row differ, and none is red.
     package init(_ term: Term) {
-        let inks: [Ink] = [.lime, .sky, .orange, .green, .purple, .yellow, .teal, .pink]
+        let inks: [Ink] = [.pink, .sky, .orange, .green, .purple, .yellow, .teal, .lime]
         self = term == .zero ? .plain : inks[Int(term.rawValue % UInt64(inks.count))]
     }
-}
-
-extension Style {
-    /// The style of faults.
-    package static let fault = Style(.red, isBold: true)
 }
 
 extension Direction {

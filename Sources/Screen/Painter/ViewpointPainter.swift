@@ -65,7 +65,7 @@ package struct ViewpointPainter {
     }
 
     private func draw(_ peer: Viewpoint.Peer, row: Int, column: Int, hasTwoRows: Bool, on canvas: inout Canvas) {
-        let name = Style(peer.isSilent ? .grey : .plain, isBold: true, isReversed: true)
+        let name = Style(peer.isSilent ? .grey : .plain, isBold: true).filled
         let start = canvas.write(" \(peer.id)\(peer.isSilent ? "?" : " ")", row: row, column: column, style: name) + 1
         let room = canvas.size.columns - start
         let end = canvas.write(peer.contact.words, row: row, column: start, style: peer.isSilent ? .plain.bold : .plain)

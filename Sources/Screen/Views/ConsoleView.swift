@@ -95,7 +95,7 @@ package struct ConsoleView: View {
 
     /// Returns the rows of an entry. The answer is beside its command if it fits there.
     private func rows(of entry: ConsoleLog.Entry) -> [StyledText] {
-        let style = entry.isTrouble ? Style(.red, isBold: true) : entry.detail.isEmpty ? .plain : .plain.bold
+        let style: Style = entry.isTrouble ? .fault : entry.detail.isEmpty ? .plain : .plain.bold
         var answer: [StyledText] = entry.result.split(separator: "\n").map { [(String($0), style)] }
         if !entry.detail.isEmpty, !answer.isEmpty { answer[answer.count - 1].append((": " + entry.detail, .plain)) }
         var rows = entry.line.isEmpty ? [] : wrapped([(entry.line, .plain)], after: "> ")

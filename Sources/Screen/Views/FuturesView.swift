@@ -91,7 +91,7 @@ struct FuturesView: View {
     private func draw(_ log: FuturesPicture.Row, at row: Int, on canvas: inout Canvas) {
         let (disk, isChosen) = (log.disk, log.node == picture.candidate)
         if isChosen { canvas.write(symbols.selection, row: row, column: 0, style: .plain.bold) }
-        canvas.write("\(log.node)", row: row, column: 1, style: isChosen ? .plain.bold.reversed : .plain.bold)
+        canvas.write("\(log.node)", row: row, column: 1, style: isChosen ? .plain.bold.filled : .plain.bold)
         canvas.write(disk.name ?? "", row: row, column: 4)
         if disk.isDown {
             canvas.write("down", row: row, column: firstColumn - 6, style: Style(.red))
@@ -113,7 +113,7 @@ struct FuturesView: View {
         guard let vote = log.vote.first(where: { $0.count < voteWidth }) else { return }
         canvas.write(
             log.isVoteGranted ? " \(vote) " : vote, row: row, column: voteColumn,
-            style: log.isVoteGranted ? .plain.bold.reversed : .plain)
+            style: log.isVoteGranted ? .plain.bold.filled : .plain)
     }
 
     /// Draws a safe entry filled, an open one hollow, and a doomed one red and shaded.

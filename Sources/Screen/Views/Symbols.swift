@@ -24,8 +24,8 @@ package struct Symbols {
     /// Returns the sign and the style of a mark on the timeline bar.
     package func sign(of mark: TimelineMarks.Kind) -> (String, Style) {
         switch mark {
-        case .fault: (isASCII ? "x" : "✕", Style(.red, isBold: true))
-        case .violation: ("!", Style(.red, isBold: true, isReversed: true))
+        case .fault: (isASCII ? "x" : "✕", .fault)
+        case .violation: ("!", .fault.filled)
         }
     }
 

@@ -108,12 +108,12 @@ void cn_resume(void) {
 
 int cn_colors(void) { return has_colors() ? COLORS : 0; }
 
-void cn_define_pair(short pair, int ink) {
+void cn_define_pair(short pair, int foreground, int background) {
     // Older versions, such as that of macOS, can't read the description of a terminal with direct colours.
 #if defined(NCURSES_EXT_COLORS) && NCURSES_VERSION_PATCH >= 20180127
-    init_extended_pair(pair, ink, -1);
+    init_extended_pair(pair, foreground, background);
 #else
-    init_pair(pair, (short)ink, -1);
+    init_pair(pair, (short)foreground, (short)background);
 #endif
 }
 

@@ -31,13 +31,14 @@ extension Canvas {
 extension Style {
     /// Returns the control sequence that selects this style on a terminal with 256 colours.
     package func ansi(_ theme: Theme = .dark) -> String {
-        let look = theme.appearance(of: self)
+        let look = Palette(theme).look(of: self)
         var codes = ["0"]
         if look.isBold { codes.append("1") }
+        if look.isDim { codes.append("2") }
         if look.isUnderlined { codes.append("4") }
         if look.isReversed { codes.append("7") }
-        let color = theme.color(of: look.ink).full
-        if color >= 0 { codes.append("38;5;\(color)") }
+        if let color = look.foreground { codes.append("38;5;\(color.number)") }
+        if let color = look.background { codes.append("48;5;\(color.number)") }
         return "\u{1b}[" + codes.joined(separator: ";") + "m"
     }
 }

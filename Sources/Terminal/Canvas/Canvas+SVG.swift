@@ -21,16 +21,18 @@ extension Canvas {
     private func svg(row: Int, _ theme: Theme) -> [String] {
         var lines: [String] = []
         let top = 12 + row * SVG.cellHeight
+        let palette = Palette(theme)
         for run in runs(ofRow: row) {
-            let style = theme.appearance(of: run.style)
-            let ink = theme.color(of: style.ink).hex
-            let fill = style.isReversed ? theme.background : ink
-            if style.isReversed { lines.append(SVG.box(run.columns, top: top, height: SVG.cellHeight, fill: ink)) }
+            let style = palette.look(of: run.style)
+            let (fill, background) = palette.css(of: run.style)
+            if background != theme.background {
+                lines.append(SVG.box(run.columns, top: top, height: SVG.cellHeight, fill: background))
+            }
             if style.isUnderlined {
                 lines.append(SVG.box(run.columns, top: top + SVG.baseline + 2, height: 1, fill: fill))
             }
             let texts = pieces(of: run.columns, inRow: row).map { $0.element(baseline: top + SVG.baseline) }
-            guard !texts.isEmpty else { continue }
+            guard !texts.isEmpty, fill != background else { continue }
             lines.append(
                 "<g fill=\"\(fill)\"" + (style.isBold ? " font-weight=\"bold\">" : ">") + texts.joined() + "</g>")
         }
@@ -90,7 +92,8 @@ private enum SVG {
 
     static func box(_ columns: Range<Int>, top: Int, height: Int, fill: String) -> String {
         let (x, width) = (number(left(of: columns)), number(Double(columns.count) * cellWidth))
-        return "<rect x=\"\(x)\" y=\"\(top)\" width=\"\(width)\" height=\"\(height)\" fill=\"\(fill)\"/>"
+        return
+            "<rect x=\"\(x)\" y=\"\(top)\" width=\"\(width)\" height=\"\(height)\" fill=\"\(fill)\" shape-rendering=\"crispEdges\"/>"
     }
 
     static func number(_ value: Double) -> String {

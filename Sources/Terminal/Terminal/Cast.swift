@@ -56,8 +56,8 @@ package struct Cast: Sendable {
     /// Returns the header's field `theme`. The format requires the eight basic colours, although no frame uses them.
     private static func colors(of theme: Theme) -> String {
         let inks: [Ink] = [.shade, .red, .green, .yellow, .sky, .purple, .teal, .plain]
-        let palette = inks.map { theme.color(of: $0).hex }.joined(separator: ":")
-        return "{\"fg\":\"\(theme.color(of: .plain).hex)\",\"bg\":\"\(theme.background)\",\"palette\":\"\(palette)\"}"
+        let palette = inks.map { Palette(theme).css(of: Style($0)).foreground }.joined(separator: ":")
+        return "{\"fg\":\"\(theme.foreground)\",\"bg\":\"\(theme.background)\",\"palette\":\"\(palette)\"}"
     }
 
     private static func line(_ time: Int64, _ kind: String, _ text: String) -> String {

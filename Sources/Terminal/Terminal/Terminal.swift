@@ -8,7 +8,7 @@ import Platform
 /// thread, the terminal's original state is restored.
 @MainActor
 package final class Terminal {
-    private var palette: Palette
+    private var colors: ColorPairs
     private let errors: ErrorFile
     private let signals: SignalPipe
     private var shown: Canvas?
@@ -34,7 +34,7 @@ package final class Terminal {
     }
 
     private func changePalette() {
-        palette = Palette(theme: theme, on: background)
+        colors = ColorPairs(theme: theme, on: background)
         forget()
     }
 
@@ -73,7 +73,7 @@ package final class Terminal {
         }
         let known = getenv("COLORFGBG").flatMap { Background(colorFGBG: String(cString: $0)) }
         background = known
-        palette = Palette(theme: theme, on: known)
+        colors = ColorPairs(theme: theme, on: known)
         let name = getenv("TERM").map { String(cString: $0) } ?? ""
         hasMouse = cn_capability("kmous") != nil || name.contains("xterm")
         reportsMouse = hasMouse
@@ -199,7 +199,7 @@ package final class Terminal {
     private func draw(row: Int, of canvas: Canvas) {
         if let shown, shown.size == canvas.size, shown.row(row) == canvas.row(row) { return }
         for run in canvas.runs(ofRow: row) {
-            let (attributes, pair) = palette.attributes(of: run.style)
+            let (attributes, pair) = colors.attributes(of: run.style)
             let column = Int32(run.columns.lowerBound)
             cn_write(Int32(row), column, run.text, Int32(run.text.utf8.count), attributes, pair)
         }

@@ -107,7 +107,7 @@ import Testing
             let (wire, _) = try await open(port, "screen")
             defer { wire.close() }
             let whole = try await wire.until("\"one\"")
-            #expect(whole.contains("sky bold") && !whole.contains("\"stage\""))
+            #expect(whole.contains(##""sky-none-text":["#5fafff","none"]"##) && !whole.contains("\"stage\""))
             audience.show(screen: canvas("two"), stage: { ["stage": "1"] }, caption: "A caption.")
             let change = try await wire.until("\"two\"")
             let frame = try #require(change.split(separator: "event: frame").last)
@@ -137,7 +137,9 @@ import Testing
             defer { wire.close() }
             let frame = try await wire.until("\"1\"]")
             #expect(
-                frame.contains(#"["a","sky bold"],["漢","sky bold","2"],["b ","sky bold"],["e\#u{301}","sky bold","1"]"#)
+                frame.contains(
+                    #"["a","sky-none-text bold"],["漢","sky-none-text bold","2"],["b ","sky-none-text bold"],["e\#u{301}","sky-none-text bold","1"]"#
+                )
             )
         }
     }

@@ -242,11 +242,11 @@ struct DashboardInTmux {
         try tmux.waitForPrompt()
         _ = try start(tmux, "--nodes 3 --theme light")
         #expect(try hasColors())
-        #expect(try tmux.colouredScreen.contains("38;5;241m"), "the light theme's grey")
+        #expect(try tmux.colouredScreen.contains("38;5;246m"), "the light theme's grey")
         try tmux.type("TT", until: "colours: mono")
         #expect(try !hasColors())
         try tmux.type("T", until: "colours: dark")
-        #expect(try tmux.colouredScreen.contains("38;5;247m"))
+        #expect(try tmux.colouredScreen.contains("38;5;242m"))
     }
 
     @Test("the first minute needs only keys, and commands without the colon")
@@ -272,7 +272,7 @@ struct DashboardInTmux {
         try tmux.shell("export TERM=xterm-256color")
         try tmux.shell(isAsked ? "tmux set-option -w window-style bg=#ffffff" : "export COLORFGBG='0;15'")
         _ = try start(tmux, "--nodes 3")
-        try tmux.wait("the light theme's grey") { _ in try tmux.colouredScreen.contains("38;5;241m") }
+        try tmux.wait("the light theme's grey") { _ in try tmux.colouredScreen.contains("38;5;246m") }
     }
 
     @Test("the screen is recorded until the disk is full, and a session can be saved as a script")

@@ -294,7 +294,7 @@ await on(laptop, '#v1', 'text can be pasted and selected, and the colours follow
   await tab.until("showsCells() && /<b>日本<.b>/.test($('letters').textContent)")
   assert.match(await tab.evaluate("getSelection().selectAllChildren($('letters')), String(getSelection())"), /<b>日本/)
   await tab.prefer('light')
-  await tab.until("colours.paper === '#ffffff' && getComputedStyle(document.documentElement).backgroundColor === 'rgb(255, 255, 255)'")
+  await tab.until("pen.getImageData(0, pen.canvas.height - 1, 1, 1).data.join() === '255,255,255,255' && getComputedStyle(document.documentElement).backgroundColor === 'rgb(255, 255, 255)'")
 })
 
 await on(laptop, '#v1', 'timers and messages move by themselves, but not while frozen or with reduced motion', async tab => {

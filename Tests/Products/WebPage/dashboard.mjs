@@ -21,7 +21,7 @@ export async function openDashboard(link, size = '30 100') {
     look() {
       const frame = program.ask('frame')
       if (frame) rows = !frame.cells ? null : frame.cells.whole ? [] : rows
-      for (const [row, ...runs] of frame?.cells?.rows ?? []) rows[row] = runs.flatMap(run => run[2]).join('')
+      for (const [row, ...runs] of frame?.cells?.rows ?? []) rows[row] = runs.flatMap(run => run[3]).join('')
       Object.assign(scene, frame?.scene)
       Object.assign(controls, frame?.controls)
       this.state = frame?.state ?? this.state

@@ -15,7 +15,7 @@ struct FaultTests {
         for row in 0..<canvas.size.rows {
             let line = canvas.row(row).map(\.text).joined()
             guard line.contains(start) else { continue }
-            return canvas.row(row).contains { $0.text == text && $0.style.ink == .red && $0.style.isReversed }
+            return canvas.row(row).contains { $0.text == text && $0.style.ink == .red && $0.style.isFilled }
         }
         return nil
     }

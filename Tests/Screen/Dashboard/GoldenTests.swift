@@ -79,7 +79,7 @@ struct GoldenTests {
     private func styledText(ofRow row: Int, in canvas: Canvas) -> String {
         let runs = canvas.runs(ofRow: row).map { _, text, style in
             let words = [
-                ("\(style.ink)", style.ink != .plain), ("bold", style.isBold), ("reversed", style.isReversed),
+                ("\(style.ink)", style.ink != .plain), ("bold", style.isBold), ("\(style.fill)", style.fill != .none),
                 ("underlined", style.isUnderlined),
             ]
             return style == .plain ? text : "{\(words.filter(\.1).map(\.0).joined(separator: " ")):\(text)}"

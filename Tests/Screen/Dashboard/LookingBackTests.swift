@@ -192,7 +192,7 @@ struct LookingBackTests {
         stage.press(.left)
         #expect(row() == whole, "only the style of one cell differs")
         let canvas = stage.model.view()
-        #expect(canvas.row(20).count { $0.style.isReversed } == 1)
+        #expect(canvas.row(20).count { $0.style.isFilled } == 1)
     }
 
     @Test("the timeline bar shows an election after many writes")

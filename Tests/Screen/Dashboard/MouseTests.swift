@@ -71,7 +71,7 @@ struct MouseTests {
         for column in stride(from: 0, to: 119, by: 7) {
             stage.press(.mouse(Mouse(.press, row: row, column: column)))
             let canvas = stage.model.view()
-            let marked = (0..<120).filter { canvas[row, $0].style.isReversed }
+            let marked = (0..<120).filter { canvas[row, $0].style.isFilled }
             #expect(marked.allSatisfy { $0 <= column }, "\(column) \(marked)")
         }
     }

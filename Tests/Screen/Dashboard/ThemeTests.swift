@@ -17,12 +17,12 @@ struct ThemeTests {
     /// A cell as it looks without colours.
     private struct Look: Hashable {
         var text: String
-        var style: Style
+        var style: Palette.Look
     }
 
     private func looks(_ stage: Stage, row: Int, columns: Range<Int>) -> [Look] {
         stage.model.view().row(row).dropFirst(columns.lowerBound).prefix(columns.count).map {
-            Look(text: $0.text, style: Theme.mono.appearance(of: $0.style))
+            Look(text: $0.text, style: Palette(.mono).look(of: $0.style))
         }
     }
 
@@ -91,9 +91,11 @@ struct ThemeTests {
         "eight terms in a row have eight of 256 colours, and neighbours differ among 8",
         arguments: [Theme.dark, .light, .contrast])
     func terms(theme: Theme) {
-        let colors = (1...9).map { theme.color(of: Ink(Term($0))) }
-        #expect(Set(colors.prefix(8).map(\.full)).count == 8)
-        #expect(zip(colors, colors.dropFirst()).allSatisfy { $0.eight != $1.eight })
+        func colors(_ depth: Palette.Depth) -> [Color?] {
+            (1...9).map { Palette(theme, depth: depth).look(of: Style(Ink(Term($0)))).foreground }
+        }
+        #expect(Set(colors(.full).prefix(8)).count == 8)
+        #expect(zip(colors(.eight), colors(.eight).dropFirst()).allSatisfy { $0 != $1 })
     }
 
     @Test("T switches through the themes, also on pages, and a lesson keeps the chosen one")

@@ -45,7 +45,7 @@ package struct NetworkFrame {
         if label.allSatisfy({ canvas[$0.row, $0.column].style == .faint }) { return nil }
         let words = label.map(text(in:)).joined().prefix { $0 != "×" }.letters
         if messageTexts.contains(where: { $0.letters == words }) {
-            let isFilled = canvas[label[0].row, label[0].centre.column].style.isReversed
+            let isFilled = canvas[label[0].row, label[0].centre.column].style.isFilled
             return isFilled ? "a message is filled like a node" : nil
         }
         return otherTexts.contains { $0.letters == words } ? nil : "labels touch"
@@ -110,7 +110,7 @@ package struct NetworkFrame {
 extension Canvas.Cell {
     /// False for an empty cell, the dots of a link, and the blocks of a wall.
     fileprivate var isWriting: Bool {
-        guard text != " ", let code = text.unicodeScalars.first?.value else { return style.isReversed }
+        guard text != " ", let code = text.unicodeScalars.first?.value else { return style.isFilled }
         return !(0x2800...0x28ff).contains(code) && !(0x2580...0x259f).contains(code)
     }
 }

@@ -12,7 +12,10 @@ struct ANSITests {
     private struct Interpreter {
         var canvas: Canvas
         private var (row, column) = (0, 0)
-        private var style = Style.plain
+        private var look = Palette.Look()
+        /// A style for each look, because a canvas stores styles.
+        private let styles = Dictionary(ANSITests.styles.map { (Palette(.dark).look(of: $0), $0) }) { first, _ in first
+        }
 
         init(_ size: Size) { canvas = Canvas(size) }
 
@@ -21,7 +24,7 @@ struct ANSITests {
             while let first = rest.first {
                 guard first == "\u{1b}" else {
                     let letter = rest.removeFirst()
-                    canvas.write(String(letter), row: row, column: column, style: style)
+                    canvas.write(String(letter), row: row, column: column, style: styles[look] ?? .plain)
                     column += Glyph.width(of: String(letter))
                     continue
                 }
@@ -47,19 +50,21 @@ struct ANSITests {
             var codes = codes[...]
             while let code = codes.popFirst() {
                 switch code {
-                case 0: style = .plain
-                case 1: style.isBold = true
-                case 4: style.isUnderlined = true
-                case 7: style.isReversed = true
-                case 38:
+                case 0: look = Palette.Look()
+                case 1: look.isBold = true
+                case 4: look.isUnderlined = true
+                case 38, 48:
                     codes = codes.dropFirst()
-                    let color = codes.popFirst()
-                    style.ink = Ink.allCases.first { color.map(Int16.init) == Theme.dark.color(of: $0).full } ?? .plain
+                    let color = codes.popFirst().map { Color(integerLiteral: UInt8($0)) }
+                    if code == 38 { look.foreground = color } else { look.background = color }
                 default: Issue.record("what is \(code)?")
                 }
             }
         }
     }
+
+    private static let styles = Ink.allCases.flatMap { ink in Fill.allCases.map { Style(ink, on: $0) } }
+        .flatMap { [$0, $0.bold, $0.underlined, $0.asPart(.edge), $0.asPart(.rim)] }
 
     /// Canvases that each differ a little from the previous one.
     private func story(_ count: Int) -> [Canvas] {
@@ -71,18 +76,16 @@ struct ANSITests {
         }
         let words = ["a", "漢", "e\u{301}", "字b漢", "\u{1b}[31m", "👍", "   ", "\"\\", "long words"]
         return (0..<count).map { _ in
-            let style = Style(
-                Ink.allCases[random(Ink.allCases.count)], isBold: random(3) == 0,
-                isReversed: random(4) == 0, isUnderlined: random(6) == 0)
+            let style = Self.styles[random(Self.styles.count)]
             canvas.write(words[random(words.count)], row: random(5), column: random(17), style: style)
             return canvas
         }
     }
 
     /// The cells of a canvas. The second half of a wide character has no style of its own.
-    private func look(of canvas: Canvas) -> [[Canvas.Cell]] {
+    private func look(of canvas: Canvas) -> [[[String: Palette.Look]]] {
         (0..<canvas.size.rows).map { row in
-            canvas.row(row).map { $0.text.isEmpty ? Canvas.Cell(text: "", style: .plain) : $0 }
+            canvas.row(row).map { [$0.text: Palette(.dark).look(of: $0.text.isEmpty ? .plain : $0.style)] }
         }
     }
 
@@ -149,7 +152,7 @@ struct ANSITests {
         let cast = Cast(size: Size(rows: 1, columns: 9), timestamp: 0, terminal: "xterm", theme: theme)
         let header = try JSONSerialization.jsonObject(with: Data(cast.header.utf8)) as? [String: Any]
         let colors = try #require(header?["theme"] as? [String: String])
-        #expect(colors["bg"] == theme.background && colors["fg"] == theme.color(of: .plain).hex)
+        #expect(colors["bg"] == theme.background && colors["fg"] == theme.foreground)
         #expect(colors["palette"]?.split(separator: ":").count == 8)
     }
 
@@ -158,7 +161,7 @@ struct ANSITests {
         var canvas = Canvas(Size(rows: 1, columns: 9))
         canvas.write("n3", row: 0, column: 0, style: Style(.green))
         var cast = Cast(size: canvas.size, timestamp: 0, terminal: "xterm", theme: .dark)
-        #expect(cast.record(canvas, .dark, at: 0).contains("[0;38;5;42mn3"))
+        #expect(cast.record(canvas, .dark, at: 0).contains("[0;38;5;43mn3"))
         #expect(cast.record(canvas, .dark, at: 1).isEmpty)
         #expect(cast.record(canvas, .light, at: 2).isEmpty)
         #expect(cast.record(canvas, .contrast, at: 2).contains("[2J\\u001b[1;1H\\u001b[0;1;38;5;46mn3"))
@@ -168,8 +171,8 @@ struct ANSITests {
 
     @Test("every ink except the terminal's own has a different colour among 256")
     func colors() {
-        let colors = Ink.allCases.map { Theme.dark.color(of: $0).full }.filter { $0 >= 0 }
-        #expect(Set(colors).count == Ink.allCases.count - 1)
-        #expect(Theme.dark.color(of: .plain).full < 0)
+        let colors = Ink.allCases.map { Palette(.dark).look(of: Style($0)).foreground }
+        #expect(Set(colors).count == Ink.allCases.count)
+        #expect(colors[0] == nil)
     }
 }

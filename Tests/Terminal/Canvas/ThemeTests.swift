@@ -18,38 +18,54 @@ struct ThemeTableTests {
         return (light + 0.05) / (dark + 0.05)
     }
 
-    /// The colour with this number in a terminal's palette of 256.
-    private func hex(_ number: Int16) -> String {
-        let steps = [0, 95, 135, 175, 215, 255]
-        let index = Int(number) - 16
-        let parts =
-            number >= 232
-            ? Array(repeating: 8 + 10 * (Int(number) - 232), count: 3)
-            : number >= 16 ? [steps[index / 36], steps[index / 6 % 6], steps[index % 6]] : [255, 0, 0]
-        return "#" + parts.map { String(format: "%02x", $0) }.joined()
+    /// Every style of text. `shade` is only for lines.
+    private let styles = Ink.allCases.filter { $0 != .shade }.flatMap { ink in Fill.allCases.map { Style(ink, on: $0) }
     }
 
-    /// The inks of text.
-    private let inks = Ink.allCases.filter { $0 != .shade }
+    @Test("a colour's number stands for the same colour as in xterm")
+    func numbers() {
+        let colors: [Color] = [16, 75, 214, 231, 232, 255]
+        #expect(colors.map(\.css) == ["#000000", "#5fafff", "#ffaf00", "#ffffff", "#080808", "#eeeeee"])
+    }
 
-    @Test("in pictures, text has a contrast of at least 4.5", arguments: Theme.allCases)
+    @Test("in pictures, text has a contrast of at least 4.5 on every fill", arguments: Theme.allCases)
     func readable(theme: Theme) {
-        for ink in inks { #expect(contrast(theme.color(of: ink).hex, theme.background) >= 4.5, "\(ink)") }
+        for style in styles {
+            let (foreground, background) = Palette(theme).css(of: style)
+            #expect(contrast(foreground, background) >= 4.5, "\(style)")
+        }
     }
 
     @Test(
         "with 256 colours, text has a contrast of at least 4.5 on black and on white terminals",
         arguments: [(Theme.dark, false), (.light, true), (.contrast, false), (.contrast, true)])
     func terminals(theme: Theme, isOnLight: Bool) {
-        for ink in inks {
-            let number = theme.color(of: ink, isOnLight: isOnLight).full
-            guard number >= 0 else { continue }
-            #expect(contrast(hex(number), isOnLight ? "#ffffff" : "#000000") >= 4.5, "\(ink)")
+        let (text, paper) = isOnLight ? ("#000000", "#ffffff") : ("#ffffff", "#000000")
+        for style in styles {
+            let look = Palette(theme, isOnLight: isOnLight).look(of: style)
+            #expect(contrast(look.foreground?.css ?? text, look.background?.css ?? paper) >= 4.5, "\(style)")
+        }
+    }
+
+    @Test("text on a fill never has the terminal's own colour, which is unknown", arguments: [Theme.dark, .light])
+    func explicitColors(theme: Theme) {
+        let looks = styles.filter { $0.fill != .none }.map(Palette(theme).look)
+        #expect(looks.allSatisfy { $0.foreground != nil && $0.background != nil })
+    }
+
+    @Test("an edge disappears in its fill, and is visible where there is no fill")
+    func edges() {
+        let edge = Style(.sky, on: .tile).asPart(.edge)
+        #expect(Palette(.dark).look(of: edge).foreground == Palette(.dark).look(of: edge).background)
+        for palette in [Palette(.contrast), Palette(.dark, depth: .eight)] {
+            #expect(palette.look(of: edge) == palette.look(of: Style(.sky)))
         }
     }
 
     @Test("with eight colours, only faults are red", arguments: [Theme.dark, .light, .contrast])
-    func red(theme: Theme) { #expect(Ink.allCases.filter { theme.color(of: $0).eight == 1 } == [.red]) }
+    func red(theme: Theme) {
+        #expect(Ink.allCases.filter { Palette(theme, depth: .eight).look(of: Style($0)).foreground == 1 } == [.red])
+    }
 
     @Test("an image of the screen has the theme's colours and its background", arguments: Theme.allCases)
     func picture(theme: Theme) {
@@ -59,7 +75,9 @@ struct ThemeTableTests {
         let svg = canvas.svg(theme)
         #expect(svg.contains("fill=\"\(theme.background)\"/>"))
         let leader = svg.split(separator: "\n").first { $0.contains(">leader<") }
-        #expect(leader?.contains("fill=\"\(theme.color(of: .green).hex)\" font-weight=\"bold\"") == true)
+        #expect(
+            leader?.contains("fill=\"\(Palette(theme).css(of: Style(.green)).foreground)\" font-weight=\"bold\"")
+                == true)
         #expect(Set(Theme.allCases.map { canvas.svg($0) }).count == Theme.allCases.count)
     }
 
@@ -75,9 +93,10 @@ struct ThemeTableTests {
 
     @Test("a theme without faint text shows it plainly")
     func faint() {
-        #expect(Theme.contrast.appearance(of: .faint) == .plain)
-        #expect(Theme.mono.appearance(of: .faint) == .plain)
-        #expect(Theme.contrast.appearance(of: Style(.orange)) == Style(.orange, isBold: true))
-        #expect(Theme.dark.appearance(of: .faint) == .faint)
+        for theme in Theme.allCases {
+            let isPlain = Palette(theme).look(of: .faint) == Palette(theme).look(of: .plain)
+            #expect(isPlain == [.contrast, .mono].contains(theme))
+        }
+        #expect(Palette(.contrast).look(of: Style(.orange)).isBold)
     }
 }

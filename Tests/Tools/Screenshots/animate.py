@@ -10,7 +10,7 @@ from PIL import Image, ImageChops
 
 import cells
 
-FRAME_SECONDS, LAST_FRAME_SECONDS, COLOURS = 0.08, 2, 63
+FRAME_SECONDS, LAST_FRAME_SECONDS, COLOURS = 0.08, 2, 127
 
 header, *changes = map(json.loads, open(sys.argv[1]))
 screen, stream = cells.terminal(header["width"], header["height"])

@@ -6,7 +6,7 @@ const fingers = matchMedia('(pointer: coarse)')
 const cellShape = { width: .602, height: 1.16 }
 /** The cell in pixels of the device, for the next whole frame and on the screen. */
 let plannedCell, cell
-let colours
+
 /** The text of each row, with blanks in the place of drawn signs. */
 let rowTexts = []
 
@@ -36,9 +36,8 @@ function paint({ whole, rows }) {
   showLetters()
 }
 
-function prepare({ rows, columns, paper, inks }) {
+function prepare({ rows, columns }) {
   cell = plannedCell
-  colours = { paper, inks }
   const { width, height, ratio } = cell
   Object.assign($('canvas'), { width: columns * width, height: rows * height })
   Object.assign($('canvas').style, { width: `${columns * width / ratio}px`, height: `${rows * height / ratio}px` })
@@ -61,11 +60,11 @@ function paintRow(row, runs) {
   pen.beginPath()
   pen.rect(0, y, pen.canvas.width, height)
   pen.clip()
-  for (const [ink, look, letters] of runs) {
-    const cells = [...letters], [isBold, isReversed, isUnderlined] = [1, 2, 4].map(bit => look & bit)
-    Object.assign(pen, { fillStyle: isReversed ? colours.inks[ink] : colours.paper, font: font(isBold) })
+  for (const [foreground, background, look, letters] of runs) {
+    const cells = [...letters], [isBold, isUnderlined] = [1, 2].map(bit => look & bit)
+    Object.assign(pen, { fillStyle: background, font: font(isBold) })
     pen.fillRect(x, y, cells.length * width, height)
-    pen.fillStyle = isReversed ? colours.paper : colours.inks[ink]
+    pen.fillStyle = foreground
     if (isUnderlined) pen.fillRect(x, y + height - Math.ceil(cell.ratio), cells.length * width, Math.ceil(cell.ratio))
     // Letter by letter, because phones take signs from fonts with other widths. An empty cell is half of a wide letter.
     cells.forEach((letter, index) => {

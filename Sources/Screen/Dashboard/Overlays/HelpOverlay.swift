@@ -82,7 +82,7 @@ final class HelpOverlay: Overlay {
     private func draw(_ row: HelpRow, at number: Int, cutMark mark: String, on canvas: inout Canvas) {
         let edge = canvas.size.columns - 1
         if row.isHeading {
-            canvas.write(row.left, row: number, column: 2, style: Style(.sky, isBold: true), limit: edge - 2)
+            canvas.write(row.left, row: number, column: 2, style: .plain.bold, limit: edge - 2)
             return
         }
         let isNarrow = canvas.size.columns < HelpOverlay.wideColumns

@@ -51,12 +51,12 @@ struct ListBox: View {
         let room = moment.size.columns - columns.text - margin
         for (place, index) in visible.enumerated() {
             let rows = 2 + place * itemRows..<2 + (place + 1) * itemRows
-            let style: Style = index == chosen ? .plain.reversed : .plain
+            let style: Style = index == chosen ? .plain.filled : .plain
             for row in rows { canvas.fill(row: row, columns: 1..<moment.size.columns - 1, style: style) }
             if isTicked(index) { canvas.write(moment.symbols.tick, row: rows.lowerBound, column: 1, style: style) }
             let (name, text) = items[index]
             guard !headings.contains(index) else {
-                let heading: StyledText = [(name, Style(.sky, isBold: true)), ("  " + text, .faint)]
+                let heading: StyledText = [(name, .plain.bold), ("  " + text, .faint)]
                 canvas.write(heading, row: rows.upperBound - 1, column: 1, limit: moment.size.columns - 2)
                 continue
             }

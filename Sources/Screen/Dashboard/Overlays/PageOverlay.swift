@@ -47,7 +47,7 @@ final class PageOverlay: Overlay {
     func draw(_ moment: Moment, on screen: inout Canvas) {
         let (layout, symbols) = (layout(at: moment), moment.symbols)
         var canvas = Canvas(layout.area.size)
-        let style = Style(.sky, isBold: true)
+        let style = Style.plain.bold
         let switches = moment.clusterState.isDerived ? ("", "") : ("\(symbols.tick) on, ", ", OFF switched off")
         let legend = page == .rules ? "\(switches.0)\(symbols.atWork) used just now\(switches.1)" : ""
         canvas.frame(symbols.focusFrame, title: page.title, note: legend, style: style, titleStyle: style)

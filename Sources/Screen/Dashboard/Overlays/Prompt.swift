@@ -140,7 +140,7 @@ struct Prompt: Sendable {
         text.append((entry == nil ? "Tab completes:" : " Tab:", .faint))
         for (index, candidate) in candidates.enumerated() {
             text.append((" ", .plain))
-            text.append((candidate, index == self.candidate ? .plain.reversed : .plain))
+            text.append((candidate, index == self.candidate ? .plain.filled : .plain))
         }
         return text
     }

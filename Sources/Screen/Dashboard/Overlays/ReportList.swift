@@ -63,7 +63,7 @@ final class ReportList: Overlay {
         }
         var lines = wrapped(report.summary, .plain.bold, of: nil) + [("", .plain, nil)]
         for (index, suggestion) in report.suggestions.enumerated() {
-            lines += wrapped(suggestion.text, index == chosen ? .plain.bold.reversed : .plain.bold, of: index)
+            lines += wrapped(suggestion.text, index == chosen ? .plain.bold.filled : .plain.bold, of: index)
             lines += suggestion.reasons.flatMap { wrapped($0, indent: "  ", .plain, of: index) }
         }
         let room = max(1, moment.body.rows - 2)

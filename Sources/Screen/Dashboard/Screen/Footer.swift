@@ -120,5 +120,5 @@ extension Notice {
         return lines.prefix(1) + (lines.count > 1 ? [lines.dropFirst().joined(separator: " ")] : [])
     }
 
-    fileprivate var style: Style { isTrouble ? Style(.red, isBold: true) : .plain }
+    fileprivate var style: Style { isTrouble ? .fault : .plain }
 }

@@ -89,7 +89,7 @@ package struct ChartPainter {
     private func drawBar(_ share: Double, at column: Int, in rows: Range<Int>, _ ink: Ink, on canvas: inout Canvas) {
         let blocks = Spark.column(share, rows: rows.count, isASCII: options.isASCII)
         for (row, block) in zip(rows.reversed(), blocks) { write(block, row, column, Style(ink), on: &canvas) }
-        if share > 1, let top = rows.first { write("↑", top, column, Style(ink, isReversed: true), on: &canvas) }
+        if share > 1, let top = rows.first { write("↑", top, column, Style(ink).filled, on: &canvas) }
     }
 
     /// Draws the axis as a line where its moments are still kept.
@@ -129,7 +129,7 @@ package struct ChartPainter {
             switch part.kind {
             case .absent: (" ", .plain)
             case .follower: ("─", Style(.shade))
-            case .leader: (options.isASCII ? "=" : " ", Style(Ink(part.term), isBold: true, isReversed: true))
+            case .leader: (options.isASCII ? "=" : " ", Style(Ink(part.term), isBold: true).filled)
             case .campaigning: ("◐", .plain.bold)
             case .unknown: ("?", .faint)
             case .cutOff: (options.isASCII ? "/" : "╱", Style(.red))

@@ -16,7 +16,7 @@ extension Painter {
             let place = place(ofCard: index, in: strip)
             let isLeader = card.role == .leader
             let style =
-                card.role.isFault ? .fault : Style(Ink(card.term ?? .zero), isBold: isLeader, isReversed: isLeader)
+                card.role.isFault ? .fault : Style(Ink(card.term ?? .zero), isBold: isLeader).filled(if: isLeader)
             let word = (card.role.words.last ?? "").drop { !$0.isLetter }
             let roles =
                 card.role.words + [word, word.prefix(4) + ".", word.prefix(4), word.prefix(1)].map { String($0) }

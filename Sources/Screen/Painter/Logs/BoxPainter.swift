@@ -32,7 +32,7 @@ package struct BoxPainter {
             canvas.write(text, row: place.row + offset, column: place.column + 1, style: style)
             canvas.write(edges.1, row: place.row + offset, column: place.column + 1 + inside, style: Style(ink))
         }
-        var style = Style(ink, isBold: look != .broken, isReversed: look == .filled)
+        var style = Style(ink, isBold: look != .broken).filled(if: look == .filled)
         // Without a free row, a line keeps the boxes of two logs apart.
         style.isUnderlined = height == 1 && look == .filled
         let isHigh = height > 2 && !isASCII

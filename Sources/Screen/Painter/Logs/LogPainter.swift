@@ -31,7 +31,7 @@ struct LogPainter {
             if slot.isBand { canvas.fill(row: row, columns: slot.columns) }
             let isChosen = logs.chosen.map { (slot.first...slot.last).contains($0) } ?? false
             let column = slot.columns.lowerBound + (slot.columns.count - text.width) / 2
-            canvas.write(text, row: row, column: column, style: Style(.plain, isBold: true, isReversed: isChosen))
+            canvas.write(text, row: row, column: column, style: Style(.plain, isBold: true).filled(if: isChosen))
             labelsEnd = column + text.width
         }
         // The title may reach over the last box, but not over its index.
@@ -97,7 +97,7 @@ struct LogPainter {
         box.draw(
             entry.terms, words, look, entry.isAtFault ? .red : hue, at: Rect(row: row, columns: slot.columns),
             on: &canvas)
-        if entry.isAtFault { canvas.write("!", row: row, column: slot.columns.lowerBound, style: .fault.reversed) }
+        if entry.isAtFault { canvas.write("!", row: row, column: slot.columns.lowerBound, style: .fault.filled) }
     }
 
     private func draw(_ remark: Picture.Remark, row: Int, from start: Int, on canvas: inout Canvas) {

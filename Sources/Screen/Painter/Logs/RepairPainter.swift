@@ -23,11 +23,11 @@ struct RepairPainter {
     private func draw(_ mark: Picture.Mark, in columns: Range<Int>, row: Int, on canvas: inout Canvas) {
         let (left, right, style): (String, String, Style) =
             switch mark {
-            case .compared: ("‹", "›", .plain.bold.reversed)
-            case .same: ("=", "=", .plain.bold.reversed)
-            case .different: ("≠", "≠", .fault.reversed)
-            case .missing: ("", "", .fault.reversed)
-            case .crossedOut: (" ", "✕", .fault.reversed)
+            case .compared: ("‹", "›", .plain.bold.filled)
+            case .same: ("=", "=", .plain.bold.filled)
+            case .different: ("≠", "≠", .fault.filled)
+            case .missing: ("", "", .fault.filled)
+            case .crossedOut: (" ", "✕", .fault.filled)
             }
         let inside = columns.dropFirst().dropLast().map { canvas[row, $0].text }.joined()
         let text = mark == .missing ? "none".centred(in: columns.count) : left + inside + right

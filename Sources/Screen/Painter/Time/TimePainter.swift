@@ -124,7 +124,7 @@ package struct TimePainter {
             let limit = min(next - 2, (calls.first { $0 > start } ?? .max) - 1)
             let text = label.words.fitting(limit - start) ?? label.words.last ?? ""
             var own = style(start)
-            if label.isFault { own = Style(.red, isBold: true, isReversed: own.isReversed) }
+            if label.isFault { own = .fault.filled(if: own.isFilled) }
             let end = canvas.write(text, row: row, column: start, style: own)
             if case .node = track, end < self.end { canvas.blank(row: row, column: end) }
             taken.append(start..<end + 1)
@@ -139,7 +139,7 @@ package struct TimePainter {
         let first = max(0, column(of: call.start))
         let last = call.end.map { column(of: $0) } ?? end
         guard last > first else { return }
-        let style = Style(call.isStale ? .red : .plain, isBold: true, isReversed: true)
+        let style = Style(call.isStale ? .red : .plain, isBold: true).filled
         canvas.fill(isASCII ? "_" : " ", row: row, columns: first..<last, style: style)
         let words = call.end == nil ? call.words.map { $0 + " waits" } : call.words
         canvas.write(words.fitting(last - first - 1) ?? "", row: row, column: first + 1, style: style)
@@ -219,7 +219,7 @@ package struct TimePainter {
 }
 
 extension TimeDiagram.Phase {
-    fileprivate var style: Style { Style(role.isFault ? .red : Ink(term), isReversed: role == .leader) }
+    fileprivate var style: Style { Style(role.isFault ? .red : Ink(term)).filled(if: role == .leader) }
 }
 
 extension Canvas {

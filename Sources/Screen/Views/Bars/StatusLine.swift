@@ -81,7 +81,7 @@ package struct StatusLine: View {
             let key = moment.hasConsole ? "Esc Esc" : "Esc"
             // The label of a what-if needs the room.
             let hint = moment.run.isWhatIf && moment.size.columns < 100 ? key : key + ": now"
-            return (isShort ? " PAST " : " PAST \(now.clockText) \(symbols.separator) \(hint) ", .plain.bold.reversed)
+            return (isShort ? " PAST " : " PAST \(now.clockText) \(symbols.separator) \(hint) ", .plain.bold.filled)
         }
         guard clusterState.rate == 0 else {
             return (" " + (moment.activity.task?.clockWord ?? moment.rateText), .plain)
@@ -90,7 +90,7 @@ package struct StatusLine: View {
         if presentation?.isPresenting == true { return (isShort ? "n: next " : "n or Page Down ", .plain) }
         let key = moment.hasConsole ? "Ctrl-S" : "Space"
         let hint = isShort ? "" : "\(symbols.separator) \(key)\(moment.size.columns < 120 ? "" : " continues") "
-        return (" FROZEN " + hint, .plain.bold.reversed)
+        return (" FROZEN " + hint, .plain.bold.filled)
     }
 
     /// The leader, the highest term and commit index so far, and the audit's verdict.
@@ -117,8 +117,8 @@ package struct StatusLine: View {
         let verdict = verdict
         let isBad = wasFound(audit.findings) || isStale || !alarms.isEmpty
         let isLost = moment.run.shownRecent.peaks.lostCommit(in: clusterState) != nil
-        let loss = isLost ? [Item("COMMIT LOST", isBad ? Self.notable : Self.alarming, .fault.reversed, .field)] : []
-        if isBad { return [Item(verdict, Self.alarming, .fault.reversed, .field)] + loss }
+        let loss = isLost ? [Item("COMMIT LOST", isBad ? Self.notable : Self.alarming, .fault.filled, .field)] : []
+        if isBad { return [Item(verdict, Self.alarming, .fault.filled, .field)] + loss }
         if isLost || verdict.isEmpty { return loss }
         guard verdict.hasPrefix("safe ?") else { return [Item(verdict, wasStale ? Self.notable : 1, .faint, .field)] }
         return [Item(verdict, wasStale ? Self.notable : 0, .faint, .field), Item(moment.uncheckedPart, 0, .faint)]
@@ -144,7 +144,7 @@ package struct StatusLine: View {
 
     /// The kind of cluster on the screen. The least important item is first, so that the others stay where they are.
     private var setup: [Item] {
-        let whatIf = moment.run.isWhatIf ? [Item(" WHAT IF ", Self.fixed, .plain.bold.reversed, .setup)] : []
+        let whatIf = moment.run.isWhatIf ? [Item(" WHAT IF ", Self.fixed, .plain.bold.filled, .setup)] : []
         guard !isOwnView else { return whatIf }
         let isPaper = !clusterState.isDerived && clusterState.settings?.mode == .paper
         let modeRank = isInCourse || moment.size.columns < 80 ? 3 : 0

@@ -46,7 +46,7 @@ package struct TimelineBar: View {
         drawMarks(moment.run.chronicle.bar.marks.filter { $0.at >= first }, bands, axis, row: row, on: &canvas)
         guard let past = moment.run.past else { return }
         let here = axis.column(of: past.clusterState.now)
-        canvas.restyle(row: row, columns: here..<here + 1) { $0 = Style(.plain, isBold: true, isReversed: true) }
+        canvas.restyle(row: row, columns: here..<here + 1) { $0 = Style(.plain, isBold: true).filled }
     }
 
     /// Returns each term with its columns. The last one ends at the present.

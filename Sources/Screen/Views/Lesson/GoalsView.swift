@@ -28,8 +28,7 @@ struct GoalsView: View {
     }
 
     private func style(of task: TaskState) -> Style {
-        if task.isSolved { return Style(.green, isBold: true) }
-        return task.hasTrouble ? .fault : .plain.bold
+        task.hasTrouble && !task.isSolved ? .fault : .plain.bold
     }
 
     private func wrapped(_ text: String?, _ style: Style) -> [StyledText] {
@@ -46,7 +45,7 @@ struct GoalsView: View {
             let pieces = Glyph.wrapped(goal.text, columns: max(10, width - 5 - logWidth))
             for (index, piece) in pieces.enumerated() {
                 let text = (index > 0 ? "    " : "[\(isMet ? symbols.tick : " ")] ") + piece + " "
-                var parts: StyledText = [(text, isMet ? Style(.green) : .plain)]
+                var parts: StyledText = [(text, isMet ? .plain.bold : .plain)]
                 if index == pieces.count - 1, !log.isEmpty { parts += log + [(" ", .plain)] }
                 let length = parts.reduce(0) { $0 + Glyph.width(of: $1.text) }
                 if pieces.count > 1 || length - 1 > room {

@@ -50,7 +50,7 @@ extension LessonText {
         for place in places {
             if place.row == lines.count { lines.append([]) }
             let isRight = isAnswered && place.number == question.answer
-            let style: Style = isRight ? .plain.bold.reversed : isAnswered && question.answer != nil ? .faint : .plain
+            let style: Style = isRight ? .plain.bold.filled : isAnswered && question.answer != nil ? .faint : .plain
             let used = lines[place.row].reduce(0) { $0 + Glyph.width(of: $1.text) }
             let mark = moment.markedChoice == place.number && place.isFirst ? symbols.selection : " "
             lines[place.row].append((String(repeating: " ", count: max(0, place.column - used)) + mark, .plain))

@@ -10,7 +10,7 @@ struct AudiencePage: View {
         guard let audience = moment.audience else { return [Page.Line("opening the page …", .faint)] }
         if let error = audience.error {
             let lines = Glyph.wrapped("The page can't be opened: \(error)", columns: columns)
-            return lines.map { Page.Line($0, Style(.red, isBold: true)) } + [
+            return lines.map { Page.Line($0, .fault) } + [
                 Page.Line(""), Page.Line("close it, then press A to try again", .faint, link: .audience(.close)),
             ]
         }
@@ -44,19 +44,19 @@ struct AudiencePage: View {
     /// Returns whether phones reach this machine, and what to do if they don't.
     private func roomCheck(_ audience: AudienceStatus) -> [Page.Line] {
         if audience.wasReached {
-            return [Page.Line("\(symbols.tick) Phones reach this machine.", Style(.green, isBold: true))]
+            return [Page.Line("\(symbols.tick) Phones reach this machine.", .plain.bold)]
         }
         guard audience.isLonely else { return [Page.Line("Check the room: open it on one phone.", .faint)] }
         return [
             "No phone has reached it: networks and", "virtual machines can keep them out.",
             "Your own hotspot carries five phones as", "nodes. For votes, count hands: :hands",
-        ].map { Page.Line($0, Style(.orange)) }
+        ].map { Page.Line($0, .plain) }
     }
 
     /// Returns `lines` with a QR code to their right. Its squares are dark on a light background in every theme.
     private func beside(_ lines: [Page.Line], _ code: [String]) -> [Page.Line] {
         let style: Style =
-            moment.display.theme == .light || moment.display.background == .light ? .plain : .plain.reversed
+            moment.display.theme == .light || moment.display.background == .light ? .plain : .plain.filled
         return (0..<max(lines.count, code.count)).map { row in
             var line = row < lines.count ? lines[row] : Page.Line("")
             guard row < code.count else { return line }

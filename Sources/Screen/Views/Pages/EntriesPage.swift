@@ -39,8 +39,8 @@ struct EntriesPage: View {
             let committed = holders.filter { $0.isRunning && $0.commit >= index }
             let style =
                 clusterState.nodes.contains { moment.isAtFault(index, of: $0.id) }
-                ? Style(.red, isBold: true, isReversed: true, isUnderlined: true)
-                : Style(Ink(term), isReversed: !committed.isEmpty)
+                ? .fault.filled.underlined
+                : Style(Ink(term)).filled(if: !committed.isEmpty)
             let stored =
                 names(clusterState.isDerived ? holders : holders.filter { $0.durable >= index })
                 + (waiting.isEmpty ? "" : " (+\(waiting.count) not yet)")

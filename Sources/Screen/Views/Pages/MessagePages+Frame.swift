@@ -27,7 +27,7 @@ extension MessagePages {
             let listed = row.map { $0.map { Self.hex(Int($0), digits: 2) } ?? unknownByte }.joined(separator: " ")
             return Page.Line([
                 (Self.hex(start, digits: 4) + "  ", .faint), (Page.padded(listed, to: width * 3 + 1), .plain),
-                (row.map(Self.letter).joined(), Style(.sky)),
+                (row.map(Self.letter).joined(), .faint),
             ])
         }
         let rest = bytes.count - min(bytes.count, Self.listingRows * width)

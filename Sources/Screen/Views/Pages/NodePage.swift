@@ -19,8 +19,8 @@ struct NodePage: View {
     private func standingLines(_ node: NodeState) -> [Page.Line] {
         let card = moment.picture.cards.first { $0.id == node.id }
         var lines = card.map { [Page.Line.fact("role", $0.role.words[0], $0.style)] } ?? []
-        if let halted = node.halted { lines.append(.fact("halted", halted, Style(.red, isBold: true))) }
-        if let failure = node.failure { lines.append(.fact("failed", failure, Style(.red, isBold: true))) }
+        if let halted = node.halted { lines.append(.fact("halted", halted, .fault)) }
+        if let failure = node.failure { lines.append(.fact("failed", failure, .fault)) }
         lines.append(.fact("leader", node.leader?.description ?? "unknown"))
         lines.append(.fact("members", node.members?.description ?? "as the cluster began"))
         if let port = node.port { lines.append(.fact("listens on", "127.0.0.1:\(port)")) }
@@ -75,7 +75,7 @@ struct NodePage: View {
             lines.append(.fact("", "receiving the leader's: \(incoming.received) of \(incoming.size) bytes"))
         }
         lines.append(.fact("incarnation", "\(node.incarnation)"))
-        if node.disk != .ok { lines.append(.fact("disk", node.disk.rawValue, Style(.red, isBold: true))) }
+        if node.disk != .ok { lines.append(.fact("disk", node.disk.rawValue, .fault)) }
         return lines
     }
 
@@ -137,6 +137,6 @@ struct NodePage: View {
         return [
             .fact("name", report.name), .fact("address", report.address), .fact("version", report.version),
             .fact("database", report.database),
-        ] + (alarms.isEmpty ? [] : [.fact("alarms", alarms, Style(.red, isBold: true))])
+        ] + (alarms.isEmpty ? [] : [.fact("alarms", alarms, .fault)])
     }
 }

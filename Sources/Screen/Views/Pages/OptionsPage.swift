@@ -49,7 +49,7 @@ struct OptionsPage: View {
         Page.Line(
             [
                 (Page.padded(name, to: 19), .plain.bold),
-                (Page.padded(value, to: 14), isOn ? Style(.green, isBold: true) : Style(.orange, isBold: true)),
+                (Page.padded(value, to: 14), isOn ? .plain.bold : .faint),
                 (sentence, .plain),
             ], link: moment.setup.limits[.options] == nil ? link : nil)
     }

@@ -54,7 +54,7 @@ package enum Page: Hashable, Sendable {
             return text
         }
 
-        static func heading(_ text: String) -> Line { Line(text, Style(.sky, isBold: true)) }
+        static func heading(_ text: String) -> Line { Line(text, .plain.bold) }
 
         /// Returns a line with a name and its value.
         static func fact(_ name: String, _ value: String, _ style: Style = .plain, link: Link? = nil) -> Line {

@@ -39,7 +39,7 @@ package struct RulesPage: View {
     private func line(of rule: RuleLine, _ firing: RulesAtWork.Firing?) -> Page.Line {
         let isOff = rule.rule.map { clusterState.settings?.rulesOff.contains($0.name) == true } ?? false
         let isLit = firing.map { now - $0.at <= Self.glow } ?? false
-        let style: Style = isOff ? Style(.red, isBold: true) : isLit ? Style(.yellow, isBold: true) : .plain
+        let style: Style = isOff ? .fault : isLit ? .plain.bold : .plain
         // Whether another program keeps a rule isn't known.
         let isOn = rule.rule != nil && !clusterState.isDerived
         let mark = isOff ? "OFF " : isLit ? "\(symbols.atWork)   " : isOn ? "\(symbols.tick)   " : "    "

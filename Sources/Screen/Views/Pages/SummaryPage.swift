@@ -60,12 +60,12 @@ package struct SummaryPage: View {
             Glyph.wrapped(fact, columns: columns - 12).enumerated().map { line, text in
                 Page.Line([
                     (Page.padded(line == 0 ? subject : "", to: 12), .faint),
-                    (text, isTrouble ? Style(.red, isBold: true) : .plain.bold),
+                    (text, isTrouble ? .fault : .plain.bold),
                 ])
             }
         }
         let moral = Glyph.wrapped(SummaryPage.moral, columns: columns).map {
-            Page.Line($0, Style(.green, isBold: true))
+            Page.Line($0, .plain.bold)
         }
         let encore = moment.plan.encore.map {
             Page.Line("Encore, with n: \($0.title)", .faint, link: .lesson($0.name))

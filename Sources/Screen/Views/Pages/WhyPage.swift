@@ -32,14 +32,14 @@ package struct WhyPage: View {
         let event = indices.first.flatMap { timeline.indices.contains($0) ? timeline[$0] : nil }
         for finding in audit.findings where finding.sequence == event?.sequence {
             for text in Glyph.wrapped("\(finding)", columns: columns) {
-                lines.append(Page.Line(text, Style(.red, isBold: true)))
+                lines.append(Page.Line(text, .fault))
             }
         }
         for (step, index) in indices.enumerated() where timeline.indices.contains(index) {
             let event = timeline[index]
             guard let words = words(at: step, of: indices, explaining: line) else { continue }
             let head = (line == nil ? event.at.clockText : event.at.historyTime) + (step == 0 ? "  " : "  because ")
-            let style: Style = event.isCommand ? Style(.green, isBold: true) : step == 0 ? .plain.bold : .plain
+            let style: Style = event.isCommand || step == 0 ? .plain.bold : .plain
             let room = max(20, columns - Glyph.width(of: head))
             for (number, text) in Glyph.wrapped(words, columns: room).enumerated() {
                 let start = number == 0 ? head : String(repeating: " ", count: Glyph.width(of: head))

@@ -59,11 +59,11 @@ package struct CallList: View {
     }
 
     private func style(of operation: CallHistory.Operation) -> Style {
-        guard !isAtFault(operation) else { return .fault.reversed }
+        guard !isAtFault(operation) else { return .fault.filled }
         return switch operation.answer?.result {
-        case nil: Style(.yellow)
-        case .ok?, .value?, .keys?, .notFound?, .mismatch?: Style(.green)
-        case .unknown?: Style(.orange, isBold: true)
+        case nil: .faint
+        case .ok?, .value?, .keys?, .notFound?, .mismatch?: .plain
+        case .unknown?: .plain.bold
         case .notLeader?, .error?, .refused?: Style(.red)
         }
     }

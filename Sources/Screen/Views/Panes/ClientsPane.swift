@@ -89,14 +89,14 @@ package struct ClientsPane: View {
         }
         let unchecked = [(audit.safety.unchecked, "step", "steps"), (audit.clients.unchecked, "call", "calls")]
             .filter { $0.0 > 0 }.map { $0.0.of($0.1, $0.2) }.joined(separator: " and ")
-        if clusterState.isOnlyAsked || !audit.isJudged(.leaderCompleteness) { return (["not checked"], Style(.orange)) }
+        if clusterState.isOnlyAsked || !audit.isJudged(.leaderCompleteness) { return (["not checked"], .plain.bold) }
         guard unchecked.isEmpty else {
             let hasOldEntries = audit.safety.unchecked > 0 && !audit.isMidway && !clusterState.isForeign
             let reason = clusterState.droppedEvents > 0 ? "events were dropped" : hasOldEntries ? "old entries" : nil
             let cause = reason.map { ["\(unchecked) not checked: \($0)"] } ?? []
-            return (cause + ["\(unchecked) not checked", "not all checked"], Style(.orange))
+            return (cause + ["\(unchecked) not checked", "not all checked"], .plain.bold)
         }
-        return ([audit.isMidway ? "no loss seen" : "none lost"], Style(.green, isBold: true))
+        return ([audit.isMidway ? "no loss seen" : "none lost"], .plain.bold)
     }
 
     /// The present service and the chaos, as far as the title has room for them.

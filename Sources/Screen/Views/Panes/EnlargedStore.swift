@@ -55,7 +55,7 @@ struct EnlargedStore: View {
         let nameColumn = rest.takeLeft(nameWidth + 3)
         write(["key"] + shortNames, in: nameColumn, on: &canvas)
         if let chosen = keys.firstIndex(where: { $0 == list.chosenKey }) {
-            canvas.restyle(row: area.row + 1 + chosen, columns: nameColumn.columns.dropLast()) { $0.isReversed = true }
+            canvas.restyle(row: area.row + 1 + chosen, columns: nameColumn.columns.dropLast()) { $0 = $0.filled }
         }
         if clusterState.isOnlyAsked { return write(["not shown: the command keys lists them"], in: rest, on: &canvas) }
         // Equal values must look equal, so all columns compare theirs with the same others.
@@ -105,7 +105,7 @@ struct EnlargedStore: View {
         let isBehind = column.values?.contains { $0.isBehind } == true
         let name =
             (isBehind ? ["\(alias) stale", "\(alias) old"] : []).fitting(columns.count) ?? alias.cut(to: columns.count)
-        let style = Style(node.isRunning ? .plain : .red, isBold: true, isReversed: node.id == viewport.selected)
+        let style = Style(node.isRunning ? .plain : .red, isBold: true).filled(if: node.id == viewport.selected)
         canvas.write(name, row: row, column: columns.lowerBound, style: style)
     }
 

@@ -26,7 +26,7 @@ struct EventList: View {
                 case .important: .plain.bold
                 case .alarming: .fault
                 }
-            style.isReversed = isChoosing && isLast
+            style = style.filled(if: isChoosing && isLast)
             let limit = area.columns.upperBound - start
             let text = line.text(columns: limit, ellipsis: symbols.ellipsis)
             canvas.write(text, row: row, column: start, style: style, limit: limit, cutMark: symbols.ellipsis)

@@ -29,7 +29,7 @@ extension PictureView {
                 style: detour == nil ? usualStyle : .plain.bold)
             if let detour, pane == layout.enlarged ?? .cluster {
                 let end = place.columns.upperBound - 2
-                canvas.writeRight(" \(detour.name) ", row: place.row, before: end, style: .plain.bold.reversed)
+                canvas.writeRight(" \(detour.name) ", row: place.row, before: end, style: .plain.bold.filled)
             }
             let note = notes[pane] ?? ""
             let title: StyledText = [
@@ -58,7 +58,7 @@ extension PictureView {
         }
     }
 
-    func titleStyle(of pane: Pane) -> Style { Style(.plain, isBold: true, isReversed: pane == viewport.focus) }
+    func titleStyle(of pane: Pane) -> Style { Style(.plain, isBold: true).filled(if: pane == viewport.focus) }
 
     var keysInFrame: (keys: PaneKeys, row: Int, end: Int)? {
         guard layout.isFramed, let place = layout.panes[viewport.focus] else { return nil }

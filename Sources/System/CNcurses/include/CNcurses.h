@@ -34,8 +34,8 @@ void cn_read_interrupt(bool is_key);
 /// How many colours the terminal has; 0 for none.
 int cn_colors(void);
 
-/// Makes colour pair `pair` one of `ink` on the terminal's own background.
-void cn_define_pair(short pair, int ink);
+/// Defines a colour pair. -1 stands for the terminal's default colour.
+void cn_define_pair(short pair, int foreground, int background);
 
 /// Says that the terminal has this size now.
 void cn_resize(int rows, int columns);
