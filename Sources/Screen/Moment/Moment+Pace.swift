@@ -47,14 +47,15 @@ extension Moment {
 
     private var baseRate: Double { activity.isBetweenMoves ? 0 : activity.isTask ? setup.speed : clusterState.rate }
 
-    /// The running clock in the first line: `slow motion`, `LIVE 1×`. The automatic pace doesn't change it.
-    package var rateText: String {
+    /// Returns the running clock for the first line: `slow motion`, `LIVE 1×`. The automatic pace doesn't change it.
+    package func rateText(isShort: Bool) -> String {
         guard paceControl != .none else {
             let source = activity.isTrace ? "REPLAY" : run.isWhatIf ? "SPEED" : "LIVE"
             return "\(source) \(RateText.text(of: baseRate))×"
         }
         let isUsual = isInLesson || setup.speed == Performance.defaultPace
-        let pace = size.columns < 60 ? "slow" : isUsual ? "slow motion" : "at most \(RateText.text(of: baseRate))×"
+        let usual = isShort ? "slow" : "slow motion"
+        let pace = isUsual || isShort ? usual : "at most \(RateText.text(of: baseRate))×"
         return activity.isTrace ? "REPLAY \(pace)" : pace
     }
 

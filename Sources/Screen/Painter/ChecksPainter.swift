@@ -5,7 +5,7 @@ import RaftCore
 /// Turns a node's checks into cells, with the logs below them if there is room.
 package struct ChecksPainter {
     /// A row of text, in pieces.
-    package typealias Line = [(text: String, style: Style)]
+    package typealias Line = StyledText
 
     private let checks: Checks
     private let age: Interval

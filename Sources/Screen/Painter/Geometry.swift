@@ -36,13 +36,9 @@ package struct Rect: Hashable, Sendable {
 
     var centre: Point { Point(x: Double(column) + Double(size.columns) / 2, y: Double(2 * row + size.rows)) }
 
-    var corners: [Point] {
-        [rows.lowerBound, rows.upperBound].flatMap { row in
-            [columns.lowerBound, columns.upperBound].map { Point(x: Double($0), y: Double(2 * row)) }
-        }
-    }
-
     package func contains(row: Int, column: Int) -> Bool { rows.contains(row) && columns.contains(column) }
+
+    func contains(_ point: Point) -> Bool { contains(row: point.row, column: point.column) }
 
     /// Returns the free rows and columns between two rectangles. A number is negative where they overlap.
     func gap(to other: Rect) -> (rows: Int, columns: Int) {
@@ -95,58 +91,4 @@ struct Point: Hashable, Sendable {
     func moved(to end: Point, by share: Double) -> Point {
         Point(x: x + (end.x - x) * share, y: y + (end.y - y) * share)
     }
-}
-
-/// The way from one card to another.
-struct Path {
-    let from: Rect
-    let to: Rect
-    /// How far the middle of the way is from the straight line. A way bends to get around a wall.
-    var bend = Point(x: 0, y: 0)
-
-    var length: Double { from.centre.distance(to: to.centre) }
-
-    /// Returns the point at this share of the way from centre to centre.
-    func point(at share: Double) -> Point {
-        let straight = from.centre.moved(to: to.centre, by: share)
-        let part = 4 * share * (1 - share)
-        return Point(x: straight.x + bend.x * part, y: straight.y + bend.y * part)
-    }
-
-    /// The straight pieces that the way is drawn with.
-    var pieces: [(start: Point, end: Point)] {
-        let count = bend == Point(x: 0, y: 0) ? 1 : 8
-        return (0..<count).map { (point(at: Double($0) / Double(count)), point(at: Double($0 + 1) / Double(count))) }
-    }
-
-    /// The direction at right angles to the straight line, with length 1.
-    var across: Point {
-        let way = to.centre - from.centre
-        return Point(x: -way.y / max(1, length), y: way.x / max(1, length))
-    }
-
-    /// Returns the shares between which a label of one row and this width touches neither card.
-    func span(for width: Int) -> ClosedRange<Double> {
-        let way = to.centre - from.centre
-        func margin(of card: Rect) -> Double {
-            let sideways = Double(card.size.columns + width) / 2 / max(0.001, abs(way.x))
-            return min(0.5, sideways, Double(card.size.rows + 1) / max(0.001, abs(way.y)))
-        }
-        return margin(of: from)...1 - margin(of: to)
-    }
-
-    var direction: Direction {
-        let way = to.centre - from.centre
-        if abs(way.x) >= abs(way.y) * 1.1 { return way.x > 0 ? .right : .left }
-        return way.y > 0 ? .down : .up
-    }
-}
-
-enum Direction {
-    case left, right, up, down
-}
-
-extension ClosedRange<Double> {
-    /// Returns the number at this share of the way from the lower bound to the upper one.
-    func at(_ share: Double) -> Double { lowerBound + (upperBound - lowerBound) * share }
 }

@@ -1,7 +1,8 @@
 import Canvas
 import Picture
 
-/// Draws the latest lines of the history, each after its time. The newest one is bold.
+/// Draws the latest lines of the history, each after its time. They are grey, and the newest one is bold.
+/// A sign in the margin marks new leaders, faults and repairs.
 ///
 /// The newest lines get a third of a column. The other rows go to faults and elections first, so that these stay in sight
 /// longest, then to writes, and then to the rest. The two lines of a low window are simply the newest, unless one is a
@@ -17,8 +18,9 @@ package struct HistoryPainter {
     /// A line, or a part of a long one.
     private struct Row {
         let line: History.Line
-        /// Empty after the line's first row.
+        /// Blank after the line's first row.
         let time: String
+        let isFirst: Bool
         let text: String
         let style: Style
     }
@@ -37,7 +39,7 @@ package struct HistoryPainter {
 
     /// Returns the rows of a line in its longest wording that needs at most `limit`; none if all need more.
     private func rows(of line: History.Line, limit: Int, timeWidth: Int, style: Style) -> [Row] {
-        let width = area.size.columns - timeWidth - 3
+        let width = area.size.columns - timeWidth - " ★  ".count - 1
         let text = history.text(of: line)
         var wordings = text.width <= width ? [text] : history.wordings(of: line)
         // Once a victory has been read, its shorter wording says as much.
@@ -48,7 +50,9 @@ package struct HistoryPainter {
         let time = line.time
         let padded = String(repeating: " ", count: max(0, timeWidth - time.count)) + time
         let blank = String(repeating: " ", count: padded.count)
-        return parts.enumerated().map { Row(line: line, time: $0 == 0 ? padded : blank, text: $1, style: style) }
+        return parts.enumerated().map {
+            Row(line: line, time: $0 == 0 ? padded : blank, isFirst: $0 == 0, text: $1, style: style)
+        }
     }
 
     /// The rows from the top, and the number of lines that have no room.
@@ -66,7 +70,7 @@ package struct HistoryPainter {
         func choose(among indices: some Sequence<Int>, leaving spare: Int = 0) {
             for index in indices where chosen[index] == nil {
                 guard room > spare else { return }
-                let style = HistoryPainter.style(of: history.tone(of: lines[index]), isNewest: chosen.isEmpty)
+                let style: Style = chosen.isEmpty ? .plain.bold : .faint
                 // In a column, an older line is shown whole or not at all.
                 let limit = isColumn && !chosen.isEmpty ? height : room
                 let rows = rows(of: lines[index], limit: limit, timeWidth: timeWidth, style: style)
@@ -91,9 +95,8 @@ package struct HistoryPainter {
         let height = area.size.rows
         let timeWidth = timeWidth
         func rows(at place: Int) -> [Row] {
-            var style = HistoryPainter.style(of: history.tone(of: all[place]), isNewest: place == chosen)
-            if place >= history.lines.count, place != chosen { style = Style(.shade) }
-            style = style.filled(if: place == chosen)
+            let usual = place < history.lines.count ? Style.faint : Style(.shade)
+            let style = place == chosen ? .plain.bold.filled : usual
             return self.rows(of: all[place], limit: height, timeWidth: timeWidth, style: style)
         }
         let later = all.indices.dropFirst(chosen + 1).prefix(height).flatMap(rows)
@@ -102,12 +105,12 @@ package struct HistoryPainter {
         return Array(earlier + later.prefix(height - earlier.count))
     }
 
-    package static func style(of tone: ShownHistory.Tone, isNewest: Bool) -> Style {
+    package static func sign(of tone: ShownHistory.Tone) -> (text: String, style: Style) {
         switch tone {
-        case .plain: Style(.plain, isBold: isNewest)
-        case .step: isNewest ? .plain.bold : .faint
-        case .term(let term): Style(Ink(term), isBold: isNewest)
-        case .fault: Style(.red, isBold: isNewest)
+        case .plain, .step: (" ", .plain)
+        case .term(let term): ("★", Style(Ink(term)))
+        case .fault: ("■", Style(.red))
+        case .repair: ("□", .faint)
         }
     }
 
@@ -116,7 +119,9 @@ package struct HistoryPainter {
         let (rows, skipped) = content
         for (row, item) in zip(area.rows, rows) {
             let end = canvas.write(item.time, row: row, column: area.column + 1, style: .faint)
-            canvas.write(item.text, row: row, column: end + 1, style: item.style)
+            let sign = HistoryPainter.sign(of: item.isFirst ? history.tone(of: item.line) : .plain)
+            canvas.write(sign.text, row: row, column: end + 1, style: sign.style)
+            canvas.write(item.text, row: row, column: end + 3, style: item.style)
         }
         if isPast, let shown = rows.firstIndex(where: { $0.line == history.lines.last }) {
             canvas.write("›", row: area.row + shown, column: area.column, style: .plain.bold)

@@ -20,19 +20,26 @@ extension Painter {
         let width = area.size.columns - 2
         var lines = Glyph.wrapped(version.text, columns: width)[...]
         var end = (row: area.row, column: 0)
+        let isAlarming = picture.headline.isAlarming
+        let (main, rest): (Style, Style) = isAlarming ? (.fault, Style(.red)) : (.plain.bold, .faint)
+        var offset = 0
         for row in area.rows {
             guard var line = lines.popFirst() else { break }
             if row == area.rows.upperBound - 1 {
                 let room = width - (version.omitted > 0 ? version.remark.width + 1 : 0)
                 line = ([line] + lines).joined(separator: " ").cut(to: room)
             }
-            end = (
-                row, canvas.write(line, row: row, column: 1, style: picture.headline.isAlarming ? .fault : .plain.bold)
-            )
+            let before = line.prefix(max(0, version.emphasis.lowerBound - offset))
+            let stressed = line.prefix(max(0, version.emphasis.upperBound - offset)).dropFirst(before.count)
+            let after = line.dropFirst(before.count + stressed.count)
+            let text: StyledText = [(String(before), rest), (String(stressed), main), (String(after), rest)]
+            end = (row, 1 + text.width)
+            canvas.write(text, row: row, column: 1, limit: width)
+            offset += line.count + 1
         }
         guard version.omitted > 0 else { return }
         if end.column + version.remark.width > width { end = (end.row + 1, 0) }
         let remark = [version.remark + " (L)", version.remark].fitting(width - end.column) ?? ""
-        canvas.write(remark, row: end.row, column: end.column + 1)
+        canvas.write(remark, row: end.row, column: end.column + 1, style: .faint)
     }
 }

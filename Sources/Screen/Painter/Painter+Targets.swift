@@ -5,7 +5,7 @@ import RaftCore
 
 extension Painter {
     package enum Target: Hashable, Sendable {
-        /// A node's card or its log.
+        /// A node's tile, row or log.
         case node(NodeID)
         case link(NodeID, NodeID)
         case message(UInt64)
@@ -19,11 +19,12 @@ extension Painter {
     ///
     /// - Parameter messages: The numbers of the messages that can be chosen. The others belong to their links.
     package func target(row: Int, column: Int, messages: [UInt64] = []) -> Target? {
-        if let node = node(atRow: row) ?? node(inStripAt: row, column: column) { return .node(node) }
+        if let target = rows?.target(row: row, column: column, messages: messages) { return target }
+        if let node = node(withLogAt: row) { return .node(node) }
         guard let ring = layout.ring, layout.network.contains(row: row, column: column) else { return nil }
         let point = Point(row: row - layout.network.row, column: column - layout.network.column)
         var network = NetworkPainter(picture, ring, options)
-        if !messages.isEmpty { _ = network.paint() }
+        _ = network.paint()
         let cell = Rect(row: point.row, column: point.column, rows: 1, columns: 1)
         // A sign has only one cell, so the cells beside it count, too.
         let near = network.messagePlaces.filter { messages.contains($0.number) }
@@ -33,14 +34,16 @@ extension Painter {
     }
 
     /// Returns the node whose log is in a row.
-    package func node(atRow row: Int) -> NodeID? {
-        guard let logs = layout.inside(.logs) else { return listRows.first { $0.row == row }?.node }
-        return NodeRows(picture.cards, selected: options.selected, in: logs, height: layout.logHeight).node(at: row)
+    package func node(withLogAt row: Int) -> NodeID? {
+        guard let logs = layout.inside(.logs) else { return layout.hasLogsInRows ? rows?.rows.node(at: row) : nil }
+        let nodes = picture.cards.map { $0.id }
+        return NodeRows([nodes], selected: options.selected, in: logs, height: layout.logHeight).node(at: row)
     }
 
     private func target(at point: Point, in network: NetworkPainter) -> Target? {
-        if let card = network.cards.first(where: { $0.value.contains(row: point.row, column: point.column) }) {
-            return .node(card.key)
+        if let tile = network.tiles.first(where: { $0.value.contains(point) }) { return .node(tile.key) }
+        if let cut = network.cutPlaces.first(where: { $0.rect.contains(point) }) {
+            return .link(cut.link.one, cut.link.other)
         }
         if network.wall.covers(row: point.row, column: point.column) { return .wall }
         var nearest: (distance: Double, target: Target?) = (Painter.reach, nil)

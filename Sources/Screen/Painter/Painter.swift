@@ -18,6 +18,9 @@ package struct Painter {
         /// The seats that the cards are leaving, and the share of their way that they have covered.
         package var glide: (from: [NodeID], share: Double)?
 
+        /// The columns that the details add to the nodes' rows.
+        package var details: [NodeColumn] = []
+
         package init() {}
     }
 
@@ -28,7 +31,7 @@ package struct Painter {
     }
 
     package func paint() -> Canvas {
-        var canvas = Canvas(Size(rows: layout.area.rows.upperBound, columns: layout.size.columns))
+        var canvas = Canvas(layout.window)
         draw(on: &canvas)
         return canvas
     }
@@ -39,15 +42,21 @@ package struct Painter {
             var network = NetworkPainter(picture, ring, options)
             canvas.draw(network.paint(), row: layout.network.row, column: layout.network.column)
         }
-        if let list = layout.list { drawList(in: list, on: &canvas) }
-        if let strip = layout.strip { drawStrip(strip, on: &canvas) }
+        rows?.draw(
+            title: layout.isFramed || layout.hasRing ? "" : Pane.cluster.title,
+            stores: layout.hasLogsInRows ? stores : nil, on: &canvas)
         guard layout.enlarged == nil, let logs = layout.inside(.logs) else { return }
         if !layout.isFramed { canvas.drawRule(titled: Pane.logs.title, above: logs) }
         let held = picture.heldLogs?.logs
-        LogTablePainter(picture.logs, picture.cards, in: logs, rowHeight: layout.logHeight, options, held: held)
-            .draw(on: &canvas)
+        LogTablePainter(
+            picture.logs, picture.cards, in: logs, rowHeight: layout.logHeight, options, held: held,
+            hasCommits: !layout.nodesShowIndices
+        )
+        .draw(on: &canvas)
         stores?.draw(rowHeight: layout.logHeight, on: &canvas)
     }
+
+    var rows: RowPainter? { layout.nodeRows.map { RowPainter(picture, in: $0, layout, options) } }
 
     var stores: StorePainter? {
         layout.inside(.store).map { StorePainter(picture.logs, in: $0, isFramed: layout.isFramed) }
@@ -55,6 +64,6 @@ package struct Painter {
 
     /// Returns the width that the user's names for the nodes get, with a space; 0 if there are none.
     static func width(ofNames names: some Sequence<String>, in columns: Int) -> Int {
-        names.map { min($0.width, columns < 60 ? 2 : columns / 13) + 1 }.max() ?? 0
+        names.map { min($0.width, max(2, columns / 13)) + 1 }.max() ?? 0
     }
 }

@@ -57,6 +57,13 @@ extension String {
         return columns < 1 ? "" : kept.map { $0.text }.joined().withEllipsis
     }
 
+    var withoutTrailingSpaces: String { String(dropLast(reversed().prefix { $0 == " " }.count)) }
+
+    /// Returns the text with spaces after it, up to this width.
+    package func padded(to columns: Int) -> String {
+        self + String(repeating: " ", count: Swift.max(0, columns - width))
+    }
+
     /// Returns the text in the middle of `columns`.
     func centred(in columns: Int) -> String {
         let text = cut(to: columns)

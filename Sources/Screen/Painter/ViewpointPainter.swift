@@ -2,12 +2,14 @@ import Canvas
 import Picture
 import RaftCore
 
-/// Turns a node's view into cells: its card on the left, what it has heard on the right, and its log below.
+/// Turns a node's view into cells: its tile on the left, what it has heard on the right, and its log below.
 package struct ViewpointPainter {
     private let view: Viewpoint
+    private let sizeClass: SizeClass
     private let isASCII: Bool
 
-    package init(_ view: Viewpoint, isASCII: Bool) {
+    package init(_ view: Viewpoint, sizeClass: SizeClass, isASCII: Bool) {
+        self.sizeClass = sizeClass
         self.view = view
         self.isASCII = isASCII
     }
@@ -19,8 +21,8 @@ package struct ViewpointPainter {
         let top = rest.takeTop(sentence.count)
         for (row, line) in zip(top.rows, sentence) { canvas.write(line, row: row, column: 1, style: .plain.bold) }
         let count = max(1, view.peers.count)
-        let logHeight = rest.size.rows >= 3 * count + 6 && size.columns >= 70 ? 2 : 1
-        let doubtRows = rest.size.rows >= count + 4 ? (size.columns < 78 ? 2 : 1) : 0
+        let logHeight = rest.size.rows >= 3 * count + 6 && sizeClass >= .standard ? 2 : 1
+        let doubtRows = rest.size.rows >= count + 4 ? (sizeClass == .narrow ? 2 : 1) : 0
         drawPeers(in: rest.takeTop(max(0, rest.size.rows - 1 - logHeight - doubtRows)), on: &canvas)
         for (row, line) in zip(rest.takeTop(doubtRows).rows, Glyph.wrapped(view.doubt, columns: size.columns - 2)) {
             canvas.write(line, row: row, column: 1)
@@ -32,15 +34,12 @@ package struct ViewpointPainter {
     }
 
     private func drawPeers(in area: Rect, on canvas: inout Canvas) {
-        let hasCard = area.size.columns >= 76 && area.size.rows >= 3
-        let isLarge = area.size.columns >= 110 && area.size.rows >= 7
-        let cardSize = isLarge ? Size(rows: 4, columns: 26) : Size(rows: 3, columns: 20)
+        let hasCard = sizeClass >= .standard && area.size.rows >= TilePainter.rows
+        let cardSize = Size(rows: TilePainter.rows, columns: sizeClass.tileWidth)
         let card = Rect(row: area.row + (area.size.rows - cardSize.rows) / 2, column: 1, size: cardSize)
-        if hasCard {
-            let painter = CardPainter(card: view.card, isSelected: false, isASCII: isASCII)
-            canvas.draw(painter.paint(cardSize), row: card.row, column: card.column)
-        }
-        let column = hasCard ? card.columns.upperBound + (isLarge ? 20 : 10) : 1
+        if hasCard { TilePainter(view.card, isSelected: false, isASCII: isASCII).draw(at: card, on: &canvas) }
+        let wayWidth = sizeClass >= .wide ? 16 : 6
+        let column = hasCard ? card.columns.upperBound + wayWidth : 1
         let height = min(4, max(1, area.size.rows / max(1, view.peers.count)))
         let first = area.row + max(0, area.size.rows - height * view.peers.count + max(0, height - 2) + 1) / 2
         for (offset, peer) in view.peers.prefix(area.size.rows).enumerated() {

@@ -15,7 +15,7 @@ extension Picture {
         /// The outcome in several lengths, the longest first.
         package var words: [String] {
             switch outcome {
-            case .waiting: ["waits …"]
+            case .waiting: ["waits"]
             case .answered(let text), .redirected(let text), .failed(let text): ["→ \(text)", text]
             case .stale(let text): ["→ \(text): STALE", "STALE"]
             }

@@ -12,11 +12,11 @@ extension Picture.Role {
         case .learner: ["learner"]
         case .outsider: ["not a member", "outside"]
         case .starting: ["starting"]
-        case .paused: ["‖ paused"]
-        case .down: ["✕ down"]
-        case .halted: ["! HALTED"]
+        case .paused: ["paused"]
+        case .down: ["down"]
+        case .halted: ["HALTED"]
         case .removed: ["removed"]
-        case .unknown: ["? unknown"]
+        case .unknown: ["unknown"]
         }
     }
 
@@ -27,12 +27,11 @@ extension Picture.Role {
 extension Picture.Fact {
     package var words: [String] {
         switch self {
-        case .heard(let tally), .confirmed(let tally), .votes(let tally): return tally.words(after: subject)
-        case .asks(let tally):
-            let withMarks = tally.map {
-                $0.words(after: subject).prefix(2) + ["\(subject) \($0.marks[1])", "win? \($0.marks[1])"]
-            }
-            return (withMarks ?? []) + [subject, "win?"]
+        case .heard(let tally), .confirmed(let tally), .copies(let tally), .votes(let tally):
+            return tally.words(after: subject)
+        case .asks(let tally?):
+            return tally.marks.map { "\(subject) \($0)" } + ["win? \(tally.marks[1])", subject, "win?"]
+        case .asks(nil): return [subject, "win?"]
         case .handsOver(let target): return ["hands over to \(target)", "hands to \(target)", "to \(target)"]
         case .votedFor(let candidate): return ["voted for \(candidate)", "voted \(candidate)"]
         case .refused(let candidate): return ["refused \(candidate)"]
@@ -40,7 +39,7 @@ extension Picture.Fact {
         case .mayNotVote: return ["may not vote", "no vote"]
         case .excluded(.removed): return ["was removed", "removed"]
         case .excluded: return ["of another cluster", "foreign disk", "foreign"]
-        case .timerHeld: return ["timer held", "▱▱ held"]
+        case .timerHeld: return ["timer held"]
         case .silent(let time):
             let tenths = time.nanoseconds / 100_000_000
             return ["silent \(tenths / 10).\(tenths % 10) s", "silent \(tenths / 10) s"]
@@ -54,7 +53,7 @@ extension Picture.Fact {
 
     package var tally: Tally? {
         switch self {
-        case .heard(let tally), .confirmed(let tally), .votes(let tally), .asks(let tally?): tally
+        case .heard(let tally), .confirmed(let tally), .copies(let tally), .votes(let tally), .asks(let tally?): tally
         default: nil
         }
     }
@@ -64,6 +63,7 @@ extension Picture.Fact {
         switch self {
         case .heard: "heard"
         case .confirmed: "read"
+        case .copies: "copies"
         case .votes: "votes"
         case .asks: "can I win?"
         default: ""

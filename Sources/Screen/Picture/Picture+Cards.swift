@@ -27,8 +27,14 @@ extension Picture {
         /// `nil` if the node doesn't run.
         package var commit: LogIndex?
 
-        /// The words of ``fact``, the longest first.
-        package var factWords: [String] { fact?.words.map { names.put(into: $0) } ?? [] }
+        /// The distance of the node's log from the leader's under traffic; `nil` while it keeps up.
+        package var lag: Lag?
+
+        /// The words of ``fact``, the longest first. A tally keeps the nodes' numbers, so that its width is known.
+        package var factWords: [String] {
+            guard let fact else { return [] }
+            return fact.tally == nil ? fact.words.map { names.put(into: $0) } : fact.words
+        }
     }
 
     package enum Role: Hashable, Sendable, CaseIterable {
@@ -50,6 +56,8 @@ extension Picture {
         case heard(Tally)
         /// The voters that have confirmed a leader, for a read (thesis §6.4).
         case confirmed(Tally)
+        /// The voters that a leader knows to have its last entry, which isn't committed yet.
+        case copies(Tally)
         case handsOver(to: NodeID)
         case votes(Tally)
         /// The node asks whether it could win an election. The tally is `nil` if the answers can't be seen.
@@ -138,6 +146,7 @@ extension ClusterView {
             if let round = node.readRound, !isReadAnswered {
                 return .confirmed(shown(state.confirmations(in: round, of: node)))
             }
+            if !isUnderTraffic, let copies = copies(knownTo: node) { return .copies(copies) }
             return heard(by: node).map { .heard(shown(Tally(members(accordingTo: node), yes: $0))) }
         case .candidate: return recent.votes(of: node, in: state).map { .votes(shown($0)) }
         case .follower where node.role == .precandidate, .outsider where node.role == .precandidate:
@@ -149,6 +158,14 @@ extension ClusterView {
         case .down: return node.failure != nil ? .failed : node.isWiped ? .wiped : nil
         case .starting, .halted, .removed, .unknown: return nil
         }
+    }
+
+    /// Returns the copies of a leader's last entry; `nil` if that entry is committed, or if its copies are unknown.
+    func copies(knownTo leader: NodeState) -> Tally? {
+        guard !state.isOnlyAsked, leader.commit < leader.log.last else { return nil }
+        let copies = state.copies(of: leader.log.last, knownTo: leader)
+        // The leader's own copy counts once it is on disk, an instant after its box has appeared.
+        return copies.yes.isEmpty && leader.disk == .ok ? nil : shown(copies)
     }
 
     /// True if all reads have their answers. A follower's repeated request can still start a round after that.

@@ -83,14 +83,18 @@ package struct Picture: Sendable {
         let groups = state.groups(cuttingOff: context.plannedSide)
         names = view.names
         isPreview = context.plannedSide != nil
-        cards = state.nodes.map { view.card(of: $0) }
+        logs = view.logs
+        cards = zip(state.nodes, logs.rows).map { node, log in
+            var card = view.card(of: node)
+            if case .lag(let lag)? = log.remark, !lag.isUsual { card.lag = lag }
+            return card
+        }
         sides = groups.count > 1 ? groups.map { view.side(of: $0) } : []
         seats = Seating.seats(for: groups)
         links = view.links(within: groups)
         headline = Headline(state, recent, context)
         messages = view.messages(in: context.isFocused ? Focus(on: context.news, headline.claims) : nil)
         showsMessages = !state.isOnlyAsked
-        logs = view.logs
         clients = view.clients
         heldLogs = logs.isSteady ? nil : context.heldLogs
     }

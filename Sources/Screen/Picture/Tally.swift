@@ -1,6 +1,6 @@
 import RaftCore
 
-/// The count towards a majority, with a mark for each voter: `votes 1✓ 2✓ 3· 4✗ 5· needs 3`.
+/// The count towards a majority, with a mark for each voter: `votes n1 n2 ○┃○ ✗`.
 ///
 /// During joint consensus, the old and the new voters are counted apart, and each group needs its majority (paper §6).
 package struct Tally: Hashable, Sendable {

@@ -45,21 +45,20 @@ package enum MouseTarget: Hashable, Sendable {
 /// The body of the screen without overlays: the lesson's text, and below it the panes or a lens.
 package struct BodyView: View {
     package let moment: Moment
-    /// The part of the screen below the lesson's text.
-    package let area: Rect
+    package let layout: Layout
 
-    package init(_ moment: Moment) {
+    package init(_ moment: Moment, _ layout: Layout? = nil) {
         self.moment = moment
-        var area = Rect(row: 1, column: 0, size: moment.body)
-        _ = area.takeTop(LessonText(moment).rows + GoalsView(moment).rows)
-        self.area = area
+        self.layout = layout ?? moment.layout
     }
 
-    package var picture: PictureView { PictureView(moment: moment, room: area) }
+    /// The part of the screen below the lesson's text.
+    package var area: Rect { layout.belowText }
+    package var picture: PictureView { PictureView(moment: moment, layout: layout) }
 
     package func draw(on canvas: inout Canvas) {
-        canvas.draw(LessonText(moment).draw(Size(rows: area.row - 1, columns: area.size.columns)), row: 1, column: 0)
-        GoalsView(moment).draw(on: &canvas)
+        canvas.draw(LessonText(moment).draw(layout.text.size), row: layout.text.row, column: 0)
+        GoalsView(moment).draw(in: layout.text, on: &canvas)
         if let lens = moment.lens { return draw(lens, on: &canvas) }
         picture.draw(on: &canvas)
     }
@@ -82,7 +81,10 @@ package struct BodyView: View {
             painted = moment.timeDiagram.map {
                 TimePainter($0, size: size, selected: viewport.selected, isASCII: symbols.isASCII).paint()
             }
-        case .view: painted = moment.viewpoint.map { ViewpointPainter($0, isASCII: symbols.isASCII).paint(size) }
+        case .view:
+            painted = moment.viewpoint.map {
+                ViewpointPainter($0, sizeClass: moment.sizeClass, isASCII: symbols.isASCII).paint(size)
+            }
         case .futures:
             do { return try FuturesView(moment, in: area).draw(on: &canvas) } catch {
                 lack = "No verdict on the futures: \(error)."

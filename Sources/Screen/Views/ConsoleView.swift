@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import Moment
+import Painter
 import RaftCore
 import RaftEvents
 
@@ -8,6 +9,7 @@ import RaftEvents
 package struct ConsoleView: View {
     package let moment: Moment
     private let extent: Extent
+    private let layout: Layout
 
     /// The rows that the console shows. Those beyond its own cover the lower part of the picture.
     package enum Extent: Hashable, Sendable {
@@ -21,11 +23,12 @@ package struct ConsoleView: View {
     package init(_ moment: Moment, _ extent: Extent = .ownRows) {
         self.moment = moment
         self.extent = extent
+        layout = moment.layout
     }
 
     /// The number of rows below the title.
     private var height: Int {
-        let own = max(1, moment.consoleRows - 1)
+        let own = max(1, promptRow - layout.console.row - 1)
         switch extent {
         case .ownRows: return own
         case .lastAnswer: return max(own, min(pageHeight, lastRows(atLeast: 1).count))
@@ -34,7 +37,8 @@ package struct ConsoleView: View {
     }
 
     package var pageHeight: Int { moment.size.rows / 2 }
-    package var titleRow: Int { moment.body.rows + moment.consoleRows - height }
+    package var titleRow: Int { promptRow - 1 - height }
+    private var promptRow: Int { moment.size.rows - (layout.hasHintRow ? 2 : 1) }
     private var rowsBack: Int { if case .scrolled(let count) = extent { count } else { 0 } }
 
     /// Returns the extent after scrolling down by some rows. The first step up only makes the console higher.
@@ -46,7 +50,7 @@ package struct ConsoleView: View {
 
     /// - Parameter hint: The prompt's hint, for the title of a low console.
     package func draw(hint: StyledText, on canvas: inout Canvas) {
-        guard moment.consoleRows > 0 else { return }
+        guard moment.showsConsole else { return }
         let (columns, height, titleRow) = (moment.size.columns, height, titleRow)
         let rows = lastRows(atLeast: rowsBack + height + 1)
         let upper = rows.dropLast(max(0, min(rowsBack, rows.count - height)))
@@ -67,19 +71,19 @@ package struct ConsoleView: View {
 
     /// Returns the mark for the nodes' rows that a long answer covers.
     private func coverNote(from row: Int) -> StyledText {
-        guard row <= moment.body.rows, moment.lens == nil else { return [] }
-        let count = BodyView(moment).picture.logsHidden(from: row)
+        guard row < layout.console.row, moment.lens == nil else { return [] }
+        let count = BodyView(moment, layout).picture.logsHidden(from: row)
         return count == 0 ? [] : [("covers " + count.of("more log", "more logs") + " ", .plain)]
     }
 
     /// Draws the title with a note, and as many of the first keys as fit.
     private func drawTitle(_ note: StyledText, keys: [String], row: Int, on canvas: inout Canvas) {
         let columns = moment.size.columns
-        canvas.fill(symbols.barLine, row: row, columns: 0..<columns, style: .faint)
+        canvas.fill(symbols.barLine, row: row, columns: 0..<columns, style: Style(.shade))
         let title: StyledText =
             [(moment.isPast ? " Console (now) " : " Console ", .plain.bold)]
             + (note.isEmpty ? [] : [(" ", .plain)] + note + [(" ", .plain)])
-        canvas.write(title, row: row, column: 1, limit: columns - 1, cutMark: symbols.ellipsis)
+        canvas.write(title, row: row, column: 0, limit: columns - 1, cutMark: symbols.ellipsis)
         let room = columns - 3 - title.width
         let forms = keys.indices.map { " " + keys[...$0].reversed().joined(separator: "  ") + " " }
         canvas.writeRight(forms.last { $0.count <= room } ?? "", row: row, before: columns - 1, style: .faint)

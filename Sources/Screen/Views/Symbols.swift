@@ -8,12 +8,10 @@ package struct Symbols {
 
     package init(isASCII: Bool) { self.isASCII = isASCII }
 
-    var frame: Border { isASCII ? .ascii : .lines }
-    package var focusFrame: Border { isASCII ? .ascii : .strong }
     var separator: String { isASCII ? "|" : "│" }
     package var nextMark: String { isASCII ? ">" : "▸" }
     package var atWork: String { isASCII ? "*" : "●" }
-    package var selection: String { isASCII ? ">" : "▌" }
+    package var selection: String { isASCII ? ">" : "›" }
     package var arrow: String { isASCII ? "->" : "→" }
     package var tick: String { isASCII ? "ok" : "✓" }
     var cross: String { isASCII ? "x" : "✗" }
@@ -24,7 +22,7 @@ package struct Symbols {
     /// Returns the sign and the style of a mark on the timeline bar.
     package func sign(of mark: TimelineMarks.Kind) -> (String, Style) {
         switch mark {
-        case .fault: (isASCII ? "x" : "✕", .fault)
+        case .fault: (isASCII ? "#" : "■", Style(.red))
         case .violation: ("!", .fault.filled)
         }
     }

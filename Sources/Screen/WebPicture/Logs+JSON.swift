@@ -109,7 +109,7 @@ extension JSON {
         func json(_ line: History.Line) -> JSON {
             let ink =
                 switch history.tone(of: line) {
-                case .plain: JSON("plain")
+                case .plain, .repair: JSON("plain")
                 case .step: JSON("quiet")
                 case .term(let term): JSON(inkOf: term)
                 case .fault: JSON("red")

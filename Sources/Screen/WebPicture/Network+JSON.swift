@@ -8,8 +8,8 @@ extension JSON {
         let sides = picture.sides.map { side in
             JSON(fields: [
                 "nodes": JSON(list: side.nodes.map { JSON($0) }), "spoken": JSON(side.tally.spoken),
-                "tally": JSON(strings: side.tally.lines(isNumbered: true)),
-                "shortTally": JSON(strings: side.tally.lines(isNumbered: false)),
+                "tally": JSON(strings: side.tally.lines(isNamed: true)),
+                "shortTally": JSON(strings: side.tally.lines(isNamed: false)),
                 "verdict": JSON(side.verdict), "isStuck": JSON(side.hasMajority == false),
             ])
         }
@@ -53,11 +53,11 @@ extension JSON {
         ])
     }
 
-    /// The parts of a card's tally, which a browser puts in two lines; `nil` if the fact has none.
+    /// The parts of a card's tally; `nil` if the fact has none.
     private init?(tallyOf fact: Picture.Fact) {
         guard let tally = fact.tally else { return nil }
         self.init(fields: [
-            "subject": JSON(fact.subject), "marks": JSON(strings: tally.marks), "need": JSON(tally.need),
+            "subject": JSON(fact.subject), "marks": JSON(strings: tally.marks),
         ])
     }
 

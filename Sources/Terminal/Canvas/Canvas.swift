@@ -5,7 +5,7 @@ package struct Canvas: Hashable, Sendable {
         package var text: String
         package var style: Style
 
-        static let blank = Cell(text: " ", style: .plain)
+        package static let blank = Cell(text: " ", style: .plain)
     }
 
     package let size: Size

@@ -68,6 +68,8 @@ package struct Palette: Sendable {
         let isStrong = theme == .contrast && ink != .plain && ink != .shade
         look.isBold = isStrong || style.fill == .badge || style.fill == .faulty
         look.isReversed = (style.fill == .bright || style.fill == .deep) && style.part != .rim
+        // With eight colours, bold is another shade, which would make a fill patchy.
+        if look.isReversed, depth == .eight { look.isBold = true }
         look.isUnderlined = style.fill == .tab
         return look
     }

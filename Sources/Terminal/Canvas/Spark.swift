@@ -21,12 +21,4 @@ package enum Spark {
         return stride(from: eighths, to: 0, by: -8).map { letters[min($0, 8) - 1] }
     }
 
-    /// Returns a bar of `width` cells, of which `share` (0 to 1) is filled.
-    package static func gauge(_ share: Double, width: Int, isASCII: Bool) -> (filled: String, empty: String) {
-        let filled = Int((min(max(share, 0), 1) * Double(width)).rounded(.up))
-        return (
-            String(repeating: isASCII ? "#" : "▰", count: filled),
-            String(repeating: isASCII ? "." : "▱", count: width - filled)
-        )
-    }
 }

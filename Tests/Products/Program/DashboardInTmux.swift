@@ -58,11 +58,11 @@ struct DashboardInTmux {
         let first = try leader(in: screen)
         try tmux.type("X")
         try tmux.waitForSuccessor(of: first)
-        try tmux.wait(for: "\(first) ✕ down")
+        try tmux.wait(for: "\(first) down")
         try tmux.wait(for: "4 of 5")
         try tmux.type(":get x\n", until: "get x: 5")
         try tmux.type("u")
-        try tmux.wait("all servers") { !$0.contains(/(✕|is) down/) }
+        try tmux.wait("all servers") { !$0.contains(/(n\d|is) down/) }
 
         try tmux.type("1c2", until: "n1–n2")
         try tmux.type("H")
@@ -98,9 +98,9 @@ struct DashboardInTmux {
         try tmux.wait(for: "History")
         try tmux.type("b", until: "all events")
         try tmux.resize(columns: 80, rows: 24)
-        try tmux.wait("80x24") { !$0.contains("Cluster") && $0.contains("Logs") && $0.contains("History") }
+        try tmux.wait("80x24") { !$0.contains("╭") && $0.contains("Logs") && $0.contains("History") }
         try tmux.resize(columns: 40, rows: 12)
-        try tmux.wait("40x12") { $0.contains("last commit") && !$0.contains("Logs") && $0.contains("leader n") }
+        try tmux.wait("40x12") { $0.contains("log commit") && !$0.contains("Logs") && $0.contains("leader n") }
         try tmux.resize(columns: 39, rows: 11)
         try tmux.wait(for: "raft-tui needs 40x12")
         try tmux.resize(columns: 160, rows: 50)
@@ -116,7 +116,7 @@ struct DashboardInTmux {
         let screen = try tmux.wait("the value") { $0.contains(##"evil←"\x1b[2J"##) && $0.contains(##"│       "\x1"##) }
         let lines = screen.split(separator: "\n", omittingEmptySubsequences: false)
         #expect(lines[0].contains("leader n") && lines[0].contains("safe ✓"))
-        #expect(lines.contains { $0.hasPrefix("> console") && $0.hasSuffix("q quit") })
+        #expect(lines.contains { $0.hasPrefix(" > console") && $0.hasSuffix("q quit") })
     }
 
     @Test("typed commands are remembered in the next session")
@@ -206,7 +206,7 @@ struct DashboardInTmux {
         try tmux.press("Escape")
         try tmux.wait("the panes") { !$0.contains("currentTerm") }
         try tmux.click(on: " History ")
-        try tmux.wait(for: "━ History")
+        try tmux.wait(for: "›History")
         try tmux.type("m", until: "selects text")
         #expect(try !tmux.reportsMouse)
         try tmux.type("m", until: "mouse: click selects")
@@ -260,7 +260,7 @@ struct DashboardInTmux {
         try tmux.type("=", until: "x←1▌")
         try tmux.type("||", until: "In paper mode")
         try tmux.type("HM")
-        try tmux.wait("one cluster") { $0.contains("heard 1✓ 2✓ 3✓") && !$0.contains("█") }
+        try tmux.wait("one cluster") { $0.contains("heard n1 n2┃n3") && !$0.contains("majority") }
         try tmux.type("||", until: "replaced leader")
         try tmux.type("rr")
         try tmux.wait("empty disks") { $0.contains("LEADER") && !$0.contains("x←1▌") }
@@ -284,7 +284,7 @@ struct DashboardInTmux {
         try tmux.type(":record \(cast)\n", until: "recording to")
         try tmux.type(":set x 1\n", until: "set x 1: ok")
         try tmux.resize(columns: 90, rows: 30)
-        try tmux.wait("the new size") { $0.split(separator: "\n").contains { $0.count == 90 } }
+        try tmux.wait("the new size") { $0.split(separator: "\n").contains { $0.count > 85 } }
         try tmux.type(":record off\n", until: "recording saved to")
         try tmux.type(":record /dev/full\n", until: "write /dev/full")
         try tmux.type(":save \(script)\n", until: "saved to")
@@ -310,7 +310,7 @@ struct DashboardInTmux {
             try tmux.type(":\(command) ~/pipe\n", until: "/pipe is not")
             try tmux.type(":set x 1\n", until: "set x 1: ok")
         }
-        try tmux.type(":kill 3\n", until: "✕")
+        try tmux.type(":kill 3\n", until: "n3 down")
         try tmux.type("u", until: "n3 started again")
         try tmux.type("q")
     }

@@ -26,7 +26,7 @@ struct EtcdLessons {
         try tmux.wait(for: "leader n1")
         try tmux.type("X")
         try tmux.waitForSuccessor(of: "n1")
-        try tmux.wait(for: "n1 ✕ down")
+        try tmux.wait(for: "n1 down")
     }
 
     @Test("after a disturbance, the next step is played on a new cluster")
@@ -37,7 +37,7 @@ struct EtcdLessons {
         try tmux.type("X", until: "You changed")
         try tmux.press("PageDown")
         try tmux.wait("the next step") {
-            $0.contains("Which is committed?") && $0.contains("n2 ★ LEADER") && !$0.contains("✕ down")
+            $0.contains("Which is committed?") && $0.contains("n2 ★ LEADER") && !$0.contains(" down  ")
         }
     }
 

@@ -11,7 +11,7 @@ import Testing
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct LessonsInTmux {
     private let rowOfPicture: Regex<(Substring, Substring?)> =
-        /[╭┏┌█▀▄\u{2800}-\u{28ff}]|n\d (★ LEADER|follower|CANDIDATE|✕|‖)|► heartbeat|‖ held/
+        /[╭┏┌█▀▄\u{2800}-\u{28ff}]|n\d (★ LEADER|follower|CANDIDATE|down|paused)|─ held/
 
     /// The lesson's title and text: the rows between the first line and the picture or the panes.
     private func lesson(in screen: String) -> String {
@@ -21,7 +21,7 @@ struct LessonsInTmux {
 
     /// Whether a step waits for the presenter.
     private func waits(_ screen: String) -> Bool {
-        screen.prefix { $0 != "\n" }.contains("Page Down") || screen.contains("The end.")
+        screen.prefix { $0 != "\n" }.contains(/Page Down|n: next/) || screen.contains("The end.")
     }
 
     /// Presses Page Down once for each sentence and twice for each question. Returns when the lesson has ended.
@@ -32,7 +32,7 @@ struct LessonsInTmux {
             // A test doesn't skip a question with one key.
             if case .question = slide, screen.contains(/Test on .*, question/) {
                 try tmux.press("1")
-                screen = try tmux.wait(for: "▌1")
+                screen = try tmux.wait(for: "›1")
             }
             try tmux.press("PageDown")
             guard case .question = slide else { continue }

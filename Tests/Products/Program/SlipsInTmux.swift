@@ -65,7 +65,7 @@ struct SlipsInTmux {
         #expect(try FileManager.default.attributesOfItem(atPath: lastRun)[.posixPermissions] as? Int == 0o600)
         try tmux.shell("cd /; \(Program.path) --resume")
         try tmux.wait { screen in
-            ["│       7", "n5 ✕ down", "H heal", " paper", "> console"].allSatisfy(screen.contains)
+            ["│       7", "n5 down", "H heal", " paper", "> console"].allSatisfy(screen.contains)
         }
         try tmux.type(">", until: "> set mine 7")
     }
@@ -160,7 +160,7 @@ struct SlipsInTmux {
     func releasedRun(kind: String, saved: (version: Released, timeouts: String)) throws {
         let file = "\(saved.version.directory)/last-run-\(kind).json.gz"
         try tmux.shell("mkdir -p ~/state/raft-tui; gzip -dc '\(file)' > \(lastRun); \(Program.path) --resume")
-        try tmux.wait { screen in ["│       2", "n2 ✕ down", "> console"].allSatisfy(screen.contains) }
+        try tmux.wait { screen in ["│       2", "n2 down", "> console"].allSatisfy(screen.contains) }
         try tmux.type("o", until: saved.timeouts)
     }
 
@@ -169,7 +169,7 @@ struct SlipsInTmux {
         // The run has these faults, the oldest first: kill 2, partition 1,2,3,4 | 5, latency 3 20ms, wipe 5.
         let file = Released.tenth.directory + "/last-run-live.json.gz"
         try tmux.shell("mkdir -p ~/state/raft-tui; gzip -dc '\(file)' > \(lastRun); \(Program.path) --resume")
-        try tmux.wait { screen in ["│       2", "n2 ✕ down", "disk wiped"].allSatisfy(screen.contains) }
+        try tmux.wait { screen in ["│       2", "n2 down", "disk wiped"].allSatisfy(screen.contains) }
         // The history shows only two lines. With a frozen clock, no later event replaces them.
         try tmux.type(":freeze\n", until: "FROZEN")
         try tmux.type(":undo\n", until: "n5 got its disk back")
@@ -192,7 +192,7 @@ struct SlipsInTmux {
         try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path) course")
         try tmux.wait { screen in ["✓ task first-write", "✓ commit"].allSatisfy(screen.contains) }
         try tmux.press("Tab", "Up", "Up", "Up", "Up", "Up", "Up", "Up", "Enter", until: "kill n4 and n5")
-        try tmux.press("Enter", until: "n5 ✕")
+        try tmux.press("Enter", until: "n5 down")
         try tmux.type(":kill 4\n=", until: "Solved!")
     }
 
@@ -240,7 +240,7 @@ struct SlipsInTmux {
         try startAndWrite("")
         try tmux.type("q", until: "To continue where you were")
         try tmux.shell("clear; \(Program.path) --speed 1", until: "★ leader")
-        try tmux.type(":kill 1\n", until: "n1 ✕ down")
+        try tmux.type(":kill 1\n", until: "n1 down")
         try tmux.type(":set b 1 via 1\n", until: "set b 1 at n1")
         try tmux.type("q", until: "this run wrote nothing")
     }
@@ -248,7 +248,7 @@ struct SlipsInTmux {
     @Test("a script that is saved after --resume has the loss on each link")
     func lossAfterResume() throws {
         try startAndWrite("")
-        try tmux.type(":loss 1-2 1%\n:loss 1-3 1%\n:kill 5\n", until: "n5 ✕ down")
+        try tmux.type(":loss 1-2 1%\n:loss 1-3 1%\n:kill 5\n", until: "n5 down")
         try tmux.type("q", until: "To continue where you were")
         try tmux.shell("clear; \(Program.path) --resume", until: "your cluster is back")
         try tmux.type(":save ~/resumed.raft\n", until: "saved")

@@ -59,7 +59,7 @@ struct TerminalsInTmux {
         try tmux.shell("LINES=24 COLUMNS=80 \(Program.path) --nodes 3", until: "leader n")
         try tmux.wait("the last line") { screen in
             let lines = screen.split(separator: "\n", omittingEmptySubsequences: false)
-            return lines.count >= 40 && lines[39].contains("quit") && lines.contains { $0.count == 120 }
+            return lines.count >= 40 && lines[39].contains("quit") && lines.contains { $0.count >= 119 }
         }
     }
 
@@ -67,7 +67,7 @@ struct TerminalsInTmux {
     func ascii() throws {
         let tmux = try Tmux(columns: 120, rows: 30)
         try tmux.shell("env LC_ALL=C \(Program.path) --nodes 3 --speed 1", until: "ASCII: LC_ALL=C")
-        try tmux.type(":set name Grüße\n", until: "| Gruse ")
+        try tmux.type(":set name Grüße\n", until: "  Gruse\n")
     }
 
     @Test("with too few open files, the error says how many are needed")

@@ -29,12 +29,12 @@ struct WatchInTmux {
         nodes.kill(leader)
         try tmux.waitForSuccessor(of: "n\(leader)")
         // The end of the old leader's events can arrive after those of the election.
-        try tmux.wait("the killed node") { $0.contains("✕ down") }
+        try tmux.wait("the killed node") { $0.contains(" down  ") }
         try tmux.type(":get x")
         try tmux.press("Enter", until: ": 17.")
         try nodes.start(leader)
         try nodes.wait { !$0.contains("down") }
-        try tmux.wait("the node again") { !$0.contains("✕ down") }
+        try tmux.wait("the node again") { !$0.contains(" down  ") }
         try tmux.press("Space", until: "can't be stopped")
         try tmux.press("q")
         try tmux.waitForPrompt()
@@ -65,9 +65,9 @@ struct WatchInTmux {
         try others.shell(
             "python3 -c \"import urllib.request; open = \(streams); input('FULL'.lower())\"", until: "full")
         try tmux.shell("\(Program.path) watch \(nodes.addresses)", until: "streams are in use")
-        try tmux.wait("an unseen node") { $0.contains("? unknown") && !$0.contains("✕ down") }
+        try tmux.wait("an unseen node") { $0.contains(" unknown  ") && !$0.contains(" down  ") }
         try others.press("Enter")
-        try tmux.wait("all nodes") { !$0.contains("? unknown") && !$0.contains("✕ down") && $0.contains("LEADER") }
+        try tmux.wait("all nodes") { !$0.contains(" unknown  ") && !$0.contains(" down  ") && $0.contains("LEADER") }
     }
 }
 

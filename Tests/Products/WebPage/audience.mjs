@@ -31,7 +31,7 @@ await test('a phone shows the tally of copies beside a new entry with a long key
   await tab.sees(/Nothing can commit/)
   room.command('set user:42 alice')
   const [row] = await tab.until("document.querySelector('.logs').textContent.match(/user:42←alice.*/)")
-  assert.match(row, /[✓·]{5}/)
+  assert.match(row, /(n\d |○ ){2}(n\d|○)┃|[●○]{3}┃/)
 })
 
 room.close()

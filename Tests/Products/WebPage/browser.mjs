@@ -37,10 +37,10 @@ await on(laptop, '', 'keys write, kill the leader and go back in time, and a scr
   await tab.sees(/^the past$/m)
   const names = async () => (await tab.call('Accessibility.getFullAXTree')).nodes.filter(node => !node.ignored).map(node => node.name?.value ?? '')
   const heard = await names()
-  for (const text of [`${leader} ✕ down`, `The leader ${leader} was killed.`, 'Now: ', 'x←17 term 1']) assert(heard.some(name => name.startsWith(text)), text)
+  for (const text of [`${leader} down`, `The leader ${leader} was killed.`, 'Now: ', 'x←17 term 1']) assert(heard.some(name => name.startsWith(text)), text)
   await tab.press('b')
   await tab.until("$('spoken').textContent.includes('PAST')")
-  assert((await names()).some(name => name.startsWith('node term last commit')))
+  assert((await names()).some(name => name.includes('term log commit')))
 })
 
 await on(laptop, '#v1', 'in the past, * points at a message, and the death of the leader loses the write', async tab => {
@@ -89,12 +89,12 @@ await on(laptop, '', 'a mouse alone begins, writes, kills, revives, partitions, 
   await tab.tapButton('Read x')
   await tab.sees(/answered get x.*: 1/)
   await tab.tapButton('Kill the leader')
-  await tab.sees(/✕ down/)
+  await tab.sees(/n\d down/)
   await tab.tapButton('Revive')
   await tab.until("!document.querySelector('.node.faulty')")
   await tab.tapButton('Partition')
   await tab.tapButton('Cut the network')
-  await tab.sees(/no majority\s+(\d?[✓·] ?){5} ?needs 3/)
+  await tab.sees(/no majority\s+(n\d |●){2}○┃○ ?○/)
   await tab.tapButton('Heal')
   await tab.until("!document.querySelector('.wall')")
   await tab.tapButton('Freeze')
@@ -106,7 +106,7 @@ await on(laptop, '', 'a mouse alone begins, writes, kills, revives, partitions, 
   }
   await tab.until("controls.ruler.place === 0 && !document.querySelector('.box')")
   await tab.tapButton('Now')
-  for (const [view, pattern] of [['Diagram', /★ leads term/], ['One node', /believes that|knows of no/], ['Checks', /§5/], ['Details', /node +term last commit/]]) {
+  for (const [view, pattern] of [['Diagram', /★ leads term/], ['One node', /believes that|knows of no/], ['Checks', /§5/], ['Details', /term +log commit/]]) {
     await tab.tapButton(view)
     await tab.sees(pattern)
   }
@@ -260,7 +260,7 @@ await on(laptop, '#v1', 'a keyboard alone reaches a node, its actions and the me
   await tab.press('Tab', 'Tab', 'Enter')
   await tab.until("document.activeElement.textContent === 'Kill'")
   await tab.press('Enter')
-  await tab.sees(/n2 ✕ down/)
+  await tab.sees(/n2 down/)
   await tab.press('b')
   await tab.until('showsCells()')
   await tab.press('Escape')
@@ -348,12 +348,12 @@ await on(phone, '#v1', 'long keys look different, a lock has one holder, and the
 await on(laptop, '#v1', 'L makes a link that repeats the commands', async tab => {
   await tab.sees(/★ LEADER/)
   await tab.press(' ', '4', 'x')
-  await tab.sees(/n4 ✕ down/)
+  await tab.sees(/n4 down/)
   await tab.press('L')
   await tab.call('Page.navigate', { url: await tab.until("$('share').open && $('link').value") })
   await tab.until("$('note').open && $('noteScript').textContent.includes('kill 4')")
   await tab.press('Tab', 'Tab', 'Enter')
-  await tab.sees(/your commands were repeated[^]*n4 ✕ down/)
+  await tab.sees(/your commands were repeated[^]*n4 down/)
 })
 
 await on(phone, '#v1', 'fingers kill a node, cut and heal a link, and reach every key', async tab => {
@@ -369,7 +369,7 @@ await on(phone, '#v1', 'fingers kill a node, cut and heal a link, and reach ever
   await tab.tapButton('n4')
   await tab.until("!$('actions').hidden")
   await tab.tapButton('Kill')
-  await tab.sees(/n4 ✕ down/)
+  await tab.sees(/n4 down/)
   await tab.tapButton('More')
   await tab.tapButton('!')
   await tab.sees(/Rules/)
@@ -426,7 +426,7 @@ for (const [task, lines] of Object.entries(solutions)) {
     await tab.until("$('verdict').textContent.startsWith('Not passed')")
     await tab.tapButton('Go to the nodes')
     await tab.tapButton('Kill n1')
-    await tab.sees(/n1 ✕ down/)
+    await tab.sees(/n1 down/)
     await tab.tapButton('Undo')
     // Undo plays the script again, and until then there are no nodes for the menus.
     await tab.sees(/n1 follower/)
@@ -478,7 +478,7 @@ await on(laptop, execFileSync(process.argv[2], ['link', 'two-down', '--variant',
     await tab.evaluate("$('showHint').click(), $('showHint').click(), $('workText').focus(), $('workText').select()")
     await tab.until("$('hints').textContent.includes('Start an election')")
     await tab.call('Input.insertText', { text: 'kill 2' })
-    await tab.sees(/n2 ✕ down/)
+    await tab.sees(/n2 down/)
     const link = await tab.evaluate("engine.ask('workLink')")
     await tab.evaluate(`localStorage.clear(), visit(${JSON.stringify(link)})`)
     await tab.until("state.work === 'kill 2'")
@@ -517,7 +517,7 @@ await on(laptop, '#v1&task=no-answer', "a tab shows another tab's script, and un
   await tab.sees(/0 of 3 goals/)
   await tab.evaluate("localStorage.setItem(kept.key, 'kill 2')")
   await tab.press('t')
-  await tab.sees(/n2 ✕ down/)
+  await tab.sees(/n2 down/)
   assert.equal(await tab.evaluate('kept.read()'), 'kill 2')
   await tab.press(...':reset', 'Enter')
   await tab.until("kept.read().includes('latency')")
@@ -564,7 +564,7 @@ await on(phone, '#v1', 'Back closes a dialog, and an edited script stays', async
   await tab.until("!$('share').open")
   await tab.press('L')
   await tab.tapButton('Play')
-  await tab.sees(/n2 ✕ down/)
+  await tab.sees(/n2 down/)
 })
 
 await on(phone, '#v1', 'the letters get their size back when the keyboard has gone', async tab => {

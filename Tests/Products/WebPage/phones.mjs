@@ -16,7 +16,7 @@ const status = (tab, path) => tab.evaluate(`fetch('${path}', { method: 'POST', b
 
 /** Returns the only leader on the wall, and its term. It must not be this one. */
 async function leader(other = 0) {
-  const [, number, term] = await room.sees(new RegExp(`★ leader n(?!${other})(\\d)[^│]*│ term (\\d+)`))
+  const [, number, term] = await room.sees(new RegExp(`★ leader n(?!${other})(\\d) +term (\\d+)`))
   await role(tabs[number - 1], /LEADER/)
   return { number, term, tab: tabs[number - 1] }
 }
@@ -70,7 +70,7 @@ await test('a reloaded page, a revived node and another phone in a seat have the
   tabs[2] = spare
   for (const tab of tabs) await Promise.all([role(tab, /follows|LEADER/), hasLog(tab)])
   room.command('get x')
-  await room.sees(/safe ✓ linearizable ✓[^]*get x was answered: <i>1/)
+  await room.sees(/safe ✓ +linearizable ✓[^]*get x was answered: <i>1/)
 })
 
 await test("the lecturer's phone gets notes and Page Down after its code is typed, and others get neither", async () => {

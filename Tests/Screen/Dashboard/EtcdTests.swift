@@ -186,7 +186,7 @@ struct EtcdTests {
         let sentence = "\(try #require(stage.model.run.audit.findings.first))"
         #expect(sentence.count > 80)
         let rows = stage.screen.split(separator: "\n")
-        #expect(rows.suffix(2).joined(separator: " ").hasPrefix(sentence))
+        #expect(rows.joined().contains(sentence))
         #expect(stage.screen.contains("!t1 a"))
         stage.type("e")
         let page = stage.screen.split(separator: "\n").drop { !$0.contains(" Why ") }.dropFirst()

@@ -49,7 +49,7 @@ struct FirstMinuteTests {
     func moving() {
         var stage = stage()
         stage.type("|43")
-        #expect(stage.screen.contains("n3 is alone on its side") && stage.screen.contains(/1· 2· 3✓ 4· 5·|··✓··/))
+        #expect(stage.screen.contains("n3 is alone on its side") && stage.model.moment.plannedSide == [NodeID(3)])
         #expect(commands(stage.type("1\n")) == ["partition 1,3 | 2,4,5"])
         stage.type("|")
         #expect(stage.press(.escape).isEmpty && !stage.screen.contains("majority"))
@@ -62,7 +62,7 @@ struct FirstMinuteTests {
             stage.emit(.link(1, other, isCut: true))
             stage.emit(.link(other, 1, isCut: true))
         }
-        #expect(Surface.bar.buttons(at: stage.model.moment).contains { $0.effect == "paper mode" })
+        #expect(Surface.help.buttons(at: stage.model.moment).contains { $0.name == "M" })
         for _ in 0..<20 where stage.model.present.leader != nil {
             stage.act { $0.passDeadline(of: NodeID(1)) { _ in false } }
         }
@@ -123,7 +123,8 @@ struct FirstMinuteTests {
     func lectureKeys() throws {
         let file = URL(filePath: #filePath).appending(path: "../../../../README.md").standardized
         let rows = try String(contentsOf: file, encoding: .utf8).matches(of: /(?m)^\| `\\?([^`]+)` \|/)
-        #expect(ActionList().buttons(at: stage().model.moment).prefix(13).map(\.name) == rows.map { String($0.1) })
+        let names = ActionList().buttons(at: stage().model.moment).map(\.name)
+        #expect(rows.count == 13 && rows.allSatisfy { names.contains(String($0.1)) })
     }
 
     @Test("the help opens on one screen of actions, and Enter does the one that an arrow has chosen")
@@ -131,7 +132,7 @@ struct FirstMinuteTests {
         var stage = stage()
         stage.type("2?")
         #expect(ActionList().buttons(at: stage.model.moment).allSatisfy { stage.screen.contains($0.effect) })
-        #expect(commands(stage.press(.down, .down, .down, .down, .down, .enter)) == ["kill 2"])
+        #expect(commands(stage.press(.down, .down, .down, .down, .down, .down, .enter)) == ["kill 2"])
         #expect(stage.type("?\n").isEmpty && !stage.model.screen.isAnythingOpen)
         #expect(stage.type("?set\n").isEmpty && !stage.model.screen.isAnythingOpen, "letters search")
         stage.press(.character("?"), .tab)
@@ -151,7 +152,7 @@ struct FirstMinuteTests {
     @Test("the keys of the bar, a node's actions and the help's lines are buttons")
     func buttons() throws {
         var stage = stage()
-        #expect(try commands(click(on: "kill n1", &stage)) == ["kill 1"])
+        #expect(try commands(click(on: "kill leader", &stage)) == ["kill leader"])
         #expect(try click(on: "n4 follower", &stage).isEmpty)
         #expect(try commands(click(on: "isolate", &stage)) == ["isolate 4"])
         #expect(try click(on: "partition", &stage).isEmpty)

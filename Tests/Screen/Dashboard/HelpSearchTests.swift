@@ -22,7 +22,7 @@ struct HelpSearchTests {
         #expect(user.commands == ["undo"])
     }
 
-    @Test("the first page has the keys for a link and for the panes", arguments: ["Cut the link", "Tab next pane, +"])
+    @Test("the first page has the keys for a link and for the panes", arguments: ["Cut one link", "Choose a pane; +"])
     func firstPage(text: String) {
         var user = TerminalUser()
         user.type("?")
@@ -33,6 +33,6 @@ struct HelpSearchTests {
     func longName() {
         var user = TerminalUser()
         user.send("\u{1b}[D?")
-        #expect(user.stage.screen.contains("Shift-Left  Go back"))
+        #expect(user.stage.screen.contains(/\( +Go back by a step/))
     }
 }

@@ -72,11 +72,11 @@ struct HelpTests {
         var stage = Stage(3, rows: 24, columns: 80)
         stage.press(.character("?"), .tab)
         let count = HelpOverlay().rows(at: stage.model.moment).count
-        #expect(stage.screen.contains("1 to 18 of \(count)"))
-        let pages = count / 18
+        #expect(stage.screen.contains("1 to 19 of \(count)"))
+        let pages = count / 19
         for _ in 0..<pages + 3 { stage.press(.pageDown) }
-        #expect(stage.screen.contains("\(count - 17) to \(count) of \(count)"))
+        #expect(stage.screen.contains("\(count - 18) to \(count) of \(count)"))
         stage.press(.up)
-        #expect(stage.screen.contains("\(count - 18) to \(count - 1) of \(count)"))
+        #expect(stage.screen.contains("\(count - 19) to \(count - 1) of \(count)"))
     }
 }

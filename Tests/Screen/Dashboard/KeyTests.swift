@@ -82,7 +82,7 @@ struct KeyTests {
     func violation() {
         var stage = Stage(3, rows: 40, columns: 120)
         stage.act { $0.elect(NodeID(1)) }
-        #expect(stage.screen.contains("safe ✓ linearizable ✓"))
+        #expect(stage.screen.contains("safe ✓  linearizable ✓"))
         stage.emit(.called(ClientCall(client: "c1", call: 1, request: .get(key: [0x78], .readindex))))
         stage.emit(.returned(ClientReturn(client: "c1", call: 1, result: .value([0x31]))))
         #expect(stage.effects == [.perform(.freeze)])

@@ -52,20 +52,21 @@ struct LessonScreenTests {
             defer { asked = played.model }
             if played.model.moment.isAsking { #expect(played.model.moment.headline.claims.isEmpty) }
             guard case .question(let question, isAnswered: true) = slide, let asked else { continue }
-            #expect(BodyView(asked.moment).picture.area == BodyView(played.model.moment).picture.area)
-            let before = Self.lines(of: asked)
-            let after = Self.lines(of: played.model)
-            for text in question.lines.map({ String($0.prefix(12)) })
-                + played.model.moment.picture.cards.map({ "\($0.id) \($0.role.words[0])" })
-            {
-                #expect(Self.place(of: text, in: before) == Self.place(of: text, in: after), "\(text)")
+            #expect(asked.moment.layout.panes == played.model.moment.layout.panes)
+            let choices = question.lines.map { String($0.prefix(12)) }
+            let nodes = played.model.moment.picture.cards.map { "\($0.id) \($0.role.words[0])" }
+            for (texts, firstRow) in [(choices, 2), (nodes, asked.moment.layout.headline.rows.upperBound)] {
+                let before = Self.lines(of: asked, from: firstRow)
+                let after = Self.lines(of: played.model, from: firstRow)
+                for text in texts {
+                    #expect(Self.place(of: text, in: before) == Self.place(of: text, in: after), "\(text)")
+                }
             }
         }
     }
 
-    /// Returns the screen's rows below the lesson's title.
-    private static func lines(of model: Model) -> [String] {
-        model.view().text.split(separator: "\n", omittingEmptySubsequences: false).dropFirst(2).map(String.init)
+    private static func lines(of model: Model, from row: Int) -> [String] {
+        model.view().text.split(separator: "\n", omittingEmptySubsequences: false).dropFirst(row).map(String.init)
     }
 
     private static func place(of text: String, in lines: [String]) -> [Int] {
@@ -80,15 +81,12 @@ struct LessonScreenTests {
         let canvas = model.view()
         let (screen, picture) = (canvas.text, model.moment.picture)
         let drawn = screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst(
-            1 + LessonText(model.moment).rows
+            1 + model.moment.layout.text.size.rows
         )
         .joined(separator: "\n")
         // Each item is drawn in one of its forms.
         var needed = picture.cards.map { card in card.role.words.map { "\(card.id) \($0)" } }
-        if model.run.viewport.showsClients, model.moment.isNarrow {
-            // Above the chart, a narrow card has room for four letters of its role.
-            needed = picture.cards.map { ["\($0.id) \($0.role.words[0].drop { !$0.isLetter }.prefix(4))"] }
-        }
+
         let words = slide.text.split { !$0.isLetter && !$0.isNumber }
         // A value that doesn't exist yet is announced by the sentence, and can't be drawn.
         let entries = picture.logs.rows.flatMap(\.cells).compactMap {
@@ -111,8 +109,10 @@ struct LessonScreenTests {
         if !slide.text.contains("Next"), !slide.text.hasPrefix("Suppose") {
             needed += words.filter { $0.count == 2 && $0.first == "n" && $0.last?.isNumber == true }.map { ["\($0) "] }
         }
-        for sign: Character in ["★", "✕", "►"] where slide.text.contains(sign) { needed.append([String(sign)]) }
-        for message in picture.messages where message.progress == .held {
+        for sign: Character in ["★", "×", "►"] where slide.text.contains(sign) { needed.append([String(sign)]) }
+        // A row that has no room for all arrivals counts the others.
+        let isCounted = !model.moment.layout.hasRing && drawn.contains(/\s\+\d\n/)
+        for message in picture.messages where message.progress == .held && !isCounted {
             if case .words(let forms) = message.content { needed.append(forms) }
         }
         let text = LessonText(model.moment).lines(columns: model.setup.size.columns - 2).map { $0.map(\.text).joined() }

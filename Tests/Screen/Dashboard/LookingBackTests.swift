@@ -1,11 +1,13 @@
-import Effort
-import TestSupport
 import Canvas
 import ClusterControl
+import Effort
 import KeyValue
+import Painter
 import RaftCore
 import RaftEvents
+import TestSupport
 import Testing
+import Views
 
 @testable import Dashboard
 @testable import Moment
@@ -185,14 +187,15 @@ struct LookingBackTests {
     @Test("the timeline bar shows terms and faults, and the moment that is shown")
     func timelineBar() {
         var stage = Stage.scene(rows: 24, columns: 80)
-        func row() -> String { String(stage.screen.split(separator: "\n", omittingEmptySubsequences: false)[20]) }
-        #expect(row().contains("✕"))
+        let place = stage.model.moment.layout.strip.row
+        func row() -> String { String(stage.screen.split(separator: "\n", omittingEmptySubsequences: false)[place]) }
+        #expect(row().contains("■"))
         #expect(row().contains(" term 1 "))
         let whole = row()
         stage.press(.left)
         #expect(row() == whole, "only the style of one cell differs")
         let canvas = stage.model.view()
-        #expect(canvas.row(20).count { $0.style.isFilled } == 1)
+        #expect(canvas.row(place).count { $0.style.isFilled } == 1)
     }
 
     @Test("the timeline bar shows an election after many writes")

@@ -41,7 +41,7 @@ struct MouseTests {
     @Test("a click on a node selects it, and a second one opens its page", arguments: [(24, 80), (40, 120), (60, 200)])
     func nodes(rows: Int, columns: Int) throws {
         var stage = Stage.scene(rows: rows, columns: columns)
-        for (text, node) in [("n2 follower", 2), ("n3 ★ LEADER", 3), ("n5 ✕ down", 5), ("n4 follower", 4)] {
+        for (text, node) in [("n2 follower", 2), ("n3 ★ LEADER", 3), ("n5 down", 5), ("n4 follower", 4)] {
             #expect(try click(text, &stage) == [])
             #expect(stage.model.run.viewport.selected == NodeID(node))
         }
@@ -61,14 +61,14 @@ struct MouseTests {
         let row = try #require(stage.model.screen.footer.history.timelineRow)
         stage.press(.mouse(Mouse(.press, row: row, column: 119)))
         #expect(stage.model.run.past == nil, "the end of the timeline bar is now")
-        stage.press(.mouse(Mouse(.press, row: row, column: 0)))
+        stage.press(.mouse(Mouse(.press, row: row, column: 1)))
         let first = try #require(stage.model.run.past)
         #expect(first.index <= past.index)
         let name = try position(of: "term 1", in: stage, below: row - 1)
         stage.press(.mouse(Mouse(.press, row: row, column: name.column)))
         #expect(stage.model.run.clusterState.leader?.term == Term(1))
         // The mark of the shown moment is never to the right of the click.
-        for column in stride(from: 0, to: 119, by: 7) {
+        for column in stride(from: 1, to: 119, by: 7) {
             stage.press(.mouse(Mouse(.press, row: row, column: column)))
             let canvas = stage.model.view()
             let marked = (0..<120).filter { canvas[row, $0].style.isFilled }
@@ -80,20 +80,20 @@ struct MouseTests {
     func smallTerminal() throws {
         var stage = Stage.scene(rows: 24, columns: 70)
         stage.type("D")
-        #expect(stage.model.screen.footer.history.timelineRow == 22)
-        stage.press(.mouse(Mouse(.press, row: 22, column: 2)))
+        #expect(stage.model.screen.footer.history.timelineRow == 21)
+        stage.press(.mouse(Mouse(.press, row: 21, column: 2)))
         #expect(stage.model.run.past != nil)
         stage.press(.end)
         stage.type("T")
         #expect(stage.model.screen.footer.history.timelineRow == nil)
-        stage.press(.mouse(Mouse(.press, row: 22, column: 2)))
+        stage.press(.mouse(Mouse(.press, row: 21, column: 2)))
         #expect(stage.model.run.past == nil)
     }
 
     @Test("in the picture, a click on a card or a log selects its node", arguments: [(24, 80), (40, 120), (12, 40)])
     func picture(rows: Int, columns: Int) throws {
         var stage = View.picture.stage(rows: rows, columns: columns)
-        for (text, node) in [("n4 follower", 4), ("n5 ✕", 5)] {
+        for (text, node) in [("n4 follower", 4), ("n5 down", 5)] {
             let lines = stage.screen.split(separator: "\n", omittingEmptySubsequences: false)
             let row = try #require(lines.lastIndex { $0.contains(text) })
             let start = try #require(lines[row].firstRange(of: text)).lowerBound
@@ -128,7 +128,7 @@ struct MouseTests {
         var stage = Stage.scene(rows: 24, columns: 80)
         stage.type("o")
         #expect(try click("checkquorum", &stage) == [])
-        #expect(stage.screen.contains("▌checkquorum"))
+        #expect(stage.screen.contains("›checkquorum"))
         #expect(try click("checkquorum", &stage) == [.perform(.option(.checkQuorum(false)))])
         stage.press(.escape)
         stage.type("s")
@@ -140,7 +140,7 @@ struct MouseTests {
         for _ in 0..<20 { stage.press(.down) }
         let rule = try #require(RuleLine.allCases.first { $0.rule == .majorityElects }).sentence
         _ = try click(rule, &stage)
-        #expect(stage.screen.contains("▌●   \(rule)"))
+        #expect(stage.screen.contains("›●   \(rule)"))
     }
 
     @Test("the wheel scrolls the pane under the pointer")
@@ -167,7 +167,7 @@ struct MouseTests {
         stage.press(.escape)
         stage.type("o")
         try turn(.wheelDown, over: "checkquorum", &stage)
-        #expect(stage.screen.contains("▌lease"))
+        #expect(stage.screen.contains("›lease"))
         stage.press(.escape)
         stage.type("s")
         try turn(.wheelUp, over: Lesson.all[1].name, &stage)
@@ -178,7 +178,7 @@ struct MouseTests {
     func typing() throws {
         var stage = Stage.scene(rows: 24, columns: 80)
         stage.type(":kill 1")
-        #expect(try click("n5 ✕ down", &stage) == [])
+        #expect(try click("n5 down", &stage) == [])
         #expect(stage.model.run.viewport.selected == NodeID(1))
         #expect(stage.screen.contains(":kill 1"))
         stage.press(.escape)

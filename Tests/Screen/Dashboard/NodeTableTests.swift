@@ -15,7 +15,7 @@ struct NodeTableTests {
             let log = [TermRun(term: Term(1), count: 12_345_678)]
             let started = NodeStarted(incarnation: .first, vote: nil, log: log)
             stage.emit(.node(NodeID(2), Term(1), .started(started)))
-            #expect(stage.screen.contains("follower     1 12345678      0       0 12345678"))
+            #expect(stage.screen.contains(/follower +1 +12345678 +0 +0 +12345678/))
         }
     }
 }

@@ -205,9 +205,9 @@ struct PaceTests {
         film.type(":set x 1\n", andWait: 1)
         #expect(
             film.model.moment.picture.clients.map { "\($0.node?.description ?? "") \($0.words[0])" } == [
-                "n\(node) waits …"
+                "n\(node) waits"
             ])
-        #expect(film.screen.contains("waits …"), "\(film.screen)")
+        #expect(film.screen.contains("waits"), "\(film.screen)")
         film.wait { $0.model.moment.picture.clients.first?.outcome == .answered("ok") }
         #expect(film.model.present.leader.map { $0.commit == $0.log.last } == true)
         film.type("", andWait: 12)

@@ -35,7 +35,7 @@ struct PageTests {
         var stage = stage()
         stage.type("3\n")
         for _ in 0..<40 { stage.press(.up) }
-        while !stage.screen.contains("▌n1") { stage.press(.down) }
+        while !stage.screen.contains("›n1") { stage.press(.down) }
         stage.press(.enter)
         #expect(stage.page == .node(NodeID(1)))
         stage.press(.escape)
@@ -211,7 +211,7 @@ struct PageTests {
         stage.emit(.printed(PrintedLine("--- FAIL: TestX")))
         stage.type("e")
         #expect(stage.page != nil && !stage.screen.contains("  the test prints"))
-        #expect(stage.screen.split(separator: "\n").contains { $0.contains("▌") && $0.contains("cut n1 n2") })
+        #expect(stage.screen.split(separator: "\n").contains { $0.contains("›") && $0.contains("cut n1 n2") })
     }
 
     @Test("on a wide screen a page is narrower, and the arrows follow its lines as they are wrapped")
@@ -221,7 +221,7 @@ struct PageTests {
         stage.emit(.command(CommandDone(remark: text)))
         stage.type("e")
         stage.press(.down, .down, .down)
-        let line = stage.screen.split(separator: "\n").first { $0.contains("▌") && $0.contains("word40") }
+        let line = stage.screen.split(separator: "\n").first { $0.contains("›") && $0.contains("word40") }
         #expect(line != nil, "\(stage.screen)")
     }
 
@@ -235,7 +235,7 @@ struct PageTests {
         #expect(lines.contains { $0.contains("●   \(rule)") }, "it was just at work")
         stage.act { $0.now = $0.now + .milliseconds(100) }
         #expect(stage.screen.contains("✓   \(rule)"))
-        for _ in 0..<60 where !stage.screen.contains("▌✓   \(rule)") { stage.press(.down) }
+        for _ in 0..<60 where !stage.screen.contains("›✓   \(rule)") { stage.press(.down) }
         #expect(stage.type("x") == [.perform(.rule(.voteOncePerTerm, isOn: false))])
         var settings = Settings()
         settings.rules[.voteOncePerTerm] = false

@@ -77,9 +77,9 @@ struct PictureViewTests {
         var stage = Stage(5, columns: 120)
         stage.act { $0.elect(NodeID(1)) }
         stage.emit(.node(NodeID(2), Term(7), .raft(.roleChanged(RoleChange(role: .candidate, reason: .requested)))))
-        #expect(firstLine(stage).contains(/leader n1 │ term 7  │ commit 1   │.* n1 leads term 1/))
+        #expect(firstLine(stage).contains(/leader n1 +term 1 .* term 7 has begun/))
         stage.emit(.node(NodeID(2), Term(7), .raft(.roleChanged(RoleChange(role: .leader, reason: .electionWon)))))
-        #expect(firstLine(stage).contains(/leader n2 │ term 7  │.*n1 replaced/))
+        #expect(firstLine(stage).contains(/leader n2 +term 7 .*n1 replaced/))
     }
 
     @Test("the first line says when no majority runs")

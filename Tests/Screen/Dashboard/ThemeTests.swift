@@ -26,9 +26,12 @@ struct ThemeTests {
         }
     }
 
-    /// The symbol and the word for each node's role, in the table of nodes.
+    /// Each node's row in the table of nodes.
     private func roles(_ stage: Stage) -> [[Look]] {
-        stage.model.run.clusterState.nodes.indices.map { looks(stage, row: 3 + $0, columns: 4..<14) }
+        let heading = stage.model.moment.layout.nodeRows?.row ?? 0
+        return stage.model.run.clusterState.nodes.indices.map {
+            looks(stage, row: heading + 1 + $0, columns: 4..<stage.model.setup.size.columns)
+        }
     }
 
     @Test("without colours every role looks different")
@@ -58,7 +61,7 @@ struct ThemeTests {
         let lines = stage.screen.split(separator: "\n", omittingEmptySubsequences: false)
         // The leader has written entry 10, which isn't committed; n5 is down.
         let row = lines.firstIndex { $0.contains("n3 ★") && !$0.contains("LEADER") } ?? 0
-        let down = lines.firstIndex { $0.contains("n5 ✕") && !$0.contains("down") } ?? 0
+        let down = lines.firstIndex { $0.hasPrefix(" n5 ") && !$0.contains("down") } ?? 0
         #expect(lines[row].contains("▐t1") && lines[down].contains("╎t1"))
         #expect(lines[row + 1].contains("[t2"))
     }
@@ -75,7 +78,7 @@ struct ThemeTests {
         let off = "OFF \(rule)"
         #expect(stage.screen.contains(off) && !kept.contains(off))
         #expect(stage.screen.contains("WITHOUT \(Rule.voteOncePerTerm.name)"))
-        #expect(kept.contains("▌"))
+        #expect(kept.contains("›"))
         stage.press(.escape, .tab, .tab, .tab, .character("+"))
         let line =
             stage.screen.split(separator: "\n", omittingEmptySubsequences: false).firstIndex {

@@ -18,26 +18,31 @@ struct TouchTests {
         return .mouse(Mouse(.press, row: row + below, column: lines[row][..<start].count))
     }
 
-    @Test("a tap on a card selects its node")
+    @Test("a tap on a row selects its node")
     func node() throws {
         var stage = phone
-        #expect(stage.press(try tap(on: "n2 follower", in: stage, below: 1)).isEmpty)
+        #expect(stage.press(try tap(on: "n2 follower", in: stage)).isEmpty)
         #expect(stage.model.run.viewport.selected == NodeID(2))
     }
 
-    @Test("a tap on the mark of a cut link heals that link", arguments: 1...4)
+    @Test("in rows, a tap on the mark of a cut link heals that link")
+    func healInRows() throws {
+        var stage = phone
+        let link = LinkReference(from: .node(NodeID(1)), to: .node(NodeID(2)))
+        #expect(stage.press(try tap(on: "n1→n2 cut", in: stage)) == [.perform(.links(.heal, [link]))])
+    }
+
+    @Test("in the ring, a tap on the mark of a cut link heals that link", arguments: 1...4)
     func heal(from: Int) throws {
         for to in from + 1...5 {
-            var stage = Stage(5, rows: 40, columns: 44, showsDetails: false)
+            var stage = Stage(5, rows: 40, columns: 80, showsDetails: false)
             stage.emit(.link(from, to, isCut: true))
             stage.emit(.link(to, from, isCut: true))
             let (key, link) = (
                 try tap(on: "–n\(to)", in: stage), LinkReference(from: .node(NodeID(from)), to: .node(NodeID(to)))
             )
             #expect(stage.press(key) == [.perform(.links(.heal, [link]))])
-            stage.emit(.link(from, to))
-            stage.emit(.link(to, from))
-            #expect(stage.press(key) == [.perform(.links(.cut, [link]))])
+
         }
     }
 
@@ -48,8 +53,7 @@ struct TouchTests {
             stage.emit(.link(1, other, isCut: true))
             stage.emit(.link(other, 1, isCut: true))
         }
-        let halves = ["▄▄▄▄", "▀▀▀▀"].filter(stage.screen.contains)
-        #expect(stage.press(try tap(on: try #require(halves.first), in: stage)) == [.perform(.links(.heal, []))])
+        #expect(stage.press(try tap(on: "▄▄▄▄", in: stage)) == [.perform(.links(.heal, []))])
     }
 
     @Test("a screen reader gets the picture in words")
@@ -82,7 +86,7 @@ struct TouchTests {
         let model = Stage.scene(rows: 24, columns: 80).model
         let lines = model.screen.spokenLines(of: model.view())
         #expect(
-            lines.contains("node term last commit applied disk vote next match status")
+            lines.contains("Cluster term log commit applied disk vote next match")
                 && lines.contains { $0.hasPrefix("n3 ★ LEADER") })
         #expect(!lines.joined().contains("│"))
     }

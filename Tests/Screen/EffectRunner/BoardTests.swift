@@ -97,7 +97,9 @@ struct BoardTests {
     func committed() {
         let session = open("1,1,1,2,3,3,3,3 1,1,1,2,3 1,1,1,2,3,3,3,3 1,1 1,1,1,2,3,3,3 leader=1")
         #expect(heading(of: session) == Array(1...8) && session.present.leader?.commit == LogIndex(7))
-        #expect(session.screen.contains("heard ✓✓✓✓✓"), "\(session.screen)")
+        #expect(session.model.moment.picture.cards[0].factWords.contains("copies ●●○┃○○"))
+        let agreed = open("1,2 1,2 1,2 1,2 1 leader=1")
+        #expect(agreed.model.moment.picture.cards[0].factWords.contains("heard ●●●┃●●"), "\(session.screen)")
     }
 
     @Test("Ongaro 13: two logs of a larger cluster get a third node, which is marked")

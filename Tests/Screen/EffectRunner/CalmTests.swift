@@ -14,26 +14,23 @@ struct CalmTests {
         Size(rows: 24, columns: 80), Size(rows: 30, columns: 100), Size(rows: 40, columns: 120),
     ]
 
-    @Test("through a write, a crash and a partition, fields, legend, pace and keys keep their places", arguments: sizes)
+    @Test("through a write, a crash and a partition, fields, pace and keys keep their places", arguments: sizes)
     func places(size: Size) {
         let session = SimulatedSession(size: size, isPaced: true)
         session.wait(1)
-        let parts = [
-            "│ term", "│ commit", "│ safe", "slow motion", "► heartbeat", "| partition", "H heal", "& traffic",
-        ]
+        let parts = [" term ", " commit ", " safe ", "slow motion", "> console", "X kill leader", "& traffic"]
         var places: [String: Set<[Int]>] = [:]
         for keys in ["=", "X", "||", "=", "H"] {
             session.type(keys, every: 0.5)
             for _ in 1...15 {
                 session.wait(1)
                 let rows = session.screen.split(separator: "\n", omittingEmptySubsequences: false)
-                for part in parts + (size.columns > 80 ? ["Left back", "b details"] : []) {
+                for part in parts + (size.columns >= 120 ? ["Space freeze", "Left go back"] : []) {
                     let row = rows.firstIndex { $0.contains(part) }
                     let column = row.flatMap { row in
                         rows[row].firstRange(of: part).map { rows[row][..<$0.lowerBound].count }
                     }
-                    // A wall may cross the legend's corner.
-                    if row == nil, part == "► heartbeat", session.present.groups.count > 1 { continue }
+
                     places[part, default: []].insert([row ?? -1, column ?? -1])
                 }
             }
@@ -47,7 +44,7 @@ struct CalmTests {
         session.type("||", every: 0.5)
         session.wait(atMost: 60) { session.screen.contains("In paper mode") }
         let rows = session.screen.split(separator: "\n").suffix(4)
-        #expect(rows.first?.hasPrefix("In paper mode") == true && rows.count { $0.contains(/^ \d\.\d\d\s/) } == 2)
+        #expect(rows.first?.hasPrefix(" In paper mode") == true && rows.count { $0.contains(/^ \d\.\d\d\s/) } == 2)
         session.wait(12)
         #expect(!session.screen.contains("In paper mode") && session.screen.contains("History"))
     }
@@ -157,7 +154,7 @@ struct CalmTests {
         let history = session.model.moment.history
         session.type("e", every: 0.5)
         #expect(
-            session.screen.contains("▌\(history.lines[0].time)  \(history.text(of: history.lines[0]).prefix(15))"),
+            session.screen.contains("›\(history.lines[0].time)  \(history.text(of: history.lines[0]).prefix(15))"),
             "\(session.screen)")
     }
 
@@ -165,12 +162,12 @@ struct CalmTests {
     func frames() {
         let session = SimulatedSession(size: Size(rows: 40, columns: 120))
         session.type("=", every: 1)
-        func corner() -> Substring? { session.screen.split(separator: "\n").first { $0.contains(" Logs ") }?.prefix(2) }
-        #expect(corner() == "╭─")
+        var hasDoubleSides: Bool { session.screen.contains(/\n║.*║/) }
+        #expect(!hasDoubleSides)
         session.press(.left, andWait: 0.5)
-        #expect(corner() == "╭╌" && session.screen.contains("THE PAST"))
+        #expect(hasDoubleSides && session.screen.contains(" PAST "))
         session.type("X", every: 1)
-        #expect(corner() == "┏━" && session.screen.ranges(of: "WHAT IF").count == 2)
+        #expect(hasDoubleSides && session.screen.contains(" WHAT IF "))
     }
 
     @Test("faults that a resume has restored are in the headline, and not in the history")
@@ -187,6 +184,6 @@ struct CalmTests {
     func isolateInHelp() {
         let session = SimulatedSession()
         session.type("?")
-        #expect(session.screen.contains(/\si +Isolate n1/))
+        #expect(session.screen.contains(/\si +Cut all links of n1/))
     }
 }

@@ -152,7 +152,7 @@ struct ClientsPaneTests {
     @Test("on a phone's screen, the roles are shortened to words that can still be read")
     func narrowStrip() {
         let screen = failover(size: Size(rows: 30, columns: 44)).screen
-        for role in ["LEAD", "foll", "down"] { #expect(screen.contains(" \(role) "), "\(screen)") }
+        for role in ["LEADER", "follower", "down"] { #expect(screen.contains(" \(role) "), "\(screen)") }
     }
 
     @Test("the pane draws at any size, in ASCII too", .long, arguments: [1, 5, 9])
@@ -224,7 +224,7 @@ struct ClientsPaneTests {
         var shapes: Set<[String]> = []
         for _ in 1...10 {
             session.wait(0.05)
-            let rows = session.screen.split(separator: "\n").filter { $0.contains(/keeps up|behind|load-/) }
+            let rows = session.screen.split(separator: "\n").filter { $0.contains(/\d+ of term|load-/) }
             shapes.insert(rows.map { $0.replacing(/\d/, with: "0").replacing(/[▌ ]/, with: "_") + "" })
         }
         #expect(shapes.count == 1 && shapes.first?.count == 6)
@@ -232,7 +232,7 @@ struct ClientsPaneTests {
             (session.present.leader?.commit.rawValue ?? 0) - (session.present[NodeID(follower)]?.log.last.rawValue ?? 0)
         #expect(lag > 30 && session.screen.contains(" \(lag) behind"), "\(session.screen)")
         session.type(" ", every: 0.1)
-        #expect(!session.screen.contains("keeps up"), "a frozen screen has the entries")
+        #expect(!session.screen.contains(/\d+ of term \d +▌/), "a frozen screen has the entries")
     }
 
     @Test("the enlarged pane lists the calls, and Enter explains the chosen one")
@@ -240,7 +240,7 @@ struct ClientsPaneTests {
         let session = SimulatedSession()
         session.command("set colour blue", "get colour")
         session.type("a+")
-        #expect(session.screen.contains(/▌c1 +get colour +ok blue/), "\(session.screen)")
+        #expect(session.screen.contains(/›c1 +get colour +ok blue/), "\(session.screen)")
         session.press(.down)
         #expect(session.model.screen.chosenLine?.contains("set colour blue") == true)
         session.press(.enter)

@@ -34,7 +34,7 @@ struct HistoryScreenTests {
         let session = demo()
         let (rows, canvas) = (rows(of: session), session.model.view())
         #expect(rows[20].hasPrefix(" History") && rows[21].hasSuffix("The leader n1 was killed."), "\(session.screen)")
-        #expect(rows[22].contains(/^ \d\.\d\d n\d won term 2/))
+        #expect(rows[22].contains(/^ \d\.\d\d ★ n\d won term 2/))
         #expect(!canvas[21, 8].style.isBold && canvas[22, 8].style.isBold)
     }
 

@@ -34,16 +34,19 @@ struct PaneTests {
         arguments: [(80, 24), (120, 40)])
     func places(columns: Int, rows: Int) throws {
         resize(columns, rows)
-        func healKey() throws -> Int { try #require(session.screen.firstMatch(of: /\n> console.*H heal/)).0.count }
-        let (panes, key) = (BodyView(session.model.moment).picture.layout.panes, try healKey())
+        func killKey() throws -> Int {
+            try #require(session.screen.firstMatch(of: /\n > console.*X kill leader/)).0.count
+        }
+        let (panes, key) = (session.model.moment.layout.panes, try killKey())
         for keys in ["x", "=", "||", " ", "b", "H"] {
             session.type(keys)
             session.press(.tab)
             session.wait(1)
-            #expect(BodyView(session.model.moment).picture.layout.panes == panes)
-            #expect(try healKey() == key)
-            let third = session.model.run.notice.isHint ? session.model.run.notice.text : " History "
-            #expect([" Logs ", "Store ", third].allSatisfy(session.screen.contains), "\(session.screen)")
+            // The details replace the ring with a table.
+            if !session.model.setup.display.showsDetails { #expect(session.model.moment.layout.panes == panes) }
+            #expect(try killKey() == key)
+            let third = session.model.run.notice.isHint ? session.model.run.notice.text : "History "
+            #expect(["Logs ", "Store ", third].allSatisfy(session.screen.contains), "\(session.screen)")
         }
     }
 

@@ -79,7 +79,7 @@ struct RepairTests {
         #expect(row(1, of: elected).contains("‹t6") && row(2, of: elected).contains(/none ?↑ next(Index)? 11/))
         #expect(row(3, of: elected).contains(/≠t3.*≠↑t3/))
         let matched = try film.frame("Entry 3 matched, but n3's entry 4 conflicted with n1's.").screen
-        #expect(row(3, of: matched).contains("=t1=↑t2✕") && row(3, of: matched).count { $0 == "✕" } == 8)
+        #expect(row(3, of: matched).contains("=t1=↑t2×") && row(3, of: matched).count { $0 == "×" } == 8)
         #expect(row(3, of: try film.frame("n3 removed its conflicting entries 4 to 11").screen).contains("4 to 11"))
         #expect(!film.session.screen.contains(/[↑‹≠]/), "\(film.session.screen)")
     }
@@ -99,7 +99,7 @@ struct RepairTests {
         _ = try film.frame("n3 said no: it had no entry 3 to compare with n1's.")
         _ = try film.frame("n1 sent entries 2 to 3, which n3 lacked. Entry 1 matched.")
         _ = try film.frame("n3 caught up.")
-        #expect(!film.frames.contains { $0.sentence.contains("conflict") || row(3, of: $0.screen).contains("✕") })
+        #expect(!film.frames.contains { $0.sentence.contains("conflict") || row(3, of: $0.screen).contains("×") })
     }
 
     @Test("the longest repair takes at most 20 s", .long, arguments: 1...5 as ClosedRange<UInt64>)
@@ -152,7 +152,7 @@ struct RepairTests {
         for line in ["set x 1 via \(old)", "set y 2 via \(film.session.leader)"] { film.enter(line, andWait: 8) }
         film.enter("heal", andWait: 30)
         let conflict = try film.frame("Entry 1 matched, but n\(old)'s entry 2 conflicted")
-        #expect(row(old, of: conflict.screen).contains(/=t1 no-op=↑ ?t1 x←1 ?✕/), "\(conflict.screen)")
+        #expect(row(old, of: conflict.screen).contains(/=t1 no-op=↑ ?t1 x←1 ?×/), "\(conflict.screen)")
         let removal = try film.frame("n\(old) removed its conflicting entry 2, x←1.")
         #expect(row(old, of: removal.screen).contains("removed"), "\(removal.screen)")
         #expect(removal.seconds - conflict.seconds > 3)

@@ -56,7 +56,7 @@ struct ScoreTests {
         let later = SimulatedSession(progress: session.progress)
         later.open("test-clients", at: 3)
         later.type("3")
-        #expect(later.screen.contains("only your first try counts") && later.screen.contains("▌1 at once"))
+        #expect(later.screen.contains("only your first try counts") && later.screen.contains("›1 at once"))
         later.playToEnd { _, right in right }
         #expect(later.screen.contains("You answered 6 of 7 questions right. "), "\(later.screen)")
     }
@@ -100,9 +100,9 @@ struct ScoreTests {
             session.awaitStep()
             session.type(keys)
         }
-        #expect(session.screen.contains("▌1 at once: x doesn't exist ✕") && !session.screen.contains("▌3"))
+        #expect(session.screen.contains("›1 at once: x doesn't exist ✗") && !session.screen.contains("›3"))
         session.type("nn")
-        #expect(session.screen.contains("▌3 It waits for a retry."), "\(session.screen)")
+        #expect(session.screen.contains("›3 It waits for a retry."), "\(session.screen)")
     }
 
     @Test("in a test, a digit selects no node, even if it isn't a choice")

@@ -3,11 +3,13 @@ import Dashboard
 import EffectRunner
 import Effort
 import Moment
+import Painter
 import Picture
 import RaftCore
 import RaftEvents
 import ScreenSupport
 import Testing
+import Views
 
 /// What a class sees of single commands at the automatic pace: in the present, in the past, and in the console.
 struct StoryTests {
@@ -26,13 +28,15 @@ struct StoryTests {
     @Test("the console leaves the history a line, and a long answer borrows more until the next key", arguments: 1...5)
     func consoleRows(nodes: Int) {
         let session = SimulatedSession(nodes: nodes, isPaced: true)
+        var consoleRow: Int { session.model.moment.layout.console.row }
         var picture: [String] {
-            session.screen.split(separator: "\n", omittingEmptySubsequences: false)[2..<20].map { "\($0)" }
+            session.screen.split(separator: "\n", omittingEmptySubsequences: false)[2..<consoleRow].map { "\($0)" }
         }
         session.type(" >", every: 1)
         let before = picture
         #expect(
-            before.last?.contains(/^ \d\.\d\d n\d/) == true && session.screen.contains("★ LEADER"), "\(session.screen)")
+            before.contains { $0.dropFirst().hasPrefix("n\(nodes) ") } && session.screen.contains("★ LEADER"),
+            "\(session.screen)")
         session.type("help\n")
         #expect(picture != before && session.screen.contains("Keys:") && session.screen.contains("More:"))
         session.type("s")

@@ -10,7 +10,7 @@ import Testing
 /// How long logs fold into bands.
 struct FoldingTests {
     private func slots(of logs: Picture.Logs, width: Int) -> [LogLayout.Slot] {
-        LogLayout(logs, held: nil, in: 0..<width).slots
+        LogLayout(logs, held: nil, in: 0..<width, hasCommits: true).slots
     }
 
     /// Three nodes with `x←2` at index 3, `x←3` at index 4, and so on.

@@ -22,10 +22,11 @@ struct HeadlineTests {
     @Test("during joint consensus, the headline counts the old and the new voters apart")
     func jointConsensus() throws {
         var session = try session(after: ["kill 4 5", "remove 2 3", "set y 1 via 1"])
-        #expect(session.sentence.contains("y←1 waits: n1 knows of copies on 3 old and 1 new voters"))
+        #expect(session.sentence.contains("y←1 waits: n1 knows of 3 old and 1 new copies"))
         #expect(session.sentence.contains("The new voters lack a majority"))
         try session.run("timeout 2")
-        #expect(session.sentence.contains("in term 2: it has 3 old and 1 new, and needs 3 old and 2 new."))
+        #expect(
+            session.sentence.contains("in term 2: it has 3 old and 1 new votes, and a majority is 3 old and 2 new."))
     }
 
     @Test(
@@ -57,7 +58,7 @@ struct HeadlineTests {
             (
                 ["kill 2 3", "wipe 4", "revive 4", "set y 1 via 1 &"],
                 "n1 leads term 1. Nothing can commit: n2 and n3 are down, and n4 can't vote since it lost its disk. "
-                    + "y←1 waits: n1 knows of 2 copies, and needs 3."
+                    + "y←1 waits: n1 knows of 2 of the 3 copies that it needs."
             ),
             (
                 ["cut 2>1 3>1 4>1"],
@@ -106,7 +107,7 @@ struct HeadlineTests {
     @Test("the headline says what is unfinished")
     func unfinished() throws {
         let stuck = try session(after: ["kill 2 3 4", "set y 1 via 1 as c1 &", "set y 2 via 1 as c2 &"])
-        #expect(stuck.sentence.hasSuffix("y←1 waits: n1 knows of 2 copies, and needs 3. set y 2 waits, too."))
+        #expect(stuck.sentence.hasSuffix("y←1 waits: n1 knows of 2 of the 3 copies that it needs. set y 2 waits, too."))
         var adding = try Session.led(nodes: 3)
         try adding.perform("add 4")
         adding.pass(.milliseconds(5))

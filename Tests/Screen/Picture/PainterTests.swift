@@ -6,8 +6,7 @@ import Testing
 @testable import Painter
 @testable import Picture
 
-/// The picture's part of windows from 40x12 to 250x70.
-private let pictureSizes: [Size] = [(40, 9), (60, 15), (44, 35), (80, 16), (80, 20), (100, 26), (120, 32), (250, 66)]
+private let pictureSizes: [Size] = [(40, 12), (60, 18), (44, 38), (80, 24), (80, 24), (100, 30), (120, 36), (250, 70)]
     .map { Size(rows: $0.1, columns: $0.0) }
 
 struct PainterTests {
@@ -22,9 +21,11 @@ struct PainterTests {
             for _ in 1...12 { session.wander() }
             let picture = session.picture { $0.isStill = true }
             for size in pictureSizes {
-                let text = Painter(picture, size: size).paint().text
+                let painter = Painter(picture, size: size)
+                let rows = painter.paint().text.split(separator: "\n", omittingEmptySubsequences: false)
+                let text = rows.dropFirst(painter.layout.headline.rows.upperBound).joined()
                 let hidden = picture.cards.count { card in
-                    !(card.role.words + ["▰", "▱"]).contains { text.contains("\(card.id) \($0)") }
+                    !card.role.words.contains { text.contains("\(card.id) \($0)") }
                 }
                 #expect(hidden == 0 || text.contains("… \(hidden) more"), "\(text)")
             }
@@ -33,7 +34,7 @@ struct PainterTests {
 
     @Test(
         "every partition of three and five nodes has a wall between its sides, and a label on each", .long,
-        arguments: [3, 5], [Size(rows: 16, columns: 80), Size(rows: 20, columns: 80), Size(rows: 32, columns: 120)])
+        arguments: [3, 5], [Size(rows: 20, columns: 80), Size(rows: 24, columns: 80), Size(rows: 36, columns: 120)])
     func walls(count: Int, size: Size) throws {
         for mask in 1..<1 << (count - 1) {
             var session = try Session.led(nodes: count)
@@ -43,16 +44,16 @@ struct PainterTests {
             let network = NetworkPainter(painter.picture, try #require(painter.layout.ring), painter.options)
             let text = painter.paint().text
             for (index, side) in painter.picture.sides.enumerated() {
-                let centres = side.nodes.compactMap { network.cards[$0]?.centre }
+                let centres = side.nodes.compactMap { network.tiles[$0]?.centre }
                 #expect(centres.allSatisfy { network.wall.side(row: $0.row, column: $0.column) == index }, "\(text)")
             }
             #expect(text.matches(of: /majority/).count >= 2 && text.contains("no majority"), "\(text)")
         }
     }
 
-    @Test("no wall runs into a card, however the ring is divided", arguments: Effort.sample(of: 2...7), pictureSizes)
+    @Test("no wall runs into a tile, however the ring is divided", arguments: Effort.sample(of: 2...9), pictureSizes)
     func wallsAndCards(count: Int, size: Size) {
-        guard let ring = Layout(Rect(row: 0, column: 0, size: size), Layout.Needs(nodes: count)).ring else { return }
+        guard let ring = Layout(size, Layout.Needs(nodes: count)).ring else { return }
         let nodes = (1...count).map { NodeID($0) }
         // Each bit stands for a wall after one seat.
         for walls in 0..<1 << count where walls.nonzeroBitCount > 1 {
@@ -70,18 +71,22 @@ struct PainterTests {
                 }
             }
             #expect(!isHit, "\(sides.map(\.nodes))")
+            #expect(zip(nodes, ring.seats).allSatisfy { sides[wall.side(of: $1)].nodes.contains($0) })
         }
     }
 
-    @Test("without colours, every role has a card of its own", arguments: [false, true], [1, 2, 3, 4])
-    func roles(isASCII: Bool, rows: Int) {
+    @Test("without colours, every role has a tile of its own, with edges", arguments: [false, true])
+    func roles(isASCII: Bool) {
         let looks = Picture.Role.allCases.map { role in
             let card = Picture.Card(
                 id: NodeID(1), name: nil, role: role, term: Term(1), timer: nil, condition: nil, fact: nil,
                 missedTerm: nil)
-            return CardPainter(card: card, isSelected: false, isASCII: isASCII).paint(Size(rows: rows, columns: 23))
-                .text
+            var canvas = Canvas(Size(rows: TilePainter.rows, columns: 24))
+            TilePainter(card, isSelected: false, isASCII: isASCII)
+                .draw(at: Rect(row: 0, column: 0, size: canvas.size), on: &canvas)
+            return canvas.text
         }
+        #expect(looks.allSatisfy { $0.wholeMatch(of: /([│╎\[].{22}[│╎\]]\n){3}/) != nil }, "\(looks)")
         #expect(Set(looks).count == looks.count)
     }
 
@@ -89,9 +94,9 @@ struct PainterTests {
     func boxes() throws {
         var session = try Session.led(nodes: 3)
         try session.run("hold 2>1 3>1", "set y 7 via 1", "hold 1>2 1>3", "release 2>1")
-        let text = self.text(session.picture, 80, 15)
-        #expect(text.contains(/n1 ★ .*▐ *t1 y←7 *▌ +3 │ +1   7/), "\(text)")
-        #expect(text.contains(/n2 .*\[ *t1 y←7 *\] +2 │stale  1   –\n/), "\(text)")
+        let text = self.text(session.picture, 80, 24)
+        #expect(text.contains(/n1 ★ .*▐ *t1 y←7 *▌ +│ +1   7/), "\(text)")
+        #expect(text.contains(/n2 .*\[ *t1 y←7 *\] +│stale  1   –\n/), "\(text)")
     }
 
     @Test("in a long log, the newest entry and the beginning of a conflict keep their words")
@@ -99,7 +104,7 @@ struct PainterTests {
         var session = try Session.led()
         try session.run("load 100/s", "load off", "isolate 1", "set lost 1 via 1", "timeout 2")
         try session.run("load 500/s", "get x", "load off", "set new 2 via 2")
-        let text = self.text(session.picture, 80, 20)
+        let text = self.text(session.picture, 80, 24)
         #expect(text.contains("t1 lost←1") && text.contains("t2 new←2") && text.contains("…"), "\(text)")
     }
 
@@ -122,18 +127,18 @@ struct PainterTests {
         let text = Painter(session.picture, size: size).paint().text
         let mark = try #require(text.firstMatch(of: /(\d+|…)[ ━]*┫/), "\(text)").1
         #expect(mark == "…" || mark == "\(session.picture.logs.committed)", "\(text)")
-        #expect(text.contains(/n5 ?✕.*[…╎╰]/), "\(text)")
+        #expect(text.contains(/n5 .*[…╎╰]/), "\(text)")
     }
 
     @Test(
         "a link within a side goes around the wall", arguments: 1...5,
-        [Size(rows: 17, columns: 80), Size(rows: 20, columns: 80)])
+        [Size(rows: 24, columns: 80), Size(rows: 36, columns: 120)])
     func detours(isolated: Int, size: Size) throws {
         var session = try Session.led()
         try session.run("isolate \(isolated)")
         let painter = Painter(session.picture, size: size)
         let network = NetworkPainter(painter.picture, try #require(painter.layout.ring), painter.options)
-        for link in painter.picture.links {
+        for link in network.reachableLinks {
             let path = try #require(network.path(from: link.one, to: link.other))
             let points = (0...20).map { path.point(at: Double($0) / 20) }
             #expect(
@@ -147,21 +152,22 @@ struct PainterTests {
         var session = try Session.led()
         if leader > 1 { try session.run("transfer \(leader)") }
         try session.run("isolate \(leader)", "timeout \(leader % 5 + 1)")
-        #expect(text(session.picture, 80, 20).contains("n\(leader) hasn't"), "\(text(session.picture, 80, 20))")
+        #expect(text(session.picture, 80, 24).contains("n\(leader) hasn't"), "\(text(session.picture, 80, 24))")
     }
 
     @Test("a cut in one direction is named on its line")
     func oneWay() throws {
         var session = try Session.led()
         try session.run("cut 4>1")
-        #expect(text(session.picture, 80, 20).contains("✕ n4→n1 cut"))
+        #expect(text(session.picture, 80, 24).contains(" n4→n1 cut "))
     }
 }
 
 extension Painter {
     /// A painter that leaves room for the history, as in free use.
     fileprivate init(_ picture: Picture, size: Size) {
-        let layout = Layout(Rect(row: 0, column: 0, size: size), Layout.Needs(nodes: picture.cards.count))
-        self.init(picture, in: layout, options: Options())
+        var needs = Layout.Needs(nodes: picture.cards.count)
+        needs.walls = max(0, picture.sides.count - 1)
+        self.init(picture, in: Layout(size, needs), options: Options())
     }
 }

@@ -5,6 +5,11 @@ import Testing
 
 /// The picture of the moments that a lecture shows.
 struct PictureTests {
+    /// A tally of five voters, of which the first ones say yes.
+    private func tally(_ count: Int) -> Tally {
+        Tally(Configuration(count: 5), yes: NodeSet((1...count).map { NodeID($0) }))
+    }
+
     private let nodes = (1...5).map { NodeID($0) }
 
     /// n1 leads n2 behind a wall, where x←2 waits. n4 leads the others.
@@ -18,7 +23,7 @@ struct PictureTests {
     func deposed() throws {
         let session = try twoLeaders()
         let card = session.picture.cards[0]
-        #expect(card.role == .leader && card.term == Term(1) && card.factWords.first == "heard 1✓ 2✓ 3· 4· 5· needs 3")
+        #expect(card.role == .leader && card.term == Term(1) && card.fact == .copies(tally(2)))
         #expect(card.missedTerm == Term(2))
         #expect(session.picture.sides.map(\.hasMajority) == [false, true])
         let sentence =
@@ -32,9 +37,9 @@ struct PictureTests {
     func heard() throws {
         var session = try Session.led()
         try session.perform("isolate 1")
-        #expect(session.picture.cards[0].factWords.first == "heard 1✓ 2✓ 3✓ 4✓ 5✓ needs 3")
+        #expect(session.picture.cards[0].fact == .heard(tally(5)))
         session.pass(.milliseconds(120))
-        #expect(session.picture.cards[0].factWords.first == "heard 1✓ 2· 3· 4· 5· needs 3")
+        #expect(session.picture.cards[0].fact == .heard(tally(1)))
     }
 
     @Test("a side's majority counts only voters that can answer", arguments: ["kill 3", "pause 3"])

@@ -16,7 +16,7 @@ struct TallyTests {
     @Test("a candidate's card has a mark for each voter: yes, no, or no answer")
     func votes() throws {
         let session = try refusedCandidate()
-        #expect(session.picture.cards[4].factWords.first == "votes 1· 2✗ 3✗ 4✗ 5✓ needs 3")
+        #expect(session.picture.cards[4].fact?.tally?.lines(isNamed: true) == ["n5 ○ ✗┃✗ ✗"])
         #expect(session.sentence.contains("n5 can't win term 2: n2, n3 and n4 have refused."))
     }
 
@@ -33,7 +33,7 @@ struct TallyTests {
         var session = try refusedCandidate(preVote: true)
         for _ in 1...2_000 where session.state[NodeID(5)]?.role != .precandidate { session.pass(.milliseconds(1)) }
         let card = session.picture.cards[4]
-        #expect(card.role == .follower && card.factWords.first == "can I win? 1· 2· 3· 4· 5✓ needs 3")
+        #expect(card.role == .follower && card.factWords.contains("can I win? ●○○┃○○"))
         session.pass(.milliseconds(500))
         try session.run("hold-timer 5", "timeout 2", "set x 3 via 2")
         #expect(
@@ -48,24 +48,27 @@ struct TallyTests {
         func isJoint(_ node: Int) -> Bool { session.state[NodeID(node)]?.members?.isJoint == true }
         for _ in 1...5_000 where !isJoint(1) { session.pass(.milliseconds(1)) }
         try session.run("partition 1,4,5 | 2,3")
-        let tallies = session.picture.sides.map { $0.tally.lines(isNumbered: true) }
-        #expect(tallies[0] == ["old 1✓ 2· 3· needs 2", "new 1✓ 2· 3· 4✓ 5✓ needs 3"])
+        let tallies = session.picture.sides.map { $0.tally.lines(isNamed: true) }
+        #expect(tallies[0] == ["old n1 ○┃○", "new n1 n4 n5┃○ ○"])
         #expect(session.picture.sides[0].verdict == "no majority")
         #expect(session.picture.cards[0].fact?.tally?.groups.count == 2)
     }
 
-    @Test("a short tally keeps its numbers once a voter has left")
-    func gap() throws {
+    @Test("a tally keeps its width while it fills, and its line moves when a voter leaves")
+    func width() throws {
+        let widths = (0...5).map { Tally(Configuration(count: 5), yes: NodeSet((0..<$0).map { NodeID($0 + 1) })).marks }
+        #expect(Set(widths.map { $0.map(\.count) }) == [[14, 6]])
         var session = try Session.led()
-        #expect(session.picture.cards[0].fact?.tally?.marks.last == "✓✓✓✓✓")
+        #expect(session.picture.cards[0].fact?.tally?.marks.last == "●●●┃●●")
         try session.run("remove 2", "kill 4")
-        #expect(session.picture.cards[0].fact?.tally?.marks.last == "1✓3✓4·5✓")
+        #expect(session.picture.cards[0].fact?.tally?.lines(isNamed: true) == ["n1 n3 n5┃○"])
     }
 
     @Test("a question hides how many are needed")
     func secret() throws {
         let picture = try Session.led().picture { $0.keepsSecrets = true }
-        #expect(picture.cards[0].factWords.first == "heard 1✓ 2✓ 3✓ 4✓ 5✓")
+        #expect(picture.cards[0].factWords.first == "heard n1 n2 n3 n4 n5")
+        #expect(picture.cards[0].factWords.last == "●●●●●")
     }
 
     @Test("the history names every node that has stored an entry, and every node that has caught up")

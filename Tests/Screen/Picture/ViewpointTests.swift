@@ -26,7 +26,9 @@ struct ViewpointTests {
     func alike(viewer: Int, victim: Int) throws {
         let views = try ["kill", "isolate", "pause"].map { try view(of: viewer, after: "\($0) \(victim)") }
         #expect(Set(views).count == 1)
-        let screens = views.map { ViewpointPainter($0, isASCII: false).paint(Size(rows: 20, columns: 80)) }
+        let screens = views.map {
+            ViewpointPainter($0, sizeClass: .standard, isASCII: false).paint(Size(rows: 20, columns: 80))
+        }
         #expect(Set(screens).count == 1 && screens[0].text.contains("n\(victim)? silent for "))
         #expect(views[0] != (try view(of: viewer, after: "loss 0%")))
     }
@@ -37,7 +39,8 @@ struct ViewpointTests {
         try session.run("partition 1,2 | 3,4,5", "timeout 3", "set x 2 via 3")
         let view = try view(of: 1, in: session)
         #expect(view.sentence == "n1 believes that it leads term 1." && view.card.missedTerm == nil)
-        let screen = ViewpointPainter(view, isASCII: false).paint(Size(rows: 20, columns: 80)).text
+        let screen = ViewpointPainter(view, sizeClass: .standard, isASCII: false).paint(Size(rows: 20, columns: 80))
+            .text
         #expect(!screen.contains("term 2") && !screen.contains("x←2") && screen.contains("x←1"))
     }
 

@@ -18,7 +18,7 @@ package struct NetworkFrame {
         var network = NetworkPainter(painter.picture, ring, painter.options)
         picture = painter.picture
         canvas = network.paint()
-        cards = network.cards
+        cards = network.tiles
         wall = network.wall
         selected = painter.options.selected
     }
@@ -28,7 +28,9 @@ package struct NetworkFrame {
     private var cardFlaws: [String] {
         picture.cards.compactMap { card in
             guard let place = cards[card.id] else { return "a card is missing" }
-            let alone = CardPainter(card: card, isSelected: card.id == selected, isASCII: false).paint(place.size)
+            var alone = Canvas(place.size)
+            TilePainter(card, isSelected: card.id == selected, isASCII: false)
+                .draw(at: Rect(row: 0, column: 0, size: place.size), on: &alone)
             for row in place.rows {
                 let columns = place.column - 1...place.columns.upperBound
                 if columns.contains(where: { wall.covers(row: row, column: $0) }) { return "a wall runs into a card" }
@@ -41,10 +43,8 @@ package struct NetworkFrame {
     }
 
     private func flaw(of label: [Rect]) -> String? {
-        // The legend is the only faint text. It has several parts.
-        if label.allSatisfy({ canvas[$0.row, $0.column].style == .faint }) { return nil }
-        let words = label.map(text(in:)).joined().prefix { $0 != "×" }.letters
-        if messageTexts.contains(where: { $0.letters == words }) {
+        let words = label.map(text(in:)).joined().prefix { $0 != "(" }.letters
+        if messageTexts.contains(where: { [words, String(words.dropLast("held".count))].contains($0.letters) }) {
             let isFilled = canvas[label[0].row, label[0].centre.column].style.isFilled
             return isFilled ? "a message is filled like a node" : nil
         }
@@ -59,23 +59,14 @@ package struct NetworkFrame {
     }
 
     private var otherTexts: [String] {
-        let tags = picture.clients.flatMap { client in
-            func short(_ text: String, _ width: Int) -> String {
-                client.isRead ? text.cut(to: width) : text.abbreviated(to: width)
-            }
-            let requests = ["client" + client.request, "client" + short(client.request, 11), "client"]
-            return (requests + [short(client.request, 11), short("client: \(client.request)", 26)]).flatMap { head in
-                client.words.flatMap { [head + $0, head + $0.cut(to: 11), head + $0.abbreviated(to: 11)] }
-            }
-        }
         let sides = picture.sides.flatMap { side in
-            let tallies = [true, false].map { side.tally.lines(isNumbered: $0).joined() } + side.tally.marks
+            let tallies = [true, false].map { side.tally.lines(isNamed: $0).joined() } + side.tally.marks
             return tallies.map { side.verdict + $0 } + [side.verdict]
         }
         let notes = picture.cards.compactMap { card in card.missedTerm.map { "\(card.id) hasn't heard of term \($0)" } }
         let cuts = picture.links.filter(\.isFaulty).flatMap { ["\($0.one) \($0.other)", "\($0.other) \($0.one)"] }
             .flatMap { [$0, $0 + " cut"] }
-        return tags + sides + notes + cuts
+        return sides + notes + cuts + ["cut", "held", "messages can't be seen"]
     }
 
     // MARK: - Finding labels
@@ -96,12 +87,18 @@ package struct NetworkFrame {
     private func lines(in row: Int) -> [Rect] {
         let taken = cards.values.filter { $0.rows.contains(row) }.map(\.columns)
         var spans: [Range<Int>] = []
-        for column in 0..<canvas.size.columns where canvas[row, column].isWriting {
+        for column in 0..<canvas.size.columns where canvas[row, column].isWriting && !isTab(row, column) {
             guard !taken.contains(where: { $0.contains(column) }) else { continue }
             let continues = spans.last.map { column - $0.upperBound < 2 } ?? false
             spans.append((continues ? spans.removeLast().lowerBound : column)..<column + 1)
         }
         return spans.map { Rect(row: row, columns: $0) }.filter { !text(in: $0).letters.isEmpty }
+    }
+
+    /// A client's tab is a part of its tile. That of a client without a node is apart from everything.
+    private func isTab(_ row: Int, _ column: Int) -> Bool {
+        let tabs = picture.clients.compactMap { $0.node.flatMap { cards[$0]?.tab } }
+        return canvas[row, column].style.fill == .tab || tabs.contains { $0.contains(row: row, column: column) }
     }
 
     private func text(in line: Rect) -> String { line.columns.map { canvas[line.row, $0].text }.joined() }

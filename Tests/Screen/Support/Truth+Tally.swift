@@ -23,10 +23,14 @@ extension Tally {
     /// Whether the tally has a mark for each voter of a configuration, these answers, and the verdict of Raft itself.
     package func counts(_ yes: NodeSet, no: NodeSet = [], in members: Configuration) -> Bool {
         let sets = [members.outgoing, members.voters].filter { !$0.isEmpty }
-        let expected = sets.flatMap { $0 }.map {
-            "\($0.rawValue)" + (yes.contains($0) ? "✓" : no.contains($0) ? "✗" : "·")
+        let expected = sets.map { voters in
+            let silent = voters.subtracting(yes).subtracting(no)
+            return voters.intersection(yes).map { "\($0)" } + silent.map { _ in "○" }
+                + voters.subtracting(yes).intersection(no).map { _ in "✗" }
         }
-        let shown = marks[0].split(separator: " ").filter { $0.first?.isNumber == true }.map(String.init)
+        let shown = lines(isNamed: true).map { line in
+            line.split { " ┃".contains($0) }.map(String.init).filter { $0 != "old" && $0 != "new" }
+        }
         return shown == expected && groups.map(\.needed) == sets.map { $0.count / 2 + 1 }
             && isMajority == members.isMajority(yes)
     }

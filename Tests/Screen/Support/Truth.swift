@@ -176,6 +176,9 @@ package struct Truth {
         case .votes(let tally): return raft.role.name == .candidate && isBallot(tally, of: raft)
         case .asks(let tally): return raft.role.name == .precandidate && isBallot(tally, of: raft)
         case .confirmed(let tally): return isRound(tally, of: raft)
+        case .copies(let tally):
+            return tally.counts(copies(of: raft.log.lastIndex, raft), in: raft.configuration)
+                && raft.commitIndex < raft.log.lastIndex
         case .handsOver(let target):
             return if case .leader(let leadership) = raft.role { leadership.transfer?.target == target } else { false }
         case .votedFor(let candidate): return raft.votedFor == candidate

@@ -99,22 +99,19 @@ struct CanvasTests {
     @Test("a frame surrounds the canvas, and its title is cut to the width")
     func frame() {
         var canvas = grid(3, 12)
-        canvas.frame(.lines, title: "Nodes", note: "2", style: .plain, titleStyle: .plain)
-        #expect(canvas.text == "┌─ Nodes ──┐\n│          │\n└────── 2 ─┘\n")
+        canvas.frame(title: "Nodes", note: "2")
+        #expect(canvas.text == "╭ Nodes ───╮\n│          │\n╰────── 2 ─╯\n")
         var narrow = grid(3, 8)
-        narrow.frame(.ascii, title: "a long title", style: .plain, titleStyle: .plain)
-        #expect(narrow.text == "+- a l-+\n|      |\n+------+\n")
+        narrow.frame(title: "a long title")
+        #expect(narrow.inASCII().text == "+ a lo-+\n|      |\n+------+\n")
         #expect(narrow.text.split(separator: "\n").allSatisfy { $0.count == 8 })
     }
 
-    @Test("sparks and gauges show shares, and a small value is still visible")
+    @Test("sparks show shares, and a small value is still visible")
     func sparks() {
         #expect(Spark.line([0, 1, 4, 8], isASCII: false) == " ▁▄█")
         #expect(Spark.line([0, 0], isASCII: false) == "  ")
         #expect(Spark.line([1, 1_000], isASCII: true) == ".#")
-        #expect(Spark.gauge(0.01, width: 4, isASCII: false).filled == "▰")
-        #expect(Spark.gauge(2, width: 4, isASCII: true).filled == "####")
-        #expect(Spark.gauge(-1, width: 4, isASCII: true).empty == "....")
     }
 
     @Test("a line of fine dots goes from end to end")

@@ -2,15 +2,15 @@
 
 /** The thickness of the lines to the left, top, right and bottom of a cell's centre. */
 const lineSigns = {
-  '─': '1010', '│': '0101', '┌': '0011', '┐': '1001', '└': '0110', '┘': '1100',
+  '─': '1010', '│': '0101', 
   '╭': '0011', '╮': '1001', '╰': '0110', '╯': '1100', '┫': '2202',
-  '━': '2020', '┃': '0202', '┏': '0022', '┓': '2002', '┗': '0220', '┛': '2200',
+  '━': '2020', '┃': '0202',
 }
 /** The left, top, right and bottom edge of a block, as shares of its cell. */
 const blockSigns = {
   '▌': [0, 0, .5, 1], '▐': [.5, 0, 1, 1], '▀': [0, 0, 1, .5], '▘': [0, 0, .5, .5], '▝': [.5, 0, 1, .5],
   '▖': [0, .5, .5, 1], '▗': [.5, .5, 1, 1],
-  '▏': [0, 0, .125, 1], '▰': [.1, .33, .9, .67], '▱': [.1, .46, .9, .54],
+  '▏': [0, 0, .125, 1],
   ...Object.fromEntries([...'▁▂▃▄▅▆▇█'].map((sign, index) => [sign, [0, (7 - index) / 8, 1, 1]])),
 }
 /** The column and the row of each bit of a Braille pattern. */

@@ -16,7 +16,7 @@ extension Action {
             while: { !$0.activity.isTask }
         ) { $0.toggleTraffic() }
         .label(.bar) { !$0.isLive ? nil : $0.run.present.load == nil ? "traffic" : "stop" }
-        .label(.help) { $0.run.present.load == nil ? "Start traffic, and see what faults cost it" : "Stop the traffic" }
+        .label(.help) { $0.run.present.load == nil ? "Start steady traffic" : "Stop the traffic" }
         .label(.browser) { $0.run.present.load == nil ? "traffic" : "stop traffic" },
         Action(
             "chaos", keys: "%", needs: .chaos, does: "Start or stop chaos: a random fault every few seconds.",
@@ -24,7 +24,7 @@ extension Action {
         ) { $0.order(.chaos(isOn: !$0.classroom.stage.hasChaos)) }
         .label(.bar) { $0.classroom.stage.hasChaos ? "end chaos" : $0.isLive ? "chaos" : nil }
         .label(.help) {
-            $0.classroom.stage.hasChaos ? "End the chaos" : "Start chaos: a random fault every few seconds"
+            $0.classroom.stage.hasChaos ? "End the chaos" : "Start chaos: random faults"
         },
         opening(
             "clients", key: "a",

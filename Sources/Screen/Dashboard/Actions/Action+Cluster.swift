@@ -2,10 +2,12 @@ import Canvas
 import ClusterControl
 import KeyValue
 import Moment
+import Painter
 import Picture
 import RaftCore
 import RaftEvents
 import Script
+import Views
 
 // The actions on nodes, links and the store.
 
@@ -24,11 +26,22 @@ extension Action {
         }
         .giving { _ in .nodes(.kill, [.leader]) }
         .label(.bar) {
+            if $0.hasKeySlots { return "kill leader" }
             guard $0.isOpenPast, $0.clusterState.leader != nil else { return nil }
-            return $0.size.columns < 60 ? "kill leader" : "what if the leader dies"
+            return $0.sizeClass == .narrow ? "kill leader" : "what if the leader dies"
         }
-        .label(.help) { $0.isPast ? "What if the leader had died here?" : "Kill the leader" }
+        .label(.help) { $0.isPast ? "What if the leader died here?" : "Kill the leader" }
         .button(.browser) { Button("kill the leader", isEnabled: $0.clusterState.leader != nil) },
+        Action("revive", needs: .faults) { model in
+            guard let node = model.moment.nodeToRevive else { return }
+            model.run.viewport.select(node)
+            model.order(.nodes(.revive, [.node(node)]))
+        }
+        .button(.bar) { moment in
+            guard let node = moment.nodeToRevive else { return nil }
+            guard node != moment.selected else { return Button("revive \(node)", name: "x") }
+            return Button(moment.sizeClass >= .wide ? "revive \(node)" : "revive", name: "\(node.rawValue) x")
+        },
         command("revive-all", on: .browser) { moment in
             let down = moment.clusterState.nodes.filter { $0.standing == .down && !$0.hasLeft }
             return Button("revive", command: .nodes(.revive, down.map { .node($0.id) }), isEnabled: !down.isEmpty)
@@ -54,7 +67,7 @@ extension Action {
             $0.resize(to: nil)
         }
         .label(.bar) { $0.isLive && $0.resizeRefusal == nil ? "3 or 5 nodes" : nil }
-        .label(.help) { $0.resizeRefusal == nil ? "Start a new cluster of 3 or 5 nodes" : nil },
+        .label(.help) { $0.resizeRefusal == nil ? "Start again with 3 or 5 nodes" : nil },
     ]
 
     static let links: [Action] = [
@@ -68,7 +81,7 @@ extension Action {
         .giving { $0.clusterState.partition(cuttingOff: [$0.selected]) }
         .label(.task, text: "partition")
         .label(.bar) { $0.isLive && $0.clusterState.nodes.count > 1 ? "partition" : nil }
-        .label(.help, text: "Partition: cut the leader off from the majority")
+        .label(.help, text: "Partition the network")
         .button(.browser) { Button("partition", isEnabled: $0.clusterState.nodes.count > 1) },
         Action(
             "cut", keys: "c", shownAs: "c 1-9", needs: .faults,
@@ -79,26 +92,23 @@ extension Action {
         ) { if $0.moment.pastRefusal != nil { $0.rejectPast() } else { $0.overlays.show(LinkChoice()) } }
         .label(.bar) {
             guard $0.isLive, $0.clusterState.nodes.count > 1 else { return nil }
-            return $0.size.columns < 100 ? "cut" : "cut a link"
+            return $0.sizeClass < .wide ? "cut" : "cut a link"
         }
         .giving { _ in .links(.cut, []) }
-        .label(.help) { $0.clusterState.nodes.count > 1 ? "Cut the link from \($0.selected) to another node" : nil }
+        .label(.help) { $0.clusterState.nodes.count > 1 ? "Cut one link of \($0.selected)" : nil }
         .label(.nodeBar, text: "cut a link"),
         Action("isolate", keys: "i", needs: .faults, does: "Isolate the node: cut all its links.") {
             $0.order(.isolate(.node($0.moment.selected)))
         }
         .giving { .isolate(.node($0.selected)) }
         .label(.bar) { $0.isLive && !$0.clusterState.groups.contains([$0.selected]) ? "isolate \($0.selected)" : nil }
-        .label(.help) { $0.clusterState.nodes.count > 1 ? "Isolate \($0.selected): cut all its links" : nil }
+        .label(.help) { $0.clusterState.nodes.count > 1 ? "Cut all links of \($0.selected)" : nil }
         .label(.nodeBar) { $0.clusterState.groups.contains([$0.selected]) ? nil : "isolate" }
         .button(.nodeMenu) { Button("cut all its links", command: .isolate(.node($0.selected))) },
         Action("heal", keys: "H", needs: .faults, does: "Heal all links.") { $0.order(.links(.heal, [])) }
             .giving { _ in .links(.heal, []) }
             .button(.task) { Button("heal", isEnabled: $0.hasCutLink) }
-            .button(.bar) {
-                let keepsPlace = $0.activity.isFreeUse && $0.clusterState.nodes.count > 1
-                return $0.isLive && ($0.hasCutLink || keepsPlace) ? Button("heal", isEnabled: $0.hasCutLink) : nil
-            }
+            .label(.bar) { $0.isLive && $0.hasCutLink ? "heal" : nil }
             .label(.help, text: "Heal the network")
             .label(.wallMenu, text: "heal")
             .button(.browser) { Button("heal", isEnabled: $0.hasCutLink) },
@@ -112,10 +122,10 @@ extension Action {
         .label(.bar) {
             let isOffered = $0.isPast ? $0.isOpenPast : $0.isFrozen && !$0.isStaged
             guard isOffered, $0.setup.limits[.messages] == nil else { return nil }
-            return $0.isLive ? "message" : "pick a message"
+            return $0.isLive || $0.sizeClass < .wide ? "message" : "pick a message"
         }
         .label(.help) {
-            $0.setup.limits[.messages] == nil ? "Pick a message, to drop, deliver or duplicate it" : nil
+            $0.setup.limits[.messages] == nil ? "Pick a message to drop" : nil
         },
     ]
 
@@ -129,14 +139,14 @@ extension Action {
             guard $0.isLive else { return nil }
             return $0.activity.isTask ? "write \($0.nextWriteText)" : "write"
         }
-        .label(.help, text: "Write the next value of x at the leader")
+        .label(.help, text: "Write the next value of x")
         .button(.browser) { Button("write \($0.nextWriteText)", isPrimary: true) },
         Action("write-here", keys: "@", needs: .calls, does: "Write the next value at the selected node.") {
             writeNext(at: $0.moment.selected, in: &$0)
         }
         .giving { $0.write(at: $0.selected) }
         .label(.bar) { $0.isLive && $0.clusterState.leaders.count > 1 ? "write at \($0.selected)" : nil }
-        .label(.help) { "Write the next value of x at \($0.selected)" }
+        .label(.help) { "Write the next value at \($0.selected)" }
         .label(.nodeBar) { $0.isNodeAwake ? "write here" : nil }
         .label(.nodeMenu) { $0.isNodeAwake ? "write \($0.nextWriteText) here" : nil },
         Action(
@@ -150,7 +160,7 @@ extension Action {
         }
         .giving { $0.call($0.offeredRead, at: $0.selected) }
         .label(.bar) { $0.isAdvised(.get) ? $0.offeredReadText : nil }
-        .label(.help) { $0.offeredReadText.asTitle }
+        .label(.help) { $0.activity.isTask ? $0.offeredReadText.asTitle : "Read the own copy of \($0.selected)" }
         .label(.task) { $0.offeredReadText }
         .label(.nodeBar) { $0.isNodeAwake ? "read its copy" : nil }
         .label(.nodeMenu) { $0.isNodeAwake ? $0.offeredReadText : nil },
@@ -195,6 +205,12 @@ extension Action {
 
 extension Moment {
     var killOrRevive: NodeAction { selectedNode?.isRunning == false ? .revive : .kill }
+    /// The node that the key bar offers to revive: the selected one, or else the first that a digit selects.
+    var nodeToRevive: NodeID? {
+        let down = clusterState.nodes.filter { $0.standing == .down && !$0.hasLeft && !$0.isUnseen }.map { $0.id }
+        return down.contains(selected) ? selected : down.first { $0.rawValue <= 9 }
+    }
+
     fileprivate var pauseOrResume: NodeAction { selectedNode?.isPaused == true ? .resume : .pause }
     fileprivate var isNodeAwake: Bool { selectedNode.map { $0.isRunning && !$0.isPaused } ?? false }
     fileprivate var canCampaign: Bool {

@@ -17,7 +17,7 @@ extension Action {
         .button(.futures) {
             $0.presentation?.typed == nil || $0.lens == .futures ? nil : Button("show the answers", isPrimary: true)
         }
-        .label(.help, text: "Show who can win, and what is safe")
+        .label(.help, text: "Show who can win")
         .button(.views) { Button("futures", isPrimary: $0.run.viewport.lens == .futures) },
         inFutures(
             "next-entry", key: "Tab", does: "There: choose the next entry.",

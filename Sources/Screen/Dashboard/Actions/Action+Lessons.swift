@@ -15,7 +15,7 @@ extension Action {
         }
         .label(.bar) { !$0.isLive || !$0.hasLessons ? nil : $0.plan.hasAnswers ? "course" : "lessons" }
         .label(.help) {
-            !$0.activity.isScript && $0.hasLessons ? "Open the course: lessons, exercises, stories, tasks" : nil
+            !$0.activity.isScript && $0.hasLessons ? "Open the course" : nil
         }
         .button(.lesson) { $0.wayOn == .lessons ? Button("the course", isPrimary: true) : nil },
         opening(
@@ -58,7 +58,7 @@ extension Action {
         ) { $0.showHint() }
         .label(.bar) { $0.activity.task?.hintLabel ?? "text" }
         .button(.task) { Button($0.activity.task?.hintLabel ?? "hint", isEnabled: $0.activity.task?.hintLabel != nil) }
-        .label(.help, text: "Show the task, with its next hint"),
+        .label(.help, text: "Show the task, and a hint"),
         Action(
             "solution", keys: "G", does: "In an exercise: give up, and watch a solution.", while: { $0.activity.isTask }
         ) {
@@ -145,7 +145,7 @@ extension Action {
         ) { $0.leaveActivity() }
         .label(.barEnd) { $0.exit == .freeUse ? "end" : $0.wayOut }
         .label(.help) {
-            if $0.run.isWhatIf { return "End the what-if, and return to the real nodes" }
+            if $0.run.isWhatIf { return "Return to the real nodes" }
             return $0.exit == .freeUse
                 ? "End the lesson" : $0.exit == .newCluster ? "Leave the task" : "Return to \($0.destination)"
         }

@@ -12,7 +12,8 @@ extension Action {
     static let screen: [Action] = [
         onPanes("next-pane", key: "Tab", does: "Go to the next pane: Cluster, Logs, Store, History or Clients.") {
             $0.run.viewport.changeFocus(by: 1, stopsAtMessages: $0.setup.display.showsDetails)
-        },
+        }
+        .label(.help) { $0.display.hasButtons ? nil : "Choose a pane; + enlarges it" },
         onPanes("previous-pane", key: "Shift-Tab", does: "Go to the previous pane.") {
             $0.run.viewport.changeFocus(by: -1, stopsAtMessages: $0.setup.display.showsDetails)
         },

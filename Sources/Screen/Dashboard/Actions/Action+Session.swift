@@ -11,7 +11,7 @@ extension Action {
             $0.overlays.show(ConsoleOverlay(Prompt(after: $0.setup.history)))
         }
         .label(.bar) { $0.isLive ? "console" : nil }
-        .label(.help, text: "Open the console: set x 1, get x, del x")
+        .label(.help, text: "Open the console: set x 1")
         .label(.browser, text: "console"),
         Action(
             "command", keys: ":", in: .pages(areClosed: false),

@@ -27,7 +27,7 @@ extension Action {
             if !$0.run.activity.isTask { $0.perform($0.moment.isFrozen ? .thaw : .freeze) }
         },
         speed("slower", key: "[", does: "Slow the clock down.", .slower)
-            .label(.help, text: "Slow the clock down; ] speeds it up"),
+            .label(.help, text: "Slow down; ] speeds up"),
         speed("faster", key: "]", does: "Speed the clock up.", .faster),
         Action(
             "earlier", keys: "Left",
@@ -42,13 +42,13 @@ extension Action {
             // In Logs and Clients, the key has another meaning, and the pane names it.
             guard $0.run.viewport.focus != .logs, !$0.isInClients else { return nil }
             if $0.isPast || $0.lens != nil { return "back" }
-            return $0.activity.isScript ? nil : "back in time"
+            return $0.activity.isScript ? nil : "go back"
         }
         .label(.help) {
             if $0.run.viewport.focus == .logs { return "Scroll to an older entry" }
-            if $0.isInClients { return "Go to the previous fault or outage" }
+            if $0.isInClients { return "Go to the previous fault" }
             if $0.isPast || $0.activity.isTrace { return "Go back by one event" }
-            return $0.hasOwnNodes ? "Go back in time, and ask \"what if?\"" : "Go back in time"
+            return $0.hasOwnNodes ? "Go back, and ask \"what if?\"" : "Go back in time"
         }
         .label(.clock, text: "earlier"),
         Action(
@@ -75,7 +75,7 @@ extension Action {
             does: "Go back by one step of the history, also a folded one. Shift-Left works in the console, too."
         ) { $0.goToEarlierStep() }
         .button(.bar) { $0.isPast ? Button("previous step", name: "(") : nil }
-        .label(.help, text: "Go back by one step of the history"),
+        .button(.help) { _ in Button("Go back by a step of History", name: "(") },
         Action(
             "later-sentence", keys: "Shift-Right", ")", in: .everywhere,
             does: "Go to the history's next step, and at last to the present."
@@ -88,7 +88,7 @@ extension Action {
         ) {
             $0.run.viewport.enlarge(.history)
         }
-        .label(.help, text: "List the history, and go to one of its moments"),
+        .label(.help, text: "List the whole history"),
         Action("first", keys: "Home", does: "Go to the first event that is kept. In History: choose the first line.") {
             if $0.moment.listsKeys { return $0.scroll(.store, by: .min / 2) }
             if $0.moment.lens == nil, let line = $0.moment.chosenLine { return $0.scroll(.history, by: -line) }
@@ -112,7 +112,7 @@ extension Action {
         }
         .button(.bar) { $0.isPast ? Button("now", name: "Esc") : $0.activity.isTrace ? Button("to the end") : nil }
         .label(.statusLine) { $0.isPast ? "now" : nil }
-        .label(.help) { $0.isPast ? "Return to the present; so does Esc" : "Go to the end of the trace" }
+        .label(.help) { $0.isPast ? "Return to the present (or Esc)" : "Go to the end of the trace" }
         .button(.clock) { Button("now", isEnabled: $0.isPast) },
     ]
 

@@ -32,7 +32,7 @@ extension Action {
                 """
         ) { $0.run.toggle(.checks(nil)) }
         .label(.bar) { $0.lens?.isChecks == true ? nil : "checks" }
-        .label(.help, text: "Show the checks behind the last decision")
+        .label(.help, text: "Show a decision's checks")
         .button(.views) { Button("checks", isPrimary: $0.run.viewport.lens?.isChecks == true) },
     ]
 
@@ -42,7 +42,8 @@ extension Action {
             does: "Show what led to the history's bold or chosen line. In the details: to the last event."
         ) { $0.explain() }
         .label(.bar, text: "why")
-        .label(.help, text: "Explain the history's bold line"),
+        .label(.bar) { $0.hasKeySlots ? "explain" : nil }
+        .label(.help, text: "Explain History's bold line"),
         Action(
             "inspect", keys: "Enter",
             does: """
@@ -65,7 +66,7 @@ extension Action {
         .giving { _ in .option(.checkQuorum(false)) }
         .label(.bar) { $0.isLive ? "paper mode" : nil }
         .label(.help) {
-            $0.clusterState.settings?.mode == .paper ? "Leave paper mode" : "Paper mode: a cut-off leader stays leader"
+            $0.clusterState.settings?.mode == .paper ? "Leave paper mode" : "Paper mode: allow two leaders"
         },
     ]
 

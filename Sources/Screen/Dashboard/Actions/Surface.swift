@@ -1,6 +1,9 @@
 import Canvas
+import ClusterControl
 import Moment
+import Painter
 import Script
+import Views
 
 /// A place that offers actions. Each action has its own labels, and this file has their order.
 package enum Surface: Hashable, Sendable, CaseIterable {
@@ -35,17 +38,16 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             // "Hurry" comes and goes with each move, and must not shift the keys of moves.
             moment.activity.task?.isOver == true
                 ? ["next"] + Surface.taskMoves + Surface.taskRest : Surface.taskMoves + ["next"] + Surface.taskRest
+        case .bar where moment.hasKeySlots: Surface.slots(at: moment)
         case .bar where moment.lens == nil && moment.isOpenPast:
             Surface.pastBar + Surface.usualBar.filter { !Surface.pastBar.contains($0) }
-        case .bar where moment.lens == nil:
-            // While the clock stands still, the key for its messages has the place of the key for traffic.
-            Surface.usualBar.map { $0 == "traffic" && moment.isFrozen && !moment.run.hasTraffic ? "message" : $0 }
+        case .bar where moment.lens == nil: Surface.usualBar
         case .bar: Surface.lensBar
         case .barEnd: ["help", "close-clients", "end-lesson", "quit"]
         case .upperBar: ["next-node"]
         case .nodeBar: ["kill", "pause", "isolate", "elect", "write-here", "read-here", "cut", "inspect"]
         case .statusLine: ["now", "next", "freeze"]
-        case .help: Surface.help(at: moment)
+        case .help: Surface.helpKeys(at: moment).needed + Surface.helpKeys(at: moment).optional
         case .browser:
             [
                 "write", "read", "traffic", "console", "kill-leader", "revive-all", "partition", "heal", "old-cluster",
@@ -62,14 +64,28 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         }
     }
 
-    /// In free use, the keys from "console" to "checks" are always there, so that they keep their places.
+    /// Returns the action in each slot of the key bar in free use.
+    private static func slots(at moment: Moment) -> [String] {
+        let hasRevival = moment.nodeToRevive != nil
+        let nodeKeys =
+            moment.sizeClass >= .wide
+            ? ["write", "kill-leader", hasRevival ? "revive" : "kill"]
+            : [hasRevival ? "revive" : "write", "kill-leader"]
+        let hasChaos = moment.classroom.stage.hasChaos
+        var load = hasChaos && !moment.run.hasTraffic ? "chaos" : "traffic"
+        if moment.isFrozen, !moment.run.hasTraffic, moment.setup.limits[.messages] == nil { load = "message" }
+        let rest = ["freeze", "earlier", "explain", "lessons", load == "chaos" ? "traffic" : "chaos"]
+        return ["console"] + nodeKeys + [moment.hasCutLink ? "heal" : "partition", load] + rest
+    }
+
+    /// The keys of lessons, scripts, replays and the past.
     private static let usualBar = [
         "answer", "next", "back", "futures", "console", "write", "kill", "partition", "heal", "traffic", "cut",
         "lessons", "mode", "freeze", "earlier", "later", "first", "now", "earlier-sentence", "chaos", "picture",
         "diagram", "slower", "faster", "resize", "node-view", "checks", "reset", "filter", "undo", "command",
     ]
 
-    private static let pastBar = ["kill-leader", "kill", "message", "earlier", "later", "earlier-sentence"]
+    private static let pastBar = ["kill-leader", "kill", "earlier", "later", "message", "earlier-sentence"]
     private static let taskMoves = [
         "hint", "undo", "elect", "write", "kill", "read-here", "wipe", "partition", "heal", "isolate", "freeze",
     ]
@@ -96,7 +112,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     ]
     private static let notInLessons = ["traffic", "chaos", "mode", "resize", "freeze", "slower", "earlier"]
 
-    private static func help(at moment: Moment) -> [String] {
+    /// Returns the keys that the help's first page always has, and those that it has if there is room.
+    static func helpKeys(at moment: Moment) -> (needed: [String], optional: [String]) {
         var ids = !moment.activity.isScript ? [] : ["next", "back", "repeat"]
         var ifRoom: [String] = []
         if moment.isPast {
@@ -113,7 +130,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             ids += ["freeze", "later", "earlier", "now", "reset"]
         } else {
             let isLesson = moment.activity.isScript
-            ids += (lectureKeys + ["cut", "isolate", "resize", "slower"]).filter {
+            ids += (lectureKeys + ["cut", "isolate", "resize", "slower", "next-pane"]).filter {
                 !isLesson || !notInLessons.contains($0)
             }
             if moment.isFrozen, !moment.isStaged { ids.append("message") }
@@ -123,7 +140,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         let others = [
             "explain", "lessons", "futures", "questions", "diagram", "history", "node-view", "checks", "picture",
         ]
-        return ids + others.filter { !ids.contains($0) } + ifRoom + ["end-lesson", "quit"]
+        return (ids + ["end-lesson", "quit"], others.filter { !ids.contains($0) } + ifRoom)
     }
 }
 

@@ -9,7 +9,7 @@ extension Model {
     var showsHistory: Bool {
         let moment = moment
         guard moment.showsPicture, overlays.visible == nil, !moment.hidesWords, !moment.isPast else { return false }
-        return setup.display.hasButtons ? setup.display.hasSentence : BodyView(moment).picture.hasHistory
+        return setup.display.hasButtons ? setup.display.hasSentence : moment.layout.hasHistory
     }
 
     mutating func showLine(at index: Int) {
@@ -17,7 +17,7 @@ extension Model {
             return reject("that moment is no longer kept: Home goes to the first one that is")
         }
         // The enlarged history would hide the cluster at that moment.
-        if BodyView(moment).picture.layout.enlarged == .history { run.viewport.leavePanes() }
+        if moment.layout.enlarged == .history { run.viewport.leavePanes() }
     }
 
     mutating func goToEarlierStep() {

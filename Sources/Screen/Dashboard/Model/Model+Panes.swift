@@ -13,7 +13,7 @@ extension Moment {
     }
 
     /// True while the store is enlarged.
-    var listsKeys: Bool { lens == nil && BodyView(self).picture.layout.enlarged == .store }
+    var listsKeys: Bool { lens == nil && layout.enlarged == .store }
 
     /// The calls in the enlarged pane Clients; `nil` unless the screen shows them.
     var callList: CallList? { isInClients ? BodyView(self).picture.clients?.calls : nil }

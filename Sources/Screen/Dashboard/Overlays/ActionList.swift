@@ -1,5 +1,6 @@
 import Canvas
 import Moment
+import Painter
 import Script
 import Views
 
@@ -8,15 +9,9 @@ final class ActionList: Overlay {
     let traits: OverlayTraits = OverlayTraits(covers: .body)
     private let chosen: Int?
 
-    /// The list fills the window. In a window with less room than this, it scrolls.
-    private static let leastCount = 18
-
     init(chosen: Int? = nil) { self.chosen = chosen }
 
-    func buttons(at moment: Moment) -> [Button] {
-        let all = Surface.help.buttons(at: moment)
-        return all.dropLast().prefix(max(ActionList.leastCount, moment.body.rows - 2) - 1) + all.suffix(1)
-    }
+    func buttons(at moment: Moment) -> [Button] { sheet(at: moment).buttons }
 
     func actions(at moment: Moment) -> [Action] {
         [
@@ -53,7 +48,9 @@ final class ActionList: Overlay {
     }
 
     func scroll(by step: Int, in model: inout Model) {
-        let index = chosen == nil && step > 0 ? 0 : box(at: model.moment).cursor.moved(by: step, wraps: true)
+        let index =
+            chosen == nil && step > 0
+            ? 0 : ListCursor(chosen ?? 0, of: buttons(at: model.moment).count).moved(by: step, wraps: true)
         model.overlays.replaceTop(by: ActionList(chosen: index))
     }
 
@@ -62,21 +59,54 @@ final class ActionList: Overlay {
         if let index, let action = buttons(at: model.moment).dropFirst(index).first?.action { model.trigger(action) }
     }
 
-    private func box(at moment: Moment) -> ListBox {
-        let items = buttons(at: moment).map { (name: $0.name, text: $0.effect) }
-        let nameWidth = items.reduce(5) { max($0, $1.name.count) }
-        return ListBox(moment: moment, items: items, chosen: chosen, columns: (2, nameWidth + 4), margin: 1)
+    private func sheet(at moment: Moment) -> HelpSheet { HelpSheet(moment, height: moment.body.rows - 2) }
+
+    /// Returns the rows in sight. With the last key, the signs after it come into sight.
+    private func visibleRows(of sheet: HelpSheet, at moment: Moment) -> Range<Int> {
+        let row = chosen.flatMap(sheet.row(ofKey:)) ?? 0
+        let height = moment.body.rows - 2
+        let first = chosen == sheet.buttons.count - 1 ? row : row - height / 2
+        return sheet.rows.indices.dropFirst(max(0, min(first, sheet.rows.count - height))).prefix(height)
     }
 
     func draw(_ moment: Moment, on canvas: inout Canvas) {
-        let box = box(at: moment)
-        let part = "\(box.visible.lowerBound + 1) to \(box.visible.upperBound) of \(box.items.count)"
-        let mentionsPanes = moment.size.columns >= 80 && moment.lens == nil && !moment.display.hasButtons
-        let panes = mentionsPanes ? "after Esc: Tab next pane, + enlarge it" : ""
-        box.draw(
-            title: "Help: what you can do now", note: box.visible.count < box.items.count ? part : panes, on: &canvas)
+        let sheet = sheet(at: moment)
+        let visible = visibleRows(of: sheet, at: moment)
+        let note = visible.upperBound < sheet.rows.count ? "more below" : ""
+        canvas.draw(moment.framed(moment.body, title: "Help: what you can do now", note: note), row: 1, column: 0)
+        let width = (moment.size.columns - 2) / sheet.columnCount
+        for (row, lines) in zip(2..., sheet.rows[visible]) {
+            for (place, line) in lines.enumerated() {
+                let room = (lines.count == 1 ? moment.size.columns - 2 : width) - 2
+                let text = text(of: line, in: sheet, columns: room)
+                canvas.write(
+                    text, row: row, column: 2 + place * width, limit: room + 1, cutMark: moment.symbols.ellipsis)
+            }
+        }
     }
 
-    func line(row: Int, column: Int, at moment: Moment) -> Int? { box(at: moment).item(row: row) }
+    private func text(of line: HelpSheet.Line, in sheet: HelpSheet, columns: Int) -> StyledText {
+        switch line {
+        case .empty: return []
+        case .text(let text): return text
+        case .heading(let title):
+            let rule = String(repeating: "─", count: max(0, columns - title.count - 1))
+            return [(title + " ", .faint), (rule, Style(.shade))]
+        case .key(let index):
+            let button = sheet.buttons[index]
+            let name = (button.name + " ").padded(to: "Space  ".count)
+            let style = Style.plain.filled(if: index == chosen)
+            return [(name, style.bold), (button.effect, style)]
+        }
+    }
+
+    func line(row: Int, column: Int, at moment: Moment) -> Int? {
+        let sheet = sheet(at: moment)
+        guard row >= 2, let lines = sheet.rows[visibleRows(of: sheet, at: moment)].dropFirst(row - 2).first else {
+            return nil
+        }
+        let place = min(lines.count - 1, column * sheet.columnCount / moment.size.columns)
+        return if case .key(let index) = lines[place] { index } else { nil }
+    }
     func chosenLine(at moment: Moment) -> String? { chosen.flatMap { buttons(at: moment).dropFirst($0).first?.effect } }
 }

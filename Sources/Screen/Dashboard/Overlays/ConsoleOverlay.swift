@@ -3,6 +3,7 @@ import ClusterControl
 import KeyValue
 import Lessons
 import Moment
+import Painter
 import RaftEvents
 import Script
 import Views
@@ -54,7 +55,7 @@ final class ConsoleOverlay: Overlay {
     func draw(_ moment: Moment, on canvas: inout Canvas) {
         // After the first command, the keys matter more than the examples.
         let isKnown = prompt.line.text.isEmpty && prompt.waiting.isEmpty && !moment.run.console.entries.isEmpty
-        let hint = moment.hasHintRow || isKnown ? [] : prompt.hint(at: moment)
+        let hint = moment.layout.hasHintRow || isKnown ? [] : prompt.hint(at: moment)
         ConsoleView(moment, extent).draw(hint: hint, on: &canvas)
     }
 

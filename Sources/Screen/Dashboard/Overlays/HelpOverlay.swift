@@ -1,5 +1,6 @@
 import Canvas
 import Moment
+import Painter
 import RaftEvents
 import Views
 
@@ -9,9 +10,6 @@ final class HelpOverlay: Overlay {
     private let filter: LineEditor
     /// The index of the first visible row.
     private let top: Int
-
-    /// The minimum width for two columns.
-    private static let wideColumns = 64
 
     init(_ filter: LineEditor = LineEditor(), top: Int = 0) { (self.filter, self.top) = (filter, top) }
 
@@ -60,7 +58,7 @@ final class HelpOverlay: Overlay {
 
     func rows(at moment: Moment) -> [HelpRow] {
         let (columns, present) = (moment.size.columns, moment.run.present)
-        let isNarrow = columns < HelpOverlay.wideColumns
+        let isNarrow = moment.sizeClass == .narrow
         return Help.groups(matching: filter.line, moment.symbols, isForeign: present.isForeign && !present.isDerived)
             .flatMap {
                 $0.rows(left: isNarrow ? 0 : 27, right: columns - (isNarrow ? 6 : 33), limits: moment.setup.limits)
@@ -85,7 +83,7 @@ final class HelpOverlay: Overlay {
             canvas.write(row.left, row: number, column: 2, style: .plain.bold, limit: edge - 2)
             return
         }
-        let isNarrow = canvas.size.columns < HelpOverlay.wideColumns
+        let isNarrow = SizeClass(canvas.size) == .narrow
         let room = edge - (isNarrow ? 3 : 4)
         canvas.write(
             row.left, row: number, column: isNarrow ? 3 : 4, style: row.isImpossible ? .faint : .plain.bold,

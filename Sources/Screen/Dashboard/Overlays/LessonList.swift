@@ -1,6 +1,7 @@
 import Canvas
 import Lessons
 import Moment
+import Painter
 import Views
 
 /// The course, or the parts of a lecture. Enter starts the chosen one.
@@ -63,7 +64,7 @@ final class LessonList: Overlay {
     /// Returns the box, and for each of its items the index of the part; `nil` for a heading.
     private func box(at moment: Moment) -> (box: ListBox, places: [Int?]) {
         let plan = moment.plan
-        let isNarrow = moment.isNarrow
+        let isNarrow = moment.size.isUpright
         let parts = plan.parts
         let remarks = plan.remarks
         var (items, places): ([(name: String, text: String)], [Int?]) = ([], [])
@@ -87,7 +88,8 @@ final class LessonList: Overlay {
     func draw(_ moment: Moment, on canvas: inout Canvas) {
         let ((box, places), parts) = (box(at: moment), moment.plan.parts)
         // The names of stories are too long for their column.
-        let note = parts[chosen].kind == .story && !moment.isNarrow ? parts[chosen].name : moment.fateOfCluster ?? ""
+        let note =
+            parts[chosen].kind == .story && !moment.size.isUpright ? parts[chosen].name : moment.fateOfCluster ?? ""
         box.draw(title: moment.plan.hasAnswers ? "The course" : "Lessons", note: note, on: &canvas) { item in
             places[item].map { moment.plan.isFinished(parts[$0]) } ?? false
         }

@@ -33,7 +33,7 @@ final class PageOverlay: Overlay {
     func layout(at moment: Moment) -> Layout {
         var area = BodyView(moment).area
         let lines = page.lines(at: moment, columns: area.size.columns - 4)
-        if moment.isNarrow {
+        if moment.size.isUpright {
             let isCut = lines.contains { Glyph.width(of: $0.text) > area.size.columns - 4 }
             area = Rect(row: 1, column: 0, size: moment.body)
             if isCut { area.size.rows -= PageOverlay.wholeLineRows }
@@ -47,20 +47,20 @@ final class PageOverlay: Overlay {
     func draw(_ moment: Moment, on screen: inout Canvas) {
         let (layout, symbols) = (layout(at: moment), moment.symbols)
         var canvas = Canvas(layout.area.size)
-        let style = Style.plain.bold
+
         let switches = moment.clusterState.isDerived ? ("", "") : ("\(symbols.tick) on, ", ", OFF switched off")
         let legend = page == .rules ? "\(switches.0)\(symbols.atWork) used just now\(switches.1)" : ""
-        canvas.frame(symbols.focusFrame, title: page.title, note: legend, style: style, titleStyle: style)
+        canvas.frame(title: page.title, note: legend)
         let edge = canvas.size.columns - 2
         for (row, index) in zip(1..., layout.visible) {
             canvas.write(layout.lines[index].pieces, row: row, column: 2, limit: edge - 2, cutMark: symbols.ellipsis)
             guard index == layout.cursor.index else { continue }
-            canvas.write(symbols.selection, row: row, column: 1, style: style)
+            canvas.write(symbols.selection, row: row, column: 1, style: .plain.bold)
             if layout.chosen?.link != nil { canvas.restyle(row: row, columns: 2..<edge) { $0.isUnderlined = true } }
         }
         if layout.lines.isEmpty { canvas.write("nothing to show yet", row: 1, column: 2, style: .faint) }
         screen.draw(canvas, row: layout.area.row, column: layout.area.column)
-        guard moment.isNarrow, layout.area.size.rows < moment.body.rows else { return }
+        guard moment.size.isUpright, layout.area.size.rows < moment.body.rows else { return }
         screen.draw(box(for: layout.chosen?.text ?? "", at: moment), row: layout.area.rows.upperBound, column: 0)
     }
 

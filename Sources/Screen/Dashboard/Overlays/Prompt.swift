@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import Moment
+import Painter
 import RaftEvents
 import Script
 import Views
@@ -116,7 +117,7 @@ struct Prompt: Sendable {
             return [("Enter: run, then \(count) more: \(next)\(count > 1 ? " …" : ""), Esc: cancel all", .faint)]
         }
         if line.line.isEmpty {
-            if moment.consoleRows > 0, !moment.hasHintRow {
+            if !moment.layout.hasHintRow {
                 return [("Try: set x 1, get x, kill 2, revive 2, split, help", .faint)]
             }
             let end = moment.hasConsole ? "incr x 5, keys, help" : "nodes 3. Esc: cancel"

@@ -1,6 +1,7 @@
 import Canvas
 import Lessons
 import Moment
+import Painter
 import Views
 
 /// The list of frequent questions, which typing filters. Enter plays the chosen answer.
@@ -46,7 +47,8 @@ final class QuestionList: Overlay {
 
     private func box(at moment: Moment) -> ListBox {
         let items = questions.map { (name: "\($0.number)", text: $0.text) }
-        return ListBox(moment: moment, items: items, chosen: chosen, columns: (2, 6), itemRows: moment.isNarrow ? 2 : 1)
+        return ListBox(
+            moment: moment, items: items, chosen: chosen, columns: (2, 6), itemRows: moment.size.isUpright ? 2 : 1)
     }
 
     func draw(_ moment: Moment, on canvas: inout Canvas) {

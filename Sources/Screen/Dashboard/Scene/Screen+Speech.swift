@@ -19,11 +19,11 @@ extension Screen {
         let isCovered = overlays.visible != nil || moment.lens != nil || !moment.isLargeEnough
         let picture = BodyView(moment).picture
         if !isCovered, !moment.showsEvents, picture.layout.enlarged == nil, picture.layout.panes[.clients] == nil {
-            let area = picture.area
+            let layout = picture.layout
             let history = moment.history
-            return lines(0..<area.row, 0..<moment.size.columns) + [spokenHeadline].compactMap { $0 }
+            return lines(0..<layout.headline.row, 0..<moment.size.columns) + [spokenHeadline].compactMap { $0 }
                 + moment.picture.spokenLines + history.lines.suffix(3).map(history.text)
-                + lines(area.rows.upperBound..<moment.size.rows, 0..<moment.size.columns)
+                + lines(layout.footerRows.lowerBound..<moment.size.rows, 0..<moment.size.columns)
         }
         var panes = picture.layout.panes
         // A row of the store is read after its log, which begins with the node's name.
@@ -32,19 +32,21 @@ extension Screen {
         }
         var places = Pane.allCases.compactMap { panes[$0] }
         // The table says all that the ring does.
-        if let table = picture.layout.table { places[0] = table }
+        if picture.layout.hasTable, let table = picture.layout.nodeRows { places[0] = table }
         let areas = isCovered ? [] : places
         let top = isCovered ? 0 : picture.layout.headline.rows.upperBound
         let bottom = min(moment.size.rows, areas.map { $0.rows.upperBound }.max() ?? 0)
-        let middle = areas.flatMap { lines($0.rows, $0.columns) }
+        let hasNodes = !isCovered && panes[.cluster] != nil
+        let tallies = (hasNodes ? moment.picture.cards : []).filter { $0.fact?.tally != nil }
+        let middle = areas.flatMap { lines($0.rows, $0.columns) } + tallies.map { "\($0.id) \($0.spokenFact ?? "")" }
         return lines(0..<top, 0..<moment.size.columns) + middle
             + lines(bottom..<moment.size.rows, 0..<moment.size.columns)
     }
 
-    /// True for lines, blocks, bars and Braille dots.
+    /// True for lines, blocks, Braille dots and the dots of a tally.
     private static func isDrawing(_ cell: String) -> Bool {
         switch cell.unicodeScalars.first?.value ?? 0 {
-        case 0x2500...0x254b, 0x256d...0x2570, 0x2580...0x259f, 0x25b0...0x25b1, 0x2800...0x28ff: true
+        case 0x2500...0x259f, 0x25cb, 0x25cf, 0x2800...0x28ff: true
         default: false
         }
     }

@@ -1,68 +1,83 @@
 import Canvas
 import Moment
+import Painter
 import Views
 
 /// The last lines of the screen: the timeline and the history, the prompt or the notice, and the keys or the prompt's hints.
 struct Footer: View {
     let moment: Moment
+    let layout: Layout
     let overlay: (any Overlay)?
     /// True while a page or a list covers the picture.
     let isCovered: Bool
 
     private var size: Size { moment.size }
     private var notice: Notice { moment.run.notice }
-    var keyBar: KeyBar { KeyBar(moment, overlay) }
+    private var lastRow: Int { size.rows - 1 }
+    var keyBar: KeyBar { KeyBar(moment, overlay, leaving: noticeRows) }
     var question: String? { overlay?.question(at: moment) }
-
     /// True while the row of the prompt has a line that is being typed, or a question.
     var isAsking: Bool { overlay?.traits.field != nil || question != nil }
 
-    private var isNoticeRaised: Bool { overlay == nil && moment.hasNoticeAboveKeys }
+    /// The rows of the notice or the question. They cover the timeline, so that the history and the keys stay.
+    private var noticeRows: Range<Int> {
+        let isTyping = overlay?.traits.field != nil
+        guard !isTyping, !moment.display.hasButtons, !notice.text.isEmpty || question != nil else { return 0..<0 }
+        guard !isCovered, layout.strip.size.rows > 0 else { return lastRow - 1..<lastRow }
+        let first = wouldHideHistory ? rowBesideHistory : layout.strip.row
+        return first..<first + noticeLines.count
+    }
 
-    private var hasHint: Bool { overlay == nil && moment.hasHintOnTimeline }
+    /// True if the strip has no timeline for a notice of one line, but only the history's newest line.
+    private var wouldHideHistory: Bool {
+        guard overlay == nil, layout.hasHistoryBelow, noticeLines.count == 1 else { return false }
+        return layout.strip.size.rows <= (moment.hasSecondKeyRow ? 2 : 1)
+    }
+
+    /// A task's title gives way then. Elsewhere the keys do, but only for the few seconds of a hint.
+    private var rowBesideHistory: Int {
+        if moment.activity.isTask, let title = layout.text.rows.first { return title }
+        return notice.isHint ? lastRow : layout.strip.row
+    }
+
+    /// A failure can have a second line, so that its sentence is whole. An overlay needs that row for its keys.
+    private var noticeLines: [String] {
+        guard !notice.text.isEmpty else { return [question ?? ""] }
+        guard notice.isTrouble, overlay == nil, notice.text.width >= size.columns else { return [notice.text] }
+        let lines = Glyph.wrapped(notice.text, columns: size.columns - 1)
+        return [lines[0], lines.dropFirst().joined(separator: " ")]
+    }
 
     var history: HistoryView { history(above: keyBar) }
 
     func history(above keyBar: KeyBar) -> HistoryView {
-        HistoryView(moment, rows: freeRows(beside: keyBar), isCovered: isCovered)
-    }
-
-    /// Returns the rows above the key bar that the prompt, a notice and further keys leave free.
-    private func freeRows(beside keyBar: KeyBar) -> Range<Int> {
-        guard moment.consoleRows == 0 else { return 0..<0 }
+        var rows = isCovered ? layout.body.rows.upperBound..<layout.strip.rows.upperBound : layout.strip.rows
+        let hasPromptRow = overlay?.traits.field != nil && !moment.showsConsole
         // With buttons, a short notice has the last line.
-        let hasNotice = !hasHint && Glyph.width(of: notice.text) > (moment.display.hasButtons ? size.columns : 0)
-        let isTaken = isAsking || hasNotice || !keyBar.upper.isEmpty
-        let first = size.rows - (moment.hasTimelineBar ? 3 : 2)
-        return first..<max(first, size.rows - (isNoticeRaised ? 3 : isTaken ? 2 : 1))
+        let hasLongNotice = moment.display.hasButtons && notice.text.width > size.columns
+        if hasPromptRow || hasLongNotice || !keyBar.upper.isEmpty { rows = rows.dropLast() }
+        return HistoryView(
+            moment, layout, rows: rows, isCovered: isCovered, isTimelineCovered: noticeRows.overlaps(rows))
     }
 
     func draw(with keyBar: KeyBar, on canvas: inout Canvas) {
         guard !moment.display.hasButtons else { return drawNoticeAboveButtons(on: &canvas) }
-        func write(_ text: String, row: Int, _ style: Style, limit: Int? = nil) {
-            canvas.write(
-                text, row: row, column: 0, style: style, limit: limit ?? size.columns, cutMark: symbols.ellipsis)
-        }
-        keyBar.draw(on: &canvas)
+
+        if !moment.showsConsole { keyBar.draw(on: &canvas) }
         if let field = overlay?.traits.field {
-            drawLine(field.line, after: field.sign, row: size.rows - (moment.hasHintRow ? 2 : 1), on: &canvas)
-        } else if let question, notice.text.isEmpty {
-            write(question, row: size.rows - 2, .plain.bold)
-        } else if hasHint {
-            // Without a timeline, the keys give way. The history never does.
-            let row = history(above: keyBar).timelineRow ?? size.rows - 1
-            canvas.fill(row: row, columns: 0..<size.columns)
-            write(notice.text, row: row, notice.style)
-        } else {
-            // An overlay needs the row of the keys, so the notice has one line there.
-            let lines = overlay == nil ? notice.lines(in: size) : [notice.text]
-            write(lines[0], row: size.rows - (isNoticeRaised ? 3 : 2), notice.style)
-            let room = (keyBar.lower.first?.columns.lowerBound ?? size.columns) - 1
-            if lines.count > 1 { write(lines[1], row: size.rows - 1, notice.style, limit: room) }
+            drawLine(field.line, after: field.sign, row: layout.hasHintRow ? lastRow - 1 : lastRow, on: &canvas)
         }
-        guard moment.hasHintRow, let hint = overlay?.traits.prompt?.hint(at: moment) else { return }
-        guard !notice.isTrouble else { return write(notice.text, row: size.rows - 1, notice.style) }
-        canvas.write(hint, row: size.rows - 1, column: 0, limit: size.columns, cutMark: symbols.ellipsis)
+        let style: Style = notice.text.isEmpty ? .plain.bold : notice.style
+        for (row, line) in zip(noticeRows, noticeLines) {
+            let keysStart = row == lastRow ? keyBar.lower.first?.columns.lowerBound : nil
+            let end = keysStart.map { $0 - 1 } ?? size.columns
+            canvas.fill(row: row, columns: 0..<end)
+            canvas.write(line, row: row, column: 1, style: style, limit: end - 1, cutMark: symbols.ellipsis)
+        }
+        guard layout.hasHintRow, let hint = overlay?.traits.prompt?.hint(at: moment) else { return }
+        let text = notice.isTrouble ? [(notice.text, notice.style)] : hint
+        canvas.fill(row: lastRow, columns: 0..<size.columns)
+        canvas.write(text, row: lastRow, column: 0, limit: size.columns, cutMark: symbols.ellipsis)
     }
 
     /// Draws the last two lines where buttons and a text field replace the keys and the prompt. A long notice covers
@@ -89,6 +104,7 @@ struct Footer: View {
 
     /// Draws the line being typed. A long line is scrolled to its cursor.
     private func drawLine(_ line: LineEditor, after sign: String, row: Int, on canvas: inout Canvas) {
+        canvas.fill(row: row, columns: 0..<size.columns)
         let start = canvas.write(sign, row: row, column: 0, style: .plain.bold)
         let room = size.columns - start - 1
         let head = Glyph.all(in: line.head)
@@ -101,24 +117,6 @@ struct Footer: View {
     }
 }
 
-extension Moment {
-    /// True if a hint covers the timeline for a few seconds, so that the history and the keys stay as they are.
-    var hasHintOnTimeline: Bool { run.notice.isHint && lens == nil && !display.hasButtons }
-
-    /// True if the notice covers the timeline. A student in a task needs both rows of keys.
-    var hasNoticeAboveKeys: Bool {
-        activity.isTask && hasTimelineBar && !display.hasButtons && !run.notice.text.isEmpty
-            && run.notice.lines(in: size).count == 1
-    }
-}
-
 extension Notice {
-    /// The notice's lines. A failure can take the place of the keys, too, so that its sentence is whole.
-    func lines(in size: Size) -> [String] {
-        guard isTrouble, Glyph.width(of: text) > size.columns else { return [text] }
-        let lines = Glyph.wrapped(text, columns: size.columns)
-        return lines.prefix(1) + (lines.count > 1 ? [lines.dropFirst().joined(separator: " ")] : [])
-    }
-
     fileprivate var style: Style { isTrouble ? .fault : .plain }
 }

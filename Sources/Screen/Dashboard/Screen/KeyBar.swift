@@ -1,7 +1,7 @@
 import Canvas
 import Moment
 import Painter
-import Script
+import Picture
 import Views
 
 /// The rows of keys at the bottom of the terminal. Each key is a button, too.
@@ -11,86 +11,106 @@ struct KeyBar {
 
     /// The last row. The keys on its right are always shown, and of the others as many as fit.
     private(set) var lower: [PlacedButton] = []
-    /// The row above, while no notice needs it: the actions of a node that was just selected, or else the keys that the
-    /// last row has no room for.
+    /// The row above: the actions of a node that was just selected, or else the further keys of a task or a lens.
     private(set) var upper: [PlacedButton] = []
     private let lastRow: Int
 
-    init(_ moment: Moment, _ overlay: (any Overlay)?) {
-        let (columns, notice) = (moment.size.columns, moment.run.notice)
+    private static let gap = 2
+
+    /// - Parameter noticeRows: The rows that a notice covers.
+    init(_ moment: Moment, _ overlay: (any Overlay)?, leaving noticeRows: Range<Int>) {
         lastRow = moment.size.rows - 1
+        let columns = 1..<moment.size.columns - 1
         guard !moment.display.hasButtons else { return }
         let own = overlay?.actions(at: moment)
         func buttons(on surface: Surface) -> [Button] {
             own?.compactMap { $0.button(on: surface, at: moment) } ?? surface.buttons(at: moment)
         }
-        let left = overlay == nil && notice.lines(in: moment.size).count > 1 ? [] : buttons(on: .bar)
         let right = buttons(on: .barEnd)
-        let edge = columns - right.reduce(0) { $0 + $1.width + 2 } + 2
-        let (placed, rest) = KeyBar.place(left, from: 0, to: edge - 2)
-        lower = placed + KeyBar.place(right, from: max(0, edge), to: columns).placed
-        guard overlay == nil, notice.text.isEmpty || moment.hasNoticeAboveKeys || moment.hasHintOnTimeline else {
-            return
-        }
-        if moment.run.showsNodeActions, moment.pastRefusal == nil, !moment.activity.isTrace, !moment.activity.isTask {
+        let rightWidth = max(0, right.reduce(0) { $0 + $1.width + KeyBar.gap } - KeyBar.gap)
+        // A hint needs the whole row if it is long.
+        let isHint = noticeRows.lowerBound == lastRow
+        if isHint, moment.run.notice.text.width + KeyBar.gap + rightWidth > columns.count { return }
+        let left = noticeRows.contains(lastRow) ? [] : buttons(on: .bar)
+        let hasSlots = overlay == nil && moment.hasKeySlots
+        // Slots end with free room of their own.
+        let room = columns.dropLast(rightWidth + (hasSlots ? 1 : KeyBar.gap))
+        let (placed, rest) = KeyBar.place(left, in: room, at: moment, hasSlots: hasSlots)
+        lower = placed + KeyBar.place(right, in: columns.suffix(rightWidth), at: moment).placed
+        guard overlay == nil, !noticeRows.contains(lastRow - 1) else { return }
+        if moment.showsNodeBar {
             let heading = Button("", name: "\(moment.selected):")
-            upper = KeyBar.place([heading] + buttons(on: .nodeBar), from: 0, to: columns).placed
-        } else if moment.lens == .futures || moment.activity.isTask || moment.hasSpareRow {
-            upper = KeyBar.place(buttons(on: .upperBar) + rest, from: 0, to: columns).placed
+            upper = KeyBar.place([heading] + buttons(on: .nodeBar), in: columns, at: moment).placed
+        } else if moment.hasSecondKeyRow {
+            upper = KeyBar.place(buttons(on: .upperBar) + rest, in: columns, at: moment).placed
         }
     }
 
-    /// Returns the buttons that fit between two columns, and the others.
-    private static func place(_ buttons: [Button], from first: Int, to end: Int) -> (placed: [PlacedButton], [Button]) {
-        var (placed, rest): ([PlacedButton], [Button]) = ([], [])
-        var start = first
+    /// Returns the buttons that fit into some columns, and the others.
+    ///
+    /// - Parameter hasSlots: True if no later button may take the place of one that doesn't fit.
+    private static func place(
+        _ buttons: [Button], in room: Range<Int>, at moment: Moment, hasSlots: Bool = false
+    ) -> (placed: [PlacedButton], rest: [Button]) {
+        var placed: [PlacedButton] = []
+        var rest: [Button] = []
+        var start = room.lowerBound
         for button in buttons {
-            let columns = start..<start + button.width
-            guard columns.upperBound + button.spareWidth <= end else {
+            let slot = max(button.width, slotWidth(of: button, at: moment))
+            let fits = start + (hasSlots ? slot : button.width) <= room.upperBound
+            guard fits, rest.isEmpty || !hasSlots else {
                 rest.append(button)
                 continue
             }
-            placed.append((button: button, columns: columns))
-            start = columns.upperBound + 2 + button.spareWidth
+            placed.append((button: button, columns: start..<start + button.width))
+            start += slot + gap
         }
         return (placed, rest)
     }
 
+    /// Returns the width of the longest label that can take a button's place, so that the keys after it never move.
+    private static func slotWidth(of button: Button, at moment: Moment) -> Int {
+        let hasSlots = moment.hasKeySlots
+        let isWide = moment.sizeClass >= .wide
+        let longest =
+            switch button.action {
+            case "write" where hasSlots && !isWide, "revive" where !isWide: "x revive n1"
+            case "kill" where hasSlots, "revive": "1 x revive n1"
+            case "kill" where moment.isLive: moment.run.spokenNames.put(into: "x revive \(moment.selected)")
+            case "partition" where hasSlots, "heal" where hasSlots: "| partition"
+            case "traffic" where hasSlots, "message" where hasSlots: "& traffic"
+            case "freeze" where !moment.activity.isTask: "Space continue"
+            default: ""
+            }
+        return longest.width
+    }
+
     func draw(on canvas: inout Canvas) {
-        for (row, buttons) in [(lastRow - 1, upper), (lastRow, lower)] {
+        for (row, buttons) in [(lastRow - 1, upper), (lastRow, lower)] where !buttons.isEmpty {
+            canvas.fill(row: row, columns: 0..<canvas.size.columns, style: Style(on: .bar))
             for (button, columns) in buttons {
                 let style: Style = button.isEnabled ? .plain.bold : .faint
-                let end = canvas.write(button.name, row: row, column: columns.lowerBound, style: style)
-                canvas.write(button.effect, row: row, column: end + 1, style: .faint)
+                let end = canvas.write(button.name, row: row, column: columns.lowerBound, style: style.on(.bar))
+                canvas.write(button.effect, row: row, column: end + 1, style: Style(.grey, on: .bar))
             }
         }
     }
 
     func button(row: Int, column: Int) -> Button? {
-        (row == lastRow ? lower : row == lastRow - 1 ? upper : []).first { $0.columns.contains(column) }?.button
+        guard row >= lastRow - 1 else { return nil }
+        return (row == lastRow ? lower : upper).first { $0.columns.contains(column) }?.button
     }
 }
 
 extension Button {
-    /// The room for the longer label of a toggle, which must not shift the keys after it.
-    fileprivate var spareWidth: Int {
-        let longest =
-            switch action {
-            case "kill" where effect.hasPrefix("kill "): effect.count + 2
-            case "traffic": "traffic".count
-            case "chaos": "end chaos".count
-            case "freeze" where effect == "freeze": "continue".count
-            default: effect.count
-            }
-        return longest - effect.count
-    }
-
-    fileprivate var width: Int { Glyph.width(of: name) + (effect.isEmpty ? 0 : 1 + Glyph.width(of: effect)) }
+    fileprivate var width: Int { name.width + (effect.isEmpty ? 0 : 1 + effect.width) }
 }
 
 extension Moment {
-    /// True if the row above the keys isn't needed by a lesson, or for the history's second line.
-    fileprivate var hasSpareRow: Bool {
-        hasTimelineBar && !activity.isScript && !(lens == nil && BodyView(self).picture.layout.historyRows == 1)
+    /// True in the present of free use, where each key of the bar has a fixed place.
+    var hasKeySlots: Bool { activity.isFreeUse && !isPast && lens == nil }
+
+    fileprivate var showsNodeBar: Bool {
+        run.showsNodeActions && pastRefusal == nil && !activity.isTrace && !activity.isTask
     }
 }

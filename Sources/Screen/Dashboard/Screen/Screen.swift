@@ -9,22 +9,29 @@ package struct Screen: View {
     package let moment: Moment
     let overlays: OverlayStack
 
-    var footer: Footer { Footer(moment: moment, overlay: overlays.top, isCovered: overlays.visible != nil) }
+    var footer: Footer { footer(in: moment.layout) }
+
+    private func footer(in layout: Layout) -> Footer {
+        Footer(moment: moment, layout: layout, overlay: overlays.top, isCovered: overlays.visible != nil)
+    }
 
     package func draw() -> Canvas { moment.setup.isASCII ? drawWithAllSigns().inASCII() : drawWithAllSigns() }
 
     /// Returns the screen before the signs that ASCII lacks are replaced.
     func drawWithAllSigns() -> Canvas {
-        let (size, least) = (moment.size, Moment.leastSize)
+        let (size, least) = (moment.size, SizeClass.leastSize)
         var canvas = Canvas(size)
         guard moment.isLargeEnough else {
-            canvas.write(
-                "raft-tui needs \(least.columns)x\(least.rows), not \(size.columns)x\(size.rows)", row: 0, column: 0)
+            let need = "raft-tui needs \(least.columns)x\(least.rows)"
+            let forms = ["\(need), not \(size.columns)x\(size.rows)", need]
+            canvas.write(forms.fitting(size.columns) ?? "too small", row: 0, column: 0)
             return canvas
         }
         let showsCluster = overlays.visible?.traits.covers != .body
         StatusLine(moment).draw(on: &canvas)
-        if showsCluster { BodyView(moment).draw(on: &canvas) }
+        let layout = moment.layout
+        if showsCluster { BodyView(moment, layout).draw(on: &canvas) }
+        let footer = footer(in: layout)
         let keyBar = footer.keyBar
         footer.history(above: keyBar).draw(on: &canvas)
         overlays.visible?.draw(moment, on: &canvas)
@@ -60,14 +67,14 @@ package struct Screen: View {
     func button(row: Int, column: Int) -> Button? {
         guard contains(row: row, column: column) else { return nil }
         guard row == 0, overlays.top == nil else { return footer.keyBar.button(row: row, column: column) }
-        let start = moment.size.columns - Glyph.width(of: StatusLine(moment).clockStatus.text)
+        let start = moment.size.columns - StatusLine(moment).clockWidth
         return column >= start ? Surface.statusLine.buttons(at: moment).first : nil
     }
 
     /// Returns the item at a cell; `nil` if it has none, or a button.
     func target(row: Int, column: Int) -> MouseTarget? {
         guard contains(row: row, column: column) else { return nil }
-        if moment.consoleRows > 0, let line = overlays.top?.line(row: row, column: column, at: moment) {
+        if moment.showsConsole, let line = overlays.top?.line(row: row, column: column, at: moment) {
             return .line(line)
         }
         let isCovered = overlays.visible != nil && row <= moment.body.rows

@@ -16,8 +16,6 @@ package struct Presentation: Sendable {
     let courseItem: String
     /// Whether it is a chapter's test, in which the picture must not give answers away.
     let isTest: Bool
-    /// Whether clients call the cluster in this lesson.
-    package let hasCalls: Bool
     /// True if the pane Clients is the lesson's picture: the lesson runs a load, and has no counter of its own for it.
     package let showsClients: Bool
     /// All slides of the lesson, with the answers to its questions.
@@ -64,9 +62,6 @@ package struct Presentation: Sendable {
         notes = script.notes
         lenses = script.lenses
         for case .question(let question, _) in allSlides where !question.commands.isEmpty { promises = Promises() }
-        hasCalls = script.statements.contains { statement in
-            if case .command(let command) = statement.kind { command.capability.isCall } else { false }
-        }
         let hasLoad = script.statements.contains { if case .command(.load) = $0.kind { true } else { false } }
         showsClients = hasLoad && promises == nil
     }

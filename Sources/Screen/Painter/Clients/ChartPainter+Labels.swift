@@ -36,7 +36,7 @@ extension ChartPainter {
     private var markRequests: [Request] {
         // In a single row, a label would hide the marks that follow closely.
         let distanceMin = rows.marks.count > 1 ? 2 : 8
-        let sign = options.isASCII ? "|" : "▼"
+
         var groups: [[ServiceLog.Mark]] = []
         for mark in chart.marks {
             if let first = groups.last?.first, chart.column(at: mark.at) - chart.column(at: first.at) < distanceMin {
@@ -47,6 +47,7 @@ extension ChartPainter {
         }
         let requests = groups.map { marks in
             let main = marks.last { $0.isTrouble } ?? marks[marks.count - 1]
+            let sign = main.isTrouble ? "■" : "□"
             var forms = main.words
             if marks.count > 1 {
                 let joined = (0..<4).map { length in
@@ -56,9 +57,9 @@ extension ChartPainter {
                 forms = (marks.count > 3 ? [] : joined) + forms.suffix(1).map { "\($0) +\(marks.count - 1)" }
             }
             return Request(
-                column: chart.column(at: marks[0].at), forms: forms.map { sign + $0 },
-                mirrored: forms.map { $0 + sign },
-                sign: sign, style: main.isTrouble ? .fault : .plain, time: main.at)
+                column: chart.column(at: marks[0].at), forms: forms.map { "\(sign) \($0)" },
+                mirrored: forms.map { "\($0) \(sign)" }, sign: sign, style: main.isTrouble ? .fault : .plain,
+                time: main.at)
         }
         return requests.filter { $0.style == .fault } + requests.filter { $0.style != .fault }
     }

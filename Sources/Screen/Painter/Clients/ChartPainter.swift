@@ -18,18 +18,21 @@ package struct ChartPainter {
     /// The first moment that can be shown.
     package var firstKept: Instant = .zero
 
-    /// Returns the number of a chart's columns in a pane of this width.
-    package static func width(in columns: Int) -> Int { max(1, columns - (columns >= 70 ? 15 : 9)) }
+    /// Returns the number of a chart's columns in a window.
+    package static func width(in window: Size, isFramed: Bool) -> Int {
+        let frame = isFramed ? 2 : 0
+        return max(1, window.columns - (SizeClass(window) == .narrow ? 9 : 15) - frame)
+    }
 
     /// Returns the range of heights in which the chart has all its parts.
     package static func heights(nodes: Int) -> ClosedRange<Int> { nodes + 7...nodes + 13 }
 
-    package init(_ chart: ServiceChart, nodes: [NodeID], in area: Rect, _ options: Painter.Options) {
+    package init(_ chart: ServiceChart, nodes: [NodeID], in area: Rect, width: Int, _ options: Painter.Options) {
         self.chart = chart
         self.options = options
         self.nodes = nodes
         self.area = area
-        plot = area.columns.dropLast().suffix(ChartPainter.width(in: area.size.columns))
+        plot = area.columns.dropLast().suffix(width)
         let lanes = area.size.rows >= nodes.count + 4 ? nodes.count : 0
         // The parts get their rows in this order: marks 0, rate 1, axis 2, wait 3.
         let order = [1, 2, 0, 3, 1, 3, 0, 1, 3, 1, 0, 3, 1, 3, 1, 3].prefix(area.size.rows - lanes)
@@ -57,7 +60,7 @@ package struct ChartPainter {
             let parts = chart.columns[index...].prefix(hasElection ? 2 : 1).flatMap { $0.parts }
             term = parts.reduce(term) { max($0, $1.term) }
             guard let wait = column.calls.wait else {
-                if column.calls.failed > 0, let row = rows.rate.last { write("✕", row, index, .fault, on: &canvas) }
+                if column.calls.failed > 0, let row = rows.rate.last { write("×", row, index, .fault, on: &canvas) }
                 continue
             }
             drawBar(chart.rate(at: index) / Double(scales.rate), at: index, in: rows.rate, Ink(term), on: &canvas)
@@ -113,7 +116,7 @@ package struct ChartPainter {
         for (row, node) in zip(rows.lanes, nodes) {
             let start = plot.lowerBound - 1 - "\(node)".count
             canvas.write("\(node)", row: row, column: start, style: .plain.bold)
-            if node == options.selected { canvas.markSelection(of: node, row: row, column: start) }
+            if node == options.selected { canvas.markSelection(row: row, column: start - 1) }
             let parts = chart.columns.map { $0.parts.first { $0.node == node } }
             var first = 0
             while first < parts.count {
@@ -132,9 +135,7 @@ package struct ChartPainter {
             case .leader: (options.isASCII ? "=" : " ", Style(Ink(part.term), isBold: true).filled)
             case .campaigning: ("◐", .plain.bold)
             case .unknown: ("?", .faint)
-            case .cutOff: (options.isASCII ? "/" : "╱", Style(.red))
-            case .paused: (options.isASCII ? "z" : "‖", Style(.red))
-            case .faultyDisk, .halted, .down: ("✕", Style(.red))
+            case .cutOff, .paused, .faultyDisk, .halted, .down: ("━", Style(.red))
             }
         let cells = plot.dropFirst(columns.lowerBound).prefix(columns.count)
         canvas.fill(sign, row: row, columns: cells, style: style)

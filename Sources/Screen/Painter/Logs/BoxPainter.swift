@@ -1,6 +1,6 @@
 import Canvas
 
-/// Draws the box of a log entry. A gap or a line separates it from the next log, so that each log reads as a row.
+/// Draws the box of a log entry. An open entry has the bright colour of its term, and a committed one the deep colour.
 package struct BoxPainter {
     /// The number of rows of a log, with the space around its boxes.
     let height: Int
@@ -27,14 +27,14 @@ package struct BoxPainter {
         _ term: String, _ words: String, _ look: Look, _ ink: Ink, at place: Rect, on canvas: inout Canvas
     ) {
         let inside = place.size.columns - 2
+        let fill: Fill = ink == .red ? .bright : .deep
+        let style = Style(ink, on: look == .filled ? fill : .none, isBold: look != .broken)
+        let rim = Style(ink, on: style.fill).asPart(.rim)
         func drawRow(_ offset: Int, _ edges: (String, String), _ text: String, _ style: Style) {
-            canvas.write(edges.0, row: place.row + offset, column: place.column, style: Style(ink))
+            canvas.write(edges.0, row: place.row + offset, column: place.column, style: rim)
             canvas.write(text, row: place.row + offset, column: place.column + 1, style: style)
-            canvas.write(edges.1, row: place.row + offset, column: place.column + 1 + inside, style: Style(ink))
+            canvas.write(edges.1, row: place.row + offset, column: place.column + 1 + inside, style: rim)
         }
-        var style = Style(ink, isBold: look != .broken).filled(if: look == .filled)
-        // Without a free row, a line keeps the boxes of two logs apart.
-        style.isUnderlined = height == 1 && look == .filled
         let isHigh = height > 2 && !isASCII
         let text = [term, words].filter { !$0.isEmpty }.joined(separator: " ")
         for offset in isHigh ? -padding...padding : 0...0 {
@@ -44,8 +44,8 @@ package struct BoxPainter {
         }
         guard isHigh else { return }
         if look == .filled {
-            drawRow(-1 - padding, ("▗", "▖"), String(repeating: "▄", count: inside), Style(ink))
-            drawRow(1 + padding, ("▝", "▘"), String(repeating: "▀", count: inside), Style(ink))
+            drawRow(-1 - padding, ("▗", "▖"), String(repeating: "▄", count: inside), rim)
+            drawRow(1 + padding, ("▝", "▘"), String(repeating: "▀", count: inside), rim)
         } else {
             let rule = String(repeating: look == .hollow ? "─" : "╌", count: inside)
             drawRow(-1 - padding, ("╭", "╮"), rule, Style(ink))

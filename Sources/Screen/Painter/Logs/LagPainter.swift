@@ -12,7 +12,7 @@ struct LagPainter {
     init(in layout: LogLayout, _ box: BoxPainter) {
         self.box = box
         let area = layout.boxes.lowerBound..<layout.commits.upperBound
-        commits = area.suffix(area.count >= 30 ? 9 : 0)
+        commits = area.suffix(!layout.commits.isEmpty && area.count >= 30 ? 9 : 0)
         lags = area.dropLast(commits.count).suffix(area.count >= 70 ? 28 : area.count >= 44 ? 16 : 11)
         bars = area.dropLast(commits.count + lags.count)
     }
@@ -30,7 +30,7 @@ struct LagPainter {
         }
         canvas.write(
             lag.words.fitting(lags.count - 1) ?? "", row: row, column: lags.lowerBound + 1,
-            style: lag.isUsual ? .faint : .plain.bold)
+            style: .plain.bold)
         guard let band = log.cells.first?.entry, bars.count > 2 else { return }
         let text = ["\(log.last) of term \(band.term)", "t\(band.term) \(log.last)"].fitting(bars.count / 2) ?? ""
         // A cell stands for the entries of a quarter of a second, as in the pane Clients.

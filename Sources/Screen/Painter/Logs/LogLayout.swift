@@ -29,8 +29,8 @@ struct LogLayout {
     private var wordsMax: Int { max(14, min(24, boxes.count / 3)) }
 
     /// Keeps the layout of `held`, which are earlier logs, as long as it can show `logs`.
-    init(_ logs: Picture.Logs, held: Picture.Logs?, in area: Range<Int>) {
-        let commitWidth = area.count < 24 ? 0 : max(2, "\(logs.committed)".count) + 2
+    init(_ logs: Picture.Logs, held: Picture.Logs?, in area: Range<Int>, hasCommits: Bool) {
+        let commitWidth = !hasCommits || area.count < 24 ? 0 : max(2, "\(logs.committed)".count) + 2
         boxes = area.dropLast(commitWidth)
         commits = area.suffix(commitWidth)
         let kept = held.flatMap { continued(fitted($0), of: $0, for: logs) }

@@ -2,7 +2,7 @@ import Canvas
 import Picture
 import RaftCore
 
-/// Draws the logs as rows of boxes, each with its node's commit index at the end.
+/// Draws the logs as rows of boxes. Where no tile or row has a node's commit index, it is at the end of the log.
 struct LogPainter {
     let logs: Picture.Logs
     let layout: LogLayout
@@ -44,9 +44,10 @@ struct LogPainter {
             let column = min(barEnd, edge - title.count) - 1
             canvas.write(box.isASCII ? "|" : "┫", row: row, column: column, style: .plain.bold)
         }
-        guard !committed.isEmpty, !layout.commits.isEmpty else { return }
-        let forms =
-            end == barEnd ? [" committed "] : [" committed up to \(logs.committed) ", " committed: \(logs.committed) "]
+        guard !committed.isEmpty else { return }
+        let forms = [
+            " committed up to \(logs.committed) ", end == barEnd ? " committed " : " committed: \(logs.committed) ",
+        ]
         let words = forms.fitting(edge - title.count - 2 - end)
         canvas.write(words ?? "", row: row, column: end, style: .faint)
     }
@@ -107,6 +108,6 @@ struct LogPainter {
             case .removed, .unsyncedRemoval: .fault
             case .receivesSnapshot, .copies, .compares, .progress, .lag: .plain.bold
             }
-        canvas.write(text, row: row, column: start + 1, style: style)
+        canvas.write(text.withoutTrailingSpaces, row: row, column: start + 1, style: style)
     }
 }

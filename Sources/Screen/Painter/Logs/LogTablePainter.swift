@@ -16,7 +16,7 @@ package struct LogTablePainter {
     ///   - otherCommands: The commands in the screen's other tables.
     package init(
         _ logs: Picture.Logs, _ cards: [Picture.Card], in area: Rect, rowHeight: Int = 1, _ options: Painter.Options,
-        held: Picture.Logs? = nil, boxWidth: Int? = nil, otherCommands: [String] = []
+        held: Picture.Logs? = nil, boxWidth: Int? = nil, otherCommands: [String] = [], hasCommits: Bool = true
     ) {
         self.cards = cards
         self.area = area
@@ -24,14 +24,14 @@ package struct LogTablePainter {
         let columns = area.columns.dropFirst(6 + LogTablePainter.aliasWidth(of: cards, in: area))
         let layout =
             boxWidth.map { LogLayout(logs, in: columns, boxWidth: $0) }
-            ?? LogLayout(logs, held: held, in: columns)
+            ?? LogLayout(logs, held: held, in: columns, hasCommits: hasCommits)
         painter = LogPainter(
             logs: logs, layout: layout, box: BoxPainter(height: rowHeight, isASCII: options.isASCII),
             otherCommands: otherCommands)
     }
 
     private static func aliasWidth(of cards: [Picture.Card], in area: Rect) -> Int {
-        cards.compactMap { $0.name }.map { min($0.width, area.size.columns < 50 ? 2 : area.size.columns / 10) + 1 }
+        cards.compactMap { $0.name }.map { min($0.width, max(2, area.size.columns / 10)) + 1 }
             .max() ?? 0
     }
 
@@ -46,22 +46,26 @@ package struct LogTablePainter {
             .max() ?? 0
     }
 
-    private var rows: NodeRows { NodeRows(cards, selected: selected, in: area, height: painter.box.height) }
+    private var rows: NodeRows {
+        NodeRows([cards.map { $0.id }], selected: selected, in: area, height: painter.box.height)
+    }
 
     package func node(atRow row: Int) -> NodeID? { rows.node(at: row) }
 
     package func draw(on canvas: inout Canvas) {
         painter.drawHeading(row: area.row, on: &canvas)
         let aliasWidth = LogTablePainter.aliasWidth(of: cards, in: area)
-        rows.draw(on: &canvas) { place, row, canvas in
+        let rows = rows
+        for (row, item) in rows.items {
+            guard let place = cards.firstIndex(where: { .node($0.id) == item }) else { continue }
             let card = cards[place]
-            let sign = card.role == .leader || card.role.isFault ? card.role.words[0].prefix(1) : ""
             let alias = card.name.map { " " + $0.cut(to: aliasWidth - 1) } ?? ""
-            canvas.write(
-                "\(card.id)\(alias) \(sign)", row: row, column: area.column + 1,
-                style: card.role.isFault ? .fault : .plain.bold)
+            let style: Style = card.role.isFault ? .fault : .plain.bold
+            let end = canvas.write("\(card.id)\(alias) ", row: row, column: area.column + 1, style: style)
+            if card.role == .leader { canvas.write("★", row: row, column: end, style: Style(Ink(card.term ?? .zero))) }
             painter.draw(painter.logs.rows[place], at: row, on: &canvas)
         }
+        rows.drawMarks(on: &canvas)
     }
 
     /// Draws the logs and the stores beside them, below a rule with their titles.

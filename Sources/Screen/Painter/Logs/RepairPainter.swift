@@ -27,7 +27,7 @@ struct RepairPainter {
             case .same: ("=", "=", .plain.bold.filled)
             case .different: ("≠", "≠", .fault.filled)
             case .missing: ("", "", .fault.filled)
-            case .crossedOut: (" ", "✕", .fault.filled)
+            case .crossedOut: (" ", "×", .fault.filled)
             }
         let inside = columns.dropFirst().dropLast().map { canvas[row, $0].text }.joined()
         let text = mark == .missing ? "none".centred(in: columns.count) : left + inside + right

@@ -41,8 +41,9 @@ struct StorePainter {
 
     func drawHeading(on canvas: inout Canvas) {
         if !isFramed {
-            canvas.drawRule(titled: sizes.isEmpty ? "" : Pane.store.title, above: area)
-            canvas.fill(row: area.row, columns: sizes.dropFirst(Pane.store.title.count))
+            canvas.write(
+                " " + (sizes.isEmpty ? "" : Pane.store.title), row: area.row, column: area.column, style: .plain.bold)
+            // Without a frame, a line keeps the values apart from the entries.
             for row in area.rows { canvas.write("│", row: row, column: area.column, style: Style(.shade)) }
         }
         let names = logs.keys.map { $0.name }
@@ -51,7 +52,7 @@ struct StorePainter {
             let start = key.columns.lowerBound
             canvas.fill(row: area.row, columns: (start..<key.columns.upperBound + 1).clamped(to: area.columns))
             let name = names[key.place].abbreviated(to: key.columns.count, among: shown, and: names)
-            canvas.write(name, row: area.row, column: start, style: .plain.bold)
+            canvas.write(name, row: area.row, column: start, style: .faint)
         }
     }
 
@@ -73,7 +74,7 @@ struct StorePainter {
             return
         }
         guard sizes.isEmpty else {
-            canvas.write("stale", row: row, column: sizes.lowerBound)
+            canvas.write("stale", row: row, column: sizes.lowerBound, style: .faint)
             return
         }
         let end = keys.last?.columns.upperBound ?? area.column
@@ -114,7 +115,7 @@ extension Canvas {
     package mutating func write(
         _ value: Picture.Value, among neighbours: [String], and others: [String], row: Int, columns: Range<Int>
     ) {
-        var style = Style(.plain, isBold: value.isBehind)
+        var style = Style(isBold: !value.isBehind)
         style.isUnderlined = value.isBehind
         let text = value.text.abbreviated(to: columns.count, among: neighbours, and: others)
         write(text, row: row, column: columns.lowerBound, style: style)

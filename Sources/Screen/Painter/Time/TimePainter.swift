@@ -24,7 +24,7 @@ package struct TimePainter {
         self.size = size
         self.selected = selected
         self.isASCII = isASCII
-        let columns = TimeColumns(diagram, slant: size.columns < 110 ? 4 : 6)
+        let columns = TimeColumns(diagram, slant: SizeClass(size) < .wide ? 4 : 6)
         self.columns = columns
         namesWidth = 5 + Painter.width(ofNames: diagram.names.values, in: size.columns)
         plot = Size(rows: size.rows, columns: size.columns - namesWidth)

@@ -26,8 +26,7 @@ extension Claim {
         case .asksForVotes(let node, let term, let tally, let isRemoved):
             let request = "\(isRemoved ? "The removed " : "")\(node) asks for votes"
             // A candidate's own vote counts once it is on disk.
-            let count =
-                tally.map { $0.yes.isEmpty ? "" : ": it has \($0.countInWords), and needs \($0.needInWords)" } ?? ""
+            let count = tally.map { $0.yes.isEmpty ? "" : ": it has " + $0.progress(counting: "votes") } ?? ""
             return ["\(request) in term \(term)\(count).", "\(request) in term \(term).", "\(request)."]
         case .askForPreVotes(let nodes):
             let question = nodes.doing("asks whether it", "ask whether they")
@@ -199,8 +198,11 @@ extension Claim.Wait {
         switch self {
         case .copies(let leader, let tally, let isReplaced):
             let knowledge = "\(leader) knows of \(tally.copiesInWords)"
-            let whole = isReplaced ? "the replaced leader \(knowledge), and can't get" : "\(knowledge), and needs"
-            return [": \(whole) \(tally.needInWords)", ": \(knowledge)"]
+            let whole =
+                isReplaced
+                ? "the replaced leader \(knowledge), and can't get \(tally.needInWords)"
+                : "\(leader) knows of \(tally.progress(counting: "copies"))"
+            return [": \(whole)", ": \(knowledge)"]
         case .confirmation(let leader, let isReplaced):
             let lack = isReplaced ? "confirms the replaced leader \(leader)" : "has confirmed the leader \(leader) yet"
             return [": no majority \(lack)", " at \(leader)"]

@@ -16,6 +16,8 @@ package struct Headline: Sendable {
     /// A wording of the whole line.
     package struct Version: Hashable, Sendable {
         package let text: String
+        /// The characters of its main claim: a call that waits, or else the first one.
+        package let emphasis: Range<Int>
         /// The number of claims that it leaves out. Each waiting call counts as one.
         package let omitted: Int
         /// True if it names a call that waits.
@@ -59,9 +61,13 @@ package struct Headline: Sendable {
             var lengths = claims.map { _ in 0 }
             let omitted = claims.indices.reduce(0) { $0 + (kept.contains($1) ? 0 : claims[$1].subjectCount) }
             func add() {
-                let text = kept.sorted().map { forms[$0][lengths[$0]] }.joined(separator: " ")
-                let hasCalls = kept.contains { if case .waits = claims[$0] { true } else { false } }
-                let version = Version(text: text, omitted: omitted, hasCalls: hasCalls)
+                let parts = kept.sorted().map { forms[$0][lengths[$0]] }
+                let call = kept.sorted().firstIndex { if case .waits = claims[$0] { true } else { false } }
+                let main = isAlarming ? 0 : call ?? 0
+                let start = parts[..<main].reduce(0) { $0 + $1.count + 1 }
+                let version = Version(
+                    text: parts.joined(separator: " "), emphasis: start..<start + parts[main].count, omitted: omitted,
+                    hasCalls: call != nil)
                 if version.whole.count < versions.last?.whole.count ?? .max { versions.append(version) }
             }
             add()

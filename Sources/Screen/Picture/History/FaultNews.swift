@@ -43,6 +43,14 @@ package enum FaultNews: Hashable, Sendable {
         }
     }
 
+    /// True if the news neither begins nor ends a fault.
+    var isSetting: Bool {
+        switch self {
+        case .timers, .options, .latency, .left: true
+        default: false
+        }
+    }
+
     /// Whether this describes an earlier part of the same command, too.
     func includes(_ part: FaultNews) -> Bool {
         switch (self, part) {

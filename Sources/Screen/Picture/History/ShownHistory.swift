@@ -17,6 +17,7 @@ package struct ShownHistory: Sendable {
         case step
         case term(Term)
         case fault
+        case repair
     }
 
     package init(_ lines: [History.Line], later: [History.Line], names: NodeNames, staleReads: [UInt64]) {
@@ -56,7 +57,8 @@ package struct ShownHistory: Sendable {
 
     package func tone(of line: History.Line) -> Tone {
         switch line.news {
-        case .fault(let fault): fault.isRepair ? .plain : .fault
+        case .fault(let fault) where fault.isSetting: .plain
+        case .fault(let fault): fault.isRepair ? .repair : .fault
         case .skipped, .outage: .fault
         case .won(_, let term, _), .elections(_, _, _, let term): .term(term)
         case let news where staleCount(in: news) > 0: .fault

@@ -20,7 +20,7 @@ extension Picture {
         package var words: [String] {
             let open = uncommitted > usual ? "\(uncommitted) uncommitted" : nil
             guard missing > (isAwake ? usual : 0) else {
-                return open.map { [$0, "\(uncommitted) open"] } ?? [isAwake ? "keeps up" : "not behind"]
+                return open.map { [$0, "\(uncommitted) open"] } ?? [""]
             }
             return (open.map { ["\(missing) behind, \($0)"] } ?? []) + ["\(missing) behind", "-\(missing)"]
         }

@@ -254,12 +254,7 @@ extension ClusterView {
             return .receivesSnapshot(Int(Int64(incoming.received) * 100 / Int64(max(1, incoming.size))))
         }
         guard !state.isOnlyAsked else { return nil }
-        if node.standing == .leader {
-            guard node.commit < node.log.last else { return nil }
-            let copies = state.copies(of: node.log.last, knownTo: node)
-            // The leader's own copy counts once it is on disk, an instant after its box has appeared.
-            return copies.yes.isEmpty && node.disk == .ok ? nil : .copies(shown(copies))
-        }
+        if node.standing == .leader { return copies(knownTo: node).map { .copies($0) } }
         return repair.map { .progress(next: $0.next, match: $0.match) }
     }
 

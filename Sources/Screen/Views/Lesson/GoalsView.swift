@@ -13,7 +13,7 @@ struct GoalsView: View {
     /// The height of the view; 0 without a task, and in a browser, which has the goals beside the screen.
     var rows: Int {
         let count = lines.count
-        return count == 0 ? 0 : 1 + min(count, max(2, moment.body.rows - 8))
+        return count == 0 ? 0 : 1 + count
     }
 
     private var width: Int { moment.size.columns - 2 }
@@ -23,8 +23,8 @@ struct GoalsView: View {
         let words =
             wrapped(moment.verdictOnTask, style(of: task)) + wrapped(moment.sequelOfTask, .plain)
             + wrapped(moment.latestHint.map { "Hint: " + $0 }, .plain.bold)
-        // In a low window, the picture needs the rows more than a list in which all is ticked.
-        return task.isSolved && moment.size.rows < 30 ? words : words + goalLines(of: task)
+        // In a small window, the picture needs the rows more than a list in which all is ticked.
+        return task.isSolved && moment.sizeClass != .large ? words : words + goalLines(of: task)
     }
 
     private func style(of task: TaskState) -> Style {
@@ -59,15 +59,15 @@ struct GoalsView: View {
         return lines
     }
 
-    func draw(on canvas: inout Canvas) {
-        guard let task = moment.activity.task, rows > 0 else { return }
+    func draw(in area: Rect, on canvas: inout Canvas) {
+        guard let task = moment.activity.task, rows > 0, area.size.rows > 0 else { return }
         let columns = moment.size.columns
         let note = task.score.map { " \($0) " } ?? ""
-        canvas.fill(symbols.barLine, row: 1, columns: 0..<columns, style: .faint)
+        canvas.fill(symbols.barLine, row: 1, columns: 0..<columns, style: Style(.shade))
         canvas.write(
             " \(task.heading) ", row: 1, column: 0, style: .plain.bold, limit: columns - note.count - 1, cutMark: "… ")
         canvas.writeRight(note, row: 1, before: columns - 1, style: .plain)
-        for (index, line) in lines.prefix(rows - 1).enumerated() {
+        for (index, line) in lines.prefix(area.size.rows - 1).enumerated() {
             canvas.write(line, row: 2 + index, column: 1, limit: columns - 1)
         }
     }

@@ -1,5 +1,6 @@
 import Canvas
 import Moment
+import Painter
 import Script
 
 // The choices of a lesson's question. They have the same places before and after the answer.
@@ -55,7 +56,7 @@ extension LessonText {
             let mark = moment.markedChoice == place.number && place.isFirst ? symbols.selection : " "
             lines[place.row].append((String(repeating: " ", count: max(0, place.column - used)) + mark, .plain))
             let isWrong = isAnswered && question.isPrediction && moment.markedChoice == place.number
-            let verdict = !place.isLast ? "" : isRight ? " \(symbols.tick)" : isWrong ? " ✕" : ""
+            let verdict = !place.isLast ? "" : isRight ? " \(symbols.tick)" : isWrong ? " \(symbols.cross)" : ""
             lines[place.row].append((place.text + verdict, style))
             guard isAnswered, place.isLast else { continue }
             lines[place.row].append((votes(forChoice: place.number, of: question, isCompact: isCompact), .plain))
@@ -65,7 +66,9 @@ extension LessonText {
 
     /// Returns the number of the open question's choice at a cell of the screen; `nil` if there is none.
     package func choice(row: Int, column: Int) -> Int? {
-        guard case .question(let question, isAnswered: false)? = presentation?.slide, row <= rows else { return nil }
+        guard case .question(let question, isAnswered: false)? = presentation?.slide,
+            moment.layout.text.rows.contains(row)
+        else { return nil }
         let line = row - 2 - Glyph.wrapped(question.sentence, columns: moment.size.columns - 2).count
         let places = places(ofChoicesOf: question, columns: moment.size.columns - 2).all
         return places.last { $0.row == line && $0.column <= column }?.number

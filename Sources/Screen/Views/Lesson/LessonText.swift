@@ -3,6 +3,7 @@ import Futures
 import Lessons
 import Moment
 import Painter
+import Painter
 import Picture
 import RaftCore
 import RaftEvents
@@ -14,32 +15,23 @@ package struct LessonText: View {
 
     package init(_ moment: Moment) { self.moment = moment }
 
-    /// The height of the view: its title and its text; 0 without a lesson. It is the same for all steps if
-    /// there is room for that, and always for a question and its answer, so that nothing below it moves.
-    var rows: Int {
-        guard let presentation, !presentation.isIntroductionOver,
-            presentation.typed == nil || moment.body.rows >= clusterState.nodes.count + 9
-        else {
-            return 0
-        }
-        let most = linesMax
-        let longest = presentation.allSlides.map { lineCount(of: $0) }.max() ?? 1
+    /// The height of the title and the text. It is the same for a question and its answer, so that nothing moves.
+    var needs: Layout.Text {
+        var needs = Layout.Text()
+        guard let presentation, !presentation.isIntroductionOver else { return needs }
         let own = presentation.slide.map { lineCount(of: $0) } ?? 1
-        let isSteady =
-            longest <= most
-            || moment.size.columns >= Moment.fullSize.columns && moment.size.rows >= Moment.fullSize.rows
-        let count = max(isSteady ? longest : own, lines(columns: moment.size.columns - 2).count)
+        needs.rows = 1 + max(own, lines(columns: moment.size.columns - 2).count)
+        // On a phone, the longest step would leave the others too little of the picture.
+        let longest = 1 + (presentation.allSlides.map { lineCount(of: $0) }.max() ?? 1)
+        if moment.sizeClass > .narrow || longest <= linesMax + 1 { needs.steadyRows = longest }
         // A test can't be answered without its choices, so the picture gives way to them.
-        let needed = presentation.isAtTestQuestion ? min(own, moment.body.rows - 1) : 2
-        return 1 + min(count, max(needed, moment.body.rows - 5))
+        if presentation.isAtTestQuestion { needs.leaves = .nothing }
+        if presentation.typed != nil { needs.leaves = .allNodes }
+        return needs
     }
 
     /// The number of lines that leaves the picture enough room for its ring.
-    var linesMax: Int {
-        let count = clusterState.nodes.count
-        let network = moment.isNarrow ? 13 : count <= 3 ? 9 : 10
-        return max(3, moment.body.rows - 1 - network - (count + 1) - max(1, moment.counterRows))
-    }
+    var linesMax: Int { Layout.lessonLines(in: moment.size, moment.needs) }
 
     private func lineCount(of slide: Slide) -> Int {
         let columns = moment.size.columns - 2
@@ -49,7 +41,7 @@ package struct LessonText: View {
         case .question(let question, _):
             let hasOutcome = question.answer == nil && question.commands.isEmpty
             return lines(of: .question(question, isAnswered: false), columns: columns).count
-                + (hasOutcome ? (columns < 70 ? 2 : 1) : 0)
+                + (hasOutcome ? (moment.sizeClass == .narrow ? 2 : 1) : 0)
         }
     }
 
@@ -57,11 +49,11 @@ package struct LessonText: View {
         var canvas = Canvas(pane)
         guard let presentation, pane.rows > 0 else { return canvas }
         let note =
-            pane.columns < 70
+            moment.sizeClass == .narrow
             ? (presentation.isSilent ? nil : presentation.progress)
             : voteLine ?? (presentation.isSilent && presentation.ending == nil ? "plays by itself" : nil)
         let end = pane.columns - (note.map { Glyph.width(of: $0) + 3 } ?? 0)
-        canvas.fill(symbols.barLine, row: 0, columns: 0..<pane.columns, style: .faint)
+        canvas.fill(symbols.barLine, row: 0, columns: 0..<pane.columns, style: Style(.shade))
         canvas.write(" \(title(of: presentation)) ", row: 0, column: 0, style: .faint, limit: end, cutMark: "… ")
         if let note { canvas.write(" \(note) ", row: 0, column: end, style: .plain) }
         let lines = lines(columns: pane.columns - 2)
@@ -78,7 +70,7 @@ package struct LessonText: View {
     package func title(of presentation: Presentation) -> String {
         [
             moment.plan.progress(at: presentation.name), presentation.heading,
-            presentation.isSilent || moment.size.columns < 70 ? nil : presentation.progress,
+            presentation.isSilent || moment.sizeClass == .narrow ? nil : presentation.progress,
         ].compactMap { $0 }
             .joined(separator: " \(symbols.separator) ")
     }

@@ -18,7 +18,8 @@ struct NodePage: View {
 
     private func standingLines(_ node: NodeState) -> [Page.Line] {
         let card = moment.picture.cards.first { $0.id == node.id }
-        var lines = card.map { [Page.Line.fact("role", $0.role.words[0], $0.style)] } ?? []
+        var lines =
+            card.map { [Page.Line.fact("role", $0.role.words[0], $0.role.isFault ? .fault : .plain.bold)] } ?? []
         if let halted = node.halted { lines.append(.fact("halted", halted, .fault)) }
         if let failure = node.failure { lines.append(.fact("failed", failure, .fault)) }
         lines.append(.fact("leader", node.leader?.description ?? "unknown"))
@@ -83,7 +84,7 @@ struct NodePage: View {
         guard node.isRunning else { return [.heading("Volatile state: lost, the node is down")] }
         let votes = node.votes.map { count -> [Page.Line] in
             let tally = moment.run.shownRecent.votes(of: node, in: clusterState)
-            let text = tally?.lines(isNumbered: true).joined(separator: ", ") ?? "\(count.votes)"
+            let text = tally?.lines(isNamed: true).joined(separator: ", ") ?? "\(count.votes)"
             return [.fact(count.isPreVote ? "pre-votes" : "votes", text)]
         }
         return [

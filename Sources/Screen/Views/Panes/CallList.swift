@@ -75,7 +75,7 @@ package struct CallList: View {
         let isAtFault = isAtFault(operation)
         return [
             (Page.fitted((isAtFault ? "!" : "") + call.client, to: 8), isAtFault ? style(of: operation) : .faint),
-            (Page.fitted(request, to: area.size.columns < 60 ? 14 : 26), .plain),
+            (Page.fitted(request, to: moment.sizeClass == .narrow ? 14 : 26), .plain),
             (Page.fitted(result, to: 17), style(of: operation).bold),
             (Page.fitted(((operation.answer?.at ?? now) - operation.at).inWords, to: 9), .faint),
         ]

@@ -32,20 +32,21 @@ package struct ClientsPane: View {
         }
         let chartArea = area.takeTop(chartRows)
         calls = layout.enlarged == nil ? nil : CallList(moment: moment, area: area)
+        let width = ChartPainter.width(in: moment.size, isFramed: isFramed)
         let chart = ServiceChart(
             run.chronicle.service, run.chronicle.recent, now: run.presentNow, shown: run.past?.now,
-            width: ChartPainter.width(in: chartArea.size.columns), zoom: run.viewport.chartZoom)
-        var painter = ChartPainter(chart, nodes: nodes, in: chartArea, options)
+            width: width, zoom: run.viewport.chartZoom)
+        var painter = ChartPainter(chart, nodes: nodes, in: chartArea, width: width, options)
         painter.shown = run.past?.now
         painter.firstKept = run.chronicle.firstMoment ?? .zero
         self.painter = painter
     }
 
     /// Draws the pane over its frame.
-    func draw(titleStyle: Style, on canvas: inout Canvas) {
+    func draw(name: StyledText, on canvas: inout Canvas) {
         if !isFramed { canvas.drawRule(titled: "", above: place) }
-        let columns = place.columns.dropFirst(isFramed ? 2 : 0).dropLast(isFramed ? 2 : 0)
-        let name: StyledText = [(" \(Pane.clients.title) ", titleStyle)]
+        let columns = place.columns.dropFirst(isFramed ? 1 : 0).dropLast(isFramed ? 2 : 0)
+
         let extras = extras
         let titles = summaries.flatMap { summary in
             (0...extras.count).reversed().map { name + summary + extras.prefix($0) }

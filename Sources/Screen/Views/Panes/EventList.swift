@@ -10,7 +10,10 @@ struct EventList: View {
     let moment: Moment
     let area: Rect
 
-    private var isNarrow: Bool { area.size.columns < 60 }
+    /// The width of a time and a usual event.
+    private static let lineWidthMin = 60
+
+    private var isNarrow: Bool { area.size.columns < EventList.lineWidthMin }
 
     func draw(on canvas: inout Canvas) {
         let rows = rows

@@ -17,26 +17,32 @@ package struct HistoryView: View {
     /// `nil` if the timeline has no room.
     package private(set) var timelineRow: Int?
 
+    private static let timelineWidthMin = 6
+
     /// - Parameters:
-    ///   - rows: The rows below the screen's body that are free for the timeline and the history.
+    ///   - rows: The rows of the layout's strip that the prompt and the keys leave free.
     ///   - isCovered: True while a page or a list is open.
-    package init(_ moment: Moment, rows: Range<Int>, isCovered: Bool) {
+    ///   - isTimelineCovered: True while a notice has the first of the rows.
+    package init(_ moment: Moment, _ layout: Layout, rows: Range<Int>, isCovered: Bool, isTimelineCovered: Bool) {
         self.moment = moment
-        picture = moment.lens == nil ? BodyView(moment).picture : nil
-        timelineRow = moment.lens?.hidesCluster ?? false ? nil : rows.first
-        guard let picture, picture.hasHistory else { return }
-        if let place = picture.layout.panes[.history] {
+        picture = moment.lens == nil ? BodyView(moment, layout).picture : nil
+        // The console has a rule of its own.
+        var hasTimeline = moment.lens?.hidesCluster != true && !moment.showsConsole
+        if let place = layout.panes[.history], layout.hasHistory {
             pane = place
-            area = picture.layout.inside(.history)
-            if !picture.layout.isFramed { _ = area?.takeTop(1) }
-        } else if !isCovered {
-            let top = picture.room.rows.upperBound - picture.layout.historyRows
-            let end = rows.isEmpty ? picture.room.rows.upperBound : rows.upperBound
-            // The last row that is left goes to the history. The console has a rule of its own.
-            timelineRow = end - top > 1 && moment.consoleRows == 0 ? top : nil
-            let first = timelineRow == nil ? top : top + 1
-            area = Rect(row: first, column: 0, size: Size(rows: end - first, columns: moment.size.columns))
+            area = layout.inside(.history)
+        } else if layout.hasHistoryBelow, !isCovered {
+            // The last row that is left goes to the history, unless a lesson has stopped to speak of a call that
+            // no tab shows.
+            let isStopped = presentation?.isPresenting == true && moment.isFrozen
+            let isSpeakingOfCall = isStopped && !note.isEmpty && moment.picture.clients.isEmpty
+            // The chart has a time axis of its own, and a narrow window needs two rows for a line.
+            let linesMin = layout.hasClients || moment.sizeClass == .narrow ? 2 : 1
+            hasTimeline = hasTimeline && (rows.count > linesMin || isSpeakingOfCall)
+            let lines = rows.dropFirst(hasTimeline ? 1 : 0)
+            area = Rect(row: lines.lowerBound, column: 0, size: Size(rows: lines.count, columns: moment.size.columns))
         }
+        timelineRow = hasTimeline && !isTimelineCovered ? rows.first : nil
     }
 
     private func painter(in area: Rect) -> HistoryPainter {
@@ -52,29 +58,26 @@ package struct HistoryView: View {
                 skipped = painter(in: area).draw(on: &canvas)
             }
         }
-        if let pane, let picture {
-            if !picture.layout.isFramed { canvas.drawRule(titled: "", above: pane) }
-            let title = pane.columns.dropFirst(picture.layout.isFramed ? 2 : 0).dropLast(2)
+        if let pane {
+            let title = pane.columns.dropFirst().dropLast(2)
             canvas.write(
                 heading(skipped: skipped), row: pane.row, column: title.lowerBound, limit: title.count, cutMark: "…")
         }
         guard let row = timelineRow else { return }
         let (note, columns) = rule
+        canvas.fill(row: row, columns: 0..<moment.size.columns)
         var bar = Canvas(Size(rows: 1, columns: columns.count))
         TimelineBar(moment).draw(row: 0, on: &bar)
         canvas.draw(bar, row: row, column: columns.lowerBound)
-        canvas.write(heading(), row: row, column: 0, limit: columns.lowerBound)
+        if titleWidth > 0 { canvas.write(heading(), row: row, column: 0, limit: columns.lowerBound) }
         canvas.write(
             note, row: row, column: columns.upperBound, limit: moment.size.columns - columns.upperBound,
             cutMark: symbols.ellipsis)
     }
 
     private func heading(skipped: Int = 0) -> StyledText {
-        let style = picture?.titleStyle(of: .history) ?? .plain
-        return [
-            (" \(Pane.history.title) ", style),
-            (moment.showsEvents ? eventsNote + " " : linesNote(skipped: skipped), .faint),
-        ]
+        let note = moment.showsEvents ? eventsNote + " " : linesNote(skipped: skipped)
+        return (picture?.title(of: .history) ?? []) + [(note, .faint)]
     }
 
     private func linesNote(skipped: Int) -> String {
@@ -84,7 +87,7 @@ package struct HistoryView: View {
         }
         // In a browser, L makes a link.
         guard !moment.display.hasButtons, !viewport.isZoomed else { return "" }
-        return skipped > 0 ? "(L: \(skipped) more) " : "(L) "
+        return skipped > 0 ? "(L: \(skipped) more) " : ""
     }
 
     private var eventsNote: String {
@@ -101,18 +104,23 @@ package struct HistoryView: View {
         let width = moment.size.columns
         let note = note
         let text = note + (keys(after: note)?.text ?? [])
-        let end = width - min(text.width, width * 3 / 4)
-        return (text, min(end - 4, titleWidth)..<end)
+        let end = width - max(1, min(text.width, width - HistoryView.timelineWidthMin))
+        return (text, min(end - 1, max(1, titleWidth))..<end)
     }
 
-    private var titleWidth: Int { pane == nil && area != nil ? heading().width : 0 }
+    /// The title is left out if a note needs its room.
+    private var titleWidth: Int {
+        guard pane == nil, area != nil else { return 0 }
+        let width = heading().width
+        return width + HistoryView.timelineWidthMin + note.width <= moment.size.columns ? width : 0
+    }
 
-    /// Returns the keys of a pane without a frame. The cluster's keys give way to a lesson, and to the timeline.
+    /// Returns the keys of a pane without a frame.
     private func keys(after note: StyledText) -> PaneKeys? {
         guard let layout = picture?.layout, !layout.isFramed, area != nil else { return nil }
-        let isAtHome = viewport.focus == .cluster && !viewport.isOnMessages
-        if isAtHome, isScript { return nil }
-        return PaneKeys(moment, layout, width: moment.size.columns - titleWidth - note.width - (isAtHome ? 36 : 8))
+
+        return PaneKeys(
+            moment, layout, width: moment.size.columns - titleWidth - note.width - HistoryView.timelineWidthMin)
     }
 
     /// The waiting calls that don't fit into the headline, a lesson's last answer, and a counter.
@@ -127,7 +135,7 @@ package struct HistoryView: View {
             ]
         }
         if calls.isEmpty, pane == nil, let answer = moment.answerOfLesson { note.append((" \(answer) ", .plain)) }
-        let count = moment.counterRows > 0 ? "" : moment.promiseLine ?? moment.loadNote
+        let count = picture.layout.counter.size.rows > 0 ? "" : moment.promiseLine ?? moment.loadNote
         return count.isEmpty ? note : note + [(" \(count) ", .plain)]
     }
 

@@ -16,9 +16,10 @@ struct PaneKeys {
         guard !moment.hasConsole, moment.activity.acceptsInput else { return }
         let viewport = moment.run.viewport
         let isAtHome = viewport.focus == .cluster && !viewport.isOnMessages && layout.enlarged == nil
-        if !isAtHome { keys.append(("Esc", "back")) }
+        guard !isAtHome else { return }
+        keys.append(("Esc", "back"))
         let isOnOwnRule = layout.isFramed || viewport.focus == .history
-        if !isAtHome, !isOnOwnRule { owner = viewport.isOnMessages ? " Messages:" : " \(viewport.focus.title):" }
+        if !isOnOwnRule { owner = viewport.isOnMessages ? " Messages:" : " \(viewport.focus.title):" }
         let turnsPages = layout.enlarged != nil && !moment.activity.isScript
         let zoom = viewport.chartZoom > 0 ? ("Page Down", "zoom in") : ("Page Up", "zoom out")
         var ofChart: [(name: String, effect: String)] = [("Left", "earlier fault")]
@@ -41,7 +42,7 @@ struct PaneKeys {
         if viewport.focus == .logs, viewport.chosenEntry != nil {
             keys.append((turnsPages ? "Page Down" : "Right", "newer"))
         }
-        if layout.enlarged == nil, !isAtHome || layout.isFramed { keys.append(("+", "enlarge")) }
+        if layout.enlarged == nil { keys.append(("+", "enlarge")) }
         keys.append(("Tab", "next pane"))
         if viewport.focus == .logs { keys += [("Home", "first"), ("Enter", "entries")] }
         while !keys.isEmpty, text.width > width { keys.removeLast() }

@@ -6,59 +6,46 @@ import Picture
 import RaftCore
 import RaftEvents
 
-// The frames and titles of the panes. The pane with the focus has a heavy frame and a filled title. In the past,
-// all frames are dashed, and in a what-if, all are heavy.
+// The frames and titles of the panes. In the past and in a what-if, Cluster has double sides.
 
 extension PictureView {
     func drawFrames(notes: [Pane: String], on canvas: inout Canvas) {
         for (pane, place) in layout.panes {
-            let hasFocus = pane == viewport.focus
-            guard layout.isFramed else {
-                let title = place.columns.prefix(pane.title.count + 2)
-                if hasFocus, pane != .cluster {
-                    canvas.restyle(row: place.row, columns: title) { $0 = titleStyle(of: pane) }
-                }
-                if pane == .cluster { drawEdges(of: place, on: &canvas) }
-                continue
+            if layout.isFramed {
+                canvas.frame(rows: place.rows, columns: place.columns)
+                let note = notes[pane] ?? ""
+                let text = title(of: pane) + [(note.isEmpty ? "" : " \(note) ", .faint)]
+                canvas.write(
+                    text, row: place.row, column: place.column + 1, limit: place.size.columns - 3, cutMark: "…")
+            } else if isMarked(pane) {
+                canvas.write(title(of: pane), row: place.row, column: place.column, limit: place.size.columns)
             }
-            let border: Border = symbols.isASCII ? .ascii : .rounded
-            let focusBorder: Border = symbols.isASCII ? .strongASCII : .strong
-            let usualStyle: Style = hasFocus ? .faint : Style(.shade)
-            canvas.frame(
-                detour?.border ?? (hasFocus ? focusBorder : border), rows: place.rows, columns: place.columns,
-                style: detour == nil ? usualStyle : .plain.bold)
-            if let detour, pane == layout.enlarged ?? .cluster {
-                let end = place.columns.upperBound - 2
-                canvas.writeRight(" \(detour.name) ", row: place.row, before: end, style: .plain.bold.filled)
-            }
-            let note = notes[pane] ?? ""
-            let title: StyledText = [
-                (" \(pane.title) ", titleStyle(of: pane)), (note.isEmpty ? "" : " \(note) ", .faint),
-            ]
-            canvas.write(title, row: place.row, column: place.column + 2, limit: place.size.columns - 4, cutMark: "…")
+            if isDetour, pane == layout.enlarged ?? .cluster { drawSides(of: place, on: &canvas) }
         }
         guard let (keys, row, end) = keysInFrame else { return }
         canvas.write(keys.text, row: row, column: end - keys.text.width, limit: keys.text.width)
     }
 
-    /// The look of the frames while the screen doesn't show the present of the user's own cluster.
-    private var detour: (name: String, border: Border, edge: String)? {
-        // A lesson's earlier steps are no detour.
-        if moment.isPast, !moment.isStaged { return ("THE PAST", symbols.isASCII ? .brokenASCII : .broken, "╎") }
-        return moment.run.isWhatIf ? ("WHAT IF", symbols.isASCII ? .strongASCII : .strong, "┃") : nil
+    /// Returns a pane's name between spaces. The pane that Tab has chosen gets the mark of a selection.
+    func title(of pane: Pane) -> StyledText {
+        isMarked(pane) ? [("›\(pane.title) ", .plain.bold.filled)] : [(" \(pane.title) ", .plain.bold)]
     }
 
-    /// Marks both sides of a ring that has no frame.
-    private func drawEdges(of place: Rect, on canvas: inout Canvas) {
-        guard let detour, layout.list == nil, layout.table == nil else { return }
-        for row in place.rows {
-            for column in [place.column, place.columns.upperBound - 1] where canvas[row, column].text == " " {
-                canvas.write(detour.edge, row: row, column: column, style: .plain.bold)
+    /// Cluster has the focus unless the user has chosen another pane, so it needs no mark.
+    private func isMarked(_ pane: Pane) -> Bool { pane == viewport.focus && pane != .cluster }
+
+    /// True while the screen doesn't show the present of the user's own cluster. A lesson's earlier steps don't count.
+    private var isDetour: Bool { moment.isPast && !moment.isStaged || moment.run.isWhatIf }
+
+    private func drawSides(of place: Rect, on canvas: inout Canvas) {
+        guard layout.isFramed || layout.hasRing else { return }
+        for row in layout.isFramed ? place.rows.dropFirst().dropLast() : place.rows {
+            for column in [place.column, place.columns.upperBound - 1] {
+                guard layout.isFramed || canvas[row, column] == .blank else { continue }
+                canvas.write("║", row: row, column: column, style: .plain.bold)
             }
         }
     }
-
-    func titleStyle(of pane: Pane) -> Style { Style(.plain, isBold: true).filled(if: pane == viewport.focus) }
 
     var keysInFrame: (keys: PaneKeys, row: Int, end: Int)? {
         guard layout.isFramed, let place = layout.panes[viewport.focus] else { return nil }
@@ -76,7 +63,7 @@ extension PictureView {
     var clusterNote: String {
         guard !viewport.isOnMessages else { return "messages" }
         let links = clusterState.links.values
-        guard layout.table != nil, let slowest = links.map({ $0.latencyMax }).max(), slowest > .zero else { return "" }
+        guard layout.hasTable, let slowest = links.map({ $0.latencyMax }).max(), slowest > .zero else { return "" }
         return "latency " + DurationText.text(of: links.reduce(slowest) { min($0, $1.latencyMin) }...slowest)
     }
 }

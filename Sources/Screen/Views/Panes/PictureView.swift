@@ -9,35 +9,7 @@ import RaftEvents
 /// The headline and the panes, with a lesson's counter of promised writes below them.
 package struct PictureView: View {
     package let moment: Moment
-    let room: Rect
-
-    /// The part of the screen that the picture itself takes.
-    package let area: Rect
     package let layout: Layout
-
-    init(moment: Moment, room: Rect) {
-        self.moment = moment
-        self.room = room
-        area = Rect(
-            row: room.row, column: 0, size: Size(rows: room.size.rows - moment.counterRows, columns: room.size.columns))
-        var needs = moment.needs(in: area.size)
-        var usual = Layout(area, needs)
-        let viewport = moment.run.viewport
-        // In a small window, the chart gives way while the user looks at the ring or at the messages of the past.
-        if needs.hasClients, !usual.isFramed, moment.needsRing || moment.isPast && viewport.focus != .clients {
-            needs.hasClients = false
-            usual = Layout(area, needs)
-        }
-        let hasPlace = usual.panes[viewport.focus] != nil || viewport.focus == .history && usual.historyRows > 0
-        let isEnlarged = (viewport.isZoomed || !hasPlace) && !(moment.needsRing && viewport.focus != .cluster)
-        let headlineRows = isEnlarged && viewport.focus == .history ? moment.wholeHeadlineRows(in: area.size) : 0
-        layout = isEnlarged ? Layout(area, needs, enlarging: viewport.focus, headlineRowsMin: headlineRows) : usual
-    }
-
-    /// True if the history has rows or a pane.
-    package var hasHistory: Bool {
-        moment.historyShare != .none && (layout.panes[.history] != nil || layout.historyRows > 0)
-    }
 
     /// The waiting calls, if the headline has no room for them.
     var callsOutOfSight: [String] {
@@ -51,7 +23,6 @@ package struct PictureView: View {
         let painter = painter
         painter.draw(on: &canvas)
         var notes: [Pane: String] = [.cluster: clusterNote, .store: storeNote(of: painter.picture)]
-        table(of: painter.picture)?.draw(on: &canvas)
         if let logs = enlargedLogs(of: painter.picture) {
             for strip in logs.strips { strip.draw(on: &canvas) }
             notes[.logs] = logs.indices.last.map { "\(logs.indices.lowerBound)–\($0) of \(moment.run.longestLog)" }
@@ -60,17 +31,13 @@ package struct PictureView: View {
             store.draw(on: &canvas)
             notes[.store] = store.note
         }
-        if moment.historyShare == .none { notes[.history] = "is hidden: S shows it" }
+        if layout.enlarged == .history, !layout.hasHistory { notes[.history] = "is hidden: S shows it" }
         drawFrames(notes: notes, on: &canvas)
-        clients?.draw(titleStyle: titleStyle(of: .clients), on: &canvas)
-        if moment.counterRows > 0 { drawPromises(row: area.rows.upperBound - layout.historyRows, on: &canvas) }
+        clients?.draw(name: title(of: .clients), on: &canvas)
+        if layout.counter.size.rows > 0 { drawPromises(row: layout.counter.row, on: &canvas) }
     }
 
     package var clients: ClientsPane? { ClientsPane(moment, layout, options) }
-
-    private func table(of picture: Picture) -> NodeTable? {
-        layout.table.map { NodeTable(moment: moment, cards: picture.cards, area: $0) }
-    }
 
     private func enlargedLogs(of picture: Picture) -> EnlargedLogs? {
         layout.enlarged == .logs ? layout.inside(.logs).map { EnlargedLogs(moment, picture, in: $0, options) } : nil
@@ -92,8 +59,8 @@ package struct PictureView: View {
     /// Returns the number of logs that are out of sight if the screen is covered from this row down.
     func logsHidden(from row: Int) -> Int {
         let painter = painter
-        guard layout.list != nil || layout.panes[.logs] != nil else { return 0 }
-        return clusterState.nodes.count - NodeSet((0..<max(0, row)).compactMap(painter.node(atRow:))).count
+        guard layout.form == .joinedRows && !layout.hasTable || layout.panes[.logs] != nil else { return 0 }
+        return clusterState.nodes.count - NodeSet((0..<max(0, row)).compactMap(painter.node(withLogAt:))).count
     }
 
     func target(row: Int, column: Int) -> MouseTarget? {
@@ -104,7 +71,7 @@ package struct PictureView: View {
         if let (keys, keysRow, end) = keysInFrame, row == keysRow, let key = keys.target(column: column, end: end) {
             return key
         }
-        if row == place.row, layout.isFramed || pane != .cluster { return .title(pane) }
+        if row == place.row, layout.isFramed || pane != .cluster || !layout.hasRing { return .title(pane) }
         if pane == .clients { return clients?.target(row: row, column: column) ?? .pane(pane) }
         if let key = enlargedStore?.key(atRow: row) { return .storeKey(key) }
         return item(in: pane, row: row, column: column) ?? .pane(pane)
@@ -112,9 +79,7 @@ package struct PictureView: View {
 
     private func item(in pane: Pane, row: Int, column: Int) -> MouseTarget? {
         let painter = painter
-        if let table = table(of: painter.picture), table.area.contains(row: row, column: column) {
-            return table.rows.node(at: row).map { .node($0, pane) }
-        }
+
         if let logs = enlargedLogs(of: painter.picture) {
             return logs.strips.compactMap { $0.node(atRow: row) }.first.map { .node($0, pane) }
         }
@@ -131,11 +96,14 @@ package struct PictureView: View {
     /// The picture for the summary of a lecture.
     package var svg: String {
         var needs = Layout.Needs(nodes: clusterState.nodes.count)
-        needs.hasHeadline = false
-        needs.history = .none
+        needs.headline = .hidden
+        needs.hasHistory = false
+        needs.walls = moment.needs.walls
         needs.storeWidthMax = moment.storeWidthMax
-        let layout = Layout(Rect(row: 0, column: 0, size: Size(rows: 19, columns: 80)), needs)
-        return Painter(moment.picture, in: layout, options: options).paint().svg(.light)
+        let layout = Layout(Size(rows: 22, columns: 80), needs)
+        var canvas = Canvas(layout.body.size)
+        canvas.draw(Painter(moment.picture, in: layout, options: options).paint(), row: -layout.body.row, column: 0)
+        return canvas.svg(.light)
     }
 
     var painter: Painter { Painter(moment.picture, in: layout, options: options) }
@@ -144,6 +112,7 @@ package struct PictureView: View {
         var options = Painter.Options()
         options.isASCII = symbols.isASCII
         options.selected = viewport.selected
+        if layout.hasTable { options.details = clusterState.detailColumns }
         options.offersLinks = moment.choosesLink
         options.isHeadlineBlank = moment.hidesWords
         options.glide = moment.run.glide.way.map { ($0.from, $0.share * $0.share * (3 - 2 * $0.share)) }
@@ -168,11 +137,6 @@ package struct PictureView: View {
 }
 
 extension Moment {
-    /// The height of the counter in large digits; 0 if the lesson has none, or if there is no room for them.
-    var counterRows: Int {
-        presentation?.promises != nil && size.rows >= Moment.fullSize.rows && !display.showsDetails ? 3 : 0
-    }
-
     /// The counter as words, for screens without room for large digits; `nil` if the lesson has none.
     package var promiseLine: String? {
         presentation?.promises.map { $0.count(at: run.past?.index ?? .max) }.map {

@@ -163,7 +163,6 @@ class NodeView {
     const factLine = (fact || condition) && htmlOf('span', classesOf('', { fault: isFactFault, tally }), factWords || condition)
     // In one line, a follower's fact says more than its role, and a candidate needs both.
     if (lines === 1 && look === 'candidate' && tally) roleLine.append(` ${tally.marks.at(-1)}`)
-    if (tally && (lines > 1 || look === 'candidate')) roleLine.append(htmlOf('small', '', ` ${tally.need}`))
     const caption = lines > 1 ? [roleLine, factLine] : [look === 'follower' && factLine || roleLine]
     const missed = missedTerm && `hasn't heard of term ${missedTerm}`
     if (missed && lines > 1) caption[1] = htmlOf('span', 'fault', missed)

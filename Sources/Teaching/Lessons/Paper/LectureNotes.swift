@@ -8,9 +8,9 @@ extension Script {
         var page = MarkdownPage()
         page.addHeading("Notes for the lecture")
         page.add(
-            "Type commands after a colon. A box in a log is an entry: its command, and its term below. The box is filled "
-                + "once this node knows that the entry is committed. ★ leads, ✕ is dead, ╳ is a cut link, and ‖ holds "
-                + "messages back.", after: "")
+            "Type commands after a colon. A box in a log is an entry: its term and its command. The box is filled "
+                + "once this node knows that the entry is committed. ★ marks a leader, and red marks a fault.",
+            after: "")
         for (number, part) in parts.enumerated() {
             page.add("## \(number + 1). \(part.script.title ?? part.name)")
             for (index, slide) in part.script.slides.enumerated() {

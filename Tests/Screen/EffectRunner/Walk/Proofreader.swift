@@ -2,6 +2,7 @@ import Canvas
 import Futures
 import KeyValue
 import Moment
+import Painter
 import Picture
 import RaftCore
 import RaftEvents
@@ -51,7 +52,8 @@ struct Proofreader {
         let shown = rows[0].firstMatch(of: /term (\d+)\W+commit (\d+)\s/)
         let leader = rows[0].firstMatch(of: /leader n(\d)/).flatMap { node($0.1) }
         return [
-            "the first line lacks the highest term": shown?.1 != "\(highestTerm)",
+            "the first line has another term than its leader's, or else the highest":
+                shown?.1 != "\(rows[0].contains("★") ? state.leaders.map(\.term).max() ?? .zero : highestTerm)",
             "the first line lacks the highest commit index": shown?.2 != "\(commit)",
             "a replaced leader heads the first line": leader.map { $0.term < won ?? .zero } ?? false,
             "the first line is cut": rows[0].contains("…"),
@@ -90,10 +92,12 @@ struct Proofreader {
     }
 
     private var hidesNewestLine: Bool {
-        guard let line = moment.history.lines.last, BodyView(moment).picture.hasHistory else { return false }
-        let start = "\(line.time) \(moment.history.text(of: line).prefix { $0 != " " })"
-        // A long answer in the console covers it.
-        return !rows.contains { $0.contains(start) } && !moment.hasConsole
+        guard let line = moment.history.lines.last, moment.layout.hasHistory else { return false }
+        let sign = HistoryPainter.sign(of: moment.history.tone(of: line)).text
+        let start = "\(line.time) \(sign) \(moment.history.text(of: line).prefix { $0 != " " })"
+        // A long answer in the console covers it, and so does a lesson's last answer if the two share one row.
+        let sharesRow = moment.layout.strip.size.rows == 1 && moment.isFrozen && moment.answerOfLesson != nil
+        return !rows.contains { $0.contains(start) } && !moment.hasConsole && !sharesRow
     }
 
     private func reachesMajority(_ sender: NodeState) -> Bool {
@@ -126,7 +130,7 @@ struct Proofreader {
             "a node lacks its typed name": moment.run.names.keys.contains { id in
                 spoken.contains { $0.contains("\(id)") && !$0.contains("\(id) S") && !$0.contains("←n") }
             },
-            "the board's unseen history has left marks": !presentation.isTouched && timeline.contains("✕"),
+            "the board's unseen history has left marks": !presentation.isTouched && timeline.contains("■"),
             "the marks and the label are about different requests": picture.messages.contains(where: isMarkedElsewhere),
         ]
     }

@@ -73,7 +73,7 @@ final class Viewer {
             // In a full line, the mode gives way to trouble.
             "paper": state.settings?.mode == .paper
                 && (line.contains("paper")
-                    || line.matches(of: /leaders|leads|paused|replaced|majority|stale|STALE|LOST/).count < 2)
+                    || line.matches(of: /leaders|begun|paused|replaced|majority|stale|STALE|LOST/).count < 2)
                 ,
         ]
         return facts.filter { line.contains($0.key) != $0.value }.map { "the first line is wrong about '\($0.key)'" }
@@ -102,7 +102,7 @@ final class Viewer {
             heading = nil
             return false
         }
-        let size = painter.layout.size
+        let size = painter.layout.window
         let text = painter.paint().row(painter.logs.row).prefix(painter.logs.size.columns).map(\.text).joined()
             .replacing(commitLabel) { String(repeating: " ", count: $0.0.count) }
         guard let before = heading, before.size == size else {

@@ -68,7 +68,9 @@ struct WalkTests {
                 let keys = session.model.moment.inputs(for: move).map(\.key)
                 try #require(!keys.isEmpty, "\(session.screen)")
                 for key in keys {
-                    let bar = session.screen.split(separator: "\n").suffix(2).flatMap { $0.split(separator: "  ") }
+                    let bar = session.screen.split(separator: "\n").suffix(2).flatMap {
+                        $0.dropFirst().split(separator: "  ")
+                    }
                     #expect(Int(key) != nil || bar.contains { $0.hasPrefix(key + " ") }, "\(key)\n\(session.screen)")
                     walker.make(.key(key))
                 }

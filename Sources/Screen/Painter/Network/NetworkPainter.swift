@@ -2,17 +2,22 @@ import Canvas
 import Picture
 import RaftCore
 
-/// Draws the network: the cards on their ring, links, walls, and messages.
+/// Draws the network: the tiles on their ring, links, walls, and messages.
 struct NetworkPainter {
     let picture: Picture
     let options: Painter.Options
     let wall: Wall
-    /// The place of each card.
-    let cards: [NodeID: Rect]
+    /// The place of each tile.
+    let tiles: [NodeID: Rect]
+    /// The way of each link that is in sight, from its lower node.
+    private var paths: [[NodeID]: Path] = [:]
     var canvas: Canvas
     var room: FreeSpace
     /// The places of the messages that were drawn, and of their details.
     var messagePlaces: [(number: UInt64, rect: Rect)] = []
+
+    /// The places of the labels of cut links.
+    var cutPlaces: [(link: Picture.Link, rect: Rect)] = []
 
     init(_ picture: Picture, _ ring: Ring, _ options: Painter.Options) {
         self.picture = picture
@@ -20,32 +25,38 @@ struct NetworkPainter {
         wall = Wall(between: picture.sides, seated: picture.seats, on: ring)
         canvas = Canvas(ring.size)
         room = FreeSpace(ring.size)
-        var cards: [NodeID: Rect] = [:]
+        var tiles: [NodeID: Rect] = [:]
         for (node, seat) in zip(picture.seats, ring.seats) {
-            cards[node] = seat
+            tiles[node] = seat
             guard let glide = options.glide, glide.from.count == ring.seats.count,
                 let before = glide.from.firstIndex(of: node)
             else { continue }
-            cards[node] = Rect(seat.size, around: ring.seats[before].centre.moved(to: seat.centre, by: glide.share))
+            tiles[node] = Rect(seat.size, around: ring.seats[before].centre.moved(to: seat.centre, by: glide.share))
         }
-        self.cards = cards
+        self.tiles = tiles
+        let ends = reachableLinks.map { [$0.one, $0.other] } + picture.messages.map { [$0.from, $0.to].sorted() }
+        for pair in ends where paths[pair] == nil {
+            guard let from = tiles[pair[0]], let to = tiles[pair[1]] else { continue }
+            paths[pair] = Path(from: from, to: to, among: Array(tiles.values), wall, in: ring.size)
+        }
     }
 
     /// Things that stay get their places first, so that they don't move for things that pass.
     mutating func paint() -> Canvas {
         drawLinks()
-        // Cards that change their seats would pass through the wall.
+        // Tiles that change their seats would pass through the wall.
         if options.glide == nil {
-            for cell in wall.draw(on: &canvas, isASCII: options.isASCII, isPreview: picture.isPreview) {
+            for cell in wall.draw(on: &canvas, isPreview: picture.isPreview) {
                 room[cell.row, cell.column] = .wall
             }
         }
-        drawCards()
+        drawTiles()
         if options.glide == nil {
-            drawLegend()
+            drawTabs()
             drawCutMarks()
             drawSideLabels()
-            drawClients()
+            drawSearchingClient()
+            drawNoteOnMessages()
             drawMissedTerms()
             // They would seem to pass through the wall.
             if !picture.isPreview { drawMessages() }
@@ -53,14 +64,8 @@ struct NetworkPainter {
         return canvas
     }
 
-    func path(from: NodeID, to: NodeID) -> Path? {
-        guard let start = cards[from], let end = cards[to] else { return nil }
-        guard from < to else {
-            // Both directions take the same way.
-            return path(from: to, to: from).map { Path(from: start, to: end, bend: $0.bend) }
-        }
-        return wall.detour(Path(from: start, to: end))
-    }
+    /// Both directions take the same way.
+    func path(from: NodeID, to: NodeID) -> Path? { from < to ? paths[[from, to]] : paths[[to, from]]?.back }
 
     /// Writes a text, and takes its cells.
     mutating func write(_ text: String, at place: Rect, style: Style) {
@@ -68,12 +73,12 @@ struct NetworkPainter {
         room.take(label: place)
     }
 
-    private mutating func drawCards() {
+    private mutating func drawTiles() {
         for card in picture.cards {
-            guard let place = cards[card.id] else { continue }
-            let painter = CardPainter(card: card, isSelected: card.id == options.selected, isASCII: options.isASCII)
-            canvas.draw(painter.paint(place.size), row: place.row, column: place.column)
-            // A label right beside a card would look like a part of it.
+            guard let place = tiles[card.id] else { continue }
+            TilePainter(card, isSelected: card.id == options.selected, isASCII: options.isASCII).draw(
+                at: place, on: &canvas)
+            // A label right beside a tile would look like a part of it.
             room.take(
                 Rect(row: place.row, column: place.column - 1, rows: place.size.rows, columns: place.size.columns + 2))
         }
@@ -120,6 +125,6 @@ struct NetworkPainter {
         let isCrossed = messages.contains { message in
             !(message.content.isRoutine && picture.cards.contains { $0.id == message.to && $0.role == .down })
         }
-        return link.isInUse || isCrossed ? (.faint, 2) : nil
+        return link.isInUse || isCrossed ? (Style(.shade), 2) : nil
     }
 }

@@ -30,7 +30,7 @@ extension NetworkPainter {
         var details: Set<String> = []
         for (message, rect) in labels {
             // Equal details are written once.
-            guard let detail = message.detail, message.mark != "✕", !details.contains(detail) else { continue }
+            guard let detail = message.detail, !message.isLost, !details.contains(detail) else { continue }
             guard let place = draw(detail: detail, beside: rect, term: message.term) else { continue }
             details.insert(detail)
             messagePlaces.append((message.number, place))
@@ -47,20 +47,22 @@ extension NetworkPainter {
         }
     }
 
-    /// Draws the longest words that have room. They have no fill, which would make them look like a leader's card.
+    /// Draws the longest words that have room. They have no fill, which would make them look like a leader's tile.
     private mutating func drawWords(of message: Picture.Message) -> Rect? {
         guard case .words(let forms) = message.content, let path = path(from: message.from, to: message.to) else {
             return nil
         }
-        let count = message.count > 1 && message.mark != "✕" ? " ×\(message.count)" : ""
+        let count = message.count > 1 && !message.isLost ? " (\(message.count))" : ""
         let isHollow = message.isAnswer && !options.isASCII
         for words in forms.map({ message.isLatest || message.isChosen ? $0 : $0.cut(to: NetworkPainter.wordsMax) }) {
             let texts = [
                 path.direction.pointing(words + count, gap: " ", isHollow: isHollow),
                 path.direction.pointing(words, isHollow: isHollow),
             ]
-            for text in texts {
-                guard let rect = draw(text, of: message, on: path, isSign: false) else { continue }
+            // The red line of a held link says as much as the mark.
+            let marks = message.progress == .held ? [message.mark, ""] : [message.mark]
+            for (text, mark) in marks.flatMap({ mark in texts.map { ($0, mark) } }) {
+                guard let rect = draw(text, mark, of: message, on: path, isSign: false) else { continue }
                 for column in [rect.column - 1, rect.columns.upperBound] where room[rect.row, column] == .line {
                     canvas.write(" ", row: rect.row, column: column)
                 }
@@ -75,23 +77,33 @@ extension NetworkPainter {
         guard let path = path(from: message.from, to: message.to) else { return }
         let answer = options.isASCII ? "+" : path.direction.hollowArrow
         let text = message.isAnswer ? answer : path.direction.arrow
-        guard let rect = draw(text, of: message, on: path, isSign: true) else { return }
+        guard let rect = draw(text, message.mark, of: message, on: path, isSign: true) else {
+            if message.isBlocked, message.isLost { markWall(on: path) }
+            return
+        }
         room.take(Rect(row: rect.row, columns: rect.column - 1..<rect.columns.upperBound + 1))
     }
 
+    /// Marks the cell at which a message has hit a wall right beside its sender.
+    private mutating func markWall(on path: Path) {
+        let points = (0...Int(path.length)).map { path.point(at: Double($0) / max(1, path.length)) }
+        guard let hit = points.first(where: { room[$0.row, $0.column] == .wall }) else { return }
+        canvas.write("×", row: hit.row, column: hit.column, style: Style.fault.filled)
+    }
+
     /// Draws a message as near to its position as there is room. Returns its place; `nil` if there is none.
-    private mutating func draw(_ text: String, of message: Picture.Message, on path: Path, isSign: Bool) -> Rect? {
-        let mark = message.mark
+    private mutating func draw(_ text: String, _ mark: String, of message: Picture.Message, on path: Path, isSign: Bool)
+        -> Rect?
+    {
         let width = text.width + mark.width
         guard let rect = place(width: width, on: path, at: share(of: message, on: path, width: width), isSign: isSign)
         else { return nil }
-        var style = Style(message.ink, isBold: true)
-        if message.isChosen { style = style.filled }
+
         messagePlaces.append((message.number, rect))
-        // The mark is at the message's front, where it ends or waits.
-        let isLeft = path.to.centre.x < path.from.centre.x
-        canvas.write(text, row: rect.row, column: rect.column + (isLeft ? mark.width : 0), style: style)
-        canvas.write(mark, row: rect.row, column: rect.column + (isLeft ? 0 : text.width), style: .fault)
+        // The sign of a loss is at the message's front, where it ends.
+        let isMarkFirst = message.isLost && path.to.centre.x < path.from.centre.x
+        let pieces: StyledText = [(text, message.style), (mark, .fault)]
+        canvas.write(isMarkFirst ? pieces.reversed() : pieces, row: rect.row, column: rect.column, limit: width)
         return rect
     }
 
@@ -125,7 +137,7 @@ extension NetworkPainter {
     func place(width: Int, on path: Path, at share: Double, isSign: Bool = false) -> Rect? {
         let point = path.point(at: path.span(for: width).at(share))
         let size = Size(rows: 1, columns: width)
-        let own = wall.side(row: path.from.centre.row, column: path.from.centre.column)
+        let own = wall.side(of: path.from)
         let ideal = Rect(size, around: point)
         func isPossible(_ rect: Rect) -> Bool {
             room.isFree(rect) && wall.side(row: rect.row, column: rect.column) == own
@@ -152,7 +164,7 @@ extension NetworkPainter {
     /// Marks a held link on which no message waits.
     private mutating func drawHold(_ from: NodeID, _ to: NodeID) {
         guard let path = path(from: from, to: to) else { return }
-        for text in ["‖ held", "‖"].map({ path.direction.pointing($0) }) {
+        for text in [path.direction.pointing("held", gap: " "), "held"] {
             guard let rect = place(width: text.width, on: path, at: NetworkPainter.heldShare, isSign: true) else {
                 continue
             }
@@ -180,16 +192,21 @@ extension NetworkPainter {
 
 extension Picture.Message {
     var ink: Ink { isPreVote ? .plain : Ink(term) }
-
+    /// The message that the user points at is the only one with a fill.
+    var style: Style { Style(ink, isBold: true).filled(if: isChosen) }
     var isBlocked: Bool { if case .blocked = progress { true } else { false } }
+
+    var isLost: Bool {
+        switch progress {
+        case .travelling, .held: false
+        case .blocked(let share): share >= 1
+        case .undeliverable, .dropped: true
+        }
+    }
 
     /// The sign of a message that has ended or waits; empty while it travels.
     var mark: String {
-        switch progress {
-        case .travelling: ""
-        case .held: "‖"
-        case .blocked(let share): share < 1 ? "" : "✕"
-        case .undeliverable, .dropped: "✕"
-        }
+        if progress == .held { return " held" }
+        return isLost ? "×" : ""
     }
 }

@@ -1,10 +1,8 @@
-import Canvas
-
 /// A line of text, in pieces that each have a style.
 package typealias StyledText = [(text: String, style: Style)]
 
 extension StyledText {
-    var width: Int { reduce(0) { $0 + Glyph.width(of: $1.text) } }
+    package var width: Int { reduce(0) { $0 + Glyph.width(of: $1.text) } }
 }
 
 extension Canvas {
