@@ -16,7 +16,7 @@ struct BarTests {
         session.model.view().row(row).map(\.text).joined()
     }
 
-    @Test("the verdict is shown in every width, also in the past  of a what-if")
+    @Test("the verdict is shown in every width, also in the past of a what-if")
     func verdict() {
         let session = SimulatedSession()
         session.command("loss 1-2 5%")
