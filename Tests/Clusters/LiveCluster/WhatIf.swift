@@ -84,6 +84,9 @@ final class WhatIf {
             comeToRest()
         }
         cluster.restore(given: ClusterState())
+        add(cluster.takeEvents())
+        // The last faults must have taken effect before the nodes are revived.
+        comeToRest()
         for node in cluster.members { attempt("revive \(node.rawValue)") }
     }
 
