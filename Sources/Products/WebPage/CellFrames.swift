@@ -32,12 +32,13 @@ struct CellFrames {
         return canvas.runs(ofRow: row).map { run in
             let look = palette.look(of: run.style)
             let (foreground, background) = palette.css(of: run.style)
-            let bits = (look.isBold ? 1 : 0) + (look.isUnderlined ? 2 : 0)
+            let boldBit = look.isBold ? 1 : 0
+            let underlineBit = look.isUnderlined ? 2 : 0
             let isSimple =
                 run.text.unicodeScalars.count == run.columns.count
                 && !run.columns.contains { canvas[row, $0].text.isEmpty }
             let cells = isSimple ? JSON(run.text) : JSON(strings: run.columns.map { canvas[row, $0].text })
-            return JSON(list: [JSON(foreground), JSON(background), JSON(bits), cells])
+            return JSON(list: [JSON(foreground), JSON(background), JSON(boldBit + underlineBit), cells])
         }
     }
 }

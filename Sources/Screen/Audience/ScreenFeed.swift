@@ -87,8 +87,10 @@ extension Style {
 
     /// The CSS classes for the style, separated by blanks.
     fileprivate var classes: String {
-        let names = [colorClass, isBold ? "bold" : nil, isUnderlined ? "underlined" : nil]
-        return names.compactMap { $0 }.joined(separator: " ")
+        var names = [colorClass]
+        if isBold { names.append("bold") }
+        if isUnderlined { names.append("underlined") }
+        return names.joined(separator: " ")
     }
 }
 

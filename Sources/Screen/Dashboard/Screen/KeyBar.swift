@@ -111,6 +111,7 @@ extension Moment {
     var hasKeySlots: Bool { activity.isFreeUse && !isPast && lens == nil }
 
     fileprivate var showsNodeBar: Bool {
-        run.showsNodeActions && pastRefusal == nil && !activity.isTrace && !activity.isTask
+        let hasOwnKeys = activity.isTrace || activity.isTask
+        return run.showsNodeActions && pastRefusal == nil && !hasOwnKeys
     }
 }

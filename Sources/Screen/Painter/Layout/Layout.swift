@@ -118,7 +118,10 @@ package struct Layout {
     }
 
     /// True if the tiles or rows show the last indices and the commit indices.
-    var nodesShowIndices: Bool { hasRing || hasTable || needs.hasClients || SizeClass(window) >= .standard }
+    var nodesShowIndices: Bool {
+        let hasDetailedRows = hasTable || needs.hasClients
+        return hasRing || hasDetailedRows || SizeClass(window) >= .standard
+    }
     var hasLogsInRows: Bool { form == .joinedRows && !hasTable }
 
     private mutating func placeTop(_ area: Rect, historyColumns: Int) {
@@ -151,7 +154,8 @@ package struct Layout {
             area.size.rows >= (hasTable ? heights.good + tableRows : heights.least)
         else { return }
         let isAmple = area.size.holds(Size(rows: heights.most + tableRows + 1, columns: SizeClass.usualSize.columns))
-        hasTable = hasTable || isAmple && isFramed && needs.text.rows == 0
+        let hasRoomForTable = isAmple && isFramed && needs.text.rows == 0
+        if hasRoomForTable { hasTable = true }
         network = area.takeTop(area.size.rows - (hasTable ? tableRows : 0))
         ring = Ring(seats: needs.nodes, in: network.size, tileWidth: tileWidth)
         nodeRows = hasTable ? area : nil

@@ -62,7 +62,7 @@ struct RowPlan {
         self.form = form
         self.window = window
         self.needs = needs
-        self[needs.hasConsole ? .console : .strip] = needs.hasConsole ? RowPlan.consoleRowsMin : 1
+        if needs.hasConsole { self[.console] = RowPlan.consoleRowsMin } else { self[.strip] = 1 }
         self[.text] = min(needs.text.rows, textRowsMax)
         guard form != .single else { return }
         self[.headline] = needs.headline == .needed ? 1 : 0

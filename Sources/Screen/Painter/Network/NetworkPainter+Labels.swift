@@ -25,14 +25,17 @@ extension NetworkPainter {
                     let touchesTile = tiles.values.contains {
                         $0.gap(to: cell).rows <= 0 && $0.gap(to: cell).columns < 0
                     }
-                    return (use == .line ? 1 : 0) + (touchesTile ? 2 : 0)
+                    let linkCost: Double = use == .line ? 1 : 0
+                    let tileCost: Double = touchesTile ? 2 : 0
+                    return linkCost + tileCost
                 }
                 return place.map { (lines: form.lines, rect: $0.rect, cost: $0.cost + form.cost) }
             }
             guard var place = places.min(by: { $0.cost < $1.cost }) else { continue }
             // On the wall, the label is a part of it.
             let isOnWall = place.rect.rows.contains { row in place.rect.columns.contains { room[row, $0] == .wall } }
-            let style = isOnWall ? Style.fault.filled : side.hasMajority == false ? .fault : .plain.bold
+            let usualStyle: Style = side.hasMajority == false ? .fault : .plain.bold
+            let style = isOnWall ? Style.fault.filled : usualStyle
             for line in place.lines {
                 write(line.centred(in: place.rect.size.columns), at: place.rect.takeTop(1), style: style)
             }
@@ -70,10 +73,12 @@ extension NetworkPainter {
             ]
             for lines in forms {
                 let size = Size(rows: lines.count, columns: lines[0].width + 2)
-                // Where the leader's side has no room, the note is behind the wall.
+                // If the leader's side has no room, the note goes on the other side of the wall.
                 let place = room.place(for: size, near: rect.centre, reach: room.size.columns / 4) { row, column, use in
                     guard use != .wall else { return nil }
-                    return (use == .line ? 8 : 0) + (wall.side(row: row, column: column) == own ? 0 : 2)
+                    let linkCost: Double = use == .line ? 8 : 0
+                    let sideCost: Double = wall.side(row: row, column: column) == own ? 0 : 2
+                    return linkCost + sideCost
                 }
                 guard var place = place?.rect else { continue }
                 for line in lines { write(line.centred(in: size.columns), at: place.takeTop(1), style: .faint) }

@@ -102,6 +102,10 @@ struct Arrivals {
 
 extension Picture {
     fileprivate func links(to node: NodeID, thatAre passage: Passage) -> [Link] {
-        links.filter { $0.other == node && $0.there == passage || $0.one == node && $0.back == passage }
+        links.filter { link in
+            let isForward = link.other == node && link.there == passage
+            let isBackward = link.one == node && link.back == passage
+            return isForward || isBackward
+        }
     }
 }

@@ -2,8 +2,8 @@ import Canvas
 import Picture
 import RaftCore
 
-/// Draws each node as a row with the fields of its tile. The columns after those depend on the layout: the details,
-/// what is arriving at the node, or its log. A wall takes a row between two groups.
+/// Draws each node as a row with the fields of its tile. The layout decides what follows those fields: the details,
+/// incoming messages, or the log. The painter draws a wall in a separate row between two groups.
 struct RowPainter {
     private let picture: Picture
     private let options: Painter.Options
