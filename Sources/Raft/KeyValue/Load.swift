@@ -12,7 +12,9 @@ package struct Load: Hashable, Sendable, Codable {
     package static let defaultClients = 16
     /// The number of different keys that the clients write.
     private static let keys: UInt64 = 1_000
+    private static let keyDigits = String(keys - 1).count
     private static let name = "load"
+    private static let keyPrefix = Bytes("\(name)-".utf8)
 
     package init(rate: Int, clients: Int = Load.defaultClients) {
         self.rate = rate
@@ -36,10 +38,12 @@ package struct Load: Hashable, Sendable, Codable {
 
     /// Returns true if `key` is one of those that the clients write.
     static func writes(_ key: Bytes) -> Bool {
-        let digits = key.dropFirst(name.utf8.count + 1)
-        guard let number = UInt64(String(decoding: digits, as: UTF8.self)) else { return false }
-        return number < keys && key == Load.key(number)
+        guard key.starts(with: keyPrefix) else { return false }
+        let digits = key.dropFirst(keyPrefix.count)
+        // The digits are those of a number below `keys`, without a leading zero.
+        let hasLength = digits.count == 1 || (2...keyDigits).contains(digits.count) && digits.first != UInt8(ascii: "0")
+        return hasLength && digits.allSatisfy { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
     }
 
-    private static func key(_ number: UInt64) -> Bytes { Array("\(name)-\(number)".utf8) }
+    private static func key(_ number: UInt64) -> Bytes { keyPrefix + String(number).utf8 }
 }

@@ -59,10 +59,12 @@ extension Moment {
         return activity.isTrace ? "REPLAY \(pace)" : pace
     }
 
-    /// Whether the screen changes by itself as time passes: a timer drains, a message is on its way, or a card glides.
+    /// Whether the screen changes by itself as time passes: a timer drains, a message is on its way, a card glides, or the chart
+    /// grows.
     package var isMoving: Bool {
         if run.glide.way != nil { return true }
         guard run.past == nil, clusterState.rate > 0, !activity.isBetweenMoves else { return false }
+        if run.viewport.showsClients { return true }
         if clusterState.isForeign { return showsSilence || !clusterState.inFlight.isEmpty }
         let hasTimer = clusterState.nodes.contains { $0.isRunning && !$0.isPaused && $0.halted == nil }
         return hasTimer || !clusterState.inFlight.isEmpty

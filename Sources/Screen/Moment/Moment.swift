@@ -108,6 +108,8 @@ package final class Moment: Sendable {
         Picture.Logs(indices, clusterState, run.shownRecent, context)
     }
 
+    package var logBars: Picture.Logs { Picture.Logs(barsOf: clusterState, run.shownRecent, context) }
+
     package var showsStaleRead: Bool { Picture.showsStaleRead(clusterState, run.shownRecent, context) }
 
     private var context: Picture.Context {

@@ -5,7 +5,7 @@ import RaftCore
 /// Turns a picture into cells.
 package struct Painter {
     package let picture: Picture
-    let options: Options
+    package let options: Options
     let layout: Layout
 
     package struct Options: Sendable {
@@ -57,6 +57,8 @@ package struct Painter {
     }
 
     var rows: RowPainter? { layout.nodeRows.map { RowPainter(picture, in: $0, layout, options) } }
+
+    package var lanes: ChartPlace.Lanes? { rows?.lanes }
 
     var stores: StorePainter? {
         layout.inside(.store).map { StorePainter(picture.logs, in: $0, isFramed: layout.isFramed) }

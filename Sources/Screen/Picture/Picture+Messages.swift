@@ -179,7 +179,9 @@ extension ClusterView {
         }
         if state.link(from: flight.sent.message.from, to: flight.sent.message.to).isHeld { return .held }
         let share = Double((context.now - flight.at).nanoseconds) / Double(max(1, (due - flight.at).nanoseconds))
-        return share <= 1.5 || context.isStill ? .travelling(min(1, max(0, share))) : nil
+        // A message that was in a killed node's socket has no event for its loss. That of a paused node still waits.
+        let mayArrive = context.now - due < state.freshness || state[flight.sent.message.to]?.isPaused == true
+        return share <= 1.5 || context.isStill && mayArrive ? .travelling(min(1, max(0, share))) : nil
     }
 
     /// Returns `nil` if the loss is too long ago.

@@ -80,7 +80,7 @@ package struct RecentEvents: Sendable {
         rules.apply(event, index: index)
         calls.apply(event, before: state)
         retries.apply(event, before: state)
-        demand.apply(event, before: state)
+        demand.apply(event, index: index, before: state)
         guard case .node(let id, let term, let nodeEvent) = event.kind else { return }
         peaks.apply(nodeEvent, of: id, in: term, before: state)
         ballots.apply(nodeEvent, of: id)

@@ -19,9 +19,8 @@ extension Moment {
         if lens != nil { return Layout(size, needs) }
         var usual = Layout(size, needs)
         let viewport = run.viewport
-        // In a small window, the chart gives way while the user looks at the ring or at the messages of the past.
-        let looksAtNodes = needsRing || isPast && viewport.focus != .clients
-        if needs.hasClients, !usual.hasRing, looksAtNodes {
+        // In a small window, the chart gives way while the user chooses something on the ring.
+        if needs.hasClients, !usual.hasRing, needsRing {
             needs.hasClients = false
             usual = Layout(size, needs)
         }
@@ -50,6 +49,7 @@ extension Moment {
         needs.content = lens == nil ? .panes : .lens
         needs.hasTable = display.showsDetails && !needsRing
         needs.hasClients = run.viewport.showsClients
+        needs.prefersLogs = isPast && !isStaged
         needs.walls = max(0, clusterState.groups(cuttingOff: plannedSide).count - 1)
         // A lesson's sentence, or a task's result, comes first where there is room for only one.
         needs.headline = hasLessonText || activity.task?.isSolved == true ? .ifRoom : .needed

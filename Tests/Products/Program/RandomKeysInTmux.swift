@@ -57,7 +57,7 @@ struct RandomKeysInTmux {
         // A lesson that the keys have chosen may still be starting.
         return try tmux.wait("the picture or the panes") { screen in
             // The keys may have started traffic, whose chart can take the room of the logs.
-            let hasPanes = [" Logs ", "last commit", " Clients  "].contains { screen.contains($0) }
+            let hasPanes = [" Logs ", "last commit", " Clients ─"].contains { screen.contains($0) }
             return hasPanes && showsWayOut(screen)
         }
     }

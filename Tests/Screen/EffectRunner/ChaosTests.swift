@@ -112,7 +112,7 @@ struct ChaosTests {
         session.wait(atMost: 200) { session.present.rate == 0 }
         #expect(!session.model.classroom.stage.hasChaos)
         #expect(
-            session.screen.contains(/acknowledged, .*BROKEN: \w/) && session.screen.contains("VIOLATION"),
+            session.screen.contains(/Clients .*BROKEN: \w/) && session.screen.contains("VIOLATION"),
             "\(session.screen)")
         session.type("%")
         #expect(session.screen.contains("chaos stops at a violation"))

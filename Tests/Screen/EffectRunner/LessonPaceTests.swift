@@ -52,7 +52,7 @@ struct LessonPaceTests {
         session.execute(.lesson("availability", step: 1))
         var steps: [(outages: Int, answered: Int, wait: Double)] = []
         while session.awaitStep(), let presentation = session.presentation, presentation.ending == nil {
-            #expect(session.screen.contains("none lost") && session.screen.contains(" answers "), "\(session.screen)")
+            #expect(session.screen.contains(" 0 lost") && session.screen.contains(" ms wait"), "\(session.screen)")
             let (service, now) = (session.model.run.chronicle.service, session.model.run.presentNow)
             if case .sentence? = presentation.slide {
                 let second = service.lastSecond(before: now)

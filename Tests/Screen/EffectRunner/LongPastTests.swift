@@ -60,12 +60,15 @@ struct LongPastTests {
     }
 
     @Test(
-        "under load, Left goes back a little, and a user's write has its steps and its fate", .long, arguments: [2, 3])
+        "under load, Left goes back a little in the details, and a user's write has its steps and its fate", .long,
+        arguments: [2, 3])
     func loaded(stepsBack: Int) {
         startLoad()
+        session.type("b", every: 1)
         session.press(.left)
         #expect(session.model.moment.isPast && session.present.now - session.model.run.now < .milliseconds(50))
         session.press(.end)
+        session.type("b", every: 1)
         session.type("=" + String(repeating: "(", count: stepsBack) + "X", every: 0.4)
         skip(seconds: 2)
         let fate = stepsBack == 3 ? /x←1 (was lost|could no longer commit)/ : /x←1 (survived)/

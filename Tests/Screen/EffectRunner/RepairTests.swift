@@ -80,7 +80,8 @@ struct RepairTests {
         #expect(row(3, of: elected).contains(/≠t3.*≠↑t3/))
         let matched = try film.frame("Entry 3 matched, but n3's entry 4 conflicted with n1's.").screen
         #expect(row(3, of: matched).contains("=t1=↑t2×") && row(3, of: matched).count { $0 == "×" } == 8)
-        #expect(row(3, of: try film.frame("n3 removed its conflicting entries 4 to 11").screen).contains("4 to 11"))
+        #expect(
+            row(3, of: try film.frame("n3 removed its 8 conflicting entries, from 4 to 11").screen).contains("4 to 11"))
         #expect(!film.session.screen.contains(/[↑‹≠]/), "\(film.session.screen)")
     }
 

@@ -41,6 +41,19 @@ extension Action {
 extension Moment {
     /// True while the pane Clients has the focus.
     var isInClients: Bool { lens == nil && run.viewport.focus == .clients }
+
+    /// The notice for a moment in the past, if traffic in the present will soon cost the timeline that moment.
+    var warningOfTraffic: String? {
+        guard isPast, run.hasTraffic, !isFrozen, setup.limits[.clock] == nil, !display.hasButtons else { return nil }
+        return "the traffic runs on, so this moment won't be kept for long: Space freezes it"
+    }
+
+    /// The notice for chaos in slow motion, where minutes may pass between two faults.
+    var adviceOnChaos: String? {
+        guard (setup.slowsTo ?? setup.speed) < 1, setup.limits[.clock] == nil, !activity.isTask else { return nil }
+        let hasKey = run.present.load == nil && !hasConsole && !display.hasButtons
+        return "chaos is on, but faults are rare in slow motion: \(hasKey ? "&" : "speed 1") gives real time"
+    }
 }
 
 extension Model {
@@ -86,7 +99,7 @@ extension Model {
         let marks = run.chronicle.service.marks(since: time - ServiceLog.slotLength).map { $0.at }
         let near = marks.filter { distance(to: $0) < ServiceLog.slotLength.seconds }
         guard run.showMoment(at: near.min { distance(to: $0) < distance(to: $1) } ?? time) else {
-            return reject("that moment is no longer kept: choose one where the time axis has a line")
+            return reject("that moment is no longer kept: choose one where the time axis is a solid line")
         }
         noteChosenMoment()
     }
@@ -105,8 +118,7 @@ extension Model {
         guard moment.isPast else { return }
         run.viewport.isZoomed = false
         guard !overlays.hasConsole else { return }
-        let keepsFilling = run.hasTraffic && present.rate > 0 && setup.limits[.clock] == nil
-        say(") steps on from here" + (keepsFilling ? "; Space freezes the traffic, which pushes this moment out" : ""))
+        say(moment.warningOfTraffic ?? "Shift-Right or ) shows the next step")
     }
 
     /// Shows a longer time for a negative step, and otherwise a shorter one.

@@ -32,7 +32,7 @@ extension Action {
         Action(
             "earlier", keys: "Left",
             does:
-                "Go back in time by one event. A fault or a write there starts a what-if. In Logs, Left, Right, Home and End scroll."
+                "Go back in time by one event, or under traffic by one line of the history. A fault or a write there starts a what-if. In Logs, Left, Right, Home and End scroll."
         ) {
             if $0.moment.lens?.isChecks == true { return $0.run.goToEarlierDecision() }
             if $0.moment.isInClients { return $0.goToIncident(isEarlier: true) }
@@ -47,6 +47,7 @@ extension Action {
         .label(.help) {
             if $0.run.viewport.focus == .logs { return "Scroll to an older entry" }
             if $0.isInClients { return "Go to the previous fault" }
+            if $0.isPast, $0.walksByHistory { return "Go back by a line of History" }
             if $0.isPast || $0.activity.isTrace { return "Go back by one event" }
             return $0.hasOwnNodes ? "Go back, and ask \"what if?\"" : "Go back in time"
         }
@@ -68,7 +69,10 @@ extension Action {
             guard $0.run.viewport.focus != .logs, !$0.isInClients else { return nil }
             return $0.isPast ? "forward" : $0.activity.isTrace ? "next event" : nil
         }
-        .label(.help) { $0.isPast ? "Go forward by one event" : "Go to the next event" }
+        .label(.help) {
+            guard $0.isPast else { return "Go to the next event" }
+            return $0.walksByHistory ? "Go to the next line of History" : "Go forward by one event"
+        }
         .button(.clock) { Button("later", isEnabled: $0.isPast || $0.isFrozen) },
         Action(
             "earlier-sentence", keys: "Shift-Left", "(", in: .everywhere,
@@ -79,10 +83,7 @@ extension Action {
         Action(
             "later-sentence", keys: "Shift-Right", ")", in: .everywhere,
             does: "Go to the history's next step, and at last to the present."
-        ) {
-            if !$0.moment.hasConsole { $0.say($0.moment.isPast ? "" : Run.presentNotice) }
-            $0.run.goToLaterStep()
-        },
+        ) { $0.goToLaterStep() },
         opening(
             "history", key: "L", does: "Enlarge History. Up and Down choose a line, and Enter shows its moment."
         ) {

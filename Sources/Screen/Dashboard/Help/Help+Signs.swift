@@ -66,6 +66,8 @@ extension Help {
                     "stale", does: "In Store: an underlined value differs from that of the node that has applied most."),
                 sign("■", "#", "On the timeline, in the chart and in History: a fault."),
                 sign("□", "+", "In the chart and in History: a repair."),
+                sign("▼", "v", "In the chart: a setting has changed, such as a latency."),
+                sign("▁▁▁", "___", "In the chart, in red: no call was answered."),
                 sign("─ term 2 ─", "- term 2 -", "On the timeline: the start of term 2."),
                 sign("║", ":", "Beside the ring: this is the past, or a what-if."),
                 HelpEntry("!", does: "On an entry or the timeline: one of Raft's properties is broken here."),

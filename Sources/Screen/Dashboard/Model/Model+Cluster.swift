@@ -34,6 +34,7 @@ extension Model {
             let isToldElsewhere = showsHistory && !command.needsRemark(in: run.clusterState)
             say(overlays.hasConsole ? effect ?? "accepted" : isToldElsewhere ? "" : notice)
         }
+        if command == .chaos(isOn: true), let advice = moment.adviceOnChaos { show(Notice(advice)) }
         if OpenCommands.names.contains(command.name) {
             run.awaitedCommands[command] = min(run.awaitedCommands[command] ?? .max, run.clusterState.sequence)
             if overlays.hasConsole { run.console.awaitOutcome(of: command) }

@@ -4,6 +4,12 @@ import Picture
 import Views
 
 // The history as the way into the past.
+
+extension Moment {
+    /// True if Left and Right go by the lines of the history, and so skip the routine events of traffic.
+    var walksByHistory: Bool { showsPicture && run.isAmidTraffic }
+}
+
 extension Model {
     /// True if the screen shows the history's newest line, so that a notice needn't repeat it.
     var showsHistory: Bool {
@@ -20,13 +26,24 @@ extension Model {
         if moment.layout.enlarged == .history { run.viewport.leavePanes() }
     }
 
-    mutating func goToEarlierStep() {
+    mutating func goToEarlierStep(by stride: Stops.Stride = .steps) {
         let before = run.now
-        let hasMoved = run.goToEarlierStep()
+        let wasPast = moment.isPast
+        let hasMoved = run.goToEarlierStep(by: stride)
         guard !moment.hasConsole else { return }
-        guard hasMoved else { return say("there is no earlier step") }
-        say("")
+        let hasForgotten = run.chronicle.timeline.startIndex > 0
+        guard hasMoved else {
+            return say(hasForgotten ? "earlier steps are no longer kept" : "there is no earlier step")
+        }
+        say(wasPast ? "" : moment.warningOfTraffic ?? "")
         // The other views have no history.
         if moment.lens != nil { nameEvent(ifAt: before) }
+    }
+
+    mutating func goToLaterStep(by stride: Stops.Stride = .steps) {
+        let isForgotten = run.shownIndex < run.chronicle.timeline.startIndex
+        let notice = isForgotten ? "the steps after that moment are no longer kept" : ""
+        if !moment.hasConsole { say(moment.isPast ? notice : Run.presentNotice) }
+        run.goToLaterStep(by: stride)
     }
 }

@@ -131,11 +131,13 @@ package struct Model: Sendable {
 
     /// Goes back by some events, or says why that isn't possible.
     mutating func goBack(by count: Int) {
+        guard !moment.walksByHistory else { return goToEarlierStep(by: .outcomes) }
         let before = run.now
         if let reason = run.goBack(by: count) { say(reason) } else { nameEvent(ifAt: before) }
     }
 
     mutating func goForward() {
+        guard !moment.walksByHistory else { return goToLaterStep(by: .outcomes) }
         let before = run.now
         run.goForward(by: 1)
         nameEvent(ifAt: before)
@@ -145,8 +147,12 @@ package struct Model: Sendable {
     mutating func nameEvent(ifAt time: Instant) {
         guard moment.isPast, time.clockText == run.now.clockText, !moment.needsCells else { return }
         guard moment.lens?.hidesCluster != true else { return say("another event at the same time") }
+        // Most events of a load have no lines, and the line before them is about another moment.
+        guard let line = run.shownLines.last(where: { !$0.isAside }), line.at.clockText == time.clockText else {
+            return say("")
+        }
         let requests = run.shownCalls.operations.suffix(8).map { $0.call.request.abridged.line }
-        say(run.spokenNames.put(into: run.shownLines.last { !$0.isAside }?.text ?? "", keeping: requests))
+        say(run.spokenNames.put(into: line.text, keeping: requests))
     }
 
     // MARK: - Real time

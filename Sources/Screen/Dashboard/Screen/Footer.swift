@@ -23,7 +23,8 @@ struct Footer: View {
     private var noticeRows: Range<Int> {
         let isTyping = overlay?.traits.field != nil
         guard !isTyping, !moment.display.hasButtons, !notice.text.isEmpty || question != nil else { return 0..<0 }
-        guard !isCovered, layout.strip.size.rows > 0 else { return lastRow - 1..<lastRow }
+        guard !isCovered else { return lastRow - 1..<lastRow }
+        guard layout.strip.size.rows > 0 else { return lastRow - noticeLines.count..<lastRow }
         let first = wouldHideHistory ? rowBesideHistory : layout.strip.row
         return first..<first + noticeLines.count
     }

@@ -122,8 +122,10 @@ package struct Chronicle: Sendable {
         // before it changes it.
         if timeline.isChapterFull { timeline.beginChapter(after: checkpoint) }
         let lines = narrator.apply(event, index: timeline.endIndex, before: auditedState.clusterState, recent)
-        stops.add(lines, before: auditedState.clusterState)
-        if !lines.isEmpty { service.mark(lines) }
+        guard !lines.isEmpty else { return [] }
+        let skipsCalls = recent.demand.hasLastingHTTPTraffic(at: event.at)
+        stops.add(lines, before: auditedState.clusterState, skipsCalls: skipsCalls)
+        service.mark(lines)
         return lines
     }
 
@@ -131,7 +133,7 @@ package struct Chronicle: Sendable {
     /// clock at every step.
     mutating func fold(_ event: Event, isInLesson: Bool) {
         let index = timeline.append(event)
-        service.apply(event, before: recent)
+        service.apply(event, index: index, before: recent)
         recent.apply(event, index: index, before: auditedState.clusterState)
         auditedState.apply(event)
         transcript.apply(event, given: auditedState.clusterState)

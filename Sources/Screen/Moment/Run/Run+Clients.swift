@@ -8,14 +8,32 @@ extension Run {
     /// True while a load or HTTP clients run in the present.
     package var hasTraffic: Bool { chronicle.recent.demand.hasTraffic(at: presentNow) }
 
+    /// HTTP traffic that ends sooner leaves nothing to discuss, unless it has met a fault.
+    private static let briefTrafficMax = Interval.seconds(10)
+
     /// Opens the pane when traffic begins. It stays after the traffic, so that a class can discuss it. In a lesson, only
     /// the lesson's own traffic opens it.
     package mutating func followTraffic() {
-        let hasTraffic = hasTraffic
+        let hasTraffic = chronicle.recent.demand.hasLastingTraffic(at: presentNow)
         guard hasTraffic != hadTraffic else { return }
         hadTraffic = hasTraffic
+        guard hasTraffic else { return closeChartAfterBriefTraffic() }
         let isWanted = presentation.map { $0.isSilent || $0.showsClients } ?? !activity.isTask
-        if hasTraffic, isWanted { viewport.showClients(true) }
+        guard isWanted, !viewport.showsClients else { return }
+        viewport.showClients(true)
+        chartOpenedByHTTP = present.load == nil ? presentNow : nil
+    }
+
+    private mutating func closeChartAfterBriefTraffic() {
+        guard let start = chartOpenedByHTTP.take(), presentNow - start < Run.briefTrafficMax else { return }
+        let isInUse = past != nil || viewport.focus == .clients || present.hasTrafficWrites
+        if !isInUse, !incidents.contains(where: { $0 >= start }) { viewport.showClients(false) }
+    }
+
+    /// True if single events at the moment on the screen are too many to walk through.
+    package var isAmidTraffic: Bool {
+        let demand = shownRecent.demand
+        return demand.hasLastingTraffic(at: now) || viewport.showsClients && present.hasTrafficWrites
     }
 
     /// The time that nodes get to report a fault's effects, before its moment is shown.

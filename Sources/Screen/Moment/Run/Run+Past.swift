@@ -78,16 +78,16 @@ extension Run {
     }
 
     /// Goes back to the moment of the history's previous step. Returns false if there is none.
-    package mutating func goToEarlierStep() -> Bool {
-        let stop = chronicle.stops.stop(before: past?.index ?? .max, in: chronicle.timeline.window)
+    package mutating func goToEarlierStep(by stride: Stops.Stride = .steps) -> Bool {
+        let stop = chronicle.stops.stop(before: past?.index ?? .max, by: stride, in: chronicle.timeline.window)
         if let stop { show(stop) }
         return stop != nil
     }
 
     /// Goes to the moment of its next step, or else to the present.
-    package mutating func goToLaterStep() {
+    package mutating func goToLaterStep(by stride: Stops.Stride = .steps) {
         guard let past else { return }
-        guard let stop = chronicle.stops.stop(after: past.index, in: chronicle.timeline.window) else {
+        guard let stop = chronicle.stops.stop(after: past.index, by: stride, in: chronicle.timeline.window) else {
             return returnToPresent()
         }
         show(stop)

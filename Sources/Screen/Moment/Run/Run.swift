@@ -51,6 +51,8 @@ package struct Run: Sendable {
     @Indirect package var activity: Activity = .freeUse
     /// True if traffic was running after the latest events.
     var hadTraffic = false
+    /// The time at which HTTP traffic has opened the pane Clients, while that traffic runs.
+    var chartOpenedByHTTP: Instant?
     /// The lesson that ended last. Page Down leads on from there.
     @Indirect package var ended: EndedLesson?
     /// The timeline index at which the latest lesson ended. Earlier events belong to a cluster with the lesson's faults

@@ -15,6 +15,8 @@ extension Layout {
 
         package var hasTable: Bool = false
         package var hasClients: Bool = false
+        /// True if Logs comes before the chart's lanes and waiting times.
+        package var prefersLogs: Bool = false
         package var hasCounter: Bool = false
         package var hasConsole: Bool = false
         package var hasSecondKeyRow: Bool = false

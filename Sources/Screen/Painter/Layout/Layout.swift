@@ -4,7 +4,7 @@ import Picture
 /// The place of everything on the screen. Places depend on the window and on ``Needs``, so nothing jumps while the
 /// cluster runs.
 ///
-/// From the top come the status bar, a lesson's text, the headline, Cluster, Logs and Store, Clients, the strip with the
+/// From the top come the status bar, a lesson's text, the headline, Cluster, Clients, Logs and Store, the strip with the
 /// timeline and History, and the key bar or the console. ``RowPlan`` decides their heights.
 package struct Layout {
     /// The forms of the picture, in the order of preference.
@@ -16,6 +16,8 @@ package struct Layout {
         case rows
         /// One row for each node, with its log.
         case joinedRows
+        /// The chart of Clients, and below it a row for each node that continues as the node's lane.
+        case lanes
         /// A lens, or an enlarged pane.
         case single
 
@@ -47,6 +49,7 @@ package struct Layout {
 
     /// The height of a console that has a row for the prompt's hints.
     private static let consoleRowsWithHints = 7
+    private static let columnsForIndicesBesideLanes = 60
     /// The widths of Store in a narrow window, and beside joined rows.
     private static let storeWidths = (narrow: 7, joined: 18)
 
@@ -58,10 +61,11 @@ package struct Layout {
         var rest = Rect(row: 1, column: 0, rows: window.rows - 1, columns: window.columns)
         text = rest.takeTop(plan[.text])
         headline = rest.takeTop(plan[.headline])
+        let upperChart = rest.takeTop(form == .lanes ? plan[.clients] : 0)
         let top = rest.takeTop(plan[.cluster])
+        let clients = form == .lanes ? upperChart : rest.takeTop(plan[.clients])
         let records = rest.takeTop(plan[.logs])
         counter = rest.takeTop(plan[.counter])
-        let clients = rest.takeTop(plan[.clients])
         strip = rest.takeTop(plan[.strip])
         console = rest.takeTop(plan[.console])
         if form == .single {
@@ -119,8 +123,8 @@ package struct Layout {
 
     /// True if the tiles or rows show the last indices and the commit indices.
     var nodesShowIndices: Bool {
-        let hasDetailedRows = hasTable || needs.hasClients
-        return hasRing || hasDetailedRows || SizeClass(window) >= .standard
+        if form == .lanes { return window.columns >= Layout.columnsForIndicesBesideLanes }
+        return hasRing || hasTable || SizeClass(window) >= .standard
     }
     var hasLogsInRows: Bool { form == .joinedRows && !hasTable }
 

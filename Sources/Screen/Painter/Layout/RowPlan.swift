@@ -7,20 +7,22 @@ import Picture
 /// that shrinks gives them up in the reverse order.
 struct RowPlan {
     /// The parts, from the top. The strip has the timeline, the history, notices and the prompt.
-    enum Part: Int, CaseIterable { case text, headline, cluster, logs, counter, clients, strip, console }
+    enum Part: Int, CaseIterable { case text, headline, cluster, clients, logs, counter, strip, console }
 
     let form: Layout.Form
-    private let window: Size
-    private let needs: Layout.Needs
+    let window: Size
+    let needs: Layout.Needs
     private var heights = Part.allCases.map { _ in 0 }
 
     /// The console's title, two lines, and the prompt, which replaces the key bar.
     private static let consoleRowsMin = 4
     private static let counterRows = 3
     /// The timeline and two lines.
-    private static let historyRows = 3
-    /// The title and one row of the chart.
-    private static let clientsRowsMin = 2
+    static let historyRows = 3
+    /// The title and two rows of the chart.
+    private static let clientsRowsMin = 3
+    /// The free rows of a large Cluster that has the table below its ring.
+    private static let rowsAroundTable = 3
     /// The heading and three nodes.
     private static let someNodesRows = 4
 
@@ -32,12 +34,12 @@ struct RowPlan {
         }
         let forms: [Layout.Form] = [.framedRing, .ring, .rows]
         let fitting = forms.lazy.map { RowPlan($0, window, needs) }.first { $0.isPossible && $0.spare >= 0 }
-        self = fitting ?? RowPlan(.joinedRows, window, needs)
+        self = fitting ?? RowPlan(needs.hasClients && !needs.hasTable ? .lanes : .joinedRows, window, needs)
         shrinkToFit()
-        growPanes()
+        if needs.hasClients { growPanesWithChart() } else { growPanes() }
     }
 
-    private(set) subscript(part: Part) -> Int {
+    subscript(part: Part) -> Int {
         get { heights[part.rawValue] }
         set { heights[part.rawValue] = newValue }
     }
@@ -67,10 +69,12 @@ struct RowPlan {
         guard form != .single else { return }
         self[.headline] = needs.headline == .needed ? 1 : 0
         self[.cluster] = clusterRowsMin
-        self[.logs] = form == .joinedRows ? 0 : tableRows + frameRows
+        if form != .joinedRows, !needs.hasClients { self[.logs] = logsRows }
         self[.counter] = needs.hasCounter && !window.isLow ? RowPlan.counterRows : 0
-        if needs.hasClients { self[.clients] = form.hasRing ? clientsRows.lowerBound : RowPlan.clientsRowsMin }
-        if needs.hasHistory, form != .framedRing { self[.strip] += keyRows }
+        if needs.hasClients { self[.clients] = form.hasRing ? chartRowsWithoutLanes : RowPlan.clientsRowsMin }
+        // The chart has its own time axis, and a notice can cover a frame.
+        if needs.hasClients, form == .framedRing { self[.strip] = keyRows }
+        if hasHistoryBelow { self[.strip] += keyRows }
         // The details are about events, so a ring must leave them room.
         if needs.hasTable, form == .ring { self[.strip] += RowPlan.historyRows }
     }
@@ -78,18 +82,23 @@ struct RowPlan {
     private var isPossible: Bool {
         switch form {
         case .framedRing: SizeClass(window) == .large && ring != nil
+        // Without frames, rows with lanes read better than a ring with a small chart.
+        case .ring where needs.hasClients:
+            ring != nil && self[.clients] + spare >= chartRows(ChartPlace.heights.good) + RowPlan.historyRows - 1
         case .ring: ring != nil
         case .rows: !needs.hasClients
-        case .joinedRows, .single: true
+        case .joinedRows, .lanes, .single: true
         }
     }
 
-    private var allRows: Int { window.rows - (needs.hasConsole ? 1 : 2) }
-    private var spare: Int { allRows - heights.reduce(0, +) }
-    private var frameRows: Int { form == .framedRing ? 2 : 0 }
+    var allRows: Int { window.rows - (needs.hasConsole ? 1 : 2) }
+    var spare: Int { allRows - heights.reduce(0, +) }
+    var frameRows: Int { form == .framedRing ? 2 : 0 }
     /// A heading, and a row for each node.
-    private var tableRows: Int { needs.nodes + 1 }
-    private var keyRows: Int { needs.hasSecondKeyRow && !needs.hasConsole ? 1 : 0 }
+    var tableRows: Int { needs.nodes + 1 }
+    var hasHistoryBelow: Bool { needs.hasHistory && form != .framedRing }
+    var logsRows: Int { tableRows + frameRows }
+    var keyRows: Int { needs.hasSecondKeyRow && !needs.hasConsole ? 1 : 0 }
 
     private var ring: Ring.Heights? {
         let columns = window.columns - historyColumns - frameRows
@@ -100,18 +109,13 @@ struct RowPlan {
     private var rowsAroundRing: Int { frameRows + (needs.hasTable ? tableRows : 0) }
 
     private var clusterRowsMin: Int {
-        guard form.hasRing, let ring else { return tableRows + needs.walls }
+        guard form.hasRing, let ring else { return tableRows + (form == .lanes ? 0 : needs.walls) }
         // Beside a table or a chart, rows read better than a flat ring.
         let needsGoodRing = needs.hasTable || needs.hasClients && form == .ring
         return (needsGoodRing ? ring.good : ring.least) + rowsAroundRing
     }
 
-    private var clientsRows: ClosedRange<Int> {
-        let (chart, title) = (ChartPainter.heights(nodes: needs.nodes), max(1, frameRows))
-        return chart.lowerBound + title...chart.upperBound + title
-    }
-
-    private var textRowsMax: Int {
+    var textRowsMax: Int {
         let room = allRows - self[.console] - self[.strip]
         switch needs.text.leaves {
         case .nothing: return room
@@ -133,12 +137,11 @@ struct RowPlan {
     // MARK: - The spare rows
 
     private mutating func growPanes() {
-        let hasHistoryBelow = needs.hasHistory && form != .framedRing
         keepRingInPlace()
         // A long question may press the ring together, but the lesson's other steps leave it room.
         if needs.text.rows > 0 { growRing { $0.roomy } }
         grow(.text, to: min(needs.text.steadyRows, textRowsMax))
-        if needs.hasClients { grow(.clients, to: clientsRows.lowerBound) }
+
         if SizeClass(window) == .narrow, needs.headline == .needed { grow(.headline, to: 2) }
         if hasHistoryBelow || !needs.hasConsole { grow(.strip, to: 1 + keyRows) }
 
@@ -146,14 +149,18 @@ struct RowPlan {
         if hasHistoryBelow { grow(.strip, to: RowPlan.historyRows + keyRows) }
         if needs.headline != .hidden { grow(.headline, to: 1) }
         growRing { $0.good }
-        if needs.hasClients { grow(.clients, to: clientsRows.upperBound) }
+
         growConsole()
         // A narrow row has no room for messages beside it, so they get a row below it.
         if form == .rows, !needs.hasTable, SizeClass(window) == .narrow { addRowForEachNode(to: .cluster) }
         // The events of the details need the rows more than the logs do.
         if self[.logs] > 0, !needs.hasTable || !hasHistoryBelow { addRowForEachNode(to: .logs) }
         if needs.headline == .needed, mayMoveRing { grow(.headline, to: 2) }
+        // The chart will take the rows of Logs and the timeline. In the past, it shares them with Logs.
+        if keepsRoomForChart { grow(.logs, to: chartRowsWithoutLanes + logsRows - self[.strip]) }
         growRing { $0.most }
+        let roomForTable = tableRows + RowPlan.rowsAroundTable
+        if keepsRoomForChart { growRing { $0.most + roomForTable } }
         grow(partForRest, to: allRows)
     }
 
@@ -170,33 +177,43 @@ struct RowPlan {
         grow(.cluster, to: allRows)
     }
 
-    private var partForRest: Part {
-        if needs.hasHistory, form != .framedRing { return .strip }
+    var partForRest: Part {
+        if hasHistoryBelow { return .strip }
         if needs.hasConsole { return .console }
         if needs.hasClients { return .clients }
+        if keepsRoomForChart { return .logs }
         return form.hasRing ? .cluster : .strip
     }
 
-    /// False while a ring must stay where it was before the console opened.
-    private var mayMoveRing: Bool { !needs.hasConsole || !form.hasRing }
+    /// True if the ring has the same place with the chart and without it.
+    private var isRingSteady: Bool { form == .framedRing && needs.text.rows == 0 }
+    private var keepsRoomForChart: Bool { isRingSteady && !needs.hasConsole }
 
-    private mutating func keepRingInPlace() {
+    /// False while a ring must stay where it was before the console or the chart opened.
+    var mayMoveRing: Bool {
+        let staysForConsole = needs.hasConsole && form.hasRing
+        let staysForChart = needs.hasClients && isRingSteady
+        return !staysForConsole && !staysForChart
+    }
+
+    mutating func keepRingInPlace() {
         guard !mayMoveRing else { return }
         var closed = needs
         closed.hasConsole = false
+        if isRingSteady { closed.hasClients = false }
         let usual = RowPlan(window, closed)
         guard usual.form == form else { return }
         grow(.text, to: usual[.text])
-        grow(.cluster, to: usual[.cluster])
         grow(.headline, to: usual[.headline])
+        grow(.cluster, to: usual[.cluster])
     }
 
-    private mutating func growRing(to height: (Ring.Heights) -> Int) {
+    mutating func growRing(to height: (Ring.Heights) -> Int) {
         guard form.hasRing, mayMoveRing, let ring else { return }
         grow(.cluster, to: height(ring) + rowsAroundRing)
     }
 
-    private mutating func growConsole() {
+    mutating func growConsole() {
         if needs.hasConsole, !window.isLow { grow(.console, to: allRows / (needs.text.rows > 0 ? 5 : 4)) }
     }
 
@@ -204,5 +221,5 @@ struct RowPlan {
         if spare >= needs.nodes { self[part] += needs.nodes }
     }
 
-    private mutating func grow(_ part: Part, to height: Int) { self[part] += max(0, min(height - self[part], spare)) }
+    mutating func grow(_ part: Part, to height: Int) { self[part] += max(0, min(height - self[part], spare)) }
 }

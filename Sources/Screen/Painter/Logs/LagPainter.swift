@@ -32,7 +32,8 @@ struct LagPainter {
             lag.words.fitting(lags.count - 1) ?? "", row: row, column: lags.lowerBound + 1,
             style: .plain.bold)
         guard let band = log.cells.first?.entry, bars.count > 2 else { return }
-        let text = ["\(log.last) of term \(band.term)", "t\(band.term) \(log.last)"].fitting(bars.count / 2) ?? ""
+        let forms = ["\(log.last) of term \(band.term)", "t\(band.term) \(log.last)", "\(log.last)"]
+        let text = forms.fitting(bars.count / 2) ?? ""
         // A cell stands for the entries of a quarter of a second, as in the pane Clients.
         let width = min(bars.count, max(text.count + 2, bars.count - max(0, lag.missing - 1) / lag.usual))
         let padded = text + String(repeating: " ", count: width - 2 - text.count)

@@ -3,7 +3,7 @@ import Picture
 import RaftCore
 
 /// Draws each node as a row with the fields of its tile. The layout decides what follows those fields: the details,
-/// incoming messages, or the log. The painter draws a wall in a separate row between two groups.
+/// incoming messages, the log, or the chart's lane. The painter draws a wall in a separate row between two groups.
 struct RowPainter {
     private let picture: Picture
     private let options: Painter.Options
@@ -18,6 +18,7 @@ struct RowPainter {
     private var arrival: Range<Int> = 0..<0
     private var logs: LogPainter?
     private let hasArrivals: Bool
+    private let hasLanes: Bool
     /// True if the arrivals have a row of their own.
     private let hasRowBelow: Bool
 
@@ -32,8 +33,9 @@ struct RowPainter {
         self.picture = picture
         self.options = options
         self.area = area
-        hasArrivals = !layout.hasTable
-        let isGrouped = !layout.hasRing && !picture.sides.isEmpty
+        hasLanes = layout.form == .lanes
+        hasArrivals = !layout.hasTable && !hasLanes
+        let isGrouped = !layout.hasRing && !hasLanes && !picture.sides.isEmpty
         let groups = isGrouped ? picture.sides.map { Array($0.nodes) } : [picture.cards.map { $0.id }]
         rows = NodeRows(groups, selected: options.selected, in: area, height: layout.rowHeight)
         hasRowBelow = layout.rowHeight > 1
@@ -42,7 +44,7 @@ struct RowPainter {
         var rest = area.columns
 
         // Narrow rows need their room for the logs.
-        let hasNames = layout.nodesShowIndices || !layout.hasLogsInRows
+        let hasNames = layout.nodesShowIndices || !layout.hasLogsInRows && !hasLanes
         namesWidth = Painter.width(ofNames: hasNames ? cards.compactMap { $0.name } : [], in: area.size.columns)
         who = rest.takeFirst(RowPainter.whoWidth + namesWidth + 1)
         term = rest.takeFirst(NodeColumn("term", cards.map { $0.termText }).width)
@@ -59,9 +61,19 @@ struct RowPainter {
         rest = rest.dropFirst()
         if layout.hasLogsInRows {
             placeLogs(in: rest, hasCommits: !layout.nodesShowIndices)
-        } else {
+        } else if !hasLanes {
             placeArrival(in: rest.dropLast(), isWide: SizeClass(layout.window) >= .wide || layout.hasTable)
         }
+    }
+
+    /// The column after the term and the numbers.
+    private var end: Int { numbers.last?.columns.upperBound ?? term.upperBound }
+
+    /// The room that the rows leave for the chart's lanes; `nil` unless the layout has them here.
+    var lanes: ChartPlace.Lanes? {
+        guard hasLanes else { return nil }
+        let nodes = rows.items.compactMap { item in rows.node(at: item.row).map { (row: item.row, node: $0) } }
+        return ChartPlace.Lanes(axisRow: area.row, rows: nodes, start: end)
     }
 
     private mutating func placeArrival(in room: Range<Int>, isWide: Bool) {
@@ -103,11 +115,9 @@ struct RowPainter {
     }
 
     private func drawHeading(title: String, on canvas: inout Canvas) {
-        let end = numbers.last?.columns.upperBound ?? term.upperBound
         if !title.isEmpty {
-            canvas.fill(
-                "─", row: area.row, columns: area.columns.suffix(from: min(end + 1, area.columns.upperBound)),
-                style: Style(.shade))
+            let rule = hasLanes ? 0..<0 : area.columns.dropFirst(end + 1 - area.column)
+            canvas.fill("─", row: area.row, columns: rule, style: Style(.shade))
             canvas.write(title, row: area.row, column: area.column + 1, style: .plain.bold)
         }
         canvas.writeRight("term", row: area.row, before: term.upperBound - 1, style: .faint)
@@ -135,7 +145,7 @@ struct RowPainter {
             canvas.writeRight(
                 number.content.values[place], row: row, before: number.columns.upperBound - 1, style: style)
         }
-        drawStatus(of: card, row: row, on: &canvas)
+        if !hasLanes { drawStatus(of: card, row: row, on: &canvas) }
     }
 
     private func drawStatus(of card: Picture.Card, row: Int, on canvas: inout Canvas) {

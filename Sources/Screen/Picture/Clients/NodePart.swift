@@ -12,17 +12,16 @@ package struct NodePart: Hashable, Sendable {
     package enum Kind: Int, Comparable, CaseIterable, Sendable {
         /// The node hasn't started yet, or isn't a member.
         case absent
-        case follower, leader, campaigning, unknown, faultyDisk, cutOff, paused, halted, down
+        case follower, leader, asking, candidate, unknown, faultyDisk, cutOff, paused, halted, down
 
         package static func < (left: Kind, right: Kind) -> Bool { left.rawValue < right.rawValue }
 
         /// The kind in several lengths, the longest first.
-        package var words: [String] {
+        fileprivate var words: [String] {
             switch self {
-            case .absent: []
-            case .follower: ["follower"]
-            case .leader: ["leader"]
-            case .campaigning: ["campaigning"]
+            case .absent, .follower, .leader: []
+            case .asking: ["can I win?"]
+            case .candidate: ["CANDIDATE"]
             case .unknown: ["unknown"]
             case .faultyDisk: ["faulty disk", "disk"]
             case .cutOff: ["cut off", "cut"]
@@ -33,6 +32,17 @@ package struct NodePart: Hashable, Sendable {
         }
 
         package var isFault: Bool { self >= .faultyDisk }
+        package var isCampaign: Bool { self == .asking || self == .candidate }
+    }
+
+    /// True for a node that acts as a leader, also if it is cut off or has a faulty disk.
+    package var isLeader: Bool { term > .zero }
+
+    /// The part in several lengths, the longest first.
+    package var words: [String] {
+        guard isLeader else { return kind.words }
+        guard let fault = kind.words.first else { return ["★ LEADER, term \(term)", "★ LEADER", "★"] }
+        return ["★ LEADER, \(fault)"] + kind.words.map { "★ \($0)" }
     }
 
     static func mayChange(with event: Event) -> Bool {
@@ -54,7 +64,8 @@ extension ClusterState {
         let cutOff = absences.filter { $0.reason.isOfLinks }.reduce(NodeSet()) { $0.union($1.nodes) }
         return nodes.map { node in
             let kind = node.part(isCutOff: cutOff.contains(node.id))
-            return NodePart(node: node.id, kind: kind, term: kind == .leader ? node.term : .zero)
+            let isLeader = node.isAwake && node.standing == .leader
+            return NodePart(node: node.id, kind: kind, term: isLeader ? node.term : .zero)
         }
     }
 }
@@ -79,7 +90,8 @@ extension NodeState {
         if disk != .ok { return .faultyDisk }
         return switch role {
         case .leader: .leader
-        case .candidate, .precandidate: .campaigning
+        case .precandidate: .asking
+        case .candidate: .candidate
         case .follower: isOutside ? .absent : .follower
         }
     }

@@ -29,12 +29,14 @@ package struct ServiceLog: Sendable {
         var parts: [NodePart]
     }
 
-    /// A fault, a repair or a violation.
+    /// Something that was done to the cluster, or a violation.
     package struct Mark: Hashable, Sendable {
+        package enum Kind: Sendable { case fault, setting, repair }
+
         package let at: Instant
         /// The label in several lengths, the longest first.
         package let words: [String]
-        package let isTrouble: Bool
+        package let kind: Kind
     }
 
     private struct Minute: Sendable {
@@ -71,10 +73,12 @@ package struct ServiceLog: Sendable {
     // MARK: - Recording
 
     /// Records an event that `recent` doesn't include yet.
-    package mutating func apply(_ event: Event, before recent: RecentEvents) {
+    package mutating func apply(_ event: Event, index: Int, before recent: RecentEvents) {
         if case .began = event.kind { self = ServiceLog() }
         advance(to: event.at)
-        if let outage = recent.demand.outage(endedBy: event) { minutes[minutes.count - 1].outages.append(outage) }
+        if let outage = recent.demand.outage(endedBy: event, index: index) {
+            minutes[minutes.count - 1].outages.append(outage)
+        }
         switch event.kind {
         case .called: firstUse = firstUse ?? event.at
         case .returned(let answer):
@@ -92,7 +96,7 @@ package struct ServiceLog: Sendable {
         guard changed != parts else { return }
         // Each node reports its own links, so a partition passes through other partitions for a moment.
         let hasLasted = event.at - lastChange >= ServiceLog.transition
-        notable = parts.filter { hasLasted || $0.kind == .campaigning }.merged(with: notable)
+        notable = parts.filter { hasLasted || $0.kind.isCampaign }.merged(with: notable)
         parts = changed
         lastChange = event.at
         lastSlot.parts = Array(changed.merged(with: notable).prefix(changed.count))
@@ -108,7 +112,7 @@ package struct ServiceLog: Sendable {
             if isFurtherPart, let minute = minutes.lastIndex(where: { !$0.marks.isEmpty }) {
                 time = minutes[minute].marks.removeLast().at
             }
-            add(Mark(at: time, words: fault.label, isTrouble: !fault.isRepair))
+            add(Mark(at: time, words: fault.label, kind: fault.kindOfMark))
             lastLine = line
         }
     }
@@ -116,7 +120,7 @@ package struct ServiceLog: Sendable {
     package mutating func markViolation(at time: Instant) {
         guard marks(since: time).last?.words != ["VIOLATION"] else { return }
         advance(to: time)
-        add(Mark(at: time, words: ["VIOLATION"], isTrouble: true))
+        add(Mark(at: time, words: ["VIOLATION"], kind: .fault))
         lastLine = nil
     }
 
@@ -174,9 +178,13 @@ package struct ServiceLog: Sendable {
     }
 
     /// Returns the calls of the last whole second before a time.
-    package func lastSecond(before time: Instant) -> Calls {
+    package func lastSecond(before time: Instant) -> Calls { calls(during: .seconds(1), before: time) }
+
+    /// Returns the calls of the last whole slots before a time.
+    func calls(during length: Interval, before time: Instant) -> Calls {
         let end = ServiceLog.slot(at: time)
-        return (end - 4..<end).clamped(to: slots).reduce(into: Calls()) { $0.add(self[$1].calls) }
+        let count = ServiceLog.slot(at: .zero + length)
+        return (end - count..<end).clamped(to: slots).reduce(into: Calls()) { $0.add(self[$1].calls) }
     }
 }
 

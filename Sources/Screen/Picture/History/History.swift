@@ -73,6 +73,10 @@ package struct History: Sendable {
             return lines[first].extend(to: line.news, at: line.at)
         }
         if extendCampaign(by: line) { return }
+        // An outage that ended with a failure is reported only when no further call has followed.
+        if line.news.isOutage, let later = lines.firstIndex(where: { $0.index > line.index }) {
+            return lines.insert(line, at: later)
+        }
         freshSince = line.at
         if replaceParts(by: line) { return }
         if let last = lines.last, last.cause == line.cause, last.news.isStep { lines.removeLast() }

@@ -17,10 +17,15 @@ package struct Narrator: Sendable {
         if case .began = event.kind { self = Narrator() }
         history.age(to: event.at, in: state)
         let news = reporter.news(in: event, before: state, recent)
-        guard !news.isEmpty else { return [] }
-        let lines = news.map { news in
+        let outage = recent.demand.outage(endedBy: event, index: index)
+        guard !news.isEmpty || outage != nil else { return [] }
+        var lines = news.map { news in
             let cause = news.isFault ? reporter.causeOfFault : reporter.cause
             return History.Line(news: news, at: event.at, index: index, cause: cause)
+        }
+        if let outage, outage.isUnderTraffic {
+            let line = History.Line(news: .outage(outage), at: outage.end, index: outage.index, cause: reporter.cause)
+            lines.insert(line, at: 0)
         }
         for line in lines { history.add(line) }
         return lines

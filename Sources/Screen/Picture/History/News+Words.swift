@@ -20,7 +20,7 @@ extension News {
         case .skipped(let node, let rule): "\(node) skipped the rule \"\(RuleLine.sentence(ofRule: rule))\"."
         case .load(let rate?): "A load of \(rate.of("write", "writes")) a second began."
         case .load(nil): "The load ended."
-        case .outage(let outage): "For \(outage.lengthText), clients got no answer."
+        case .outage(let outage): "For \(outage.length.outageText), clients got no answer."
         case .step(let step): step.text
         case .remembered(let call, let node, _): "The client remembered \(node) as the leader, and sent it \(call)."
         case .reached(let call, let node, .direct, _): "\(call) reached the leader \(node)."
@@ -68,6 +68,9 @@ extension News {
         case .repaired(let node, let leader, let step): step.text(of: node, by: leader)
         case .overwritten(let entries, let name?, let node) where entries.upperBound == entries.lowerBound.next:
             "\(node) removed its conflicting \(entries.inWords), \(name)."
+        case .overwritten(let entries, let name, let node) where entries.count > News.listedEntriesMax:
+            "\(node) removed its \(entries.count) conflicting entries, from \(entries.lowerBound) to \(entries.upperBound.previous)"
+                + "\(name.map { ", including \($0)" } ?? "")."
         case .overwritten(let entries, let name, let node):
             "\(node) removed its conflicting \(entries.inWords)\(name.map { ", including \($0)" } ?? "")."
         case .caughtUp(let nodes): "\(nodes.inWords) caught up."

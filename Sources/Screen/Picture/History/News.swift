@@ -75,6 +75,9 @@ package enum News: Hashable, Sendable {
     case elections(Int, winners: NodeSet, last: NodeID, Term)
     case commits(NodeID, ClosedRange<LogIndex>)
 
+    /// A line about more entries says how many they are.
+    static let listedEntriesMax = 3
+
     /// The way in which a write has come to a leader.
     package enum Arrival: Hashable, Sendable {
         case direct, atReplacedLeader
@@ -115,6 +118,7 @@ package enum News: Hashable, Sendable {
     package var lostElections: LostElections? { if case .campaignedInVain(let lost) = self { lost } else { nil } }
     var isCampaign: Bool { lostElections != nil }
     var isFault: Bool { if case .fault = self { true } else { false } }
+    var isOutage: Bool { if case .outage = self { true } else { false } }
     var isStep: Bool { if case .step = self { true } else { false } }
 
     /// True if a node has stopped by itself. That may happen right after any command.
@@ -130,6 +134,7 @@ package enum News: Hashable, Sendable {
         switch self {
         case .fault, .won, .elections, .campaignedInVain, .splitVote, .steppedDown, .changedVoters, .skipped, .outage:
             true
+        case .overwritten(let entries, _, _): entries.count > News.listedEntriesMax
         default: false
         }
     }

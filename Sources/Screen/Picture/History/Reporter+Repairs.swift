@@ -120,6 +120,12 @@ extension Reporter {
         if repair?.follower == node { repair = nil }
     }
 
+    /// Returns the news that a replaced leader removes its own entries. Under a load, other repairs have no lines.
+    func removalsUnderLoad(in event: NodeEvent, of node: NodeState, _ recent: RecentEvents) -> [News] {
+        guard case .raft(.truncated(let truncated)) = event, let led = recent.ledTerms[node.id] else { return [] }
+        return node.log.term(at: truncated.last) == led ? [.overwritten(truncated.range, nil, on: node.id)] : []
+    }
+
     /// - Parameter node: The node with the entries still in its log.
     mutating func removalNews(_ truncated: Truncated, on node: NodeState, _ calls: RecentCalls) -> [News] {
         endRepair(of: node.id)

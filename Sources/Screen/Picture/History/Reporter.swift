@@ -75,9 +75,9 @@ struct Reporter: Sendable {
             _ = fates.apply(event, before: state, recent)
             return [news]
         }
-        let outage = recent.demand.outage(endedBy: event).flatMap { $0.isUnderTraffic ? [News.outage($0)] : nil } ?? []
+
         let news =
-            outage + faultNews(in: event, state) + raftNews(in: event, before: state, recent)
+            faultNews(in: event, state) + raftNews(in: event, before: state, recent)
             + fates.apply(event, before: state, recent).map { .fate($0) }
         guard step?.isTold == false, !state.isForeign else { return news }
         let isTold = news.contains { !$0.isAddition }
@@ -136,6 +136,7 @@ struct Reporter: Sendable {
             }
             guard !isLoaded else {
                 return news + callNewsUnderLoad(in: event, of: node, state, recent)
+                    + removalsUnderLoad(in: event, of: node, recent)
                     + snapshotNews(in: event, of: node, state, calls)
             }
             return news + callNews(in: event, of: node, state, recent) + repairNews(in: event, of: node, state, calls)

@@ -8,7 +8,12 @@ package struct Stops: Sendable {
         /// The timeline index and the time of the first event.
         let index: Int
         let at: Instant
+        /// True if it has a fault, a victory, an answer or another outcome.
+        var hasOutcome = false
     }
+
+    /// The passages at which a walk stops.
+    package enum Stride: Sendable { case steps, outcomes }
 
     /// The moment that shows a passage best: the last event by then, and the time.
     package typealias Stop = (index: Int, at: Instant)
@@ -23,8 +28,15 @@ package struct Stops: Sendable {
     package init() {}
 
     /// Records the lines of an event that `state` doesn't include yet.
-    package mutating func add(_ lines: [History.Line], before state: ClusterState) {
-        let lines = lines.filter { !$0.news.isCampaign && !$0.isAddition }
+    ///
+    /// - Parameter skipsCalls: True if calls are so many that a walk would never get past them.
+    package mutating func add(_ lines: [History.Line], before state: ClusterState, skipsCalls: Bool = false) {
+        let lines = lines.filter { line in
+            // An outage that ended with a failure is reported later.
+            let isLate = line.news.isOutage && line.at < state.now
+            let isRoutine = line.news.isCampaign || skipsCalls && line.news.isOfTraffic
+            return !isRoutine && !line.isAddition && !isLate
+        }
         guard let first = lines.first else { return }
         let news = lines.filter { !$0.news.isCommand }.map { $0.news }
         // The commands that switch the mode have one cause.
@@ -41,6 +53,7 @@ package struct Stops: Sendable {
             lastNews = nil
         }
         lastNews = news.last ?? lastNews
+        if lines.contains(where: { $0.news.isOutcome }) { passages[passages.count - 1].hasOutcome = true }
     }
 
     /// - Parameter news: `nil` for a command.
@@ -51,13 +64,17 @@ package struct Stops: Sendable {
         return news?.completes(lastNews) ?? false
     }
 
-    package func stop(before index: Int, in events: EventWindow) -> Stop? {
-        passages.indices.reversed().lazy.filter { passages[$0].index < index }
+    package func stop(before index: Int, by stride: Stride, in events: EventWindow) -> Stop? {
+        numbers(by: stride).reversed().lazy.filter { passages[$0].index < index }
             .compactMap { stop(of: $0, in: events) }.first { $0.index < index }
     }
 
-    package func stop(after index: Int, in events: EventWindow) -> Stop? {
-        passages.indices.lazy.filter { passages[$0].index > index }.compactMap { stop(of: $0, in: events) }.first
+    package func stop(after index: Int, by stride: Stride, in events: EventWindow) -> Stop? {
+        numbers(by: stride).lazy.filter { passages[$0].index > index }.compactMap { stop(of: $0, in: events) }.first
+    }
+
+    private func numbers(by stride: Stride) -> [Int] {
+        passages.indices.filter { stride == .steps || passages[$0].hasOutcome }
     }
 
     /// Returns the stop of the line whose event has this index; `nil` if that event is gone.
@@ -79,6 +96,18 @@ package struct Stops: Sendable {
 }
 
 extension News {
+    /// Of an election, only the victory counts.
+    fileprivate var isOutcome: Bool { if case .won = self { true } else { topicOfStep == nil && series != .elections } }
+
+    /// True for the news that each call may bring, and for the snapshots that follow from many calls.
+    fileprivate var isOfTraffic: Bool {
+        switch (self, topicOfStep) {
+        case (_, .request?), (_, .call?), (.fate, _), (.committedOlder, _), (.tookSnapshot(_, _, isAsked: false), _):
+            true
+        default: series == .calls || series == .commits
+        }
+    }
+
     /// Whether this belongs to the earlier news, like the answer that a commit has made possible.
     fileprivate func completes(_ earlier: News) -> Bool {
         switch (earlier, self) {

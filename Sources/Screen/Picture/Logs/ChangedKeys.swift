@@ -2,7 +2,8 @@ import KeyValue
 import RaftCore
 import RaftEvents
 
-/// The keys that were changed last in the cluster, the latest first.
+/// The keys that were changed last in the cluster, the latest first. The traffic's keys follow those of the user, and
+/// never displace them.
 package struct ChangedKeys: Sendable {
     /// The facts that place a key's column in the table of stores. Writes to the key don't change them.
     struct Origin: Sendable {
@@ -23,6 +24,8 @@ package struct ChangedKeys: Sendable {
     package private(set) var keys: [Bytes] = []
     /// The origin of each of ``keys``.
     private var origins: [Origin] = []
+    /// The number of the user's keys.
+    private var userCount = 0
     private(set) var latest: LogIndex = .zero
 
     private static let countMax = 64
@@ -43,9 +46,13 @@ package struct ChangedKeys: Sendable {
             keys.remove(at: place)
             let known = origins.remove(at: place)
             if old != nil { origin = known }
+            if place < userCount { userCount -= 1 }
         }
-        keys.insert(key, at: 0)
-        origins.insert(origin, at: 0)
+        let isOfTraffic = Owner(ofKey: key) == .traffic
+        let place = isOfTraffic ? userCount : 0
+        keys.insert(key, at: place)
+        origins.insert(origin, at: place)
+        if !isOfTraffic { userCount = min(userCount + 1, ChangedKeys.countMax) }
         guard keys.count > ChangedKeys.countMax else { return }
         keys.removeLast()
         origins.removeLast()

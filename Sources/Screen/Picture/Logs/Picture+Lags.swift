@@ -29,6 +29,13 @@ extension Picture {
     }
 }
 
+extension Picture.Logs {
+    /// Creates the logs as one bar each, whatever the traffic.
+    package init(barsOf state: ClusterState, _ recent: RecentEvents, _ context: Picture.Context) {
+        self = ClusterView(state: state, recent: recent, context: context).steadyLogs
+    }
+}
+
 extension ClusterView {
     /// True while entries come too fast to be read.
     var isUnderTraffic: Bool {

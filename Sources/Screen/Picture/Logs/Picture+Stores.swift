@@ -34,6 +34,22 @@ extension Picture {
     }
 }
 
+extension Bytes {
+    /// The order of keys on the screen: ascending, but those of the user before those of the traffic.
+    package func isListed(before other: Bytes) -> Bool {
+        let owner = Owner(ofKey: self)
+        return owner == Owner(ofKey: other) ? lexicographicallyPrecedes(other) : owner == .user
+    }
+}
+
+extension StoreState {
+    fileprivate func firstKeys(limit: Int) -> [Bytes] {
+        var first = FirstKeys(limit) { $0.isListed(before: $1) }
+        for key in someKeys { first.add(key) }
+        return first.sorted
+    }
+}
+
 /// Compares the stores of the running nodes with that of the node that has applied most.
 package struct StoreComparison {
     private let state: ClusterState
@@ -65,8 +81,12 @@ package struct StoreComparison {
         guard let newest else { return [] }
         let limit = StoreComparison.columnsMax
         var keys = Array(changed.keys.filter(exists).prefix(limit))
-        if keys.count < min(limit, newest.count) {
-            keys += newest.keys(limit: limit).filter { !keys.contains($0) }.prefix(limit - keys.count)
+        let userCount = keys.count { Owner(ofKey: $0) == .user }
+        // After a resume, the store has keys that no event has changed.
+        if userCount < min(limit, newest.count) {
+            let all = keys + newest.firstKeys(limit: limit).filter { !keys.contains($0) }
+            let parts = [Owner.user, .traffic].flatMap { owner in all.filter { Owner(ofKey: $0) == owner } }
+            keys = Array(parts.prefix(limit))
         }
         for store in others {
             let differs = { (key: Bytes) in store.differs(from: newest, in: key) }
@@ -80,6 +100,8 @@ package struct StoreComparison {
     func columns(of keys: [Bytes]) -> [Picture.StoreKey] {
         let origins = keys.map { changed.origin(of: $0) ?? ChangedKeys.Origin(value: newest?[$0] ?? []) }
         let order = keys.indices.sorted { one, other in
+            let owner = Owner(ofKey: keys[one])
+            guard owner == Owner(ofKey: keys[other]) else { return owner == .user }
             guard origins[one].index == origins[other].index else { return origins[one].index < origins[other].index }
             return keys[one].lexicographicallyPrecedes(keys[other])
         }
@@ -95,7 +117,7 @@ package struct StoreComparison {
     /// ascending order. The values of those change too often to decide a width.
     func steadyColumns(after typed: [Bytes]) -> (keys: [Bytes], columns: [Picture.StoreKey]) {
         let first = typed.filter(exists)
-        let others = newest?.keys(limit: StoreComparison.columnsMax / 2) ?? []
+        let others = newest?.firstKeys(limit: StoreComparison.columnsMax / 2) ?? []
         let keys = first + others.filter { !first.contains($0) }
         let columns = keys.enumerated().map { place, key in
             let value = place < first.count ? Word.shown((newest?[key] ?? []).excerpt()) : ""

@@ -1,132 +1,91 @@
 import Canvas
-import KeyValue
 import Moment
 import Painter
 import Picture
-import RaftAudit
 import RaftCore
 import RaftEvents
 
-/// The pane Clients: the chart of the service, with the audit's verdict in its title. Enlarged, it also lists the calls.
+/// The pane Clients: the chart of the service, with its figures. Enlarged, it also lists the calls.
 package struct ClientsPane: View {
     package let moment: Moment
+    private let layout: Layout
     /// The pane with its title.
-    private let place: Rect
-    private let isFramed: Bool
-    private let painter: ChartPainter
+    private let pane: Rect
+    private let chart: ChartPainter
+    /// The painter of the rest of the picture.
+    private let painter: Painter
     /// `nil` unless the pane is enlarged.
     package let calls: CallList?
 
-    init?(_ moment: Moment, _ layout: Layout, _ options: Painter.Options) {
-        guard let place = layout.panes[.clients], var area = layout.inside(.clients) else { return nil }
+    /// The heading of the calls, and three of them.
+    private static let listRowsMin = 4
+
+    init?(_ moment: Moment, _ layout: Layout, beside others: @autoclosure () -> Painter) {
+        guard let pane = layout.panes[.clients], var area = layout.inside(.clients) else { return nil }
         self.moment = moment
-        self.place = place
-        isFramed = layout.isFramed
-        if !isFramed { _ = area.takeTop(1) }
+        self.layout = layout
+        self.pane = pane
+        painter = others()
+        if !layout.isFramed { _ = area.takeTop(1) }
         let run = moment.run
-        let nodes = run.present.nodes.map { $0.id }
-        var chartRows = area.size.rows
-        if layout.enlarged != nil {
-            let listRows = min(1 + max(1, run.shownCalls.operations.count), max(4, area.size.rows * 2 / 5))
-            chartRows = max(0, min(area.size.rows - listRows, nodes.count + 17))
-        }
-        let chartArea = area.takeTop(chartRows)
+        let wantedRows = 1 + max(1, run.shownCalls.operations.count)
+        let listRows = min(wantedRows, max(ClientsPane.listRowsMin, area.size.rows * 2 / 5))
+        let chartArea = area.takeTop(max(0, area.size.rows - (layout.enlarged == nil ? 0 : listRows)))
         calls = layout.enlarged == nil ? nil : CallList(moment: moment, area: area)
-        let width = ChartPainter.width(in: moment.size, isFramed: isFramed)
-        let chart = ServiceChart(
+        let place =
+            painter.lanes.map { ChartPlace(in: chartArea, above: $0) }
+            ?? ChartPlace(in: chartArea, nodes: moment.clusterState.nodes.map { $0.id }, moment.sizeClass)
+        let columns = ServiceChart(
             run.chronicle.service, run.chronicle.recent, now: run.presentNow, shown: run.past?.now,
-            width: width, zoom: run.viewport.chartZoom)
-        var painter = ChartPainter(chart, nodes: nodes, in: chartArea, width: width, options)
-        painter.shown = run.past?.now
-        painter.firstKept = run.chronicle.firstMoment ?? .zero
-        self.painter = painter
+            width: max(1, place.plot.count), zoom: run.viewport.chartZoom)
+        var chart = ChartPainter(columns, in: place, painter.options)
+        chart.shown = run.past?.now
+        chart.firstKept = run.chronicle.firstMoment ?? .zero
+        self.chart = chart
     }
+
+    package var place: ChartPlace { chart.place }
 
     /// Draws the pane over its frame.
     func draw(name: StyledText, on canvas: inout Canvas) {
-        if !isFramed { canvas.drawRule(titled: "", above: place) }
-        let columns = place.columns.dropFirst(isFramed ? 1 : 0).dropLast(isFramed ? 2 : 0)
-
-        let extras = extras
-        let titles = summaries.flatMap { summary in
-            (0...extras.count).reversed().map { name + summary + extras.prefix($0) }
-        }
-        let title = titles.first { $0.width <= columns.count } ?? titles[titles.count - 1]
-        canvas.write(title, row: place.row, column: columns.lowerBound, limit: columns.count, cutMark: "…")
+        if !layout.isFramed { canvas.drawRule(titled: "", above: pane) }
+        let figures = ServiceFigures(moment: moment)
+        drawTitle(name, notes: figures.notes, on: &canvas)
         // The chart would give away the answer to a lesson's question, unless the lesson is about the chart.
         guard !moment.hidesWords || presentation?.showsClients == true else { return }
-        painter.draw(on: &canvas)
+        chart.draw(on: &canvas)
+        figures.draw(in: place, on: &canvas)
         calls?.draw(on: &canvas)
-        guard isFramed, viewport.focus != .clients else { return }
-        canvas.write(" ◐ campaigning  ↑ above the scale ", row: place.rows.upperBound - 1, column: 2, style: .faint)
+        guard layout.form != .lanes, let area = place.besideLanes else { return }
+        LogTablePainter(moment.logBars, painter.picture.cards, in: area, painter.options, hasCommits: false)
+            .draw(on: &canvas)
     }
 
+    /// Draws the name with the first note that fits, and the way out at the right end.
+    private func drawTitle(_ name: StyledText, notes: [StyledText], on canvas: inout Canvas) {
+        let columns = layout.isFramed ? pane.columns.dropFirst().dropLast(2) : pane.columns
+        let exit = exit
+        let room = columns.count - exit.width
+        let title = notes.map { name + $0 }.first { $0.width <= room } ?? name + (notes.last ?? [])
+        canvas.write(title, row: pane.row, column: columns.lowerBound, limit: room, cutMark: "…")
+        canvas.write(exit, row: pane.row, column: columns.upperBound - exit.width, limit: exit.width)
+    }
+
+    /// The key that closes the pane, once the traffic has stopped. A browser has a button for that.
+    private var exit: StyledText {
+        let isOver = !moment.run.hasTraffic && !moment.isPast && !moment.isStaged
+        let isEscapeFree = viewport.isPlain || viewport.focus == .clients
+        guard isOver, isEscapeFree, !moment.display.hasButtons else { return [] }
+        let key = moment.hasConsole ? "Esc Esc" : "Esc"
+        let words = moment.sizeClass == .narrow ? "closes" : "returns to the usual screen"
+        return [(" \(key) ", .plain.bold), ("\(words) ", .faint)]
+    }
+
+    /// Returns the call, the node or the time at a cell. The lanes may be in the pane Cluster.
     func target(row: Int, column: Int) -> MouseTarget? {
+        if let time = chart.time(row: row, column: column) { return .time(time) }
+        guard pane.contains(row: row, column: column) else { return nil }
         if let position = calls?.position(atRow: row) { return .call(position) }
-        if let node = painter.node(row: row, column: column) { return .node(node, .clients) }
-        return painter.time(row: row, column: column).map { .time($0) }
-    }
-
-    // MARK: - The title
-
-    /// The acknowledged writes and the verdict in several lengths, the longest first.
-    private var summaries: [StyledText] {
-        let count = clusterState.acknowledgedWrites
-        let writes = "\(count.grouped) \(count == 1 ? "write" : "writes")"
-        let (verdicts, style) = verdict
-        return verdicts.map { [(" \(writes) acknowledged, ", .plain), ($0 + " ", style)] }
-            + verdicts.suffix(1).map { [(" \(writes), ", .plain), ($0 + " ", style)] }
-            + verdicts.suffix(1).map { [(" \($0) ", style)] }
-    }
-
-    private var verdict: (words: [String], style: Style) {
-        if let first = audit.findings.filter(moment.isShown).min(by: { $0.sequence < $1.sequence }) {
-            let broken = "BROKEN: \(first.property.title)"
-            let loss = first.property == .leaderCompleteness ? ["a committed entry is LOST (\(broken))"] : []
-            return (loss + [broken], .fault)
-        }
-        if moment.run.shownRecent.peaks.lostCommit(in: clusterState) != nil {
-            return (["a committed entry is LOST", "COMMIT LOST"], .fault)
-        }
-        let unchecked = [(audit.safety.unchecked, "step", "steps"), (audit.clients.unchecked, "call", "calls")]
-            .filter { $0.0 > 0 }.map { $0.0.of($0.1, $0.2) }.joined(separator: " and ")
-        if clusterState.isOnlyAsked || !audit.isJudged(.leaderCompleteness) { return (["not checked"], .plain.bold) }
-        guard unchecked.isEmpty else {
-            let hasOldEntries = audit.safety.unchecked > 0 && !audit.isMidway && !clusterState.isForeign
-            let reason = clusterState.droppedEvents > 0 ? "events were dropped" : hasOldEntries ? "old entries" : nil
-            let cause = reason.map { ["\(unchecked) not checked: \($0)"] } ?? []
-            return (cause + ["\(unchecked) not checked", "not all checked"], .plain.bold)
-        }
-        return ([audit.isMidway ? "no loss seen" : "none lost"], .plain.bold)
-    }
-
-    /// The present service and the chaos, as far as the title has room for them.
-    private var extras: StyledText {
-        var extras: StyledText = []
-        let second = moment.run.chronicle.service.lastSecond(before: now)
-        if moment.classroom.stage.hasChaos { extras.append((" chaos on ", .fault)) }
-        if let outage = moment.run.shownRecent.demand.outage(at: now), outage.end == now {
-            extras.append((" no answer for \(outage.lengthText) ", .fault))
-        } else if let wait = second.wait, moment.run.shownRecent.demand.hasTraffic(at: now) {
-            let time = wait < 1 ? "under 1 ms" : Interval.milliseconds(Int64(wait.rounded())).inWords
-            extras.append((" now \(second.answered.grouped)/s, wait \(time) ", .faint))
-        }
-        return extras
-    }
-}
-
-extension Moment {
-    /// The target rate of the load (steady writes by clients) and its actual rate, unless the pane Clients is open.
-    package var loadNote: String {
-        guard let load = clusterState.load, !run.viewport.showsClients else { return "" }
-        return
-            "load \(load.rate.grouped)/s: \(run.chronicle.service.lastSecond(before: run.now).answered.grouped)/s done"
-    }
-}
-
-extension Int {
-    /// The number with separated thousands: `10,000`.
-    fileprivate var grouped: String {
-        self < 1_000 ? "\(self)" : (self / 1_000).grouped + "," + String("\(1_000 + self % 1_000)".dropFirst())
+        return chart.node(row: row, column: column).map { .node($0, .clients) }
     }
 }

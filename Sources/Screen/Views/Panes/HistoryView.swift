@@ -17,6 +17,9 @@ package struct HistoryView: View {
     /// `nil` if the timeline has no room.
     package private(set) var timelineRow: Int?
 
+    /// True if the chart has the time axis, so that the timeline's row is a plain rule.
+    private let hasChart: Bool
+
     private static let timelineWidthMin = 6
 
     /// - Parameters:
@@ -26,6 +29,7 @@ package struct HistoryView: View {
     package init(_ moment: Moment, _ layout: Layout, rows: Range<Int>, isCovered: Bool, isTimelineCovered: Bool) {
         self.moment = moment
         picture = moment.lens == nil ? BodyView(moment, layout).picture : nil
+        hasChart = layout.hasClients
         // The console has a rule of its own.
         var hasTimeline = moment.lens?.hidesCluster != true && !moment.showsConsole
         if let place = layout.panes[.history], layout.hasHistory {
@@ -36,8 +40,8 @@ package struct HistoryView: View {
             // no tab shows.
             let isStopped = presentation?.isPresenting == true && moment.isFrozen
             let isSpeakingOfCall = isStopped && !note.isEmpty && moment.picture.clients.isEmpty
-            // The chart has a time axis of its own, and a narrow window needs two rows for a line.
-            let linesMin = layout.hasClients || moment.sizeClass == .narrow ? 2 : 1
+            // Rows are scarce beside the chart, and a narrow window needs two rows for a line.
+            let linesMin = hasChart || moment.sizeClass == .narrow ? 2 : 1
             hasTimeline = hasTimeline && (rows.count > linesMin || isSpeakingOfCall)
             let lines = rows.dropFirst(hasTimeline ? 1 : 0)
             area = Rect(row: lines.lowerBound, column: 0, size: Size(rows: lines.count, columns: moment.size.columns))
@@ -67,7 +71,11 @@ package struct HistoryView: View {
         let (note, columns) = rule
         canvas.fill(row: row, columns: 0..<moment.size.columns)
         var bar = Canvas(Size(rows: 1, columns: columns.count))
-        TimelineBar(moment).draw(row: 0, on: &bar)
+        if hasChart {
+            bar.fill("─", row: 0, columns: 0..<columns.count, style: Style(.shade))
+        } else {
+            TimelineBar(moment).draw(row: 0, on: &bar)
+        }
         canvas.draw(bar, row: row, column: columns.lowerBound)
         if titleWidth > 0 { canvas.write(heading(), row: row, column: 0, limit: columns.lowerBound) }
         canvas.write(
@@ -147,7 +155,7 @@ package struct HistoryView: View {
         guard row == timelineRow else { return nil }
         if let key = keys(after: note)?.target(column: column, end: moment.size.columns) { return key }
         let columns = rule.columns
-        guard column >= columns.lowerBound else { return .title(.history) }
+        guard column >= columns.lowerBound, !hasChart else { return .title(.history) }
         return TimelineBar(moment).index(atColumn: column - columns.lowerBound, of: columns.count).map { .moment($0) }
     }
 }

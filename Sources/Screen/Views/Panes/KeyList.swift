@@ -1,7 +1,8 @@
 import KeyValue
 import Moment
+import Picture
 
-/// A page of a store's keys in ascending order. Only the keys near the page are sorted, because a store can have a
+/// A page of a store's keys in ascending order, the traffic's keys last. Only the keys near the page are sorted, because a store can have a
 /// million.
 package struct KeyList {
     /// The keys that pass the filter, in no particular order.
@@ -19,9 +20,9 @@ package struct KeyList {
         self.position = position
         self.pageLength = pageLength
         all = position.filter.isEmpty ? keys : keys.filter(KeyPattern(position.filter).matches)
-        var earlier = FirstKeys(2 * pageLength) { $1.lexicographicallyPrecedes($0) }
-        var later = FirstKeys(2 * pageLength) { $0.lexicographicallyPrecedes($1) }
-        for key in all { key.lexicographicallyPrecedes(position.first) ? earlier.add(key) : later.add(key) }
+        var earlier = FirstKeys(2 * pageLength) { $1.isListed(before: $0) }
+        var later = FirstKeys(2 * pageLength) { $0.isListed(before: $1) }
+        for key in all { key.isListed(before: position.first) ? earlier.add(key) : later.add(key) }
         let before = earlier.sorted
         near = before.reversed() + later.sorted
         offset = earlier.seen - before.count
@@ -33,7 +34,7 @@ package struct KeyList {
     /// The positions of ``keys`` in the whole list.
     var range: Range<Int> { offset + page.lowerBound..<offset + page.upperBound }
 
-    private var chosen: Int? { page.first { !near[$0].lexicographicallyPrecedes(position.chosen) } ?? page.last }
+    private var chosen: Int? { page.first { !near[$0].isListed(before: position.chosen) } ?? page.last }
     package var chosenKey: Bytes? { chosen.map { near[$0] } }
 
     /// Returns the position after both the page and the chosen row have moved, as far as they can. A step of more than
@@ -42,7 +43,7 @@ package struct KeyList {
         var next = KeyListPosition(filter: position.filter)
         guard let chosen, step >= -pageLength else { return next }
         guard step <= pageLength else {
-            var last = FirstKeys(pageLength) { $1.lexicographicallyPrecedes($0) }
+            var last = FirstKeys(pageLength) { $1.isListed(before: $0) }
             for key in all { last.add(key) }
             next.first = last.sorted.last ?? []
             next.chosen = last.sorted.first ?? []

@@ -33,11 +33,11 @@ package struct PictureView: View {
         }
         if layout.enlarged == .history, !layout.hasHistory { notes[.history] = "is hidden: S shows it" }
         drawFrames(notes: notes, on: &canvas)
-        clients?.draw(name: title(of: .clients), on: &canvas)
+        ClientsPane(moment, layout, beside: painter)?.draw(name: title(of: .clients), on: &canvas)
         if layout.counter.size.rows > 0 { drawPromises(row: layout.counter.row, on: &canvas) }
     }
 
-    package var clients: ClientsPane? { ClientsPane(moment, layout, options) }
+    package var clients: ClientsPane? { ClientsPane(moment, layout, beside: painter) }
 
     private func enlargedLogs(of picture: Picture) -> EnlargedLogs? {
         layout.enlarged == .logs ? layout.inside(.logs).map { EnlargedLogs(moment, picture, in: $0, options) } : nil
@@ -71,8 +71,9 @@ package struct PictureView: View {
         if let (keys, keysRow, end) = keysInFrame, row == keysRow, let key = keys.target(column: column, end: end) {
             return key
         }
+        if let target = clients?.target(row: row, column: column) { return target }
         if row == place.row, layout.isFramed || pane != .cluster || !layout.hasRing { return .title(pane) }
-        if pane == .clients { return clients?.target(row: row, column: column) ?? .pane(pane) }
+        if pane == .clients { return .pane(pane) }
         if let key = enlargedStore?.key(atRow: row) { return .storeKey(key) }
         return item(in: pane, row: row, column: column) ?? .pane(pane)
     }
