@@ -59,6 +59,18 @@ struct LongPastTests {
         }
     }
 
+    @Test("a branch keeps its moment if Left follows the letter that asks for it at once")
+    func leftAfterLetter() {
+        let session = SimulatedSession()
+        session.type("&X", every: 3)
+        session.type("b")
+        for _ in 1...5 { session.press(.left) }
+        let index = session.model.run.shownIndex
+        session.type("bt")
+        session.press(.left, andWait: 1)
+        #expect(session.model.run.whatIfStart?.index == index && session.model.run.audit.findings.isEmpty)
+    }
+
     @Test(
         "under load, Left goes back a little in the details, and a user's write has its steps and its fate", .long,
         arguments: [2, 3])

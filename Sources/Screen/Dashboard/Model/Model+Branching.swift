@@ -14,6 +14,7 @@ extension Model {
         if extendBranch({ $0.commands.append(command) }) { return }
         run.goBeforeUnseenCommand()
         guard let past = run.past else { return }
+        momentOfBranch = past
         var point = BranchPoint(after: past.clusterState.sequence, at: past.now)
         if case .messages(_, .numbered(let number)) = command { point.message = number }
         effects.append(.branch(Branch(point: point, restores: past.index < run.presentationEnd, commands: [command])))

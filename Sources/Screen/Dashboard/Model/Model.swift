@@ -20,6 +20,8 @@ package struct Model: Sendable {
     var heldKey: HeldKey = HeldKey()
     /// The view to restore when the cluster that a letter has replaced is back.
     @Indirect var viewBeforeLetters: RecentLetters.Snapshot?
+    /// The moment from which the current ``update(_:)`` has requested a branch.
+    @Indirect var momentOfBranch: Past?
     /// The effects that the current ``update(_:)`` requests.
     var effects: [Effect] = []
     /// True if the current input has confirmed a warning already.
@@ -104,6 +106,8 @@ package struct Model: Sendable {
             reject(error)
             run.chronicle.log.add(error.description, at: run.presentNow, weight: .normal)
         }
+        // A key that waited acts together with the next one, which must not leave the moment of its branch.
+        if let past = momentOfBranch.take() { run.past = past }
         run.updateLens()
         return effects
     }
