@@ -308,10 +308,11 @@ struct DashboardInTmux {
         try tmux.type(":record ~/two.cast\n", until: "saved to \(tmux.homePath)/one.cast; ")
         for command in ["record", "save", "screenshot"] {
             try tmux.type(":\(command) ~/pipe\n", until: "/pipe is not")
-            try tmux.type(":set x 1\n", until: "set x 1: ok")
+            try tmux.type(":set x \(command)\n", until: "set x \(command): ok")
         }
         try tmux.type(":kill 3\n", until: "n3 down")
-        try tmux.type("u", until: "n3 started again")
+        try tmux.type("u")
+        try tmux.wait("the revived node") { $0.contains("n3 follower") || $0.contains("n3 ★ LEADER") }
         try tmux.type("q")
     }
 
