@@ -19,7 +19,7 @@ struct OutageFinder: Sendable {
     /// The present silence; `nil` while no call waits.
     private var silence: Silence?
     /// The silences that have ended with failures just before it, as one.
-    private var failures: (span: Outage, isOutage: Bool)?
+    private var failures: (period: Outage, isOutage: Bool)?
     private var isUnderTraffic = false
     /// False only if the cluster is known to have no leader.
     private var hasLeader = true
@@ -37,9 +37,9 @@ struct OutageFinder: Sendable {
     ///
     /// - Parameter index: The timeline index of the latest event.
     func outage(at now: Instant, index: Int) -> Outage? {
-        let span = isSilenceAnOutage(at: now) ? span(to: now, index: index) : nil
-        let earlier = failures.flatMap { $0.isOutage ? $0.span : nil }
-        return (span ?? earlier).flatMap { $0.length > .zero ? $0 : nil }
+        let period = isSilenceAnOutage(at: now) ? period(to: now, index: index) : nil
+        let earlier = failures.flatMap { $0.isOutage ? $0.period : nil }
+        return (period ?? earlier).flatMap { $0.length > .zero ? $0 : nil }
     }
 
     /// Returns all outages so far, with one that still lasts.
@@ -52,7 +52,7 @@ struct OutageFinder: Sendable {
     /// Returns true if no call has followed the last failure in time.
     func haveClientsGivenUp(at now: Instant) -> Bool {
         guard silence == nil, let failures else { return false }
-        return now - failures.span.end > OutageFinder.retryGapMax
+        return now - failures.period.end > OutageFinder.retryGapMax
     }
 
     /// Returns true if a call with this failure has lacked a leader or a majority.
@@ -71,8 +71,8 @@ struct OutageFinder: Sendable {
     }
 
     /// Returns the time from the start of the earlier failures, or else of the present silence.
-    private func span(to end: Instant, index: Int) -> Outage? {
-        guard let start = failures?.span.start ?? silence?.start else { return nil }
+    private func period(to end: Instant, index: Int) -> Outage? {
+        guard let start = failures?.period.start ?? silence?.start else { return nil }
         return Outage(start: start, end: end, index: index, isUnderTraffic: isUnderTraffic)
     }
 
@@ -94,9 +94,9 @@ struct OutageFinder: Sendable {
 
     /// Records that the last waiting call has failed for lack of a leader or a majority.
     mutating func fail(at time: Instant, index: Int) {
-        guard silence != nil, let span = span(to: time, index: index) else { return }
-        let isRepeated = failures.map { $0.isOutage || span.length > OutageFinder.margin } ?? false
-        failures = (span, isRepeated || isSilenceAnOutage(at: time))
+        guard silence != nil, let period = period(to: time, index: index) else { return }
+        let isRepeated = failures.map { $0.isOutage || period.length > OutageFinder.margin } ?? false
+        failures = (period, isRepeated || isSilenceAnOutage(at: time))
         silence = nil
     }
 
