@@ -68,10 +68,12 @@ package struct StoreState: Hashable, Sendable {
     /// The known keys in no particular order; of a very large store, only some.
     package var someKeys: [Bytes] { known.pairs.prefix(StoreState.searchedMax).map { $0.key } }
 
-    /// Returns the first `limit` of ``someKeys`` in ascending order.
-    package func keys(limit: Int = .max) -> [Bytes] {
-        guard limit < known.count else { return someKeys.sorted { $0.lexicographicallyPrecedes($1) } }
-        var first = FirstKeys(limit) { $0.lexicographicallyPrecedes($1) }
+    /// Returns the first `limit` of ``someKeys`` in some order, which is ascending by default.
+    package func keys(
+        limit: Int = .max, by precedes: @escaping (Bytes, Bytes) -> Bool = { $0.lexicographicallyPrecedes($1) }
+    ) -> [Bytes] {
+        guard limit < known.count else { return someKeys.sorted(by: precedes) }
+        var first = FirstKeys(limit) { precedes($0, $1) }
         for key in someKeys { first.add(key) }
         return first.sorted
     }

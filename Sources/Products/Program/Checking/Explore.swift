@@ -93,7 +93,7 @@ struct Explore: ParsableCommand {
             case nil: progress.show(exploration)
             }
         }
-        Console.print(progress.end(exploration, "all safe so far, stopped by --states-max \(grouped(statesMax))"))
+        Console.print(progress.end(exploration, "all safe so far, stopped by --states-max \(statesMax.grouped)"))
     }
 
     private var bounds: SmallWorld.Bounds {
@@ -137,25 +137,15 @@ private struct Progress {
     private var line = ProgressLine()
 
     mutating func show(_ exploration: Exploration) {
-        let rate = grouped(Int(Double(exploration.states) / line.elapsed))
-        line.show("\(exploration.depth) steps deep, \(grouped(exploration.states)) states, \(rate) a second")
+        let rate = Int(Double(exploration.states) / line.elapsed).grouped
+        line.show("\(exploration.depth) steps deep, \(exploration.states.grouped) states, \(rate) a second")
     }
 
     func end(_ exploration: Exploration, _ result: String) -> String {
         line.clear()
         let time = "\((line.elapsed * 10).rounded() / 10) s"
-        return "\(grouped(exploration.states)) states, \(exploration.depth) steps deep, \(result); \(time)"
+        return "\(exploration.states.grouped) states, \(exploration.depth) steps deep, \(result); \(time)"
     }
-}
-
-/// Formats a number like `1,234,567`.
-private func grouped(_ number: Int) -> String {
-    var text = ""
-    for (index, digit) in String(number).reversed().enumerated() {
-        if index > 0, index % 3 == 0 { text.append(",") }
-        text.append(digit)
-    }
-    return String(text.reversed())
 }
 
 extension Counterexample.StepKind {

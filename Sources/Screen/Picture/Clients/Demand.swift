@@ -43,8 +43,10 @@ package struct Demand: Sendable {
     package func hasTraffic(at now: Instant) -> Bool {
         if loadStart != nil { return true }
         guard streak.count >= Demand.httpCallsMin else { return false }
-        return now - streak.last < httpGapMax || calls.contains { $0.client.httpNode != nil }
+        return now - streak.last < httpGapMax || hasOpenHTTPCall
     }
+
+    private var hasOpenHTTPCall: Bool { calls.contains { $0.client.httpNode != nil } }
 
     /// Whether the traffic is more than a burst of HTTP calls.
     package func hasLastingTraffic(at now: Instant) -> Bool { loadStart != nil || hasLastingHTTPTraffic(at: now) }
@@ -112,7 +114,7 @@ package struct Demand: Sendable {
 
     private mutating func begin(_ call: ClientCall, at time: Instant) {
         if call.client.httpNode != nil {
-            let hasPaused = time - streak.last >= httpGapMax && !calls.contains { $0.client.httpNode != nil }
+            let hasPaused = time - streak.last >= httpGapMax && !hasOpenHTTPCall
             if hasPaused || streak.count == 0 { streak = Streak(first: time) }
             streak.count += 1
             streak.last = time

@@ -47,10 +47,3 @@ package struct LoadShortfall: Sendable {
         return advice + ["\(rates): \(reason)", reason]
     }
 }
-
-extension Int {
-    /// The number with separated thousands: `10,000`.
-    package var grouped: String {
-        self < 1_000 ? "\(self)" : (self / 1_000).grouped + "," + String("\(1_000 + self % 1_000)".dropFirst())
-    }
-}

@@ -75,7 +75,6 @@ struct Reporter: Sendable {
             _ = fates.apply(event, before: state, recent)
             return [news]
         }
-
         let news =
             faultNews(in: event, state) + raftNews(in: event, before: state, recent)
             + fates.apply(event, before: state, recent).map { .fate($0) }

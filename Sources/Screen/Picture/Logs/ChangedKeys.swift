@@ -24,8 +24,6 @@ package struct ChangedKeys: Sendable {
     package private(set) var keys: [Bytes] = []
     /// The origin of each of ``keys``.
     private var origins: [Origin] = []
-    /// The number of the user's keys.
-    private var userCount = 0
     private(set) var latest: LogIndex = .zero
 
     private static let countMax = 64
@@ -46,13 +44,10 @@ package struct ChangedKeys: Sendable {
             keys.remove(at: place)
             let known = origins.remove(at: place)
             if old != nil { origin = known }
-            if place < userCount { userCount -= 1 }
         }
-        let isOfTraffic = Owner(ofKey: key) == .traffic
-        let place = isOfTraffic ? userCount : 0
+        let place = Owner(ofKey: key) == .traffic ? keys.prefix { Owner(ofKey: $0) == .user }.count : 0
         keys.insert(key, at: place)
         origins.insert(origin, at: place)
-        if !isOfTraffic { userCount = min(userCount + 1, ChangedKeys.countMax) }
         guard keys.count > ChangedKeys.countMax else { return }
         keys.removeLast()
         origins.removeLast()

@@ -43,11 +43,7 @@ extension Bytes {
 }
 
 extension StoreState {
-    fileprivate func firstKeys(limit: Int) -> [Bytes] {
-        var first = FirstKeys(limit) { $0.isListed(before: $1) }
-        for key in someKeys { first.add(key) }
-        return first.sorted
-    }
+    fileprivate func firstKeys(limit: Int) -> [Bytes] { keys(limit: limit) { $0.isListed(before: $1) } }
 }
 
 /// Compares the stores of the running nodes with that of the node that has applied most.

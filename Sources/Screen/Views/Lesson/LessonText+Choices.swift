@@ -51,12 +51,16 @@ extension LessonText {
         for place in places {
             if place.row == lines.count { lines.append([]) }
             let isRight = isAnswered && place.number == question.answer
-            let style: Style = isRight ? .plain.bold.filled : isAnswered && question.answer != nil ? .faint : .plain
+            let isRuledOut = isAnswered && question.answer != nil
+            let usualStyle: Style = isRuledOut ? .faint : .plain
+            let style = isRight ? .plain.bold.filled : usualStyle
             let used = lines[place.row].reduce(0) { $0 + Glyph.width(of: $1.text) }
             let mark = moment.markedChoice == place.number && place.isFirst ? symbols.selection : " "
             lines[place.row].append((String(repeating: " ", count: max(0, place.column - used)) + mark, .plain))
             let isWrong = isAnswered && question.isPrediction && moment.markedChoice == place.number
-            let verdict = !place.isLast ? "" : isRight ? " \(symbols.tick)" : isWrong ? " \(symbols.cross)" : ""
+            let sign = isRight ? symbols.tick : symbols.cross
+            let hasVerdict = place.isLast && (isRight || isWrong)
+            let verdict = hasVerdict ? " \(sign)" : ""
             lines[place.row].append((place.text + verdict, style))
             guard isAnswered, place.isLast else { continue }
             lines[place.row].append((votes(forChoice: place.number, of: question, isCompact: isCompact), .plain))

@@ -57,7 +57,9 @@ package struct ClientsPane: View {
         figures.draw(in: place, on: &canvas)
         calls?.draw(on: &canvas)
         guard layout.form != .lanes, let area = place.besideLanes else { return }
-        LogTablePainter(moment.logBars, painter.picture.cards, in: area, painter.options, hasCommits: false)
+        // Under traffic, the picture has the bars already.
+        let bars = painter.picture.logs.isSteady ? painter.picture.logs : moment.logBars
+        LogTablePainter(bars, painter.picture.cards, in: area, painter.options, hasCommits: false)
             .draw(on: &canvas)
     }
 
