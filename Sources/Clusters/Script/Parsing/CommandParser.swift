@@ -239,27 +239,25 @@ extension LineParser {
 
     /// Reads a link if the next word looks like one.
     private mutating func linkReferenceIfAny() throws(ScriptError) -> [LinkReference] {
-        guard let next, !next.isQuoted, next.text.contains(where: { Typography.isDash($0) || $0 == ">" }) else {
-            return []
-        }
+        guard let next, !next.isQuoted, next.text.contains(where: LinkSign.isPart) else { return [] }
         return [try linkReference()]
     }
 
     private mutating func linkReference() throws(ScriptError) -> LinkReference {
         let token = try require("a link")
-        guard let sign = token.text.firstIndex(where: { Typography.isDash($0) || $0 == ">" }) else {
+        let first = String(token.text.prefix { !LinkSign.isPart($0) })
+        let signText = token.text.dropFirst(first.count).prefix(while: LinkSign.isPart)
+        guard let sign = LinkSign(signText) else {
             let advice =
                 token.isNode && token.text.count <= 2 && next == nil ? "; isolate cuts all links of a node" : ""
             throw ScriptError(
                 "a link is written 1-3, or 1>3 for one way, not '\(token.text)'" + advice, column: token.column)
         }
-        let from = String(token.text[..<sign])
-        let to = String(token.text[token.text.index(after: sign)...])
-        let link = LinkReference(
-            from: try nodeReference(from, column: token.column),
-            to: try nodeReference(to, column: token.column + from.count + 1), isBothWays: token.text[sign] != ">")
-        if link.from == link.to { throw ScriptError("a link has two different ends", column: token.column) }
-        return link
+        let offset = first.count + signText.count
+        let left = try nodeReference(first, column: token.column)
+        let right = try nodeReference(String(token.text.dropFirst(offset)), column: token.column + offset)
+        guard left != right else { throw ScriptError("a link has two different ends", column: token.column) }
+        return sign.link(left, right)
     }
 
     /// Reads a node if a single amount follows it. A number alone is the amount itself.

@@ -129,6 +129,10 @@ struct Rephrasing {
             arguments = arguments.map { Token($0.name.trimming("x"), at: $0.column) }
         case "cut", "heal", "hold", "release", "latency", "loss":
             arguments.removeAll { $0.name == "from" }
+            if arguments.count > 2, LinkSign(arguments[1].name[...]) != nil {
+                let link = Token(arguments[...2].map { $0.name }.joined(), at: arguments[0].column)
+                return arguments.replaceSubrange(...2, with: [link])
+            }
             if name.name == "latency", arguments.count == 1, Int(arguments[0].name) != nil {
                 arguments = [Token(arguments[0].name + "ms", at: arguments[0].column)]
             }

@@ -92,6 +92,7 @@ extension LineParser {
     /// Reads the rest of the line if it is a shorthand that begins with `name`.
     mutating func shorthand(_ name: String) throws(ScriptError) -> Shorthand? {
         switch name {
+        case "slower" where next != nil, "lag": throw adviceOnSlowNode()
         case "slower": return .slower
         case "faster": return .faster
         case "speed": return takes("auto") ? .automaticPace : nil
@@ -102,6 +103,13 @@ extension LineParser {
             guard let action = NodeAction(rawValue: name), LineParser.actionsOnAll.contains(action) else { return nil }
             return takes("all") ? .all(action) : nil
         }
+    }
+
+    /// Returns the error for a line such as `slow 3` or `lag 3 50ms`. It proposes the command with the same words.
+    private func adviceOnSlowNode() -> ScriptError {
+        let node = rest.first { $0.isNode || self.node(named: $0.text) != nil }?.text ?? "3"
+        let length = rest.first { (try? LineParser.duration($0.text, "", column: 0)) != nil }?.text ?? "200ms"
+        return ScriptError("to slow a node down, type latency \(node) \(length)", column: column)
     }
 }
 
