@@ -39,7 +39,7 @@ package struct Chaos: Sendable {
             return end(on: cluster, given: state)
         }
         guard !isOn else { throw CommandError("chaos is already on: chaos off ends it") }
-        guard !isBroken else { throw CommandError("chaos stops at a violation, and there is one: run reset first") }
+        guard !isBroken else { throw CommandError("chaos stops at a violation, and there is one", remedy: .reset) }
         random = random ?? Generator(seed: state.began?.seed ?? 0, stream: 5)
         isOn = true
         deadline = cluster.now + Chaos.firstDelay

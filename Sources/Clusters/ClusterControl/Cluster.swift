@@ -176,10 +176,26 @@ package struct CommandError: Error, Hashable, Sendable, CustomStringConvertible 
     package let description: String
     /// True if the command needs a leader, and there is none.
     package let lacksLeader: Bool
+    /// The command that removes the obstacle.
+    package private(set) var remedy: Command?
+    /// The refused command, if it would have changed nothing.
+    package private(set) var idleCommand: Command?
 
     package init(_ description: String, lacksLeader: Bool = false) {
         self.description = description
         self.lacksLeader = lacksLeader
+    }
+
+    /// Creates the error of a command that works after another one.
+    init(_ obstacle: String, remedy: Command) {
+        self.init("\(obstacle): run \(remedy) first")
+        self.remedy = remedy
+    }
+
+    /// Creates the error of a command that would change nothing.
+    init(idle command: Command, because reason: String) {
+        self.init("\(command) has no effect: \(reason)")
+        idleCommand = command
     }
 
     package static let noLeader = CommandError("there is no leader", lacksLeader: true)

@@ -21,7 +21,7 @@ extension CommandPlanner {
         case .latency, .loss: return self.change(ids, change)
         }
         let affected = ids.filter { !isInEffect(change, on: $0) }
-        guard !affected.isEmpty else { throw CommandError("\(command) has no effect: \(objection)") }
+        guard !affected.isEmpty else { throw CommandError(idle: command, because: objection) }
         return self.change(affected, change)
     }
 

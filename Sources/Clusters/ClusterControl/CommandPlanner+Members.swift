@@ -17,7 +17,8 @@ extension CommandPlanner {
         for reference in references { removed.insert(try member(reference, of: present, names)) }
         let forgetful = NodeSet(names.clusterState.nodes.filter { $0.hasForgottenVotes }.map { $0.id })
         if let node = added.first(where: forgetful.intersection(present.voters).contains) {
-            throw CommandError("\(node) has a new disk, but is still a member: type remove \(node.rawValue) first")
+            throw CommandError(
+                "\(node) has a new disk, but is still a member", remedy: .members(adding: [], removing: [.node(node)]))
         }
         var orders: [Order] = []
         for node in added { orders += try join(node, present, removed) }
@@ -46,7 +47,8 @@ extension CommandPlanner {
         }
         if nodes.contains(node) {
             guard faults[node].isAwake else {
-                throw CommandError("\(node) isn't running, so it can't receive the log: revive it first")
+                throw CommandError(
+                    "\(node) is down, so it can't receive the log", remedy: .nodes(.revive, [.node(node)]))
             }
             return []
         }

@@ -40,20 +40,23 @@ extension CommandPlanner {
 
     private func check(_ action: NodeAction, on node: NodeID, leader: NodeID?) throws(CommandError) {
         let state = faults[node]
+        func obstacle(_ condition: String, remedy: NodeAction) -> CommandError {
+            CommandError("\(node) is \(condition)", remedy: .nodes(remedy, [.node(node)]))
+        }
         switch action {
         case .kill, .power: if state.isDown { throw CommandError("\(node) is already down") }
         case .wipe: if state.isWiped { throw CommandError("the disk of \(node) is already wiped") }
         case .revive: if !state.isDown { throw CommandError("\(node) is already running") }
-        case .salvage: if !state.isDown { throw CommandError("\(node) is running: kill \(node.rawValue) first") }
+        case .salvage: if !state.isDown { throw obstacle("running", remedy: .kill) }
         case .pause:
             if state.isDown { throw CommandError("\(node) is down") }
             if state.isPaused { throw CommandError("\(node) is already paused") }
         case .resume:
-            if state.isDown { throw CommandError("\(node) isn't paused, but down: revive \(node.rawValue) starts it") }
+            if state.isDown { throw CommandError("\(node) is down: revive \(node.rawValue) starts it") }
             if !state.isPaused { throw CommandError("\(node) isn't paused") }
         case .timeout, .snapshot:
-            if state.isDown { throw CommandError("\(node) is down") }
-            if state.isPaused { throw CommandError("\(node) is paused") }
+            if state.isDown { throw obstacle("down", remedy: .revive) }
+            if state.isPaused { throw obstacle("paused", remedy: .resume) }
             if action == .timeout, leader == node { throw CommandError("\(node) is already the leader") }
         case .holdTimer: if state.isTimerHeld { throw CommandError("the timer of \(node) is already held") }
         case .freeTimer: if !state.isTimerHeld { throw CommandError("the timer of \(node) isn't held") }
@@ -109,7 +112,7 @@ extension CommandPlanner {
             let node = try names.node(reference)
             guard faults[node].isAwake else { throw CommandError("\(node) isn't running") }
             guard !faults[node].isTimerHeld else {
-                throw CommandError("the timer of \(node) is held: run free-timer first")
+                throw CommandError("the timer of \(node) is held", remedy: .nodes(.freeTimer, []))
             }
             guard let timer = names.clusterState[node]?.timer else {
                 throw CommandError("\(node) is the leader and has no election timer")

@@ -197,7 +197,7 @@ package struct CommandPlanner: Sendable {
     }
 
     private func step(_ count: Int) throws(CommandError) -> [Order] {
-        guard isFrozen else { throw CommandError("step needs a frozen clock: run freeze first") }
+        guard isFrozen else { throw CommandError("step needs a frozen clock", remedy: .freeze) }
         guard Command.steps.contains(count) else {
             throw CommandError("step takes \(Command.steps.lowerBound) to \(Command.steps.upperBound) steps")
         }
@@ -230,7 +230,7 @@ package struct CommandPlanner: Sendable {
             throw CommandError("can't retry: \(command.client)'s last write was a different one")
         }
         if command.request.readMode == .lease, !settings.options.lease {
-            throw CommandError("lease reads are off: run option lease on first")
+            throw CommandError("lease reads are off", remedy: .option(.lease(true)))
         }
         if case .write(let operation) = command.request, operation.bytes > Operation.bytesMax {
             throw CommandError(

@@ -53,6 +53,6 @@ extension Moment {
     package var offeredReadText: String {
         let read = offeredRead
         let warning = read.readMode?.isLinearizable == false ? ", skipping Raft's check" : ""
-        return "read \(read.singleKey.map { Word.quoted($0) } ?? "the keys") at \(selected)\(warning)"
+        return "read \(read.singleKey.map { Word.quoted($0) } ?? "the keys") at \(run.name(of: selected))\(warning)"
     }
 }

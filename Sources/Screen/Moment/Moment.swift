@@ -71,7 +71,9 @@ package final class Moment: Sendable {
         let centre = clusterState.leader?.id ?? selected
         let all = NodeSet(clusterState.nodes.map { $0.id })
         func leavesMajority(_ side: NodeSet) -> Bool { clusterState.tally(of: all.subtracting(side)).isMajority }
-        let usual = clusterState.minority(around: centre)
+        // The nodes behind a wall may be in a later term, and would depose the leader.
+        let usual = clusterState.minority(around: centre).intersection(
+            clusterState.groups.first { $0.contains(centre) } ?? all)
         guard leavesMajority([centre]) else { return usual }
         return usual.reduce([centre]) { leavesMajority($0.with($1)) ? $0.with($1) : $0 }
     }

@@ -35,6 +35,7 @@ package struct CallReport: Hashable, Sendable {
             parts.append("\(node.id) is no member")
         }
         if let node, answer.result.isAnswer { parts.append("by \(node.id)") }
+        if recent.isEarlierAnswer(answer, in: state) { parts = ["the earlier answer: this retry changed nothing"] }
         result = answer.result.wholeWords(for: state.lastAnswered)
         detail = parts.joined(separator: ", ") + (CallReport.overlap(of: answer, recent) ?? remark)
     }

@@ -24,7 +24,7 @@ extension ClusterState {
     }
 
     /// The leader that can exchange messages with a majority.
-    var ableLeader: NodeState? { leaders.first { $0.isAwake && canReachMajority($0) } }
+    package var ableLeader: NodeState? { leaders.first { $0.isAwake && canReachMajority($0) } }
     /// Whether some working node can exchange messages with a majority.
     package var hasMajority: Bool { nodes.contains { canLead($0) && hasMajority(around: $0.id) } }
 

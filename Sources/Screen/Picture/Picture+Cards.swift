@@ -21,6 +21,8 @@ extension Picture {
         package let fact: Fact?
         /// A later term of which a leader hasn't heard. The node doesn't know this, so it belongs outside the card.
         package fileprivate(set) var missedTerm: Term?
+        /// The node doesn't know of these faults either.
+        package fileprivate(set) var linkTroubles: [LinkTrouble] = []
         var names: NodeNames = NodeNames()
         /// The log's last index; `nil` if it is unknown.
         package var last: LogIndex?
@@ -29,6 +31,11 @@ extension Picture {
 
         /// The distance of the node's log from the leader's under traffic; `nil` while it keeps up.
         package var lag: Lag?
+
+        /// `slow`, `lossy` or both; `nil` if the node's links are sound.
+        package var linkMark: String? {
+            linkTroubles.isEmpty ? nil : linkTroubles.map { $0.rawValue }.joined(separator: " ")
+        }
 
         /// The words of ``fact``, the longest first. A tally keeps the nodes' numbers, so that its width is known.
         package var factWords: [String] {
@@ -92,7 +99,8 @@ extension ClusterView {
             timer: timer(of: node, role),
             timerLength: (role == .leader ? node.lease?.length : node.timer?.timeout) ?? .zero,
             condition: condition(of: node, role), fact: fact(of: node, role),
-            missedTerm: node.standing == .leader && node.term < latest ? latest : nil, names: names,
+            missedTerm: node.standing == .leader && node.term < latest ? latest : nil,
+            linkTroubles: node.isRunning ? recent.linkTroubles(of: node.id, in: state) : [], names: names,
             last: hasTerm ? node.log.last : nil, commit: node.isRunning ? node.commit : nil)
     }
 
@@ -100,6 +108,7 @@ extension ClusterView {
     func ownCard(of node: NodeState) -> Picture.Card {
         var card = card(of: node)
         card.missedTerm = nil
+        card.linkTroubles = []
         return card
     }
 

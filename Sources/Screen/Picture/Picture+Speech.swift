@@ -19,7 +19,8 @@ extension Picture {
 
     private func spoken(_ card: Card) -> String {
         let parts = [
-            card.role.words.first, card.term.map { "term \($0)" }, card.condition?.words.first, card.spokenFact,
+            card.role.words.first, card.term.map { "term \($0)" }, card.linkMark, card.condition?.words.first,
+            card.spokenFact,
         ]
         return "\(card.id) " + (card.name.map { "(\($0)) " } ?? "") + parts.compactMap { $0 }.joined(separator: ", ")
     }

@@ -1,3 +1,4 @@
+import KeyValue
 import RaftCore
 import RaftEvents
 
@@ -28,6 +29,8 @@ package struct RecentEvents: Sendable {
     private(set) var traffic = Traffic()
     private(set) var calls = RecentCalls()
     private(set) var retries = Retries()
+    private(set) var failedWrites = FailedWrites()
+    package private(set) var usualLatency: UsualLatency = UsualLatency()
     private(set) var ballots = Ballots()
     package private(set) var demand: Demand = Demand()
 
@@ -45,6 +48,8 @@ package struct RecentEvents: Sendable {
     private(set) var lastLeader: (node: NodeID, term: Term)?
     /// The candidate that each node has refused last, and the term that it asked about.
     private(set) var refusedVotes: [NodeID: (candidate: NodeID, term: Term)] = [:]
+    /// The term in which each node has refused a leader's entries, until its log has caught up with that leader's.
+    private(set) var refusedAppends: [NodeID: Term] = [:]
     /// True once a node has left the others for a new cluster.
     private(set) var hasSalvage = false
     /// True from a step of the frozen clock until the clock runs again.
@@ -60,6 +65,14 @@ package struct RecentEvents: Sendable {
         guard let resumed = state.began?.committed, resumed.index > known else { return known }
         // Another run may have replaced the disks of a data directory since then.
         return state.nodes.contains { $0.log.term(at: resumed.index) == resumed.term } ? resumed.index : known
+    }
+
+    /// Returns true if a call has repeated a write that the store had applied already, so that its answer is the one
+    /// from that time (paper §8).
+    func isEarlierAnswer(_ answer: ClientReturn, in state: ClusterState) -> Bool {
+        guard answer.result.isAnswer, let record = calls[answer.call], record.call.isRetry else { return false }
+        let log = (answer.node ?? record.node).flatMap { state[$0]?.log }
+        return record.entries.first { log?.term(at: $0.index) == $0.term }.map(retries.contains) ?? false
     }
 
     /// Whether a later term has or had a leader.
@@ -80,12 +93,20 @@ package struct RecentEvents: Sendable {
         rules.apply(event, index: index)
         calls.apply(event, before: state)
         retries.apply(event, before: state)
+        usualLatency.apply(event, before: state)
         demand.apply(event, index: index, before: state)
         guard case .node(let id, let term, let nodeEvent) = event.kind else { return }
         peaks.apply(nodeEvent, of: id, in: term, before: state)
         ballots.apply(nodeEvent, of: id)
         switch nodeEvent {
-        case .applied(let applied): if let store = state[id]?.store { changedKeys.apply(applied, to: store) }
+        case .applied(let applied):
+            guard let node = state[id] else { return }
+            changedKeys.apply(applied, to: node.store)
+            failedWrites.apply(applied, by: node)
+        case .raft(.appendRejected(let rejected)) where !rejected.isEarlierTerm: refusedAppends[id] = term
+        case .raft(.appended(let appended)) where refusedAppends[id] != nil:
+            let end = appended.first.advanced(by: appended.entries.count)
+            if end > state.leader?.log.last ?? .zero { refusedAppends[id] = nil }
         case .salvaged: hasSalvage = true
         case .stopped, .started:
             forgottenCommit = max(forgottenCommit, state[id]?.commit ?? .zero)

@@ -97,6 +97,8 @@ extension Session {
         package var boardSetup: [Command] = []
         /// A sentence to show at the start.
         package var warning: String?
+        /// A sentence to show once the first lesson has begun. It doesn't count as a problem.
+        package var remark: String?
         /// The nodes' HTTP servers.
         package var http: HTTPServers.Options?
         /// Whether the audience's page opens at the start.

@@ -130,7 +130,7 @@ package final class Session: @MainActor EffectRunner {
         let parts = options.lecture.map { LecturePlan.Part(name: $0.name, title: $0.script.title ?? $0.name) }
         let plan = LecturePlan(
             options.isPlan ? parts : [], among: options.lessons, encores: options.encores,
-            progress: options.guest == nil && !options.isPlain ? ProgressFiles.lines : [], hasExercises: trace == nil)
+            progress: options.guest == nil && !options.isPlain ? ProgressFiles.lines : [], isTraced: trace != nil)
         update(.planned(plan))
         if let launch = options.launch, launch.resumed == nil, !options.isPlain, LastRun.isRecent {
             update(.done("to continue your previous run, press q, and start with --resume"))
@@ -145,6 +145,7 @@ package final class Session: @MainActor EffectRunner {
             cluster?.start()
             if let item = options.firstItem { try begin(Start(Subject(named: item), step: options.firstStep)) }
         }
+        if let remark = options.remark { update(.done(remark)) }
         if let file = options.recordingPath { execute(.screen(.record(file))) }
         if options.listsCourse { update(.action("lessons")) }
         if options.opensAudience { update(.action("audience")) }

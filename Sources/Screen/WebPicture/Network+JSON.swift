@@ -48,7 +48,7 @@ extension JSON {
             "term": card.term.map { JSON("\($0)") }, "ink": JSON(inkOf: card.term ?? .zero),
             "fact": card.fact.map { _ in JSON(strings: card.factWords) },
             "spokenFact": card.spokenFact.map { JSON($0) }, "tally": card.fact.flatMap { JSON(tallyOf: $0) },
-            "isFactFault": JSON(card.fact?.isFault ?? false),
+            "linkMark": card.linkMark.map { JSON($0) }, "isFactFault": JSON(card.fact?.isFault ?? false),
             "condition": card.condition.map { JSON($0.words[0]) }, "missedTerm": card.missedTerm.map { JSON("\($0)") },
         ])
     }

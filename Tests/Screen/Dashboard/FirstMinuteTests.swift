@@ -55,7 +55,7 @@ struct FirstMinuteTests {
         #expect(stage.press(.escape).isEmpty && !stage.screen.contains("majority"))
     }
 
-    @Test("when CheckQuorum deposes a leader behind a wall, the screen offers M")
+    @Test("when CheckQuorum deposes a leader behind a wall, the screen offers M as soon as its keys would work")
     func checkQuorum() {
         var stage = stage(3, leader: 1)
         for other in 2...3 {
@@ -66,7 +66,9 @@ struct FirstMinuteTests {
         for _ in 0..<20 where stage.model.present.leader != nil {
             stage.act { $0.passDeadline(of: NodeID(1)) { _ in false } }
         }
-        #expect(stage.screen.contains("In paper mode, n1 would have stayed leader: press M"))
+        #expect(!stage.screen.contains("In paper mode"))
+        stage.act { $0.elect(NodeID(2)) }
+        #expect(stage.screen.contains("In paper mode, n1 would have stayed leader: M | | gives two leaders."))
         #expect(
             commands(stage.type("M")) == [
                 "option prevote off", "option checkquorum off", "option stay-candidate on", "option back-by-one on",

@@ -233,7 +233,7 @@ struct ChartTests {
         session.press(.escape, andWait: 0.1)
         let first = session.model.moment.picture.logs.keys.first
         #expect(first?.name == "zebra" && first?.rank == 0)
-        let withoutEvents = StoreComparison(session.present.nodes, in: session.present)
+        let withoutEvents = StoreComparison(session.present, RecentEvents())
         #expect(withoutEvents.firstKeys.first == Bytes("zebra".utf8), "as after a resume")
         session.model.run.viewport.enlarge(.store)
         #expect(BodyView(session.model.moment).picture.keyList?.chosenKey == Bytes("zebra".utf8))

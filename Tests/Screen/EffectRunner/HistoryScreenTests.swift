@@ -85,7 +85,7 @@ struct HistoryScreenTests {
         let session = session()
         session.type("2x", every: 1)
         #expect(session.model.run.notice.text.isEmpty && session.screen.contains("n2 was killed."))
-        session.type("S3x", every: 1)
+        session.type("xS3x", every: 1)
         #expect(session.screen.contains("kill 3 → n3 is down") && !session.screen.contains(/killed|leads|majority/))
     }
 

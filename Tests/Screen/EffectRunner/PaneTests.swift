@@ -45,7 +45,7 @@ struct PaneTests {
             // The details replace the ring with a table.
             if !session.model.setup.display.showsDetails { #expect(session.model.moment.layout.panes == panes) }
             #expect(try killKey() == key)
-            let third = session.model.run.notice.isHint ? session.model.run.notice.text : "History "
+            let third = session.model.run.notice.isPassing ? session.model.run.notice.text : "History "
             #expect(["Logs ", "Store ", third].allSatisfy(session.screen.contains), "\(session.screen)")
         }
     }

@@ -78,6 +78,10 @@ extension Truth {
         case .handsOver(let node, let target): return leadership(of: node)?.transfer?.target == target
         case .repairs(let node, let followers):
             return leadership(of: node) != nil && followers.allSatisfy { raft($0)?.log.last != raft(node)?.log.last }
+        case .areBehind(let followers):
+            let committed = leaders.map(\.commitIndex).max() ?? .zero
+            return followers.allSatisfy { raft($0).map { $0.log.last.index < committed } == true }
+        case .slow: return hasHad(.latency)
         case .sendsSnapshot(let node, let followers):
             let receivers = leadership(of: node)?.peers.filter { $0.installing != nil }.map(\.peer) ?? []
             return followers.allSatisfy(receivers.contains)

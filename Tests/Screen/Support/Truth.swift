@@ -239,7 +239,8 @@ package struct Truth {
                     entry.payload == .noop && shown.words.isEmpty && wasNoopOff ? "" : ObservedEntry(entry).words
                 // A node that starts reports the content of only its latest entries.
                 let isOld = shown.words == "?" && column.index.distance(to: raft.log.lastIndex) > 32
-                let isNamed = isOld || shown.words == words && (!isRetry || !areAllRulesKept)
+                let hasFailed = shown.words == Picture.Entry.failureSign + words && words.contains(/^nx |→|[+-]\d+$/)
+                let isNamed = isOld || (shown.words == words || hasFailed) && (!isRetry || !areAllRulesKept)
                 return (shown.words == "retry: skipped" ? mayBeRetry : isNamed)
                     && shown.isCommitted == (column.index <= raft.commitIndex)
             }

@@ -1,6 +1,7 @@
 import ClusterControl
 import KeyValue
 import Moment
+import Painter
 import Picture
 import RaftCore
 import RaftEvents
@@ -22,7 +23,10 @@ extension Action {
             "chaos", keys: "%", needs: .chaos, does: "Start or stop chaos: a random fault every few seconds.",
             while: { !$0.activity.isTask }
         ) { $0.order(.chaos(isOn: !$0.classroom.stage.hasChaos)) }
-        .label(.bar) { $0.classroom.stage.hasChaos ? "end chaos" : $0.isLive ? "chaos" : nil }
+        .label(.bar) {
+            guard $0.classroom.stage.hasChaos else { return $0.isLive ? "chaos" : nil }
+            return $0.sizeClass >= .wide ? "end chaos" : "stop"
+        }
         .label(.help) {
             $0.classroom.stage.hasChaos ? "End the chaos" : "Start chaos: random faults"
         },
@@ -42,18 +46,6 @@ extension Moment {
     /// True while the pane Clients has the focus.
     var isInClients: Bool { lens == nil && run.viewport.focus == .clients }
 
-    /// The notice for a moment in the past, if traffic in the present will soon cost the timeline that moment.
-    var warningOfTraffic: String? {
-        guard isPast, run.hasTraffic, !isFrozen, setup.limits[.clock] == nil, !display.hasButtons else { return nil }
-        return "the traffic runs on, so this moment won't be kept for long: Space freezes it"
-    }
-
-    /// The notice for chaos in slow motion, where minutes may pass between two faults.
-    var adviceOnChaos: String? {
-        guard (setup.slowsTo ?? setup.speed) < 1, setup.limits[.clock] == nil, !activity.isTask else { return nil }
-        let hasKey = run.present.load == nil && !hasConsole && !display.hasButtons
-        return "chaos is on, but faults are rare in slow motion: \(hasKey ? "&" : "speed 1") gives real time"
-    }
 }
 
 extension Model {
@@ -118,7 +110,7 @@ extension Model {
         guard moment.isPast else { return }
         run.viewport.isZoomed = false
         guard !overlays.hasConsole else { return }
-        say(moment.warningOfTraffic ?? "Shift-Right or ) shows the next step")
+        advise(moment.hintOnTraffic ?? "Shift-Right or ) shows the next step")
     }
 
     /// Shows a longer time for a negative step, and otherwise a shorter one.

@@ -15,12 +15,14 @@ extension Action {
     static let nodes: [Action] = digits("select", does: "Select a node.", while: { !$0.isAsking }) + faults
 
     private static let faults: [Action] = [
-        onNode("kill", key: "x", does: "Kill the node, or revive it.") { $0.killOrRevive }
-            .label(.bar) { $0.isLive ? $0.killOrReviveLabel : $0.whatIfOfNode }
-            .label(.task) { $0.killOrReviveLabel }
-            .label(.help) { "\($0.killOrRevive.rawValue.asTitle) \($0.selected)" }
-            .label(.nodeBar) { $0.killOrRevive.rawValue }
-            .button(.nodeMenu) { $0.menuItem($0.killOrRevive) },
+        onNode("kill", key: "x", does: "Kill the node, or revive it.", hint: { $0.hintOnSecondKill }) {
+            $0.killOrRevive
+        }
+        .label(.bar) { $0.isLive ? $0.killOrReviveLabel : $0.whatIfOfNode }
+        .label(.task) { $0.killOrReviveLabel }
+        .label(.help) { "\($0.killOrRevive.rawValue.asTitle) \($0.selected)" }
+        .label(.nodeBar) { $0.killOrRevive.rawValue }
+        .button(.nodeMenu) { $0.menuItem($0.killOrRevive) },
         Action("kill-leader", keys: "X", needs: .faults, does: "Kill the leader.") {
             $0.order(.nodes(.kill, [.leader]))
         }
@@ -39,8 +41,7 @@ extension Action {
         }
         .button(.bar) { moment in
             guard let node = moment.nodeToRevive else { return nil }
-            guard node != moment.selected else { return Button("revive \(node)", name: "x") }
-            return Button(moment.sizeClass >= .wide ? "revive \(node)" : "revive", name: "\(node.rawValue) x")
+            return Button("revive \(node)", name: moment.recipe(for: .revival).words)
         },
         command("revive-all", on: .browser) { moment in
             let down = moment.clusterState.nodes.filter { $0.standing == .down && !$0.hasLeft }
@@ -49,9 +50,10 @@ extension Action {
         onNode(
             "power", key: "P", needs: .powerCuts, does: "Cut the node's power. Writes that were not synced are lost."
         ) { _ in .power },
-        onNode("wipe", key: "w", does: "Wipe the node's disk. Until the node starts again, u brings it back.") { _ in
-            .wipe
-        }
+        onNode(
+            "wipe", key: "w", does: "Wipe the node's disk. Until the node starts again, u brings it back.",
+            hint: { $0.activity.isTask || $0.isPast ? nil : $0.hintOnWipe }
+        ) { _ in .wipe }
         .label(.bar) { $0.isAdvised(.wipe) && $0.selectedNode?.isWiped == false ? "wipe \($0.selected)" : nil }
         .button(.nodeMenu) { $0.isAdvised(.wipe) ? $0.menuItem(.wipe, as: "wipe its disk") : nil },
         onNode("pause", key: "z", does: "Pause the node, or resume it.") { $0.pauseOrResume }
@@ -137,7 +139,9 @@ extension Action {
         .label(.task) { "write \($0.nextWriteText)" }
         .label(.bar) {
             guard $0.isLive else { return nil }
-            return $0.activity.isTask ? "write \($0.nextWriteText)" : "write"
+            // The slot is as wide as the keys that revive a node.
+            let hasRoom = $0.hasKeySlots && $0.sizeClass < .wide && $0.nextWriteText.width <= "x←999".width
+            return $0.activity.isTask || hasRoom ? "write \($0.nextWriteText)" : "write"
         }
         .label(.help, text: "Write the next value of x")
         .button(.browser) { Button("write \($0.nextWriteText)", isPrimary: true) },
@@ -154,13 +158,15 @@ extension Action {
             does:
                 "Read the selected node's own copy of the last written key, skipping Raft's check. A task has its own read."
         ) {
-            let text = $0.run.spokenNames.put(into: $0.moment.offeredReadText)
+            let text = $0.moment.offeredReadText
             $0.order($0.moment.call($0.moment.offeredRead, at: $0.moment.selected))
             if !$0.run.activity.isTask, !$0.run.notice.isTrouble { $0.say(text) }
         }
         .giving { $0.call($0.offeredRead, at: $0.selected) }
         .label(.bar) { $0.isAdvised(.get) ? $0.offeredReadText : nil }
-        .label(.help) { $0.activity.isTask ? $0.offeredReadText.asTitle : "Read the own copy of \($0.selected)" }
+        .label(.help) {
+            $0.activity.isTask ? $0.offeredReadText.asTitle : "Read the own copy of \($0.run.name(of: $0.selected))"
+        }
         .label(.task) { $0.offeredReadText }
         .label(.nodeBar) { $0.isNodeAwake ? "read its copy" : nil }
         .label(.nodeMenu) { $0.isNodeAwake ? $0.offeredReadText : nil },
@@ -182,10 +188,12 @@ extension Action {
 
     private static func onNode(
         _ id: String, key: String, needs capability: Capability = .faults, does sentence: String,
-        _ action: @escaping Reading<NodeAction>
+        hint: @escaping Reading<Advice?> = { _ in nil }, _ action: @escaping Reading<NodeAction>
     ) -> Action {
         Action(id, keys: key, needs: capability, does: sentence) {
-            $0.order(.nodes(action($0.moment), [.node($0.moment.selected)]))
+            let command = Command.nodes(action($0.moment), [.node($0.moment.selected)])
+            $0.order(command)
+            if $0.effects.last == .perform(command), let hint = hint($0.moment) { $0.advise(hint) }
         }
         .giving { .nodes(action($0), [.node($0.selected)]) }
     }
@@ -205,11 +213,6 @@ extension Action {
 
 extension Moment {
     var killOrRevive: NodeAction { selectedNode?.isRunning == false ? .revive : .kill }
-    /// The node that the key bar offers to revive: the selected one, or else the first that a digit selects.
-    var nodeToRevive: NodeID? {
-        let down = clusterState.nodes.filter { $0.standing == .down && !$0.hasLeft && !$0.isUnseen }.map { $0.id }
-        return down.contains(selected) ? selected : down.first { $0.rawValue <= 9 }
-    }
 
     fileprivate var pauseOrResume: NodeAction { selectedNode?.isPaused == true ? .resume : .pause }
     fileprivate var isNodeAwake: Bool { selectedNode.map { $0.isRunning && !$0.isPaused } ?? false }

@@ -52,9 +52,10 @@ extension Action {
             guard viewport.isPlain else { return $0.run.viewport.leavePanes() }
             // The start button of many remotes sends Esc, so Esc doesn't end the lesson.
             if $0.run.isWhatIf {
-                $0.say("q q leaves the what-if")
+                $0.advise("\($0.moment.recipe(for: .exit)) leaves the what-if")
             } else if $0.run.activity.isScript {
-                $0.say($0.run.presentation?.typed == nil ? "q q ends the lesson" : "q q leaves these logs")
+                let effect = $0.run.presentation?.typed == nil ? "ends the lesson" : "leaves these logs"
+                $0.advise("\($0.moment.recipe(for: .exit)) \(effect)")
             } else {
                 $0.setup.display.showsDetails = false
             }

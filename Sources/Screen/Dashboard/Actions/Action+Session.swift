@@ -44,7 +44,7 @@ extension Action {
                 if $0.isPast { return nil }
                 if $0.activity.isTrace { return "press r again to return to the start of the trace" }
                 if $0.activity.isTask { return "press r again to take back all your moves" }
-                let advice = $0.killOrRevive == .revive ? "; x revives \($0.selected)" : ""
+                let advice = $0.killOrRevive == .revive ? "; x revives \($0.run.name(of: $0.selected))" : ""
                 if $0.run.isWhatIf { return "press r again to leave the what-if, and delete the real nodes' data" }
                 return "press r again to delete all data and restart the cluster" + advice
             }

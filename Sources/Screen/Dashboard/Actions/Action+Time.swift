@@ -61,7 +61,9 @@ extension Action {
             if !$0.moment.isPast, $0.moment.isFrozen { return $0.perform(.step(1)) }
             guard $0.moment.isPast else {
                 let canStep = $0.setup.limits[.steps] == nil && !$0.run.activity.isTask
-                return $0.say(Run.presentNotice + (canStep ? ": Space freezes it, and then Right makes steps" : ""))
+                guard canStep else { return $0.say(Run.presentNotice) }
+                let way = $0.moment.recipe(for: .frozenClock)
+                return $0.advise("\(Run.presentNotice): \(way) freezes it, and then Right makes steps")
             }
             $0.moment.lens?.isChecks == true ? $0.run.goToLaterDecision() : $0.goForward()
         }

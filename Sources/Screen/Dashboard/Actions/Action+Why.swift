@@ -79,10 +79,17 @@ extension Action {
     static func switchMode(in model: inout Model) {
         let state = model.run.clusterState
         let isOn = state.settings?.mode == .paper
-        let advice =
-            state.groups.count > 1 && state.leader != nil && state.hasMajority
-            ? ": a new partition leaves two leaders" : ": a cut-off leader stays leader"
-        model.say("paper mode is " + (isOn ? "off: PreVote and CheckQuorum are back" : "on" + advice))
+        if isOn {
+            model.say("paper mode is off: PreVote and CheckQuorum are back")
+        } else if model.moment.hasKeySlots, !model.setup.display.hasButtons, model.overlays.top == nil,
+            model.moment.canSplitLeaders
+        {
+            model.advise(
+                "paper mode is on: \(model.moment.recipe(for: .secondLeader)) cuts the leader off, and gives two leaders"
+            )
+        } else {
+            model.say("paper mode is on: a cut-off leader stays leader")
+        }
         // Watched processes may be of an earlier version, which rejects the other options.
         let changes: [OptionChange] =
             model.run.audit.isMidway ? [.preVote(isOn), .checkQuorum(isOn)] : OptionChange.paperMode(!isOn)

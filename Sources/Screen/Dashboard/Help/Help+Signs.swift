@@ -32,6 +32,7 @@ extension Help {
                     "─── held", "--- held",
                     "The same as timer held: a command such as hold-timer has stopped the election timer."),
                 HelpEntry("245 behind", does: "Under traffic: this log lacks so many committed entries."),
+                HelpEntry("slow lossy", does: "The node's messages take longer than usual, or some get lost."),
                 HelpEntry("may not vote", does: "The node's disk was wiped, so it has forgotten its earlier votes."),
                 sign("►", ">", "A heartbeat, or a request that the history's newest line isn't about."),
                 sign("▷", "+", "The answer to one of these."),
@@ -54,6 +55,8 @@ extension Help {
                 HelpEntry("6 voters", does: "An entry that changes the members, like learner n6 and old+new voters."),
                 HelpEntry("snap", does: "The entries that a snapshot has replaced."),
                 HelpEntry("retry: skipped", does: "An entry with a write that the log already has. It isn't applied."),
+                sign(
+                    "✗ nx x←1", "n nx x=1", "A setnx, cas or incr that changed nothing, because its condition failed."),
                 sign("━━┫", "==|", "The entries up to here are committed in the cluster."),
                 sign("↑", "^", "The leader's nextIndex for a log that differs from its own."),
                 HelpEntry("nextIndex 4", does: "The same as a number. Where there is room, the matchIndex follows."),
@@ -62,8 +65,7 @@ extension Help {
                 sign("≠t2≠", "#t2#", "The follower's entry is of another term, so it refuses the request."),
                 HelpEntry("none", does: "The follower has no entry there, so it refuses the request."),
                 sign("t2×", "t2x", "An entry that the request on its way will remove."),
-                HelpEntry(
-                    "stale", does: "In Store: an underlined value differs from that of the node that has applied most."),
+                HelpEntry("stale", does: "In Store: the node hasn't applied a committed write to the underlined key."),
                 sign("■", "#", "On the timeline, in the chart and in History: a fault."),
                 sign("□", "+", "In the chart and in History: a repair."),
                 sign("▼", "v", "In the chart: a setting has changed, such as a latency."),

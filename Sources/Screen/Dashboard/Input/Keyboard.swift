@@ -22,6 +22,8 @@ struct Keyboard: Sendable {
     /// How long ``waiting`` waits.
     fileprivate var delay = Keyboard.pause
     fileprivate var repeated: Repetition?
+    /// The keys that wait until the program has carried out the key before them, each with its real time.
+    fileprivate var deferred: [(key: Key, time: Int64)] = []
     /// True if the last key was a `q` that closed the help.
     fileprivate var hasQuitHelp = false
 
@@ -55,18 +57,27 @@ struct Keyboard: Sendable {
 extension Model {
     /// The real time at which the model needs ``DashboardMessage/silence``; `nil` if no key waits.
     package var keyDeadline: Int64? {
+        if !keyboard.deferred.isEmpty { return keyboard.lastPress }
         if keyboard.hasWaitingKeys { return keyboard.lastPress + keyboard.delay }
         return classroom.stage.suspended[.typing] == nil ? nil : keyboard.lastPress + Keyboard.longPause + 1
     }
 
     /// Carries out the keys that wait. After a longer silence, the last letters can no longer become a command.
     mutating func handleSilence() {
+        if !keyboard.deferred.isEmpty { return receiveDeferredKeys() }
         if keyboard.hasWaitingKeys { return endKeys() }
         if classroom.stage.suspended[.typing] != nil { effects.append(.discard(.typing)) }
     }
 
+    mutating func receiveDeferredKeys() {
+        let deferred = keyboard.deferred
+        keyboard.deferred = []
+        for (key, time) in deferred { receive(key, at: time) }
+    }
+
     /// Handles a key from a keyboard, pressed at this real time.
     mutating func receive(_ key: Key, at time: Int64) {
+        guard keyboard.deferred.isEmpty else { return keyboard.deferred.append((key, time)) }
         let gap = time - keyboard.lastPress
         keyboard.lastPress = time
         if gap > Keyboard.longPause { keyboard.letters = RecentLetters() }
@@ -79,7 +90,10 @@ extension Model {
         }
         if continuesWord(with: key, after: gap) { return }
         let isAfterWaiting = !keyboard.waiting.isEmpty
+        let isAfterDouble = if case .confirming? = keyboard.repeated { true } else { false }
         endKeys()
+        // After `q q`, the key is meant for the cluster that the program is about to bring back.
+        if isAfterDouble, effects.contains(where: { $0.command == nil }) { return keyboard.deferred = [(key, time)] }
         if case .character(let letter) = key, letter.isLetter { addToTrail(letter) } else { keyboard.letters = .init() }
         if isAfterWaiting, Keyboard.toggles.contains(key) {
             keyboard.waiting = [key]
@@ -181,7 +195,7 @@ extension Model {
         let isWaiting = !keyboard.waiting.isEmpty
         guard isWaiting || gap <= (isIdle ? Keyboard.longPause : Keyboard.pause) else { return false }
         let longer = keyboard.word + String(letter)
-        let isCommand = Vocabulary.beginsCommand(longer.lowercased())
+        let isCommand = keyboard.letters.beginsText(longer)
         // Two keys that work, such as `t` and `i`, stay keys, although a command begins with them.
         let isText = isCommand ? isIdle || longer.count > 2 : isIdle && isWaiting
         // An assignment begins with `x=` or `x =`.
@@ -212,12 +226,13 @@ extension Model {
         act(.character(letter))
     }
 
-    /// Reverts what the word's first letters have done, and opens the prompt with the word.
+    /// Reverts what the word's first letters have done, and opens the prompt with the word, or the search of the course.
     private mutating func openPrompt(withWord word: String) {
         let letters = keyboard.letters
         keyboard = Keyboard(lastPress: keyboard.lastPress)
         say("")
         let faults = letters.revert(last: word.count - 1, in: &self)
+        if overlays.top is LessonList { return overlays.replaceTop(by: LessonList(searching: LineEditor(word))) }
         openPrompt(word, faultsToRestore: faults)
     }
 

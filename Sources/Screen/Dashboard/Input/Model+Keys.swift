@@ -55,7 +55,10 @@ extension Model {
             return reject("'\(letter)' is no key: switch your keyboard's layout or input method to English")
         }
         if letter.isLowercase { return beginCommand(with: key) }
-        reject("unknown key '\(letter)'\(letter.isUppercase ? " (is Caps Lock on?)" : ""): ? lists the keys")
+        reject(
+            with:
+                "unknown key '\(String(letter))'\(letter.isUppercase ? " (is Caps Lock on?)" : ""): \(moment.recipe(for: .help)) lists the keys"
+        )
     }
 
     private mutating func beginCommand(with key: Key) {

@@ -53,7 +53,15 @@ struct RecentLetters: Sendable {
         // `F` and `re` search the questions for reads, and don't mean `freeze`.
         if letters[1].before == nil, letters[0].letter == "F", letters[1].letter.isLowercase { return nil }
         let word = String(letters.map { $0.letter } + [letter])
-        return Vocabulary.beginsCommand(word.lowercased()) ? word : nil
+        return beginsText(word) ? word : nil
+    }
+
+    /// Returns true if the last letters and one more begin a command; in the list of the course, a word of that list.
+    func beginsText(_ word: String) -> Bool {
+        guard let before = letters.suffix(word.count - 1).first?.before, before.overlays.top is LessonList else {
+            return Vocabulary.beginsCommand(word.lowercased())
+        }
+        return before.plan.parts.contains { $0.hasWord(beginningWith: word) }
     }
 
     /// Reverts what the last letters have done as keys.

@@ -47,9 +47,10 @@ extension Model {
         guard !overlays.hasConsole else { return run.notice = Notice("") }
         if isFrozen, !setup.display.hasButtons {
             let kind = run.isWhatIf ? "a what-if" : "a new branch"
-            say("\(kind), with a frozen clock: Space runs it, and Right makes one step")
+            advise(
+                "\(kind), with a frozen clock: \(moment.recipe(for: .runningClock)) runs it, and Right makes one step")
         } else if run.isWhatIf {
-            say("simulated nodes continue from that moment; q q returns to the real ones")
+            advise("simulated nodes continue from that moment; \(moment.recipe(for: .exit)) returns to the real ones")
         } else {
             say("new branch from this event")
         }

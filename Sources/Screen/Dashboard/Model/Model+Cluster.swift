@@ -34,7 +34,8 @@ extension Model {
             let isToldElsewhere = showsHistory && !command.needsRemark(in: run.clusterState)
             say(overlays.hasConsole ? effect ?? "accepted" : isToldElsewhere ? "" : notice)
         }
-        if command == .chaos(isOn: true), let advice = moment.adviceOnChaos { show(Notice(advice)) }
+        if command == .chaos(isOn: true), let hint = moment.hintOnChaos { show(Notice(hint: hint)) }
+        if command == .links(.heal, []), let hint = moment.hintAfterHealing { show(Notice(hint: hint)) }
         if OpenCommands.names.contains(command.name) {
             run.awaitedCommands[command] = min(run.awaitedCommands[command] ?? .max, run.clusterState.sequence)
             if overlays.hasConsole { run.console.awaitOutcome(of: command) }

@@ -40,7 +40,7 @@ extension Model {
 
     mutating func showHint() {
         guard let task = run.activity.task else {
-            return reject("only exercises and tasks have hints: s lists the course")
+            return reject(with: "only exercises and tasks have hints: \(moment.recipe(for: .course)) lists the course")
         }
         run.returnToPresent()
         effects.append(.task(.hint))
@@ -49,9 +49,15 @@ extension Model {
         if !task.hasHint { say("there is no further hint here") }
     }
 
+    private var offerOfHint: Advice { "\(moment.recipe(for: .taskHint)) gives a hint" }
+
     mutating func playSolution() {
-        guard let task = run.activity.task, task.kind == .exercise else {
-            return reject("only an exercise can play its solution: h gives a hint")
+        guard let task = run.activity.task else {
+            return reject(
+                with: "only an exercise can play its solution: \(moment.recipe(for: .course)) lists the course")
+        }
+        guard task.kind == .exercise else {
+            return reject(with: "only an exercise can play its solution: \(offerOfHint)")
         }
         run.returnToPresent()
         overlays.closeAll()
@@ -70,7 +76,8 @@ extension Model {
     mutating func leaveTask(_ task: TaskState) {
         if task.canHurry { return effects.append(.task(.hurry)) }
         guard task.isOver else {
-            return say("the \(task.kind.rawValue) isn't solved yet: h gives a hint, and s lists the course")
+            let course = moment.recipe(for: .course)
+            return advise("the \(task.kind.rawValue) isn't solved yet: \(offerOfHint), and \(course) lists the course")
         }
         if task.hasRuleOff, task.showing == nil { return effects.append(.task(.playWithRule)) }
         guard let next = moment.nextItem else { return overlays.show(LessonList(at: moment)) }

@@ -28,6 +28,7 @@ extension Model {
         }
         run.noteStaleReads(among: events)
         run.followTraffic()
+        offerPaperMode()
         if run.audit.findings.count > run.reportedFindings { return reportFindings() }
         run.reportedFindings = run.audit.findings.count
         run.viewport.selectExisting(among: run.clusterState.nodes)
@@ -37,6 +38,14 @@ extension Model {
         // The first election is over, so slow motion would only delay the start.
         if present.rate > 0 { run.pace = Pace() }
         effects.append(.perform(.speed(slower)))
+    }
+
+    /// Says how to get two leaders, once a cut-off leader has stepped down and the majority has a new one.
+    private mutating func offerPaperMode() {
+        guard let node = run.deposedLeader, present.ableLeader != nil else { return }
+        run.deposedLeader = nil
+        let isBusy = overlays.top != nil || run.past != nil || run.hasTraffic || classroom.stage.hasChaos
+        if !isBusy, let hint = moment.hintOnPaperMode(for: node) { advise(hint) }
     }
 
     /// Reports new violations. Freezes the cluster if possible, so that they can be examined.
@@ -53,7 +62,7 @@ extension Model {
         }
         if let first = run.audit.findings[run.reportedFindings...].min(by: { $0.sequence < $1.sequence }) {
             // In a task, the headline is enough, and the keys must stay in sight.
-            if !run.activity.isTask { reject("\(first)") }
+            if !run.activity.isTask { reject(run.spokenNames.put(into: "\(first)", keeping: run.latestRequests)) }
             if first.entry != nil { run.viewport.chosenEntry = nil }
         }
         run.reportedFindings = run.audit.findings.count
@@ -84,22 +93,16 @@ extension Model {
         case .called(let call) where call.owner == .user && !call.request.isRead: noteOwnWrite(call)
         case .node(let node, _, .raft(.skipped(let skipped))): noteSkip(skipped, of: node)
         case .node(let node, _, .failed(let reason)):
-            reject("\(node): \(reason)")
+            reject("\(run.name(of: node)): \(reason)")
         // The picture has no room for the reason.
         case .node(_, _, .stopped(let stopped)) where stopped.isUnseen == true:
-            reject(event.explanation.line)
+            reject(run.spokenNames.put(into: event.explanation.line))
         case .node(let node, _, .raft(.roleChanged(let change)))
-        where change.reason == .majorityLost && moment.canKeepTwoLeaders && present.groups.count > 1
-            && !overlays.isTyping && !run.hasTraffic && !classroom.stage.hasChaos:
-            let node = run.spokenNames.put(into: "\(node)")
-            say(
-                setup.display.hasButtons
-                    ? "In paper mode, \(node) would have stayed leader. A new partition offers it."
-                    : "In paper mode, \(node) would have stayed leader: press M, and partition again.")
-            // The failure of a write at that node would replace the advice at once.
-            run.openCall = nil
+        where change.reason == .majorityLost:
+            run.deposedLeader = node
         case .node(_, _, .raft(.roleChanged(let change))) where change.role == .leader:
             if run.notice.awaitsLeader { say("") }
+        case .link: run.deposedLeader = nil
         case .command(let command) where command.takesOverChaos:
             say("this fault is yours now, so chaos won't repair it")
         case .command(let command):
@@ -161,10 +164,11 @@ extension Model {
         guard moment.lens?.hidesCluster != true else { return }
         // The answer to the command that has led here would replace the notice at once.
         run.openCall = nil
-        let way = "\(setup.display.hasButtons ? "Checks" : moment.hint(forKey: "C")) shows it"
+        let way: Advice = setup.display.hasButtons ? "Checks" : "\(moment.recipe(for: .checks))"
         // An exercise describes its rule, and doesn't name it.
-        guard run.activity.task?.hasRuleOff != true else { return reject("\(node) has skipped the rule: \(way)") }
-        reject("\(node) skips the rule \(skipped.rule) for the first time: \(way)")
+        let isNameless = run.activity.task?.hasRuleOff == true
+        let deed = isNameless ? "has skipped the rule" : "skips the rule \(skipped.rule) for the first time"
+        reject(with: "\(run.name(of: node)) \(deed): \(way) shows it")
     }
 
     /// Opens the page of keys if the notice is too short for them.

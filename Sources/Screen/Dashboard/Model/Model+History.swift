@@ -35,7 +35,7 @@ extension Model {
         guard hasMoved else {
             return say(hasForgotten ? "earlier steps are no longer kept" : "there is no earlier step")
         }
-        say(wasPast ? "" : moment.warningOfTraffic ?? "")
+        advise(wasPast ? "" : moment.hintOnTraffic ?? "")
         // The other views have no history.
         if moment.lens != nil { nameEvent(ifAt: before) }
     }

@@ -13,7 +13,7 @@ extension Model {
     }
 
     /// A warning stays as long as a second press would confirm it.
-    private var isHintPassing: Bool { run.notice.isHint && keyboard.unconfirmed == nil }
+    private var isHintPassing: Bool { run.notice.isPassing && keyboard.unconfirmed == nil }
 
     /// Starts the time of what is new, and ends what is old. Returns whether anything has ended.
     mutating func endWhatHasLapsed(at time: Int64) -> Bool {

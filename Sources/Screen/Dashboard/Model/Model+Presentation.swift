@@ -167,7 +167,8 @@ extension Model {
         if presentation.ending?.isTrouble == true { return repeatStep() }
         if presentation.typed != nil, classroom.plan.origin == nil {
             let left = run.isWhatIf ? "the what-if" : "these logs"
-            return say("\(moment.hint(forKey: "O")) shows the futures, and q q leaves \(left)")
+            return advise(
+                "\(moment.recipe(for: .futures)) shows the futures, and \(moment.recipe(for: .exit)) leaves \(left)")
         }
         if presentation.ending != nil {
             if presentation.isSilent { return leaveActivity() }
@@ -201,7 +202,7 @@ extension Model {
         {
             effects.append(.lesson(before.name, step: .max))
         } else if !run.activity.isScript, let continuation = moment.continuation {
-            say("n goes back to \(continuation.title)")
+            advise("\(moment.recipe(for: .nextLesson)) goes back to \(continuation.title)")
         } else {
             say("this is the first step of the lesson")
         }
@@ -219,7 +220,9 @@ extension Model {
     private mutating func resumeLecture() {
         guard let continuation = moment.continuation else {
             if !run.activity.isTrace {
-                say(run.viewport.focus == .cluster ? "s lists the course" : "there is nothing newer")
+                advise(
+                    run.viewport.focus == .cluster
+                        ? "\(moment.recipe(for: .course)) lists the course" : "there is nothing newer")
             }
             return
         }
@@ -246,11 +249,12 @@ extension Model {
         run.returnToPresent()
         if isKept { return effects.append(.endLesson) }
         let isDetour = classroom.plan.origin != nil
-        let onward = (setup.display.hasButtons ? nil : moment.continuation).map {
-            moment.hint(forKey: "n") + (isDetour ? " goes back to " : ": ") + $0.title
+        if let next = moment.continuation, !setup.display.hasButtons {
+            let way = moment.recipe(for: .nextLesson)
+            advise(isDetour ? "\(way) goes back to \(next.title); \(farewell)" : "\(farewell); \(way): \(next.title)")
+        } else {
+            say(farewell)
         }
-        let parts = isDetour ? [onward, farewell] : [farewell, onward]
-        say(parts.compactMap { $0 }.joined(separator: "; "))
         run.chronicle.log.add(farewell, at: run.presentNow, weight: .normal)
         undoLessonFaults()
     }

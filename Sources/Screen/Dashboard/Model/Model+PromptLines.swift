@@ -83,7 +83,10 @@ extension Model {
         case .hands(let hands): count(hands: hands)
         case .presenter(let code):
             guard classroom.audience != nil else {
-                reject("the audience's page is closed: press \(moment.hint(forKey: "A")), and open it on your phone")
+                reject(
+                    with:
+                        "the audience's page is closed: press \(moment.recipe(for: .audience)), and open it on your phone"
+                )
                 break
             }
             effects.append(.screen(.audience(.presenter(code))))

@@ -28,9 +28,9 @@ extension Model {
         replaceNodes(byPhones: false, limits: limits)
         (run.isUsed, run.hasOwnWrite) = (false, false)
         setup.slowsTo = limits[.clock] == nil ? setup.speed : nil
-        let undo = overlays.hasConsole || setup.display.hasButtons ? "undo" : "u u"
+        let undo: Advice = setup.display.hasButtons ? "undo" : "\(moment.recipe(for: .oldCluster))"
         let isWorthIt = classroom.stage.replaced.contains { classroom.stage.suspended[$0]?.isWorthKeeping == true }
-        say(isWorthIt ? "a new cluster: until the next write, \(undo) brings the old one back" : "")
+        advise(isWorthIt ? "a new cluster: until the next write, \(undo) brings the old one back" : "")
     }
 
     /// Continues on a new cluster. Phones run in real time, because their timeouts are long enough to watch.
@@ -104,8 +104,10 @@ extension Model {
         switch slot {
         case .typing, .questioned: say("")
         case .real:
-            say(run.past == nil ? "" : "these are the real nodes at the same moment; Esc returns to the present")
-        case .own, .replaced: say("your cluster is back" + wayToLesson)
+            let hint: Advice =
+                "these are the real nodes at the same moment; \(moment.recipe(for: .present)) returns to the present"
+            advise(run.past == nil ? "" : hint)
+        case .own, .replaced: advise("your cluster is back\(wayToLesson)")
         }
     }
 
@@ -124,12 +126,11 @@ extension Model {
         let hasGap = run.audit.safety.unchecked > 0
         let remark =
             hasGap ? "the audit can't check the entries in its snapshots" : "for Raft, its nodes have restarted"
-        say("your cluster is back; " + remark + wayToLesson)
+        advise("your cluster is back; \(remark)\(wayToLesson)")
     }
 
-    private var wayToLesson: String {
-        (setup.display.hasButtons ? nil : moment.continuation).map { "; \(moment.hint(forKey: "n")): \($0.title)" }
-            ?? ""
+    private var wayToLesson: Advice? {
+        setup.display.hasButtons ? nil : moment.continuation.map { "; \(moment.recipe(for: .nextLesson)): \($0.title)" }
     }
 
     mutating func discardReplaced() {

@@ -66,6 +66,7 @@ package struct Model: Sendable {
             handleDuringReplay(message)
             return effects
         }
+        if message.isInput { receiveDeferredKeys() }
         switch message {
         case .key(let key): actAfterWaitingKeys { $0.handle($0.isAtPrompt ? key : key.narrowed) }
         case .action(let id): actAfterWaitingKeys { $0.trigger(id) }
@@ -118,13 +119,22 @@ package struct Model: Sendable {
     }
 
     /// Shows a hint. In a task and in the past, the user sets the pace, so it stays until the next key.
-    mutating func say(_ text: String) { show(Notice(text, isHint: !run.activity.isTask && run.past == nil)) }
+    mutating func say(_ text: String) { advise("\(text)") }
+
+    mutating func advise(_ hint: Advice) {
+        var notice = Notice(hint: hint)
+        notice.isPassing = !hint.text.isEmpty && !run.activity.isTask && run.past == nil
+        show(notice)
+    }
 
     /// Shows why a key or a command has no effect.
     mutating func reject(_ reason: String) { show(Notice(reason, isTrouble: true)) }
 
+    mutating func reject(with hint: Advice) { show(Notice(hint: hint, isTrouble: true)) }
+
     /// Shows why a command was refused, with the user's names for the nodes.
     mutating func reject(_ error: CommandError) {
+        if error.idleCommand == .links(.heal, []), let hint = moment.hintAfterHealing { return reject(with: hint) }
         var text = error.description
         // Commands don't take a node for the leader once half of the nodes are in a later term, but its card still says so.
         if error.lacksLeader, let old = run.clusterState.leaders.first {
@@ -155,8 +165,7 @@ package struct Model: Sendable {
         guard let line = run.shownLines.last(where: { !$0.isAside }), line.at.clockText == time.clockText else {
             return say("")
         }
-        let requests = run.shownCalls.operations.suffix(8).map { $0.call.request.abridged.line }
-        say(run.spokenNames.put(into: line.text, keeping: requests))
+        say(run.spokenNames.put(into: line.text, keeping: run.latestRequests))
     }
 
     // MARK: - Real time

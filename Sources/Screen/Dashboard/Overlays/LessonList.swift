@@ -4,47 +4,88 @@ import Moment
 import Painter
 import Views
 
-/// The course, or the parts of a lecture. Enter starts the chosen one.
+/// The course, or the parts of a lecture. Typing searches them, and Enter starts the chosen one.
 final class LessonList: Overlay {
+    /// The index of the chosen part among the listed ones.
     private let chosen: Int
+    /// `nil` while all parts are listed, and letters are keys.
+    private let search: LineEditor?
 
-    private init(chosen: Int) { self.chosen = chosen }
+    private init(chosen: Int, search: LineEditor?) {
+        self.chosen = chosen
+        self.search = search
+    }
 
     /// Selects the first unfinished item from the one on the screen on, or the next part of a lecture.
-    init(at moment: Moment) {
+    convenience init(at moment: Moment) {
         let plan = moment.plan
         let onward = plan.parts.drop { $0.name != moment.courseItem }.first { !plan.isFinished($0) }
         let next = (plan.chosen.isEmpty ? onward : moment.nextItem) ?? plan.parts.first { !plan.isFinished($0) }
-        chosen = plan.parts.firstIndex { $0 == next } ?? 0
+        self.init(chosen: plan.parts.firstIndex { $0 == next } ?? 0, search: nil)
     }
 
-    var traits: OverlayTraits { .init(covers: .body, passes: .globalKeys, browserForm: .lessons(chosen: chosen)) }
+    convenience init(searching search: LineEditor) { self.init(chosen: 0, search: search) }
+
+    var traits: OverlayTraits {
+        guard let search else {
+            return .init(covers: .body, passes: .globalKeys, browserForm: .lessons(chosen: chosen))
+        }
+        return OverlayTraits(covers: .body, field: ("/", "a word of a lesson", search), browserForm: .cells)
+    }
+
+    /// Returns the listed parts. In a search, the one whose name begins with the word comes first.
+    private func parts(at moment: Moment) -> [LecturePlan.Part] {
+        guard let text = search?.line.lowercased(), !text.isEmpty else { return moment.plan.parts }
+        let found = moment.plan.parts.filter { $0.matches(text) }
+        func isNamed(_ part: LecturePlan.Part) -> Bool {
+            part.name.split(separator: " ").contains { $0.hasPrefix(text) }
+        }
+        return found.filter(isNamed) + found.filter { !isNamed($0) }
+    }
+
+    private func chosenPart(at moment: Moment) -> LecturePlan.Part? { parts(at: moment).dropFirst(chosen).first }
+
+    private func choice(_ id: String, key: String, _ index: Int) -> Action {
+        Action(id, keys: key) { $0.overlays.replaceTop(by: LessonList(chosen: index, search: self.search)) }
+    }
 
     func actions(at moment: Moment) -> [Action] {
-        let parts = moment.plan.parts
+        let parts = parts(at: moment)
         let cursor = ListCursor(chosen, of: parts.count)
-        let nextChapter = parts[chosen...].firstIndex { $0.chapter != parts[chosen].chapter }
-        func choice(_ id: String, key: String, _ index: Int) -> Action {
-            Action(id, keys: key) { $0.overlays.replaceTop(by: LessonList(chosen: index)) }
-        }
-        return [
-            Action("close", keys: "Esc", "s", "q") { $0.overlays.pop() }.closing(),
+        let part = chosenPart(at: moment)
+        let common = [
             choice("up", key: "Up", cursor.moved(by: -1, wraps: true)),
             choice("down", key: "Down", cursor.moved(by: 1, wraps: true)).label(.bar, text: "choose"),
+            Action("accept", keys: "Enter", "Page Down", body: start)
+                .label(.bar, text: part.map { "start the \($0.kind.rawValue)" })
+                .label(.browser, text: "start", isPrimary: true),
+        ]
+        guard search == nil else {
+            let all = LessonList(chosen: moment.plan.parts.firstIndex { $0 == part } ?? 0, search: nil)
+            return [Action("close", keys: "Esc") { $0.overlays.replaceTop(by: all) }.closing(as: "show all")] + common
+        }
+        let nextChapter = parts[chosen...].firstIndex { $0.chapter != part?.chapter }
+        return [Action("close", keys: "Esc", "s", "q") { $0.overlays.pop() }.closing()] + common + [
             choice("top", key: "Home", 0),
             choice("bottom", key: "End", cursor.count - 1),
-            Action("accept", keys: "Enter", "Page Down", body: start)
-                .label(.bar, text: "start the \(parts[chosen].kind.rawValue)").label(
-                    .browser, text: "start", isPrimary: true),
-            choice("chapter", key: "Tab", nextChapter ?? 0).label(
-                .bar, text: parts.last?.chapter == "" ? nil : "next chapter"),
+            choice("chapter", key: "Tab", nextChapter ?? 0)
+                .label(.bar, text: parts.last?.chapter == "" ? nil : "next chapter"),
+            Action("search", keys: "/") { $0.overlays.replaceTop(by: LessonList(searching: LineEditor())) }
+                .label(.bar, text: "search"),
             // Otherwise the Enter after a typed command would start a lesson.
             Action("command", keys: ":") { $0.openPrompt() },
         ]
     }
 
+    func handle(_ key: Key, in model: inout Model) -> Bool {
+        let isLetter = if case .character(let letter) = key { letter.isLetter } else { false }
+        guard search != nil || isLetter, let line = (search ?? LineEditor()).edited(by: key) else { return false }
+        model.overlays.replaceTop(by: LessonList(searching: line))
+        return true
+    }
+
     private func start(in model: inout Model) {
-        let part = model.classroom.plan.parts[chosen]
+        guard let part = chosenPart(at: model.moment) else { return }
         model.overlays.pop()
         model.classroom.plan.route = []
         let isDetour = !model.classroom.plan.chosen.isEmpty && part.kind == .lesson
@@ -53,23 +94,24 @@ final class LessonList: Overlay {
 
     func click(_ target: MouseTarget?, in model: inout Model) {
         guard case .line(let index) = target else { return }
-        index == chosen ? start(in: &model) : model.overlays.replaceTop(by: LessonList(chosen: index))
+        index == chosen ? start(in: &model) : model.overlays.replaceTop(by: LessonList(chosen: index, search: search))
     }
 
     func scroll(by step: Int, in model: inout Model) {
-        let cursor = ListCursor(chosen, of: model.classroom.plan.parts.count)
-        model.overlays.replaceTop(by: LessonList(chosen: cursor.moved(by: step)))
+        let cursor = ListCursor(chosen, of: parts(at: model.moment).count)
+        model.overlays.replaceTop(by: LessonList(chosen: cursor.moved(by: step), search: search))
     }
 
     /// Returns the box, and for each of its items the index of the part; `nil` for a heading.
     private func box(at moment: Moment) -> (box: ListBox, places: [Int?]) {
         let plan = moment.plan
         let isNarrow = moment.size.isUpright
-        let parts = plan.parts
+        let parts = parts(at: moment)
         let remarks = plan.remarks
         var (items, places): ([(name: String, text: String)], [Int?]) = ([], [])
         for (index, part) in parts.enumerated() {
-            if !part.chapter.isEmpty, index == 0 || parts[index - 1].chapter != part.chapter {
+            let beginsChapter = !part.chapter.isEmpty && (index == 0 || parts[index - 1].chapter != part.chapter)
+            if beginsChapter, search == nil {
                 let own = parts.filter { $0.chapter == part.chapter }
                 items.append((part.chapter, "\(own.count(where: plan.isFinished)) of \(own.count) finished"))
                 places.append(nil)
@@ -86,13 +128,19 @@ final class LessonList: Overlay {
     }
 
     func draw(_ moment: Moment, on canvas: inout Canvas) {
-        let ((box, places), parts) = (box(at: moment), moment.plan.parts)
+        let ((box, places), parts) = (box(at: moment), parts(at: moment))
         // The names of stories are too long for their column.
-        let note =
-            parts[chosen].kind == .story && !moment.size.isUpright ? parts[chosen].name : moment.fateOfCluster ?? ""
-        box.draw(title: moment.plan.hasAnswers ? "The course" : "Lessons", note: note, on: &canvas) { item in
+        let story = chosenPart(at: moment).flatMap { $0.kind == .story && !moment.size.isUpright ? $0.name : nil }
+        let title = moment.plan.hasAnswers ? "The course" : "Lessons"
+        box.draw(title: title, note: story ?? moment.fateOfCluster ?? "", on: &canvas) { item in
             places[item].map { moment.plan.isFinished(parts[$0]) } ?? false
         }
+        if parts.isEmpty { canvas.write("Nothing in the list has these words.", row: 2, column: 2, style: .faint) }
+        guard let omission = moment.plan.omission else { return }
+        // The frame's lower edge is in sight wherever the list is scrolled to.
+        canvas.write(
+            " \(omission) ", row: moment.body.rows, column: 2, style: .plain.bold, limit: moment.size.columns - 4,
+            cutMark: moment.symbols.ellipsis)
     }
 
     func line(row: Int, column: Int, at moment: Moment) -> Int? {
@@ -100,7 +148,5 @@ final class LessonList: Overlay {
         return box.item(row: row).flatMap { places[$0] }
     }
 
-    func chosenLine(at moment: Moment) -> String? {
-        "\(moment.plan.parts[chosen].name): \(moment.plan.parts[chosen].title)"
-    }
+    func chosenLine(at moment: Moment) -> String? { chosenPart(at: moment).map { "\($0.name): \($0.title)" } }
 }

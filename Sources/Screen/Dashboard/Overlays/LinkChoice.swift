@@ -22,7 +22,7 @@ final class LinkChoice: Overlay {
     func question(at moment: Moment) -> String? {
         if let chosen { return "\(chosen) again: one way only, then the other way, then healed" }
         let numbers = others(at: moment).map { String($0) }.joined(separator: " ")
-        return "cut the link from \(moment.selected) to which node? \(numbers)"
+        return "cut the link from \(moment.run.name(of: moment.selected)) to which node? \(numbers)"
     }
 
     func actions(at moment: Moment) -> [Action] {
@@ -52,7 +52,7 @@ final class LinkChoice: Overlay {
     private func change(to number: Int, in model: inout Model) {
         let node = model.run.viewport.selected
         guard others(at: model.moment).contains(number) else {
-            return model.reject("\(node) has no link to n\(number)")
+            return model.reject("\(model.run.name(of: node)) has no link to n\(number)")
         }
         guard model.moment.pastRefusal == nil else { return model.rejectPast() }
         model.say("")

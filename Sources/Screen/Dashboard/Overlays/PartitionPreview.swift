@@ -18,7 +18,10 @@ final class PartitionPreview: Overlay {
     static func open(in model: inout Model) {
         let state = model.run.clusterState
         if model.moment.pastRefusal != nil, !model.moment.repeatsStepInPast { return model.rejectPast() }
-        guard state.nodes.count > 1 else { return model.reject("a partition needs two nodes: # starts more") }
+        guard state.nodes.count > 1 else {
+            return model.reject(
+                with: "a partition needs two nodes: \(model.moment.recipe(for: .threeNodes)) starts three")
+        }
         model.overlays.show(PartitionPreview(model.moment.offeredSide))
         // A held key must not apply the partition.
         model.keyboard.unconfirmed = .character("|")
@@ -29,7 +32,8 @@ final class PartitionPreview: Overlay {
     func question(at moment: Moment) -> String? {
         if isInForce(at: moment) { return "This partition is in force already. A digit moves a node." }
         let others = NodeSet(moment.clusterState.nodes.map { $0.id }).subtracting(side)
-        return "Partition \(side) | \(others)\(moment.hasCutLink ? " instead of the present cuts" : "")? Press | again."
+        let sides = moment.run.spokenNames.put(into: "\(side) | \(others)")
+        return "Partition \(sides)\(moment.hasCutLink ? " instead of the present cuts" : "")? Press | again."
     }
 
     private func isInForce(at moment: Moment) -> Bool {
@@ -89,7 +93,7 @@ final class PartitionPreview: Overlay {
         }
         let moved = side.contains(node) ? side.subtracting([node]) : side.union([node])
         guard !moved.isEmpty, moved.count < nodes.count else {
-            return model.reject("\(node) is alone on its side: move another node there first")
+            return model.reject("\(model.run.name(of: node)) is alone on its side: move another node there first")
         }
         model.overlays.replaceTop(by: PartitionPreview(moved))
     }

@@ -38,7 +38,7 @@ struct Footer: View {
     /// A task's title gives way then. Elsewhere the keys do, but only for the few seconds of a hint.
     private var rowBesideHistory: Int {
         if moment.activity.isTask, let title = layout.text.rows.first { return title }
-        return notice.isHint ? lastRow : layout.strip.row
+        return notice.isPassing ? lastRow : layout.strip.row
     }
 
     /// A failure can have a second line, so that its sentence is whole. An overlay needs that row for its keys.

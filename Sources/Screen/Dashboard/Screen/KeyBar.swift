@@ -20,7 +20,9 @@ struct KeyBar {
     /// - Parameter noticeRows: The rows that a notice covers.
     init(_ moment: Moment, _ overlay: (any Overlay)?, leaving noticeRows: Range<Int>) {
         lastRow = moment.size.rows - 1
-        let columns = 1..<moment.size.columns - 1
+        let hasSlots = overlay == nil && moment.hasKeySlots
+        // In 80 columns, the slots need the right margin, too.
+        let columns = 1..<moment.size.columns - (hasSlots && moment.sizeClass < .wide ? 0 : 1)
         guard !moment.display.hasButtons else { return }
         let own = overlay?.actions(at: moment)
         func buttons(on surface: Surface) -> [Button] {
@@ -32,14 +34,12 @@ struct KeyBar {
         let isHint = noticeRows.lowerBound == lastRow
         if isHint, moment.run.notice.text.width + KeyBar.gap + rightWidth > columns.count { return }
         let left = noticeRows.contains(lastRow) ? [] : buttons(on: .bar)
-        let hasSlots = overlay == nil && moment.hasKeySlots
-        // Slots end with free room of their own.
-        let room = columns.dropLast(rightWidth + (hasSlots ? 1 : KeyBar.gap))
+        let room = columns.dropLast(rightWidth + KeyBar.gap)
         let (placed, rest) = KeyBar.place(left, in: room, at: moment, hasSlots: hasSlots)
         lower = placed + KeyBar.place(right, in: columns.suffix(rightWidth), at: moment).placed
         guard overlay == nil, !noticeRows.contains(lastRow - 1) else { return }
         if moment.showsNodeBar {
-            let heading = Button("", name: "\(moment.selected):")
+            let heading = Button("", name: moment.run.name(of: moment.selected) + ":")
             upper = KeyBar.place([heading] + buttons(on: .nodeBar), in: columns, at: moment).placed
         } else if moment.hasSecondKeyRow {
             upper = KeyBar.place(buttons(on: .upperBar) + rest, in: columns, at: moment).placed
@@ -74,8 +74,7 @@ struct KeyBar {
         let isWide = moment.sizeClass >= .wide
         let longest =
             switch button.action {
-            case "write" where hasSlots && !isWide, "revive" where !isWide: "x revive n1"
-            case "kill" where hasSlots, "revive": "1 x revive n1"
+            case "write" where hasSlots && !isWide, "kill" where hasSlots, "revive": "1 x revive n1"
             case "kill" where moment.isLive: moment.run.spokenNames.put(into: "x revive \(moment.selected)")
             case "partition" where hasSlots, "heal" where hasSlots: "| partition"
             case "traffic" where hasSlots, "message" where hasSlots: "& traffic"

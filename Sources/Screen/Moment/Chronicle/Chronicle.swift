@@ -140,7 +140,7 @@ package struct Chronicle: Sendable {
         calls.apply(event, index: index)
         if !isInLesson || !event.isAboutClock { log.apply(event, index: index, given: auditedState.clusterState) }
         rulesAtWork.apply(event, index: index)
-        service.noteNodes(in: auditedState.clusterState, after: event)
+        service.noteNodes(in: auditedState.clusterState, recent, after: event)
         bar.apply(event)
     }
 }

@@ -77,6 +77,4 @@ extension Moment {
         }
     }
 
-    /// Returns a letter key as a hint must name it. In the console, letters are text.
-    package func hint(forKey letter: String) -> String { hasConsole ? "Esc and then \(letter)" : letter }
 }

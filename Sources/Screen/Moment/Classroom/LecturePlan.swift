@@ -22,6 +22,20 @@ package struct LecturePlan: Sendable {
             kind = item.kind
         }
 
+        private var words: String { "\(name) \(title) \(chapter) \(kind.rawValue)".lowercased() }
+
+        /// Returns true if the part has each word of a search.
+        package func matches(_ search: String) -> Bool {
+            let text = Array(words.utf8)
+            return search.lowercased().split(separator: " ").allSatisfy { word in
+                text.indices.contains { text[$0...].starts(with: word.utf8) }
+            }
+        }
+
+        package func hasWord(beginningWith start: String) -> Bool {
+            words.split { !$0.isLetter }.contains { $0.hasPrefix(start.lowercased()) }
+        }
+
         /// `the task "A stale read"`.
         package var label: String { "the \(kind.rawValue) \"\(title)\"" }
     }
@@ -32,6 +46,8 @@ package struct LecturePlan: Sendable {
     private let lessons: [Part]
     /// True if the cluster can play the answers to frequent questions, which need raft-tui's own nodes.
     package let hasAnswers: Bool
+    /// The reason why the list lacks the exercises, stories and tasks; `nil` if it has them.
+    package let omission: String?
     private var finished: Set<String>
     /// The items that were finished in earlier sessions. A lecture presents them again.
     private let finishedEarlier: Set<String>
@@ -48,10 +64,10 @@ package struct LecturePlan: Sendable {
     package var origin: Bookmark?
 
     /// - Parameter progress: The stored lines of earlier sessions: the names of finished items, and answers.
-    /// - Parameter hasExercises: False if the cluster can't make room for stories and tasks.
+    /// - Parameter isTraced: True if a trace records the cluster, which then can't make room for stories and tasks.
     package init(
         _ chosen: [Part] = [], among lessons: [Lesson] = Lesson.all, encores: [String] = [], progress: Set<String> = [],
-        hasExercises: Bool = true
+        isTraced: Bool = false
     ) {
         self.chosen = chosen
         self.encores = encores
@@ -60,11 +76,13 @@ package struct LecturePlan: Sendable {
         book = AnswerBook(lines: finishedEarlier)
         hasAnswers = lessons.contains { Course.firstLessons.contains($0.name) }
         guard hasAnswers else {
+            omission = "Only these lessons work here. For the whole course, run raft-tui course."
             self.lessons = lessons.map { Part(name: $0.name, title: $0.title) }
             return
         }
+        omission = isTraced ? "The exercises, stories and tasks need a start without --trace." : nil
         let playable = Course.items.filter { item in
-            item.kind == .lesson ? lessons.contains { $0.name == item.name } : hasExercises
+            item.kind == .lesson ? lessons.contains { $0.name == item.name } : !isTraced
         }
         self.lessons = playable.map { Part($0) }
     }

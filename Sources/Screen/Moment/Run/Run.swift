@@ -40,6 +40,8 @@ package struct Run: Sendable {
     /// The user's commands that end later, each with the sequence number of the last event before it.
     package var awaitedCommands: [Command: UInt64] = [:]
     package var console: ConsoleLog = ConsoleLog()
+    /// The leader that has stepped down in the present partition, until a hint has said how to prevent that.
+    package var deposedLeader: NodeID?
     /// The number that a key has written last.
     package var lastWritten: Int64 = 0
 
@@ -70,6 +72,10 @@ package struct Run: Sendable {
     /// The user's names for the nodes.
     package var names: [NodeID: String] { look?.nodeNames ?? [:] }
     package var spokenNames: NodeNames { NodeNames(names) }
+    /// The lines of the latest calls, in which no word is a node's name.
+    package var latestRequests: [String] { shownCalls.operations.suffix(8).map { $0.call.request.abridged.line } }
+    /// Returns the user's name for a node, or else its number as in `n2`.
+    package func name(of node: NodeID) -> String { spokenNames.put(into: "\(node)") }
     /// The timeline index at which the script that has set up a typed board had ended.
     package var prologueEnd: Int { chronicle.prologueEnd }
 
@@ -161,26 +167,6 @@ package struct Run: Sendable {
             if staleReads.count > 8 { staleReads.remove(at: 1) }
             staleReads.append((read, (events.first { $0.answeredCall == read } ?? last).sequence))
         }
-    }
-}
-
-/// A message to the user.
-package struct Notice: Hashable, Sendable {
-    package let text: String
-    /// Whether something has failed.
-    package let isTrouble: Bool
-    /// True for the refusal of a command that needs a leader. The next election outdates it.
-    package let awaitsLeader: Bool
-    /// True if it leaves by itself.
-    package let isHint: Bool
-    /// The real time at which a hint leaves, in nanoseconds; `nil` until it has been shown.
-    package var leavesAt: Int64?
-
-    package init(_ text: String, isTrouble: Bool = false, awaitsLeader: Bool = false, isHint: Bool = false) {
-        self.isHint = isHint && !text.isEmpty
-        self.text = text
-        self.isTrouble = isTrouble
-        self.awaitsLeader = awaitsLeader
     }
 }
 

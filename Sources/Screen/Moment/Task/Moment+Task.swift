@@ -71,7 +71,7 @@ extension Moment {
     /// The way on from a task that is over.
     package var sequelOfTask: String? {
         guard let task = activity.task, task.isOver, !task.canHurry else { return nil }
-        let key = display.hasButtons ? "Next" : hint(forKey: "n")
+        let key = display.hasButtons ? "Next" : recipe(for: .nextLesson).words
         if task.hasRuleOff, task.showing == nil {
             let halted = NodeSet(run.present.nodes.filter { $0.standing == .halted }.map { $0.id })
             let damage = halted.isEmpty ? "" : "\(halted.inWords) noticed the damage, and halted. "

@@ -37,6 +37,7 @@ extension ChartPainter {
         case .absent: (" ", .plain)
         case .follower, .leader: ("─", Style(.shade))
         case .asking, .candidate: ("━", .plain.bold)
+        case .slow, .lossy: ("╌", Style(.red))
         case .unknown: ("?", .faint)
         case .cutOff, .paused, .faultyDisk, .halted, .down: ("━", Style(.red))
         }

@@ -163,7 +163,7 @@ struct LogLayout {
         return distinct.reduce(LogLayout.narrowWidth(of: place...place, in: logs)) { width, cell in
             switch cell {
             case .entry(let entry) where !entry.words.isEmpty:
-                max(width, entry.terms.count + 3 + min(limit ?? wordsMax, entry.words.width))
+                max(width, entry.terms.count + 3 + min(limit ?? wordsMax, entry.wordsWidth))
             case .compacted where place == 0: max(width, "[snapshot]".count)
             default: width
             }
@@ -193,6 +193,11 @@ extension Picture.Logs {
 
     /// Returns the width of a column's longest words, apart from no-ops.
     fileprivate func commandWidth(at place: Int) -> Int {
-        rows.compactMap { $0.cells[place].entry }.filter { $0.kind != .blank }.map { $0.words.width }.max() ?? 0
+        rows.compactMap { $0.cells[place].entry }.filter { $0.kind != .blank }.map { $0.wordsWidth }.max() ?? 0
     }
+}
+
+extension Picture.Entry {
+    /// The width doesn't change when the entry turns out to have failed, so that no box moves.
+    fileprivate var wordsWidth: Int { words.width + (mayFail ? Picture.Entry.failureSign.width : 0) }
 }

@@ -11,7 +11,13 @@ struct CardStatus {
     /// The cells of a whole timer, and the fewest that are still shown. Words cover its left cells.
     static let timerCells = (whole: 8, least: 3)
 
-    func draw(row: Int, columns: Range<Int>, on canvas: inout Canvas) {
+    func draw(row: Int, columns whole: Range<Int>, on canvas: inout Canvas) {
+        var columns = whole
+        if let mark = card.linkMark {
+            let style = Style(.red, on: .faulty, isBold: true)
+            canvas.write(mark, row: row, column: whole.lowerBound, style: style, limit: whole.count)
+            columns = whole.dropFirst(mark.count + 1)
+        }
         let text = text(columns: columns.count)
         canvas.write(text, row: row, column: columns.lowerBound, limit: columns.count)
         let room = columns.count - text.width - (text.width > 0 ? 1 : 0)

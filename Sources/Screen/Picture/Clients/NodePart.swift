@@ -12,7 +12,7 @@ package struct NodePart: Hashable, Sendable {
     package enum Kind: Int, Comparable, CaseIterable, Sendable {
         /// The node hasn't started yet, or isn't a member.
         case absent
-        case follower, leader, asking, candidate, unknown, faultyDisk, cutOff, paused, halted, down
+        case follower, leader, slow, lossy, asking, candidate, unknown, faultyDisk, cutOff, paused, halted, down
 
         package static func < (left: Kind, right: Kind) -> Bool { left.rawValue < right.rawValue }
 
@@ -20,6 +20,8 @@ package struct NodePart: Hashable, Sendable {
         fileprivate var words: [String] {
             switch self {
             case .absent, .follower, .leader: []
+            case .slow: ["slow"]
+            case .lossy: ["lossy"]
             case .asking: ["can I win?"]
             case .candidate: ["CANDIDATE"]
             case .unknown: ["unknown"]
@@ -60,10 +62,13 @@ package struct NodePart: Hashable, Sendable {
 }
 
 extension ClusterState {
-    var parts: [NodePart] {
+    func parts(after recent: RecentEvents) -> [NodePart] {
         let cutOff = absences.filter { $0.reason.isOfLinks }.reduce(NodeSet()) { $0.union($1.nodes) }
         return nodes.map { node in
-            let kind = node.part(isCutOff: cutOff.contains(node.id))
+            var kind = node.part(isCutOff: cutOff.contains(node.id))
+            if kind != .absent, let trouble = recent.linkTroubles(of: node.id, in: self).last {
+                kind = max(kind, trouble == .slow ? .slow : .lossy)
+            }
             let isLeader = node.isAwake && node.standing == .leader
             return NodePart(node: node.id, kind: kind, term: isLeader ? node.term : .zero)
         }

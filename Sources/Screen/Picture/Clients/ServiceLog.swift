@@ -90,9 +90,9 @@ package struct ServiceLog: Sendable {
     }
 
     /// Records the nodes' parts after an event.
-    package mutating func noteNodes(in state: ClusterState, after event: Event) {
+    package mutating func noteNodes(in state: ClusterState, _ recent: RecentEvents, after event: Event) {
         guard NodePart.mayChange(with: event) else { return }
-        let changed = state.parts
+        let changed = state.parts(after: recent)
         guard changed != parts else { return }
         // Each node reports its own links, so a partition passes through other partitions for a moment.
         let hasLasted = event.at - lastChange >= ServiceLog.transition

@@ -45,6 +45,10 @@ extension Claim {
         case .links(let links, .held): return [links, links.brief].map { "Messages are held on \($0)." }
         case .links(let links, .lossy): return [links, links.brief].map { "Some messages get lost on \($0)." }
         case .links(let links, .losesAll): return [links, links.brief].map { "All messages get lost on \($0)." }
+        case .slow(let nodes, let links, let latency):
+            let subject = nodes.isEmpty ? links.are : nodes.doing("is", "are")
+            let time = RateText.plain(Double(latency.nanoseconds) / 1e6)
+            return ["\(subject) slow: a message takes up to \(time) ms.", "\(subject) slow."]
         case .tooSlow(let isHeartbeat):
             let subject = isHeartbeat ? "The heartbeat's interval" : "A round trip"
             return [
@@ -70,6 +74,7 @@ extension Claim {
         case .repairs(let leader, let followers):
             let logs = followers.count == 1 ? "log" : "logs"
             return ["\(leader) repairs the \(logs) of \(followers.inWords).", "\(leader) repairs \(followers)."]
+        case .areBehind(let followers): return [followers.doing("is behind.", "are behind.")]
         case .sendsSnapshot(let leader, let nodes): return ["\(leader) sends \(nodes.inWords) its snapshot."]
         }
     }

@@ -38,6 +38,8 @@ package enum Claim: Hashable, Sendable {
     case links(LinkWords, LinkFault)
     /// The timing that Raft needs doesn't hold (paper §5.6).
     case tooSlow(isHeartbeat: Bool)
+    /// All links of these nodes are slow, or else these links are. The time is the longest of their latencies.
+    case slow(NodeSet, LinkWords, Interval)
 
     // What is unfinished.
     case waits(String, Wait)
@@ -49,6 +51,8 @@ package enum Claim: Hashable, Sendable {
     case changesMembers(learners: NodeSet, Absence.Reason?)
     case handsOver(NodeID, to: NodeID)
     case repairs(NodeID, followers: NodeSet)
+    /// The followers lack committed entries, which are on their way.
+    case areBehind(NodeSet)
     case sendsSnapshot(NodeID, to: NodeSet)
 
     package struct Leader: Hashable, Sendable {
@@ -121,8 +125,8 @@ package enum Claim: Hashable, Sendable {
         case .absent, .holdsBack: 2
         case .leaders, .noLeader, .leaderUnknown, .asksForVotes, .askForPreVotes, .compete: 3
         case .waits, .changesMembers: 4
-        case .links, .tooSlow, .handsOver: 5
-        case .othersWait, .repairs, .sendsSnapshot: 6
+        case .links, .tooSlow, .slow, .handsOver: 5
+        case .othersWait, .repairs, .areBehind, .sendsSnapshot: 6
         }
     }
 }

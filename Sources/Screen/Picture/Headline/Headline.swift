@@ -118,7 +118,7 @@ extension Claim {
     fileprivate var isOfPlainPartition: Bool {
         switch self {
         case .absent(let absences, .majority): absences.allSatisfy { $0.isCutOff }
-        case .leaders, .waits, .othersWait, .repairs: true
+        case .leaders, .waits, .othersWait, .repairs, .areBehind: true
         default: false
         }
     }

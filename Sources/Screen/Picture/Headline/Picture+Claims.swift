@@ -20,7 +20,7 @@ extension ClusterView {
         let absences = state.absences
         let links = faultyLinks(besides: absences)
         let faults = absent(absences, hasMajority: hasMajority, areLinksFaulty: !links.isEmpty) + links
-        let rest = [slowness].compactMap { $0 } + waits + work
+        let rest = [slowness ?? slowLinks].compactMap { $0 } + waits + work
         return alarms + [advice].compactMap { $0 } + leadership + faults + rest
     }
 
@@ -60,7 +60,7 @@ extension ClusterView {
         return isOutdated ? .outdated(scope(of: leader)) : .cannotCommit(scope(of: leader))
     }
 
-    /// Copies count that were made before a fault, and their acknowledgements may still be on their way.
+    /// An entry that was copied before the fault can still be committed.
     func scope(of leader: NodeState) -> Claim.Scope {
         let next = leader.commit.next
         guard leader.isAwake, let term = leader.log.term(at: next) else { return .all }
@@ -177,6 +177,16 @@ extension ClusterView {
             claim(.cut, areFurther: isAnyDescribed) { $0.isCut && !isDescribed($0) }, claim(.held) { $0.isHeld },
             claim(losesAll ? .losesAll : .lossy) { $0.loss > 0 },
         ].compactMap { $0 }
+    }
+
+    private var slowLinks: Claim? {
+        let running = NodeSet(state.nodes.filter { $0.isRunning }.map { $0.id })
+        let links = state.links.filter {
+            recent.usualLatency.isSlow($1) && running.contains($0.from) && running.contains($0.to)
+        }
+        guard let longest = links.values.map({ $0.latencyMax }).max() else { return nil }
+        let nodes = NodeSet(running.filter { recent.linkTroubles(of: $0, in: state).contains(.slow) })
+        return .slow(nodes, LinkWords(Set(links.keys), in: state), longest)
     }
 
     var slowness: Claim? {

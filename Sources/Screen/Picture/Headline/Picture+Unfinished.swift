@@ -112,8 +112,20 @@ extension ClusterView {
             return progress.isProbing || state.isForeign
                 || state.requests(from: leader, to: node.id).contains(where: node.log.wouldChange)
         }
+        let repaired = NodeSet(behind.filter { hasMismatch($0, with: leader) }.map { $0.id })
+        let slow = reached.filter {
+            state.load == nil && recent.usualLatency.isSlow(state.link(from: leader.id, to: $0.id))
+        }
+        let late = NodeSet((behind + slow).filter { $0.log.last < leader.commit }.map { $0.id })
+            .subtracting(repaired.union(receivers))
         return (receivers.isEmpty ? [] : [.sendsSnapshot(leader.id, to: receivers)])
-            + (behind.isEmpty ? [] : [.repairs(leader.id, followers: NodeSet(behind.map { $0.id }))])
+            + (repaired.isEmpty ? [] : [.repairs(leader.id, followers: repaired)])
+            + (late.isEmpty ? [] : [.areBehind(late)])
+    }
+
+    /// Returns true if a follower has a conflicting entry, or has refused the leader's entries (paper §5.3).
+    private func hasMismatch(_ node: NodeState, with leader: NodeState) -> Bool {
+        node.log.firstConflict(with: leader.log) != nil || recent.refusedAppends[node.id] == leader.term
     }
 
     private func heldBack(by leader: NodeState) -> Claim? {

@@ -83,3 +83,10 @@ extension RecordedMessage {
         kind == .appendResponse && !isRejection ? "acknowledgement" : MessageWording(self).noun
     }
 }
+
+extension Event {
+    /// The parts of the event's sentence that come from a user.
+    package var quotes: [String] {
+        if case .called(let call) = kind { [call.request.brief] } else { [] }
+    }
+}

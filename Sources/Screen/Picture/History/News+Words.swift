@@ -120,6 +120,7 @@ extension News.Answer {
         case .notLeader(nil): return "\(node) refused \(call), and named no leader."
         case .unknown: return "\(call) at \(node) got no answer."
         case .error, .refused: return "\(call) at \(node) ended: \(result.words.brief(50))."
+        case _ where isEarlierAnswer: return "\(node) repeated the earlier answer to \(line): \(value)."
         case .ok, .value, .keys, .notFound, .mismatch:
             let remark = overlapped.map { " The read began while \($0.brief) was open." } ?? ""
             return "\(node) answered \(call): \(value).\(remark)"

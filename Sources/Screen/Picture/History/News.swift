@@ -95,6 +95,8 @@ package enum News: Hashable, Sendable {
         var overlapped: Request?
         /// True if the user has repeated an earlier write.
         let isRetry: Bool
+        /// True if that write had been applied, so that the result is the one from then.
+        var isEarlierAnswer = false
     }
 
     /// The kinds of messages that the clock slows down for after a piece of news.

@@ -88,17 +88,17 @@ extension Reporter {
         return [.remembered(record.call.request.brief, attempt.to, call: attempt.call)]
     }
 
-    func news(in answer: ClientReturn, _ state: ClusterState, _ calls: RecentCalls) -> [News] {
+    func news(in answer: ClientReturn, _ state: ClusterState, _ recent: RecentEvents) -> [News] {
         guard answer.owner == .user,
             let call = state.openCalls.first(where: { $0.call == answer.call && $0.client == answer.client })
         else { return [] }
-        let record = calls[answer.call]
+        let record = recent.calls[answer.call]
         // A client that gets no answer may have tried several nodes.
         let node = answer.result == .unknown ? call.via : answer.node ?? record?.node
         let write = record?.overlapped.flatMap { call.request.isRead && !$0.isRead ? $0.abridged : nil }
         let news = News.Answer(
             call: call.call, request: call.request.abridged, result: answer.result.abridged, node: node,
-            overlapped: write, isRetry: call.isRetry)
+            overlapped: write, isRetry: call.isRetry, isEarlierAnswer: recent.isEarlierAnswer(answer, in: state))
         return [.answered(news)]
     }
 

@@ -119,7 +119,7 @@ struct Reporter: Sendable {
             return recent.rules.firstSkips[skipped.rule] == nil ? [.skipped(id, rule: skipped.rule)] : []
         case .lost(let lost) where !isLoaded || lost.reason == .dropped: return news(in: lost, at: event.at, state)
         case .attempted(let attempt): return news(in: attempt, state, calls)
-        case .returned(let answer): return news(in: answer, state, calls)
+        case .returned(let answer): return news(in: answer, state, recent)
         case .sent(let sent) where !isLoaded:
             let message = sent.message
             return callNews(in: message, state, calls) + repairNews(in: message, state)

@@ -47,9 +47,8 @@ extension ClusterView {
         let committed = recent.committed(in: state)
         let newest = state.nodes.max { ($0.commit, $0.log.end) < ($1.commit, $1.log.end) }?.log ?? LogState()
         let usual = max(2, context.callsPerSecond / 4)
-        let stores = StoreComparison(state.nodes, in: state)
+        let stores = StoreComparison(state, recent)
         let (keys, keyColumns) = stores.steadyColumns(after: recent.calls.typedKeys)
-        let applied = state.nodes.filter { $0.isRunning }.map { $0.applied }.max() ?? .zero
         let rows = state.nodes.map { node in
             let agreed = min(node.log.firstConflict(with: newest)?.previous ?? node.log.last, committed)
             let lag = Picture.Lag(
@@ -65,7 +64,8 @@ extension ClusterView {
             row.store = stores.store(of: node, keys: keys).map { store in
                 // A follower learns of a commit one message later than of the entry.
                 let behind = Picture.Lag(
-                    missing: node.applied.distance(to: applied), uncommitted: 0, usual: 2 * usual, isAwake: node.isAwake
+                    missing: node.applied.distance(to: max(node.applied, committed)), uncommitted: 0, usual: 2 * usual,
+                    isAwake: node.isAwake
                 )
                 let values = store.values.map { Picture.Value(text: $0.text, isBehind: $0.isBehind && !behind.isUsual) }
                 return Picture.Store(values: values, size: behind.words[0])

@@ -95,6 +95,12 @@ extension Picture {
         /// True if the entry is part of a broken property.
         package var isAtFault: Bool = false
 
+        /// True for a `setnx` or a `cas` whose box must have room for a ``failureSign``.
+        package var mayFail: Bool = false
+
+        /// The sign before the words of a write that has changed nothing, because its condition didn't hold.
+        package static let failureSign: String = "✗ "
+
         /// The text before the words: `t2`; for a band, `t2 …` or `t2–5`.
         package var terms: String {
             guard firstTerm == term else { return "t\(firstTerm)–\(term)" }
@@ -178,7 +184,8 @@ extension ClusterView {
         let columns = ColumnPlan(nodes, committed: committed, repairs: repairs.compactMap { $0 }, context).columns
         // The order must not reveal a change that the node hasn't applied.
         let knowsOrder = !isOwn || nodes[0].applied >= recent.changedKeys.latest
-        let stores = StoreComparison(nodes, in: state, changed: knowsOrder ? recent.changedKeys : ChangedKeys())
+        let changed = knowsOrder ? recent.changedKeys : ChangedKeys()
+        let stores = StoreComparison(nodes, in: state, recent, committed: committed, changed: changed)
         let keys = stores.firstKeys
         var rows = rows(of: nodes, in: columns)
         for (place, node) in nodes.enumerated() {
@@ -195,7 +202,7 @@ extension ClusterView {
             keys: stores.columns(of: keys), chosen: context.chosenEntry)
     }
 
-    private typealias Contents = [LogPosition: (words: String, kind: Picture.Entry.Kind)]
+    private typealias Contents = [LogPosition: (words: String, kind: Picture.Entry.Kind, mayFail: Bool)]
 
     /// Returns the content of each entry that any of the nodes has revealed. Entries with the same index and term are
     /// equal (paper §5.3).
@@ -206,12 +213,17 @@ extension ClusterView {
                 guard let entry = node.log.recalledEntry(at: column.index) else { continue }
                 let position = LogPosition(term: entry.term, index: column.index)
                 guard contents[position] == nil else { continue }
-                contents[position] = (
-                    recent.retries.contains(position) ? "retry: skipped" : state.name(of: entry) ?? "", entry.kind
-                )
+                let mayFail = entry.isConditional && !recent.failedWrites.contains(position)
+                contents[position] = (words(of: entry, at: position), entry.kind, mayFail)
             }
         }
         return contents
+    }
+
+    private func words(of entry: ObservedEntry, at position: LogPosition) -> String {
+        if recent.retries.contains(position) { return "retry: skipped" }
+        let words = state.name(of: entry) ?? ""
+        return recent.failedWrites.contains(position) ? Picture.Entry.failureSign + words : words
     }
 
     fileprivate func rows(of nodes: [NodeState], in columns: [Picture.Column]) -> [Picture.Row] {
@@ -234,13 +246,14 @@ extension ClusterView {
         var content = contents[LogPosition(term: term, index: index)]
         // With a broken property, or after a salvage, two entries at the same position may differ.
         if !context.findings.isEmpty || recent.hasSalvage {
-            content = node.log.recalledEntry(at: index).map { (state.name(of: $0) ?? "", $0.kind) }
+            content = node.log.recalledEntry(at: index).map { (state.name(of: $0) ?? "", $0.kind, false) }
         }
         return .entry(
             Picture.Entry(
                 firstTerm: term, term: term, words: content?.words ?? "?", kind: content?.kind ?? .blank,
                 isCommitted: node.isRunning && index <= node.commit,
-                isAtFault: context.findings.contains { $0.entry == index && $0.nodes.contains(node.id) }))
+                isAtFault: context.findings.contains { $0.entry == index && $0.nodes.contains(node.id) },
+                mayFail: content?.mayFail ?? false))
     }
 
     private func remark(on node: NodeState, _ repair: Picture.Repair?) -> Picture.Remark? {
@@ -268,4 +281,11 @@ extension ClusterView {
 
 extension ObservedEntry {
     fileprivate var kind: Picture.Entry.Kind { isCommand ? .command : isNoop ? .blank : .members }
+
+    fileprivate var isConditional: Bool {
+        switch abridged.command?.operation {
+        case .setIfAbsent?, .compareAndSet?: true
+        default: false
+        }
+    }
 }

@@ -24,7 +24,7 @@ extension Picture {
     package struct Value: Hashable, Sendable {
         /// The value; `–` if the store lacks the key, and `?` if that is unknown.
         package let text: String
-        /// True if the node that has applied most has another value.
+        /// True if the store lacks a committed write to the key.
         package let isBehind: Bool
 
         package init(text: String, isBehind: Bool) {
@@ -46,6 +46,26 @@ extension StoreState {
     fileprivate func firstKeys(limit: Int) -> [Bytes] { keys(limit: limit) { $0.isListed(before: $1) } }
 }
 
+extension RecentEvents {
+    /// The number of entries that a frame searches for writes.
+    private static let searchedMax = 32
+
+    /// Returns the keys that the last entries of a range change, the latest first.
+    fileprivate func keysWritten(in log: LogState, after start: LogIndex, upTo end: LogIndex) -> [Bytes] {
+        guard start < end else { return [] }
+        var keys: [Bytes] = []
+        for index in (start.next.rawValue...end.rawValue).reversed().prefix(RecentEvents.searchedMax) {
+            guard let entry = log.recalledEntry(at: LogIndex(index)), let key = entry.command?.operation.key else {
+                continue
+            }
+            let position = LogPosition(term: entry.term, index: LogIndex(index))
+            let isSkipped = retries.contains(position) || failedWrites.contains(position)
+            if !isSkipped, !keys.contains(key) { keys.append(key) }
+        }
+        return keys
+    }
+}
+
 /// Compares the stores of the running nodes with that of the node that has applied most.
 package struct StoreComparison {
     private let state: ClusterState
@@ -55,15 +75,29 @@ package struct StoreComparison {
     /// The stores that may differ from the newest.
     private let others: [StoreState]
 
+    /// The keys of the committed writes that no running node has applied, the latest first. After a leader's crash, its
+    /// followers learn of its last commit only from the next leader.
+    private let unapplied: [Bytes]
+
     /// The number of keys that a wide pane has room for.
     private static let columnsMax = 12
 
-    package init(_ nodes: [NodeState], in state: ClusterState, changed: ChangedKeys = ChangedKeys()) {
+    /// Compares all nodes of a cluster.
+    package init(_ state: ClusterState, _ recent: RecentEvents) {
+        self.init(state.nodes, in: state, recent, committed: recent.committed(in: state), changed: ChangedKeys())
+    }
+
+    init(
+        _ nodes: [NodeState], in state: ClusterState, _ recent: RecentEvents, committed: LogIndex, changed: ChangedKeys
+    ) {
         self.state = state
         self.changed = changed
         let running = state.isDerived || state.isOnlyAsked ? [] : nodes.filter { $0.isRunning }
         let foremost = running.max { $0.applied < $1.applied }
         newest = foremost?.store
+        // The most up-to-date log has all committed entries (paper §5.4.1).
+        let log = nodes.max { $0.log.end < $1.log.end }?.log ?? LogState()
+        unapplied = foremost.map { recent.keysWritten(in: log, after: $0.applied, upTo: committed) } ?? []
         // With all rules, nodes that have applied the same entries have equal stores (paper §5.4.3).
         let isSafe = !state.isForeign && (state.settings?.rulesOff ?? []).isEmpty
         others = running.filter { node in
@@ -76,7 +110,8 @@ package struct StoreComparison {
     var firstKeys: [Bytes] {
         guard let newest else { return [] }
         let limit = StoreComparison.columnsMax
-        var keys = Array(changed.keys.filter(exists).prefix(limit))
+        let latest = changed.keys.filter(exists)
+        var keys = Array((unapplied.filter { !latest.contains($0) } + latest).prefix(limit))
         let userCount = keys.count { Owner(ofKey: $0) == .user }
         // After a resume, the store has keys that no event has changed.
         if userCount < min(limit, newest.count) {
@@ -125,10 +160,12 @@ package struct StoreComparison {
     /// All keys that are known on any node, in no particular order.
     package var allKeys: [Bytes] {
         guard let newest else { return [] }
-        return newest.allKeys + Set(others.flatMap { $0.allKeys.filter { newest[$0] == nil } })
+        return newest.allKeys + Set((others.flatMap { $0.allKeys } + unapplied).filter { newest[$0] == nil })
     }
 
-    private func exists(_ key: Bytes) -> Bool { newest?[key] != nil || others.contains { $0[key] != nil } }
+    private func exists(_ key: Bytes) -> Bool {
+        newest?[key] != nil || others.contains { $0[key] != nil } || unapplied.contains(key)
+    }
 
     /// A `?` marks a key that a client outside this program has changed. The audit doesn't check such keys.
     package func name(of key: Bytes) -> String {
@@ -143,7 +180,8 @@ package struct StoreComparison {
             let value = node.store[key]?.excerpt(beside: ([newest] + others).compactMap { $0[key] })
             let shown = value.map(Word.shown).map { $0 == "?" || $0 == "–" ? "\"\($0)\"" : $0 }
             let text = shown ?? (node.store.knows(key) ? "–" : "?")
-            return Picture.Value(text: text, isBehind: node.store.differs(from: newest, in: key))
+            let isBehind = node.store.differs(from: newest, in: key) || unapplied.contains(key)
+            return Picture.Value(text: text, isBehind: isBehind)
         }
         return Picture.Store(values: values, size: node.store.isEmpty ? "empty" : node.store.size)
     }

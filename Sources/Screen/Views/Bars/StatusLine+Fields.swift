@@ -18,7 +18,9 @@ extension StatusLine {
 
     /// The first field, in the same width for each leader.
     var leaderField: Item {
-        if isOwnView { return .words("only what \(viewport.selected) knows", .essential, isBold: true) }
+        if isOwnView {
+            return .words("only what \(moment.run.name(of: viewport.selected)) knows", .essential, isBold: true)
+        }
         func name(of node: NodeState) -> String { moment.run.spokenNames.put(into: "★ leader \(node.id)") }
         let without = clusterState.nodes.contains { $0.isUnseen } ? "leader unknown" : "no leader"
         let width = clusterState.nodes.reduce("★ leader n1".count) { max($0, name(of: $1).width) }
@@ -50,7 +52,9 @@ extension StatusLine {
     var remarks: [Item] {
         guard !isOwnView else { return [] }
         var items = leaderRemarks
-        if case .checks(let node?) = moment.lens { items.append(.words("only \(node)", .notable, isBold: true)) }
+        if case .checks(let node?) = moment.lens {
+            items.append(.words("only \(moment.run.name(of: node))", .notable, isBold: true))
+        }
         let count = clusterState.nodes.count
         if let loss = clusterState.links.values.map({ $0.loss }).max(), loss > 0 {
             let isEven = clusterState.links.values.count { $0.loss == loss } == count * (count - 1)

@@ -126,7 +126,9 @@ package struct LessonText: View {
         if presentation.ending?.isTrouble == true { return "\(nextKey): take this step again, on a fresh cluster." }
         if let typed = presentation.typed {
             guard moment.lens != .futures else { return "" }
-            guard typed.isLed else { return "\(moment.hint(forKey: "O")) shows who can win, and what is safe." }
+            guard typed.isLed else {
+                return "\(moment.recipe(for: .futures).words) shows who can win, and what is safe."
+            }
             return moment.hasConsole
                 ? "Enter step for the next message, or press Ctrl-S to run the clock."
                 : "Right delivers the next message, and Space runs the clock."
@@ -136,11 +138,11 @@ package struct LessonText: View {
         if moment.test != nil { return "\(nextKey): your result, and what to review." }
         let next = moment.nextItem.map { "\(nextKey): next \($0.kind.rawValue), \"\($0.title)\"." }
         if presentation.subject.isDemonstration {
-            return (next ?? "") + " \(moment.hint(forKey: "q q")): leave the story."
+            return (next ?? "") + " \(moment.recipe(for: .exit).words): leave the story."
         }
         let wayOut =
             moment.hasOwnCluster
-            ? " \(moment.hint(forKey: "q q")): back to your cluster." : " Any command: use this cluster freely."
+            ? " \(moment.recipe(for: .exit).words): back to your cluster." : " Any command: use this cluster freely."
         return (next ?? "\(nextKey): what happened in this room.") + wayOut
     }
 

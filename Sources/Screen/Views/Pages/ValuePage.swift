@@ -17,7 +17,7 @@ struct ValuePage: View {
         guard !clusterState.isDerived else {
             return name + [.heading("As clients have seen it last")] + lines(of: clusterState.clientStore, among: [])
         }
-        let stores = StoreComparison(clusterState.nodes, in: clusterState)
+        let stores = StoreComparison(clusterState, moment.run.shownRecent)
         let texts = clusterState.nodes.compactMap { $0.store[key].map(Word.shown) }
         let groups = clusterState.nodeGroups {
             $0.store[key] == $1.store[key] && $0.store.knows(key) == $1.store.knows(key)

@@ -64,9 +64,12 @@ package struct WhyPage: View {
         guard step > 0 else { return moment.history.text(of: line) }
         if event.isImplied(by: timeline[indices[step - 1]]) { return nil }
         let cause = indices.dropFirst(step + 1).first.flatMap { timeline.indices.contains($0) ? timeline[$0] : nil }
-        let sentence = event.sentence(after: cause) ?? event.screenLine(given: clusterState)
         // The sentence continues after "because".
-        return moment.run.spokenNames.put(into: sentence.prefix(1).lowercased() + sentence.dropFirst())
+        func continued(_ sentence: String) -> String { sentence.prefix(1).lowercased() + sentence.dropFirst() }
+        guard let sentence = event.sentence(after: cause) else {
+            return continued(event.screenLine(given: clusterState))
+        }
+        return moment.run.spokenNames.put(into: continued(sentence), keeping: event.quotes + (cause?.quotes ?? []))
     }
 
     /// Returns the timeline indices of a line's event and of its causes, back to a command or to the last election.

@@ -22,7 +22,7 @@ struct EnlargedStore: View {
         self.moment = moment
         self.area = area
         let state = moment.clusterState
-        stores = StoreComparison(state.nodes, in: state)
+        stores = StoreComparison(state, moment.run.shownRecent)
         let keys = state.isDerived ? state.clientStore.allKeys : stores.allKeys
         total = keys.count
         list = KeyList(keys, at: moment.run.viewport.keyList, pageLength: max(1, area.size.rows - 1))

@@ -154,7 +154,7 @@ class NodeView {
     const shown = JSON.stringify([card, options])
     if (shown === this.#shown) return
     this.#shown = shown
-    const { name, alias, look, ink, role, term, fact, spokenFact, tally, condition, isFactFault, missedTerm } = card, { isSelected, isUpper, lines, isTiny } = options
+    const { name, alias, look, ink, role, term, fact, spokenFact, tally, condition, isFactFault, missedTerm, linkMark } = card, { isSelected, isUpper, lines, isTiny } = options
     this.element.className = classesOf(`node ${look} ${ink}`, { selected: isSelected, upper: isUpper, held: condition })
     this.#name.replaceChildren(name, alias ? htmlOf('span', 'alias', ` ${alias}`) : '')
     setText(this.#term, term === undefined ? '' : isTiny ? `t${term}` : `term ${term}`)
@@ -166,8 +166,9 @@ class NodeView {
     const caption = lines > 1 ? [roleLine, factLine] : [look === 'follower' && factLine || roleLine]
     const missed = missedTerm && `hasn't heard of term ${missedTerm}`
     if (missed && lines > 1) caption[1] = htmlOf('span', 'fault', missed)
+    if (linkMark) caption[0].append(htmlOf('span', 'fault', ` ${linkMark}`))
     this.#caption.replaceChildren(...caption.filter(Boolean))
-    this.disc.setAttribute('aria-label', `${name} ${[alias, role[0], term && `term ${term}`, condition, spokenFact, missed].filter(Boolean).join(', ')}`)
+    this.disc.setAttribute('aria-label', `${name} ${[alias, role[0], term && `term ${term}`, linkMark, condition, spokenFact, missed].filter(Boolean).join(', ')}`)
   }
 
   get captionWidth() { return this.#caption.offsetWidth }

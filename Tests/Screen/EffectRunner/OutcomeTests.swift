@@ -1,0 +1,55 @@
+import Canvas
+import EffectRunner
+import FoundationEssentials
+import Moment
+import Picture
+import RaftCore
+import RaftEvents
+import Testing
+
+@testable import Dashboard
+
+/// Logs, Store and the answers show what a write has really done.
+struct OutcomeTests {
+    private let session = SimulatedSession(size: Size(rows: 24, columns: 80))
+
+    private var logs: Picture.Logs { session.model.moment.picture.logs }
+
+    @Test("after the leader's crash, the stores that lack its last committed write are marked", arguments: [0, 1])
+    func lacking(earlierWrites: Int) {
+        session.type(String(repeating: "=", count: earlierWrites), every: 1)
+        session.type("=")
+        session.wait { session.present.acknowledgedWrites > earlierWrites }
+        session.type(" X", every: 0.5)
+        #expect(session.present.leader == nil)
+        #expect(session.screen.components(separatedBy: "│stale").count - 1 == 4, "\(session.screen)")
+        session.type(" ", every: 3)
+        #expect(!session.screen.contains("stale"), "\(session.screen)")
+    }
+
+    @Test(
+        "only a write whose condition has failed has a cross",
+        arguments: [
+            ("setnx a 2", true), ("setnx b 2", false), ("cas a 2 3", true), ("cas a one 3", false),
+            ("cas a one one", false), ("cas b 1 2", true), ("incr a", true), ("set a one", false),
+        ])
+    func cross(line: String, hasFailed: Bool) throws {
+        session.command("set a one", line)
+        let entries = try #require(logs.rows.first).cells.compactMap(\.entry).filter { $0.kind == .command }
+        #expect(entries.map { $0.words.hasPrefix("✗") } == [false, hasFailed])
+    }
+
+    @Test("the answer to a retry is called the earlier one only if the store has skipped the retry")
+    func retry() {
+        session.command("incr c as a", "incr c as a retry")
+        #expect(session.screen.contains("repeated the earlier answer to incr c: 1."), "\(session.screen)")
+        #expect(session.model.run.console.entries.map { $0.detail.contains("earlier answer") } == [false, true])
+        let leader = session.leader
+        session.command("isolate \(leader)", "incr c as a via \(leader)")
+        session.wait(20)
+        session.command("heal", "incr c as a retry")
+        session.wait(2)
+        #expect(session.model.run.console.entries.last?.result == "2")
+        #expect(!session.screen.contains("earlier answer"), "\(session.screen)")
+    }
+}

@@ -1,0 +1,57 @@
+import EffectRunner
+import FoundationEssentials
+import Moment
+import Picture
+import RaftCore
+import RaftEvents
+import Testing
+
+@testable import Dashboard
+
+/// The marks of slow and lossy nodes, and the words for a follower that lacks entries.
+struct SlowNodeTests {
+    @Test(
+        "a node is marked while all links from it or to it are slow or lossy",
+        arguments: [
+            (["latency 3 200ms"], ["n3 slow"]), (["loss 2 10%", "latency 2 90ms"], ["n2 slow lossy"]),
+            (["latency 2 50ms", "latency 3 50ms", "latency 4 50ms"], ["n2 slow", "n3 slow", "n4 slow"]),
+            (["latency 3 200ms", "undo"], []), (["latency 50ms"], []), (["latency 1ms", "undo"], []),
+            (["latency 1-2 1ms"], []), (["latency 1-2 90ms"], []), (["latency 5ms", "latency 3 20ms"], ["n3 slow"]),
+            (["latency 60ms", "undo", "latency 3 50ms"], ["n3 slow"]),
+        ] as [([String], [String])])
+    func marks(lines: [String], marked: [String]) {
+        let session = SimulatedSession()
+        for line in lines { session.command(line) }
+        #expect(
+            session.model.moment.picture.cards.compactMap { card in card.linkMark.map { "\(card.id) \($0)" } } == marked
+        )
+        #expect(session.screen.components(separatedBy: "│slow ").count - 1 == marked.count, "\(session.screen)")
+    }
+
+    @Test("under traffic, a slow node's lane says so")
+    func lane() {
+        let session = SimulatedSession()
+        session.type("&")
+        session.command("latency \(session.leader % 5 + 1) 60ms")
+        session.wait(8)
+        #expect(session.screen.contains(" slow ╌╌"), "\(session.screen)")
+    }
+
+    /// Returns the headlines about a follower while it catches up with two writes.
+    private func headlines(after fault: String, endedBy repair: String?) -> Set<String> {
+        let session = SimulatedSession()
+        session.command("transfer 1", fault, "speed 1/10")
+        var texts: Set<String> = []
+        session.onLook = { texts.formUnion($0.model.moment.picture.headline.claims.map(\.text)) }
+        session.type("==", every: 0.7)
+        if let repair { session.command(repair) }
+        session.wait(6)
+        return texts.filter { $0.contains("behind") || $0.contains("repairs") }
+    }
+
+    @Test("a slow follower is behind, and only one that has refused entries is repaired")
+    func repair() {
+        #expect(headlines(after: "latency 3 100ms", endedBy: nil) == ["n3 is behind."])
+        #expect(headlines(after: "cut 1>3", endedBy: "heal").contains("n1 repairs the log of n3."))
+    }
+}
