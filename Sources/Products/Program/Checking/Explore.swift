@@ -79,6 +79,7 @@ struct Explore: ParsableCommand {
     }
 
     func run() throws {
+        IgnoredOptions("--changes", "--back-by-one", if: nodes == 1, because: "there is only one node").report()
         var exploration = Exploration(bounds: bounds, without: without)
         var progress = Progress()
         while exploration.states < statesMax {

@@ -33,6 +33,7 @@ struct Soak: ParsableCommand {
     }
 
     func run() throws {
+        IgnoredOptions("--dialect", because: "soak runs raft-tui's own nodes").report()
         let writer = try trace.writer()
         let signals = SignalPipe()
         let options = clusterOptions.live(nodes: clusterOptions.nodes)

@@ -92,6 +92,11 @@ struct ClusterOptions: ParsableArguments {
         throw ValidationError("\(name) doesn't work with --on \(engine == .etcd ? "etcd" : "a program"): leave it out.")
     }
 
+    /// The default seed passes ``check(simulated:on:simulatesPrograms:)``, also where no seed works.
+    func ignoredSeed(on engine: Engine, simulated: Bool) -> IgnoredOptions {
+        IgnoredOptions("--seed", if: engine != .raft && !simulated, because: "real time can't be repeated")
+    }
+
     /// The options of an etcd cluster. `--speed` is the speed of etcd's timeouts.
     func etcd() throws -> EtcdCluster.Options {
         var options = try EtcdCluster.Options(program: EtcdProgram(path: nil))

@@ -5,7 +5,7 @@ import Session
 /// A subcommand that opens the dashboard on new nodes, and that `--resume` can repeat.
 protocol DashboardCommand: ParsableCommand {
     var dashboard: DashboardOptions { get set }
-    /// The lessons or scripts on the command line.
+    /// The lessons, scripts, questions or logs on the command line.
     var lessonNames: [String] { get }
 }
 

@@ -91,8 +91,28 @@ struct DashboardOptions: ParsableArguments {
         (options.opensAudience, options.wantsPhones) = (audience || phones, phones)
         (options.isPlan, options.encores) = (isPlan, encores)
         options.launch = launch
+        let ignored = ignoredOptions(first: lecture.first?.script, item: item)
+        // The screen would cover a line on standard error.
+        for one in ignored where screen.plain { one.report() }
+        if !screen.plain { options.remark = ignored.compactMap(\.sentence).first }
         if let run = launch?.resumed { options.adopt(run) }
         try Session.run(options)
+    }
+
+    private func ignoredOptions(first script: Script?, item: String?) -> [IgnoredOptions] {
+        guard launch?.resumed == nil else {
+            return [IgnoredOptions("--step", "--seed", because: "--resume continues the last run")]
+        }
+        let size = script?.nodes
+        let hasOtherSize = size != nil && size != clusterOptions.nodes
+        return [
+            IgnoredOptions("--nodes", if: hasOtherSize, because: "the lesson has \((size ?? 0).of("node", "nodes"))"),
+            IgnoredOptions(
+                "--nodes", "--seed", "--latency", "--paper", "--data-dir", "--port", if: item != nil,
+                because: "the \(item ?? "") has its own nodes"),
+            IgnoredOptions("--page", because: "only a worksheet has a link"),
+            clusterOptions.ignoredSeed(on: on, simulated: simulated),
+        ]
     }
 
     var boardSetup: [Command] { Stage.boardSetup(setsLatency: clusterOptions.latency == nil) }

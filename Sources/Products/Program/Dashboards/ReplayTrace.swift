@@ -31,6 +31,7 @@ struct ReplayTrace: ParsableCommand {
     }
 
     func run() throws {
+        IgnoredOptions("--speed", if: screen.plain, because: "--plain prints all events at once").report()
         var events: [Event] = []
         var audit = Audit()
         let trace = try TraceReader.read(file) { event in

@@ -33,6 +33,7 @@ struct ScreenOptions: ParsableArguments {
 
     /// Returns the options of a session with this screen.
     func session(on source: @escaping ClusterSource, trace: TraceOption? = nil) -> Session.Options {
+        IgnoredOptions("--ascii", "--details", "--theme", if: plain, because: "--plain has no screen").report()
         var options = Session.Options(open: source, openPhones: ProgramCluster.open)
         options.isPlain = plain
         (options.isStrict, options.countsProblems) = (strict, strict)

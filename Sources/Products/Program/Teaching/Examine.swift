@@ -81,7 +81,11 @@ struct Examine: ParsableCommand {
     func run() throws {
         let signals = SignalPipe()
         let given = try dialect.given.read()
-        if dialect.printDialect { return try printDialect(given, signals) }
+        if dialect.printDialect {
+            IgnoredOptions("--only", "--random", "--to", "--unchanged", "--json", because: "no exam runs").report()
+            return try printDialect(given, signals)
+        }
+        IgnoredOptions("--random", if: only != nil && only != "random", because: "--only has chosen the run").report()
         let folder = try ExamFolder(to, programs: programs.count)
         var sheets: [ExamSheet] = []
         do {

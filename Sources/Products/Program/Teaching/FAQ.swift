@@ -19,6 +19,8 @@ struct FAQ: DashboardCommand {
 
     @OptionGroup var dashboard: DashboardOptions
 
+    var lessonNames: [String] { words }
+
     func run() throws {
         let query = words.joined(separator: " ")
         if let number = Int(query) {
@@ -28,6 +30,7 @@ struct FAQ: DashboardCommand {
             let script = try Lesson.read(answer.name, on: dashboard.on.guest)
             return try dashboard.open([(answer.name, script)], from: answer.firstStep)
         }
+        IgnoredOptions(allBut: "--plain", because: "only a question's number opens the dashboard").report()
         let questions = FrequentQuestion.matching(query)
         guard !questions.isEmpty else { throw Failure("no question has these words: raft-tui faq lists them all") }
         Console.print(heading: "number  question (raft-tui faq NUMBER shows the answer)")

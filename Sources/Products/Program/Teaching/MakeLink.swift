@@ -36,6 +36,8 @@ struct MakeLink: ParsableCommand {
     func run() throws {
         var link = try PageLink(content, variant.variant, seed: seed)
         if let script = try link.script() { link.step = try start.checked(for: script) }
+        let isTask = try HomeworkTask(named: name) != nil || link.script()?.isOnlyTask == true
+        IgnoredOptions("--seed", if: isTask, because: "a task has its own seeds").report()
         let address = page.address(of: link)
         Console.print(embed ? MakeLink.frame(showing: address) : address)
     }

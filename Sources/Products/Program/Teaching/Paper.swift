@@ -25,6 +25,8 @@ struct Paper: ParsableArguments {
     /// - Parameter lesson: The name of a built-in lesson, to which the sheet links.
     func print(_ script: Script, lesson: String? = nil) throws -> Bool {
         guard worksheet || answers else { return false }
+        IgnoredOptions(allBut: "--worksheet", "--answers", "--page", "--on", because: "no dashboard opens").report()
+        IgnoredOptions("--page", if: answers, because: "only a worksheet has a link").report()
         let cluster = SimulatedCluster(.init(nodes: script.nodes ?? LiveCluster.defaultSize))
         let link = try? PageLink(lesson.map { .lesson($0) } ?? .script(script.description))
         let address = link.map(page.address)

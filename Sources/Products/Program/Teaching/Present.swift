@@ -30,7 +30,10 @@ struct PresentLecture: DashboardCommand {
         let defaultParts = dashboard.on.guest?.lessons.map(\.name) ?? Lesson.plan
         let chosen = try dashboard.read(parts.isEmpty ? defaultParts : parts, with: part)
         let encores = parts.isEmpty && dashboard.on == .raft ? Lesson.encores : []
-        if notes { return try Console.print(page: Script.lectureNotes(on: chosen + encores.map(part))) }
+        if notes {
+            IgnoredOptions(allBut: "--notes", "--on", because: "no dashboard opens").report()
+            return try Console.print(page: Script.lectureNotes(on: chosen + encores.map(part)))
+        }
         try dashboard.open(chosen, isPlan: true, encores: encores)
     }
 
@@ -83,6 +86,7 @@ struct PresentLesson: DashboardCommand {
         if dashboard.on == .etcd, paper.worksheet {
             throw ValidationError("A worksheet shows simulated nodes: leave out --on etcd.")
         }
+        if printsScript { IgnoredOptions(allBut: "--script", "--on", because: "no dashboard opens").report() }
         let name = lessonNames.joined(separator: " ")
         if let item = Course.item(named: name), item.kind != .lesson { return try open(item) }
         guard Lesson(named: name) != nil else { throw Failure(Course.unknown(name)) }

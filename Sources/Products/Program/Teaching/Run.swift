@@ -50,6 +50,7 @@ struct Run: ParsableCommand {
 
     func run() throws {
         let script = try readScript()
+        reportIgnoredOptions(for: script)
         let writer = try trace.writer()
         let signals = SignalPipe()
         let cluster = try openCluster(for: script)
@@ -58,6 +59,14 @@ struct Run: ParsableCommand {
         try writer?.close()
         if case .failed = outcome { throw ExitCode(1) }
         if strict, hasProblems { throw ExitCode(1) }
+    }
+
+    private func reportIgnoredOptions(for script: Script) {
+        if let size = script.nodes, size != clusterOptions.nodes {
+            IgnoredOptions("--nodes", because: "the script has \(size.of("node", "nodes"))").report()
+        }
+        IgnoredOptions("--speed", if: simulated && engine.on == .raft, because: "simulated time doesn't wait").report()
+        clusterOptions.ignoredSeed(on: engine.on, simulated: simulated).report()
     }
 
     private func openCluster(for script: Script) throws -> any Cluster {

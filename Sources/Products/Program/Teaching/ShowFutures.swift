@@ -32,6 +32,8 @@ struct ShowFutures: DashboardCommand {
 
     @OptionGroup var dashboard: DashboardOptions
 
+    var lessonNames: [String] { logs }
+
     func validate() throws {
         if text, json { throw ValidationError("Use only one of --text and --json.") }
         if dashboard.clusterOptions.nodes != nil { throw ValidationError("Each log is a node: leave out --nodes.") }
@@ -52,6 +54,7 @@ struct ShowFutures: DashboardCommand {
         if hasScreen, !text, !json, board.rows.count > 1, board.brokenRule == nil {
             return try dashboard.open([(board.lineWithNames, Script(startingWith: board, after: dashboard.boardSetup))])
         }
+        IgnoredOptions(allBut: "--text", "--json", "--plain", because: "no dashboard opens").report()
         let origin = Origin(board, endsWithLeader: !json)
         try Console.print(
             page: (json ? FuturesReport(origin).json() : lines(about: origin).joined(separator: "\n")) + "\n")

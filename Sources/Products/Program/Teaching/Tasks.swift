@@ -30,6 +30,7 @@ struct Tasks: ParsableCommand {
 
     func run() throws {
         if let task { return try print(ChosenTask(task, variant)) }
+        IgnoredOptions("--page", because: "the list has no links").report()
         Console.print(heading: "task  what to build")
         for task in HomeworkTask.all { Console.print("\(task.name)  \(try task.script().title ?? "")") }
         Console.print(heading: "To solve one in the dashboard: raft-tui lesson two-down")
@@ -46,6 +47,8 @@ struct Tasks: ParsableCommand {
         if isBuiltIn || page.page != nil && task.original.isOnlyTask {
             let link = try PageLink(isBuiltIn ? .task(task.name) : .script(task.original.description), task.variant)
             ending.append("Or solve it in a browser: \(page.address(of: link))")
+        } else {
+            IgnoredOptions("--page", because: "the file has more than a task, so it gets no link").report()
         }
         let text = task.script.taskText(named: task.name, showsHints: hints)
         try Console.print(page: text + ending.map { "\n\($0)\n" }.joined())
