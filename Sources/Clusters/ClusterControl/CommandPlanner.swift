@@ -227,6 +227,9 @@ package struct CommandPlanner: Sendable {
         var via: NodeID?
         if let reference = command.via { via = try names.node(reference) }
         if command.isRetry, lastWrites[command.client] != command.request {
+            guard lastWrites[command.client] != nil else {
+                throw CommandError("can't retry: \(command.client) has sent no write in this run")
+            }
             throw CommandError("can't retry: \(command.client)'s last write was a different one")
         }
         if command.request.readMode == .lease, !settings.options.lease {

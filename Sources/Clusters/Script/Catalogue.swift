@@ -183,7 +183,7 @@ extension CommandName {
             ]
         case .isolate: ["isolate N": "Cut all links of a node."]
         case .latency:
-            ["latency [LINK|N] 10ms..30ms": "Set how long messages take: on a link, on the links of a node, or on all."]
+            ["latency [LINK|N] 10ms..30ms": "Make messages slow or fast: on a link, on the links of a node, or on all."]
         case .loss:
             ["loss [LINK|N] 20%": "Set how many messages are lost: on a link, on the links of a node, or on all."]
         case .hold: ["hold LINK…": "Hold the messages on a link."]

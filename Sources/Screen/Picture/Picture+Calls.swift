@@ -96,6 +96,11 @@ extension ClientResult {
 
     /// The result in plain words. For a `setnx` that has lost, they name the holder.
     func words(answering request: Request?) -> String {
+        if case .write(.increment)? = request, case .mismatch(let value?) = self,
+            Int64(String(decoding: value, as: UTF8.self)) == nil
+        {
+            return "not an integer"
+        }
         guard case .write(.setIfAbsent)? = request, case .mismatch(let holder) = self else { return words }
         return holder.map { "held by \(Word.shown($0.abridged))" } ?? "already held"
     }

@@ -100,7 +100,7 @@ extension ClusterView {
             timerLength: (role == .leader ? node.lease?.length : node.timer?.timeout) ?? .zero,
             condition: condition(of: node, role), fact: fact(of: node, role),
             missedTerm: node.standing == .leader && node.term < latest ? latest : nil,
-            linkTroubles: node.isRunning ? recent.linkTroubles(of: node.id, in: state) : [], names: names,
+            linkTroubles: node.isRunning ? recent.linkQuality.troubles(of: node.id, in: state) : [], names: names,
             last: hasTerm ? node.log.last : nil, commit: node.isRunning ? node.commit : nil)
     }
 

@@ -47,6 +47,18 @@ struct RecentCalls: Sendable {
     /// The latest calls, and the older writes whose entries may still be overwritten.
     var all: [Record] { doubtful + records }
 
+    /// Returns the entries of a write, with those of the retries that the user has sent.
+    func attempts(of record: Record) -> [LogPosition] {
+        let later = all.filter { $0.call.client == record.call.client && $0.call.call > record.call.call }
+        let retries = later.filter { !$0.call.request.isRead }.prefix { $0.call.repeats(record.call) }
+        return record.entries + retries.flatMap { $0.entries }
+    }
+
+    /// Returns true for the retry of a write that has an entry of its own.
+    func repeatsEntry(_ record: Record) -> Bool {
+        all.contains { $0.call.call < record.call.call && record.call.repeats($0.call) && !$0.entries.isEmpty }
+    }
+
     /// Applies an event that `state` doesn't include yet.
     mutating func apply(_ event: Event, before state: ClusterState) {
         switch event.kind {
@@ -58,7 +70,9 @@ struct RecentCalls: Sendable {
                     doubtful = doubtful.suffix(RecentCalls.doubtfulMax - 1) + [old]
                 }
             }
-            let open = records.filter { $0.result == nil }.map { $0.call.request }.filter { $0.canAffect(call.request) }
+            let open = records.filter { $0.result == nil && !call.repeats($0.call) }.map { $0.call.request }.filter {
+                $0.canAffect(call.request)
+            }
             let overlapped = open.last { !$0.isRead } ?? open.last
             records.append(Record(call: call, node: call.via, at: event.at, overlapped: overlapped))
         case .command(let command) where command.changesCluster: outdateResults()
@@ -112,6 +126,12 @@ extension RecentCalls.Record {
         } else if entry == nil || node == attempt.to || node.flatMap({ state[$0] })?.isRunning != true {
             node = nil
         }
+    }
+}
+
+extension ClientCall {
+    fileprivate func repeats(_ other: ClientCall) -> Bool {
+        isRetry && client == other.client && request == other.request
     }
 }
 

@@ -30,7 +30,7 @@ package struct RecentEvents: Sendable {
     private(set) var calls = RecentCalls()
     private(set) var retries = Retries()
     private(set) var failedWrites = FailedWrites()
-    package private(set) var usualLatency: UsualLatency = UsualLatency()
+    package private(set) var linkQuality: LinkQuality = LinkQuality()
     private(set) var ballots = Ballots()
     package private(set) var demand: Demand = Demand()
 
@@ -75,6 +75,12 @@ package struct RecentEvents: Sendable {
         return record.entries.first { log?.term(at: $0.index) == $0.term }.map(retries.contains) ?? false
     }
 
+    /// Returns why an entry leaves the store as it is; `nil` for an entry with its usual effect.
+    package func remark(on entry: LogPosition) -> String? {
+        if retries.contains(entry) { return "a retry" }
+        return failedWrites.contains(entry) ? "failed" : nil
+    }
+
     /// Whether a later term has or had a leader.
     package func isReplaced(_ leader: NodeState, in state: ClusterState) -> Bool {
         leader.term < latestLedTerm(in: state)
@@ -93,7 +99,7 @@ package struct RecentEvents: Sendable {
         rules.apply(event, index: index)
         calls.apply(event, before: state)
         retries.apply(event, before: state)
-        usualLatency.apply(event, before: state)
+        linkQuality.apply(event, before: state)
         demand.apply(event, index: index, before: state)
         guard case .node(let id, let term, let nodeEvent) = event.kind else { return }
         peaks.apply(nodeEvent, of: id, in: term, before: state)

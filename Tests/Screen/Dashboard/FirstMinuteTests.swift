@@ -68,7 +68,7 @@ struct FirstMinuteTests {
         }
         #expect(!stage.screen.contains("In paper mode"))
         stage.act { $0.elect(NodeID(2)) }
-        #expect(stage.screen.contains("In paper mode, n1 would have stayed leader: M | | gives two leaders."))
+        #expect(stage.screen.contains("In paper mode, n1 would have stayed leader. For two leaders, press M | |"))
         #expect(
             commands(stage.type("M")) == [
                 "option prevote off", "option checkquorum off", "option stay-candidate on", "option back-by-one on",

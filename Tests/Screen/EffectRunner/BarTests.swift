@@ -66,6 +66,19 @@ struct BarTests {
     }
 
     @Test(
+        "the keys that revive a node are also in the narrowest bar, on typed logs, in a lesson and in a task",
+        arguments: [
+            (40, ""), (80, ":futures 1 1 1\n"), (80, ":lesson commit\n"), (80, ":lesson exercise new-leader\n\n"),
+        ])
+    func revivalElsewhere(columns: Int, keys: String) {
+        let session = SimulatedSession(size: Size(rows: 24, columns: columns))
+        session.type(keys)
+        session.wait(3)
+        session.type("3x1", every: 1)
+        #expect(session.screen.contains("3 x revive n3"), "\(session.screen)")
+    }
+
+    @Test(
         "the help's first page has all its keys and the signs at 80x24, without a cut", arguments: ["", "b", " ", "M"])
     func help(keys: String) {
         let session = SimulatedSession()

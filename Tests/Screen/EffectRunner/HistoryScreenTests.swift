@@ -64,7 +64,7 @@ struct HistoryScreenTests {
         session.command("cut 2>1 3>1 4>1")
         session.wait { session.present.leader == nil }
         session.type(":set y 9\n", every: 0.02)
-        #expect(session.model.moment.historyLines.contains("The leader n1 stepped down: no majority answered it."))
+        #expect(session.model.moment.historyLines.contains("The leader n1 stepped down: no majority answered in time."))
     }
 
     @Test("the clock waits only while there is a new line to read")

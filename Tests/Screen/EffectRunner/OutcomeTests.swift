@@ -39,6 +39,18 @@ struct OutcomeTests {
         #expect(entries.map { $0.words.hasPrefix("✗") } == [false, hasFailed])
     }
 
+    @Test("a write whose retry has succeeded isn't called lost, and doesn't overlap itself")
+    func lostAndRetried() {
+        session.command("transfer 1", "option checkquorum off", "isolate 1", "incr c as a via 1")
+        session.wait { session.leader > 1 }
+        session.command("incr c as a retry via \(session.leader)", "heal")
+        session.wait(1)
+        let history = session.model.moment.history.lines.map(\.news.text)
+        #expect(
+            history.contains { $0.hasPrefix("The first c+1 didn't survive. Its retry was committed") }, "\(history)")
+        #expect(!session.model.run.console.entries.contains { $0.detail.contains("overlapped") })
+    }
+
     @Test("the answer to a retry is called the earlier one only if the store has skipped the retry")
     func retry() {
         session.command("incr c as a", "incr c as a retry")

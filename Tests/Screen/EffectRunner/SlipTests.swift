@@ -12,10 +12,13 @@ import Testing
 
 /// Commands that are typed outside the prompt.
 struct SlipTests {
-    /// The first three letters of all commands but `quit`. Later letters are text.
+    /// The first three letters of all commands but `quit`. Later letters are text. After a slow `s`, letters search the
+    /// course for as long as they can, so those commands are whole.
     private static let beginnings: [String] = Set(
-        (Catalogue.allNames + ["exit"] + Vocabulary.synonyms.flatMap { $0.value }).map { String(($0 + " ").prefix(3)) }
-    ).filter { $0.count == 3 && $0 != "qui" }.sorted()
+        (Catalogue.allNames + ["exit"] + Vocabulary.synonyms.flatMap { $0.value }).map {
+            $0.first == "s" ? $0 : String(($0 + " ").prefix(3))
+        }
+    ).filter { $0.count >= 3 && $0 != "qui" }.sorted()
 
     /// Returns what a slip must not change. A wiped node would start with another incarnation.
     private func facts(_ session: SimulatedSession) -> [String] {

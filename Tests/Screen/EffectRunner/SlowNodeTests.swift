@@ -15,7 +15,10 @@ struct SlowNodeTests {
         arguments: [
             (["latency 3 200ms"], ["n3 slow"]), (["loss 2 10%", "latency 2 90ms"], ["n2 slow lossy"]),
             (["latency 2 50ms", "latency 3 50ms", "latency 4 50ms"], ["n2 slow", "n3 slow", "n4 slow"]),
-            (["latency 3 200ms", "undo"], []), (["latency 50ms"], []), (["latency 1ms", "undo"], []),
+            (["latency 3 200ms", "undo"], []), (["latency 3 200ms", "add 6"], ["n3 slow"]),
+            (["nodes 3", "latency 2 60ms", "latency 3 60ms"], ["n2 slow", "n3 slow"]),
+            (["nodes 3", "latency 2 60ms", "latency 3 60ms", "undo"], ["n2 slow"]), (["latency 50ms"], []),
+            (["latency 1ms", "undo"], []),
             (["latency 1-2 1ms"], []), (["latency 1-2 90ms"], []), (["latency 5ms", "latency 3 20ms"], ["n3 slow"]),
             (["latency 60ms", "undo", "latency 3 50ms"], ["n3 slow"]),
         ] as [([String], [String])])
@@ -35,6 +38,22 @@ struct SlowNodeTests {
         session.command("latency \(session.leader % 5 + 1) 60ms")
         session.wait(8)
         #expect(session.screen.contains(" slow ╌╌"), "\(session.screen)")
+    }
+
+    @Test(
+        "the headline tells a slow minority from a slow leader, and a node's links from others",
+        arguments: [
+            (
+                ["latency 2 200ms", "latency 3 200ms"],
+                "n1 leads term 2, and can commit. n2 and n3 are slow: a message takes up to 200 ms."
+            ),
+            (["latency 3 60ms", "latency 4-5 90ms"], "up to 60 ms. The link between n4 and n5 is slow."),
+            (["freeze", "latency 1 200ms"], "n1 leads term 2. n1 is slow: a message takes up to 200 ms. A round trip"),
+        ])
+    func headline(lines: [String], words: String) {
+        let session = SimulatedSession()
+        for line in ["transfer 1"] + lines { session.command(line) }
+        #expect(session.model.moment.picture.headline.claims.map(\.text).joined(separator: " ").contains(words))
     }
 
     /// Returns the headlines about a follower while it catches up with two writes.

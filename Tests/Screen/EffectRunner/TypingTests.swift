@@ -27,6 +27,20 @@ struct TypingTests {
         #expect(session.presentation?.name.hasPrefix(lesson) == true, "\(session.presentation?.name ?? "")")
     }
 
+    @Test(
+        "a second after s, a word of the course is a search, and a slowly typed command is still a command",
+        arguments: [
+            ("leader", true), ("election", true), ("test", true), ("quorum", true), ("sync", true), ("et x 1", false),
+            ("tatus", false), ("ave a", false), ("peed 1", false),
+        ])
+    func afterKey(text: String, isSearch: Bool) {
+        session.command("kill 3")
+        session.type("s", every: 1)
+        session.type(text, every: isSearch ? 0.2 : 1)
+        #expect(session.line == (isSearch ? text : "s" + text) && session.model.overlays.hasCourse == isSearch)
+        #expect(session.present.nodes.map(\.isRunning) == [true, true, false, true, true])
+    }
+
     @Test("Enter does nothing in a search without a match, and Esc shows the whole list again")
     func noMatch() {
         session.type("s", every: 3)
@@ -65,6 +79,14 @@ struct TypingTests {
         session.type(try #require(answer.firstMatch(of: /latency .*/), "\(answer)").output + "\n")
         session.wait(0.5)
         #expect(session.screen.contains("n3 is slow"), "\(session.screen)")
+    }
+
+    @Test("a notice from the start outlasts a lesson's first step")
+    func notice() {
+        session.execute(.lesson("commit", step: 1))
+        session.send(.done("--nodes has no effect"))
+        session.awaitStep()
+        #expect(session.screen.contains("--nodes has no effect"))
     }
 
     @Test("the course's list says why it lacks the exercises under --trace")

@@ -40,6 +40,6 @@ struct NewsTests {
         try session.perform("resume 1")
         let cells = session.picture { _ in }.logs.rows[0].cells
         let words = cells.compactMap { if case .entry(let entry) = $0 { entry.words } else { nil } }
-        #expect(words.suffix(3) == ["x+1", "retry: skipped", "y←1"])
+        #expect(words.suffix(3) == ["x+1", "retry: to skip", "y←1"])
     }
 }

@@ -81,7 +81,10 @@ extension Truth {
         case .areBehind(let followers):
             let committed = leaders.map(\.commitIndex).max() ?? .zero
             return followers.allSatisfy { raft($0).map { $0.log.last.index < committed } == true }
-        case .slow: return hasHad(.latency)
+        case .slowNodes(_, let latency):
+            return replicas.values.contains { replica in
+                replicas.keys.contains { replica.links[$0].latency.upperBound == latency }
+            }
         case .sendsSnapshot(let node, let followers):
             let receivers = leadership(of: node)?.peers.filter { $0.installing != nil }.map(\.peer) ?? []
             return followers.allSatisfy(receivers.contains)
@@ -157,6 +160,7 @@ extension Truth {
                 return switch fault {
                 case .cut: link.isCut
                 case .held: link.isHeld
+                case .slow: hasHad(.latency)
                 case .lossy: link.loss > 0
                 case .losesAll: link.loss >= 1
                 }

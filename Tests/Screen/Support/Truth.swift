@@ -241,7 +241,7 @@ package struct Truth {
                 let isOld = shown.words == "?" && column.index.distance(to: raft.log.lastIndex) > 32
                 let hasFailed = shown.words == Picture.Entry.failureSign + words && words.contains(/^nx |→|[+-]\d+$/)
                 let isNamed = isOld || (shown.words == words || hasFailed) && (!isRetry || !areAllRulesKept)
-                return (shown.words == "retry: skipped" ? mayBeRetry : isNamed)
+                return (shown.words.hasPrefix("retry: ") ? mayBeRetry : isNamed)
                     && shown.isCommitted == (column.index <= raft.commitIndex)
             }
         }

@@ -46,7 +46,7 @@ package enum Vocabulary {
         "a value is text, and there are no hashes or lists: set user:1:name Ada": ["hset", "hget", "lpush"],
         "keys lists the keys, and del x deletes one": ["dbsize", "flushall", "flushdb"],
         "faq lists the frequent questions": ["f"],
-        "Up recalls earlier lines, and outside the prompt, a shows the pane Clients": ["history", "clients"],
+        "Esc and then a shows the pane Clients, and Up recalls earlier lines": ["history", "clients"],
         "to check what has happened, type expect safe and linearizable": ["check", "verify"],
         "transfer 2 hands the leadership to n2": ["stepdown", "resign", "promote"],
         "the store has keys and values: set x 1, get x, del x, keys": ["select", "insert", "update"],
@@ -55,7 +55,7 @@ package enum Vocabulary {
         "set x 1 sends a write to the leader": ["request", "propose", "append", "submit", "send", "client", "commit"],
         "get x reads a key, and the screen shows each node's store": ["watch"],
         "chaos on causes random faults, and chaos off ends them": ["nemesis"],
-        "for two leaders, enter option checkquorum off, and then partition": ["two"],
+        "for two leaders, press Esc, and then M | |": ["two"],
         "kill 2 turns a node off, and revive 2 on": ["turn"],
     ]
 

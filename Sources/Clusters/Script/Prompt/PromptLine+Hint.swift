@@ -34,6 +34,11 @@ extension PromptLine {
 
     /// Returns a hint if the line has a quote, a semicolon or a pattern that a shell or a database would interpret, and that is text here.
     package func hint(forText text: String) -> String? {
+        if case .command(.links(.latency, [])) = self, let last = text.split(separator: " ").last, let node = Int(last),
+            (1...9).contains(node)
+        {
+            return "all links now take \(node) ms: to slow down n\(node), undo that, and type latency \(node) 200ms"
+        }
         guard case .command(.client(let command)) = self else { return nil }
         if case .keys(let prefix, _, _) = command.request, let sign = PromptLine.wildcard(in: prefix) {
             return "\(sign) is a letter here: the only patterns are keys * and keys PREFIX*"

@@ -56,7 +56,9 @@ package enum Shorthand: Hashable, Sendable {
             $0 != node && (state.link(from: node, to: $0).isCut || state.link(from: $0, to: node).isCut)
         }
         guard !others.isEmpty else {
-            let advice = state[node]?.standing == .down ? ": revive \(node.rawValue) starts it" : ""
+            let isLossy = state.links.values.contains { $0.loss > 0 && [$0.from, $0.to].contains(node) }
+            var advice = isLossy ? ": loss \(node.rawValue) 0% ends its loss" : ""
+            if state[node]?.standing == .down { advice = ": revive \(node.rawValue) starts it" }
             throw CommandError("no link of \(node) is cut" + advice)
         }
         return .links(.heal, others.map { LinkReference(from: .node(node), to: .node($0)) })

@@ -109,7 +109,7 @@ struct DashboardOptions: ParsableArguments {
             IgnoredOptions("--nodes", if: hasOtherSize, because: "the lesson has \((size ?? 0).of("node", "nodes"))"),
             IgnoredOptions(
                 "--nodes", "--seed", "--latency", "--paper", "--data-dir", "--port", if: item != nil,
-                because: "the \(item ?? "") has its own nodes"),
+                on: "the \(item ?? "")", because: "it has its own nodes"),
             IgnoredOptions("--page", because: "only a worksheet has a link"),
             clusterOptions.ignoredSeed(on: on, simulated: simulated),
         ]

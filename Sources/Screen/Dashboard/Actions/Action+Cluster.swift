@@ -39,8 +39,9 @@ extension Action {
             model.run.viewport.select(node)
             model.order(.nodes(.revive, [.node(node)]))
         }
+        .giving { .nodes(.revive, [.node($0.nodeToRevive ?? $0.selected)]) }
         .button(.bar) { moment in
-            guard let node = moment.nodeToRevive else { return nil }
+            guard let node = moment.nodeToRevive, moment.offersRevival(of: node) else { return nil }
             return Button("revive \(node)", name: moment.recipe(for: .revival).words)
         },
         command("revive-all", on: .browser) { moment in
@@ -107,11 +108,11 @@ extension Action {
         .label(.help) { $0.clusterState.nodes.count > 1 ? "Cut all links of \($0.selected)" : nil }
         .label(.nodeBar) { $0.clusterState.groups.contains([$0.selected]) ? nil : "isolate" }
         .button(.nodeMenu) { Button("cut all its links", command: .isolate(.node($0.selected))) },
-        Action("heal", keys: "H", needs: .faults, does: "Heal all links.") { $0.order(.links(.heal, [])) }
+        Action("heal", keys: "H", needs: .faults, does: "Heal all cut links.") { $0.order(.links(.heal, [])) }
             .giving { _ in .links(.heal, []) }
             .button(.task) { Button("heal", isEnabled: $0.hasCutLink) }
             .label(.bar) { $0.isLive && $0.hasCutLink ? "heal" : nil }
-            .label(.help, text: "Heal the network")
+            .label(.help, text: "Heal all cut links")
             .label(.wallMenu, text: "heal")
             .button(.browser) { Button("heal", isEnabled: $0.hasCutLink) },
         Action(
@@ -218,6 +219,12 @@ extension Moment {
     fileprivate var isNodeAwake: Bool { selectedNode.map { $0.isRunning && !$0.isPaused } ?? false }
     fileprivate var canCampaign: Bool {
         isNodeAwake && selectedNode?.role != .leader && selectedNode?.members?.electorate.contains(selected) != false
+    }
+
+    /// A lesson revives the nodes that it has killed, and in a task, the label of `x` covers the selected node.
+    fileprivate func offersRevival(of node: NodeID) -> Bool {
+        if activity.isTask { return isLive && node != selected }
+        return hasKeySlots || !isPast && presentation?.isTouched == true
     }
 
     /// `kill n2` or `revive n2`.

@@ -80,14 +80,16 @@ package enum Surface: Hashable, Sendable, CaseIterable {
 
     /// The keys of lessons, scripts, replays and the past.
     private static let usualBar = [
-        "answer", "next", "back", "futures", "console", "write", "kill", "partition", "heal", "traffic", "cut",
+        "answer", "next", "back", "revive", "futures", "console", "write", "kill", "partition", "heal", "traffic",
+        "cut",
         "lessons", "mode", "freeze", "earlier", "later", "first", "now", "earlier-sentence", "chaos", "picture",
         "diagram", "slower", "faster", "resize", "node-view", "checks", "reset", "filter", "undo", "command",
     ]
 
     private static let pastBar = ["kill-leader", "kill", "earlier", "later", "message", "earlier-sentence"]
     private static let taskMoves = [
-        "hint", "undo", "elect", "write", "kill", "read-here", "wipe", "partition", "heal", "isolate", "freeze",
+        "hint", "undo", "elect", "write", "kill", "revive", "read-here", "wipe", "partition", "heal", "isolate",
+        "freeze",
     ]
     private static let taskRest = ["write-here", "explain", "console", "lessons", "earlier", "later", "now"]
 

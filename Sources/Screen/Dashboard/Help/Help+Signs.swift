@@ -54,7 +54,9 @@ extension Help {
                 sign("…9", "~9", "A band in which this log ends, at index 9."),
                 HelpEntry("6 voters", does: "An entry that changes the members, like learner n6 and old+new voters."),
                 HelpEntry("snap", does: "The entries that a snapshot has replaced."),
-                HelpEntry("retry: skipped", does: "An entry with a write that the log already has. It isn't applied."),
+                HelpEntry(
+                    "retry: skipped",
+                    does: "An entry with a write that the log already has. Once committed, it is skipped."),
                 sign(
                     "✗ nx x←1", "n nx x=1", "A setnx, cas or incr that changed nothing, because its condition failed."),
                 sign("━━┫", "==|", "The entries up to here are committed in the cluster."),

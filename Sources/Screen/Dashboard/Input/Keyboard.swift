@@ -24,8 +24,10 @@ struct Keyboard: Sendable {
     fileprivate var repeated: Repetition?
     /// The keys that wait until the program has carried out the key before them, each with its real time.
     fileprivate var deferred: [(key: Key, time: Int64)] = []
-    /// True if the last key was a `q` that closed the help.
-    fileprivate var hasQuitHelp = false
+    /// The help or the course's list, if the last key was a letter that closed it.
+    fileprivate var closed: (list: ClosedList, letter: Character)?
+
+    fileprivate enum ClosedList { case help, course }
 
     fileprivate enum Repetition: Sendable {
         /// The key was pressed a second time. It acts after a silence.
@@ -82,8 +84,9 @@ extension Model {
         keyboard.lastPress = time
         if gap > Keyboard.longPause { keyboard.letters = RecentLetters() }
         if resumesSearch(with: key, after: gap) { return }
-        let isQuitInHelp = key == .character("q") && overlays.hasHelp
-        defer { keyboard.hasQuitHelp = isQuitInHelp && !overlays.hasHelp }
+        let before = overlays
+        defer { keyboard.closed = closedList(after: key, from: before) }
+        if gap > Keyboard.pause, keyboard.letters.text == "s", overlays.hasCourse { beginSearch(after: gap) }
         if takesRepeat(key, after: gap) { return }
         if case .character(let letter) = key, let word = keyboard.letters.command(endingWith: letter) {
             return openPrompt(withWord: word)
@@ -147,13 +150,27 @@ extension Model {
         keyboard.letters.note(own)
     }
 
-    /// Opens the help again if the `q` that closed it begins a word, such as "quorum". Returns whether it did.
+    private func closedList(after key: Key, from before: OverlayStack) -> (Keyboard.ClosedList, Character)? {
+        if key == .character("q"), before.hasHelp, !overlays.hasHelp { return (.help, "q") }
+        guard before.hasCourse, !overlays.hasCourse, case .character(let letter) = key else { return nil }
+        return "sq".contains(letter) ? (.course, letter) : nil
+    }
+
+    /// Opens a list again if the letter that closed it begins a word, such as "quorum". Returns whether it did.
     private mutating func resumesSearch(with key: Key, after gap: Int64) -> Bool {
-        let followsQuit = keyboard.hasQuitHelp && gap <= Keyboard.longPause
-        guard followsQuit, key == .character("u") else { return false }
-        keyboard.hasQuitHelp = false
-        overlays.push(HelpOverlay(LineEditor("qu")))
+        guard let (list, first) = keyboard.closed, case .character(let second) = key else { return false }
+        let isQuick = (Keyboard.programGap...Keyboard.pause).contains(gap) && second.isLowercase
+        guard first == "q" ? second == "u" && gap <= Keyboard.longPause : isQuick else { return false }
+        let line = LineEditor(String([first, second]))
+        keyboard = Keyboard(lastPress: keyboard.lastPress)
+        if list == .help { overlays.push(HelpOverlay(line)) } else { overlays.push(LessonList(searching: line)) }
         return true
+    }
+
+    /// Ends the word of the `s` that has opened the course's list, so that the next letters search it.
+    private mutating func beginSearch(after gap: Int64) {
+        keyboard = Keyboard(lastPress: keyboard.lastPress)
+        if gap <= Keyboard.longPause { overlays.replaceTop(by: LessonList(at: moment, mayContinueCommand: true)) }
     }
 
     // MARK: - Held keys and double clicks
@@ -232,7 +249,7 @@ extension Model {
         keyboard = Keyboard(lastPress: keyboard.lastPress)
         say("")
         let faults = letters.revert(last: word.count - 1, in: &self)
-        if overlays.top is LessonList { return overlays.replaceTop(by: LessonList(searching: LineEditor(word))) }
+        if overlays.hasCourse { return overlays.replaceTop(by: LessonList(searching: LineEditor(word))) }
         openPrompt(word, faultsToRestore: faults)
     }
 

@@ -31,6 +31,7 @@ struct RecentLetters: Sendable {
     private var letters: [Letter] = []
 
     var isEmpty: Bool { letters.isEmpty }
+    var text: String { String(letters.map { $0.letter }) }
 
     mutating func add(_ letter: Character, in model: Model) {
         let run = model.run
@@ -52,16 +53,15 @@ struct RecentLetters: Sendable {
         guard letters.count == 2, letters[0].before != nil else { return nil }
         // `F` and `re` search the questions for reads, and don't mean `freeze`.
         if letters[1].before == nil, letters[0].letter == "F", letters[1].letter.isLowercase { return nil }
-        let word = String(letters.map { $0.letter } + [letter])
+        let word = text + String(letter)
         return beginsText(word) ? word : nil
     }
 
-    /// Returns true if the last letters and one more begin a command; in the list of the course, a word of that list.
+    /// Returns true if the last letters and one more begin a command, or in the course's list a word of that list.
     func beginsText(_ word: String) -> Bool {
-        guard let before = letters.suffix(word.count - 1).first?.before, before.overlays.top is LessonList else {
-            return Vocabulary.beginsCommand(word.lowercased())
-        }
-        return before.plan.parts.contains { $0.hasWord(beginningWith: word) }
+        if Vocabulary.beginsCommand(word.lowercased()) { return true }
+        guard let before = letters.suffix(word.count - 1).first?.before, before.overlays.hasCourse else { return false }
+        return before.plan.hasWord(beginningWith: word)
     }
 
     /// Reverts what the last letters have done as keys.

@@ -79,7 +79,8 @@ extension Model {
         // A script that fails freezes the clock, but the presenter's experiment continues.
         if presentation.isAbandoned, run.audit.findings.isEmpty, present.rate > 0 { effects.append(.perform(.thaw)) }
         if presentation.ending?.isTrouble == true, !presentation.isSilent { recover(presentation) }
-        guard isNew else { return }
+        // The first step leaves a notice on the command line's options in place.
+        guard isNew, presentation.isTouched || presentation.slides.count > presentation.start.step else { return }
         say(follows ? "" : "the lesson is at its next step: End or Esc shows it")
     }
 

@@ -19,35 +19,38 @@ extension Moment {
         guard canKeepTwoLeaders, clusterState.groups.count > 1, canSplitLeaders else { return nil }
         let opening = "In paper mode, \(run.name(of: node)) would have stayed leader"
         guard !display.hasButtons else { return "\(opening). A new partition offers it." }
-        return "\(opening): \(recipe(for: .twoLeaders)) gives two leaders."
+        return "\(opening). For two leaders, press \(recipe(for: .twoLeaders))"
     }
 
-    /// The faults that remain when all links are healed, and how to end the first of them.
+    /// The faults that remain when all cuts are healed, and how to end them.
     var hintAfterHealing: Advice? {
-        guard !activity.isTask else { return nil }
         let links = clusterState.links.values
-        let isSlow = links.contains { $0.latencyMax > latencyToRestore.upperBound }
-        let isLossy = links.contains { $0.loss > 0 }
-        func hint(_ fault: String, _ goal: Recipe.Goal) -> Advice {
-            "heal ends only cuts: \(fault). To end that, type \(recipe(for: goal))"
+        let faults: [(word: String, goal: Recipe.Goal, isPresent: Bool)] = [
+            ("slow", .usualLatency, links.contains { $0.latencyMax > latencyToRestore.upperBound }),
+            ("lossy", .noLoss, links.contains { $0.loss > 0 }),
+            ("held", .releasedMessages, links.contains { $0.isHeld }),
+        ]
+        let left = faults.filter { $0.isPresent }
+        guard let first = left.first else {
+            guard let node = nodeToRevive, !hasCutLink, !display.hasButtons, !activity.isTask else { return nil }
+            return "no link is cut, but \(run.name(of: node)) is down: \(recipe(for: .revival)) revives it"
         }
-        if isSlow, isLossy {
-            return
-                "links are still slow and lossy: type \(recipe(for: .usualLatency)), and then \(recipe(for: .noLoss))"
-        }
-        if isSlow { return hint(remainder(.slow), .usualLatency) }
-        if isLossy { return hint(remainder(.lossy), .noLoss) }
-        if links.contains(where: { $0.isHeld }) { return hint("messages are still held", .releasedMessages) }
-        guard let node = nodeToRevive, !hasCutLink, !display.hasButtons else { return nil }
-        return "no link is cut, but \(run.name(of: node)) is down: \(recipe(for: .revival)) revives it"
+        let subject = troubledNode.map { "\(run.name(of: $0)) is" } ?? "links are"
+        let words = left.map { $0.word }.joined(separator: " and ")
+        let opening: Advice = "heal ends only cuts, and \(subject) still \(words): type \(recipe(for: first.goal))"
+        return left.dropFirst().reduce(opening) { "\($0), then \(recipe(for: $1.goal))" }
     }
 
-    /// `n3 is still slow`.
-    private func remainder(_ trouble: LinkTrouble) -> String {
-        let nodes = clusterState.nodes.map { $0.id }.filter {
-            run.shownRecent.linkTroubles(of: $0, in: clusterState).contains(trouble)
+    /// The node whose links have all the delays and losses; `nil` if there is no such node, or if messages are held.
+    private var troubledNode: NodeID? {
+        let quality = run.shownRecent.linkQuality
+        let nodes = Set(LinkTrouble.allCases.flatMap { quality.nodes(with: $0, in: clusterState) })
+        guard let node = nodes.first, nodes.count == 1 else { return nil }
+        let hasOtherFault = clusterState.links.values.contains { link in
+            let isOther = link.from != node && link.to != node
+            return link.isHeld || isOther && (link.loss > 0 || link.latencyMax > latencyToRestore.upperBound)
         }
-        return (nodes.count == 1 ? "\(run.name(of: nodes[0])) is" : "links are") + " still \(trouble.rawValue)"
+        return hasOtherFault ? nil : node
     }
 
     /// The hint for `x` on a running node while another one is down. The user may have meant to revive that one.

@@ -95,7 +95,7 @@ final class ConsoleOverlay: Overlay {
     /// Carries out a line. The help and pages become its answer, because letters are keys on a page.
     private func answer(_ line: PromptLine, in model: inout Model) {
         if case .help(let word) = line {
-            let entry = Catalogue.entry(for: word)
+            let entry = Catalogue.entry(for: word) ?? Catalogue.suffixes.entries.first { $0.names.first == word }
             return model.say(entry.map { "\($0.form)\n\($0.sentence)" } ?? ConsoleOverlay.overview)
         }
         if line.returnsToPresent(from: model.moment) { model.run.returnToPresent() }

@@ -2,6 +2,7 @@ import Canvas
 import Lessons
 import Moment
 import Painter
+import Script
 import Views
 
 /// The course, or the parts of a lecture. Typing searches them, and Enter starts the chosen one.
@@ -11,17 +12,22 @@ final class LessonList: Overlay {
     /// `nil` while all parts are listed, and letters are keys.
     private let search: LineEditor?
 
-    private init(chosen: Int, search: LineEditor?) {
+    /// True if the `s` that has opened the list may be the first letter of a slowly typed command, such as `set`.
+    private let mayContinueCommand: Bool
+
+    private init(chosen: Int, search: LineEditor?, mayContinueCommand: Bool = false) {
+        self.mayContinueCommand = mayContinueCommand
         self.chosen = chosen
         self.search = search
     }
 
     /// Selects the first unfinished item from the one on the screen on, or the next part of a lecture.
-    convenience init(at moment: Moment) {
+    convenience init(at moment: Moment, mayContinueCommand: Bool = false) {
         let plan = moment.plan
         let onward = plan.parts.drop { $0.name != moment.courseItem }.first { !plan.isFinished($0) }
         let next = (plan.chosen.isEmpty ? onward : moment.nextItem) ?? plan.parts.first { !plan.isFinished($0) }
-        self.init(chosen: plan.parts.firstIndex { $0 == next } ?? 0, search: nil)
+        self.init(
+            chosen: plan.parts.firstIndex { $0 == next } ?? 0, search: nil, mayContinueCommand: mayContinueCommand)
     }
 
     convenience init(searching search: LineEditor) { self.init(chosen: 0, search: search) }
@@ -80,7 +86,14 @@ final class LessonList: Overlay {
     func handle(_ key: Key, in model: inout Model) -> Bool {
         let isLetter = if case .character(let letter) = key { letter.isLetter } else { false }
         guard search != nil || isLetter, let line = (search ?? LineEditor()).edited(by: key) else { return false }
-        model.overlays.replaceTop(by: LessonList(searching: line))
+        let command = "s" + String(line.text)
+        let isCommand = mayContinueCommand && Vocabulary.beginsCommand(command.lowercased())
+        let isWhole = Vocabulary.beginsCommand(command.lowercased() + " ")
+        if isCommand, isWhole || !model.classroom.plan.hasWord(beginningWith: String(line.text)) {
+            model.openPrompt(command)
+        } else {
+            model.overlays.replaceTop(by: LessonList(chosen: 0, search: line, mayContinueCommand: isCommand))
+        }
         return true
     }
 

@@ -14,6 +14,8 @@ struct OverlayStack: Sendable {
     var hasConsole: Bool { top?.traits.isConsole == true }
     /// True while a page of the help gets the input.
     var hasHelp: Bool { top is ActionList || top is HelpOverlay }
+    /// True while the list of the course gets the input.
+    var hasCourse: Bool { top is LessonList }
     var containsConsole: Bool { all.contains { $0.traits.isConsole } }
 
     /// True while letters are text rather than keys.

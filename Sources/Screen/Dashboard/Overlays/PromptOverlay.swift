@@ -63,6 +63,8 @@ final class PromptOverlay: Overlay {
             if let hint = line.hint(forText: text) { model.run.console.begin(text, hint: hint) }
             if let faults = prompt.faultsToRestore { model.effects.append(.revert(faults, onlyRepairs: false)) }
             if let page = model.carryOut(line) { model.overlays.open(page) }
+            // A call's hint comes with its answer.
+            if case .command(.links) = line, let hint = line.hint(forText: text) { model.say(hint) }
         }
         if model.overlays.top == nil { model.overlays = pages }
         guard !prompt.waiting.isEmpty, model.screen.footer.question == nil, !model.effects.contains(.quit)

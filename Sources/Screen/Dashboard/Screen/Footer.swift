@@ -41,10 +41,11 @@ struct Footer: View {
         return notice.isPassing ? lastRow : layout.strip.row
     }
 
-    /// A failure can have a second line, so that its sentence is whole. An overlay needs that row for its keys.
+    /// A failure or a recipe can have a second line, so that its sentence is whole. An overlay needs that row for its keys.
     private var noticeLines: [String] {
         guard !notice.text.isEmpty else { return [question ?? ""] }
-        guard notice.isTrouble, overlay == nil, notice.text.width >= size.columns else { return [notice.text] }
+        let mustBeWhole = notice.isTrouble || !notice.recipes.isEmpty
+        guard mustBeWhole, overlay == nil, notice.text.width >= size.columns else { return [notice.text] }
         let lines = Glyph.wrapped(notice.text, columns: size.columns - 1)
         return [lines[0], lines.dropFirst().joined(separator: " ")]
     }

@@ -34,7 +34,8 @@ struct KeyBar {
         let isHint = noticeRows.lowerBound == lastRow
         if isHint, moment.run.notice.text.width + KeyBar.gap + rightWidth > columns.count { return }
         let left = noticeRows.contains(lastRow) ? [] : buttons(on: .bar)
-        let room = columns.dropLast(rightWidth + KeyBar.gap)
+        // The narrowest bar has room for the keys that revive a node only with a smaller gap.
+        let room = columns.dropLast(rightWidth + (hasSlots && moment.sizeClass == .narrow ? 1 : KeyBar.gap))
         let (placed, rest) = KeyBar.place(left, in: room, at: moment, hasSlots: hasSlots)
         lower = placed + KeyBar.place(right, in: columns.suffix(rightWidth), at: moment).placed
         guard overlay == nil, !noticeRows.contains(lastRow - 1) else { return }

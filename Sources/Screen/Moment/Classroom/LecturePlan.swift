@@ -32,7 +32,7 @@ package struct LecturePlan: Sendable {
             }
         }
 
-        package func hasWord(beginningWith start: String) -> Bool {
+        fileprivate func hasWord(beginningWith start: String) -> Bool {
             words.split { !$0.isLetter }.contains { $0.hasPrefix(start.lowercased()) }
         }
 
@@ -92,6 +92,8 @@ package struct LecturePlan: Sendable {
         let names = Set(chosen.map { $0.name })
         return chosen + lessons.filter { !names.contains($0.name) }
     }
+
+    package func hasWord(beginningWith start: String) -> Bool { parts.contains { $0.hasWord(beginningWith: start) } }
 
     private var order: [Part] { chosen.isEmpty ? lessons : chosen }
 

@@ -87,7 +87,8 @@ extension Moment {
 
     /// The latency from before the user slowed down some links, or all.
     package var latencyToRestore: ClosedRange<Interval> {
-        let usual = run.shownRecent.usualLatency
-        return usual.first.upperBound < usual.range.upperBound ? usual.first : usual.range
+        let quality = run.shownRecent.linkQuality
+        return quality.firstLatency.upperBound < quality.usualLatency.upperBound
+            ? quality.firstLatency : quality.usualLatency
     }
 }

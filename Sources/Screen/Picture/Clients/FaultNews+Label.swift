@@ -37,6 +37,7 @@ extension FaultNews {
         case .loss(let links, let share):
             let loss = "loss " + PercentText.text(of: share)
             return ["\(loss) on \(links.label)", loss]
+        case .restored: return ["undo"]
         case .latency(let links, let shortest, let longest):
             let ends = (shortest == longest ? [longest] : [shortest, longest]).map {
                 RateText.plain(Double($0.nanoseconds) / 1e6)

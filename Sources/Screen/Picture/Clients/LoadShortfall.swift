@@ -10,6 +10,9 @@ package struct LoadShortfall: Sendable {
     /// The number of clients that the load's rate needs at the present waiting time.
     private let neededClients: Int
 
+    /// True if the clients wait now, which the mean of the answered calls shows only later.
+    private let areAllWaiting: Bool
+
     private static let window = Interval.seconds(2)
     /// The share of its rate that a load must reach.
     private static let shareMin = 0.9
@@ -26,6 +29,7 @@ package struct LoadShortfall: Sendable {
         let isShort = Double(calls.answered + 1) < LoadShortfall.shareMin * Double(load.rate) * window.seconds
         guard isShort else { return nil }
         self.load = load
+        areAllWaiting = state.openCalls.count { $0.owner != .user } >= load.clients
         rate = log.lastSecond(before: now).answered
         neededClients = Int((Double(load.rate) * wait / 1_000).rounded(.up))
     }
@@ -33,7 +37,7 @@ package struct LoadShortfall: Sendable {
     private var hasTooFewClients: Bool { Double(neededClients) >= LoadShortfall.shareMin * Double(load.clients) }
 
     package var reason: String {
-        guard hasTooFewClients else { return "its clients can't send faster" }
+        guard hasTooFewClients || areAllWaiting else { return "its clients can't send faster" }
         return load.clients == 1 ? "its only client waits" : "all \(load.clients) clients wait"
     }
 

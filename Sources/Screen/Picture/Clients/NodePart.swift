@@ -66,7 +66,7 @@ extension ClusterState {
         let cutOff = absences.filter { $0.reason.isOfLinks }.reduce(NodeSet()) { $0.union($1.nodes) }
         return nodes.map { node in
             var kind = node.part(isCutOff: cutOff.contains(node.id))
-            if kind != .absent, let trouble = recent.linkTroubles(of: node.id, in: self).last {
+            if kind != .absent, let trouble = recent.linkQuality.troubles(of: node.id, in: self).last {
                 kind = max(kind, trouble == .slow ? .slow : .lossy)
             }
             let isLeader = node.isAwake && node.standing == .leader

@@ -45,8 +45,9 @@ extension Claim {
         case .links(let links, .held): return [links, links.brief].map { "Messages are held on \($0)." }
         case .links(let links, .lossy): return [links, links.brief].map { "Some messages get lost on \($0)." }
         case .links(let links, .losesAll): return [links, links.brief].map { "All messages get lost on \($0)." }
-        case .slow(let nodes, let links, let latency):
-            let subject = nodes.isEmpty ? links.are : nodes.doing("is", "are")
+        case .links(let links, .slow): return ["\(links.are) slow.", "\(links.brief.are) slow."]
+        case .slowNodes(let nodes, let latency):
+            let subject = nodes.doing("is", "are")
             let time = RateText.plain(Double(latency.nanoseconds) / 1e6)
             return ["\(subject) slow: a message takes up to \(time) ms.", "\(subject) slow."]
         case .tooSlow(let isHeartbeat):

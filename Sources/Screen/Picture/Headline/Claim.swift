@@ -38,8 +38,8 @@ package enum Claim: Hashable, Sendable {
     case links(LinkWords, LinkFault)
     /// The timing that Raft needs doesn't hold (paper §5.6).
     case tooSlow(isHeartbeat: Bool)
-    /// All links of these nodes are slow, or else these links are. The time is the longest of their latencies.
-    case slow(NodeSet, LinkWords, Interval)
+    /// The time is the longest latency of the nodes' links.
+    case slowNodes(NodeSet, Interval)
 
     // What is unfinished.
     case waits(String, Wait)
@@ -93,7 +93,7 @@ package enum Claim: Hashable, Sendable {
     }
 
     package enum LinkFault: Hashable, Sendable {
-        case cut, held, lossy, losesAll
+        case cut, held, slow, lossy, losesAll
     }
 
     /// The reason why a call waits.
@@ -125,7 +125,7 @@ package enum Claim: Hashable, Sendable {
         case .absent, .holdsBack: 2
         case .leaders, .noLeader, .leaderUnknown, .asksForVotes, .askForPreVotes, .compete: 3
         case .waits, .changesMembers: 4
-        case .links, .tooSlow, .slow, .handsOver: 5
+        case .links, .tooSlow, .slowNodes, .handsOver: 5
         case .othersWait, .repairs, .areBehind, .sendsSnapshot: 6
         }
     }

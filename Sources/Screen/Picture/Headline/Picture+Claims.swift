@@ -20,7 +20,7 @@ extension ClusterView {
         let absences = state.absences
         let links = faultyLinks(besides: absences)
         let faults = absent(absences, hasMajority: hasMajority, areLinksFaulty: !links.isEmpty) + links
-        let rest = [slowness ?? slowLinks].compactMap { $0 } + waits + work
+        let rest = slowLinks + [slowness].compactMap { $0 } + waits + work
         return alarms + [advice].compactMap { $0 } + leadership + faults + rest
     }
 
@@ -179,14 +179,17 @@ extension ClusterView {
         ].compactMap { $0 }
     }
 
-    private var slowLinks: Claim? {
+    /// The claims on slow nodes, and on the slow links between the others.
+    private var slowLinks: [Claim] {
         let running = NodeSet(state.nodes.filter { $0.isRunning }.map { $0.id })
-        let links = state.links.filter {
-            recent.usualLatency.isSlow($1) && running.contains($0.from) && running.contains($0.to)
+        let links = state.links.filter { link, condition in
+            recent.linkQuality.has(.slow, condition) && running.contains(link.from) && running.contains(link.to)
         }
-        guard let longest = links.values.map({ $0.latencyMax }).max() else { return nil }
-        let nodes = NodeSet(running.filter { recent.linkTroubles(of: $0, in: state).contains(.slow) })
-        return .slow(nodes, LinkWords(Set(links.keys), in: state), longest)
+        let nodes = recent.linkQuality.nodes(with: .slow, in: state).intersection(running)
+        let others = Set(links.keys.filter { !nodes.contains($0.from) && !nodes.contains($0.to) })
+        let longest = links.filter { !others.contains($0.key) }.map { $0.value.latencyMax }.max()
+        let ofOthers: Claim? = others.isEmpty ? nil : .links(LinkWords(others, in: state), .slow)
+        return [longest.map { .slowNodes(nodes, $0) }, ofOthers].compactMap { $0 }
     }
 
     var slowness: Claim? {
@@ -194,8 +197,16 @@ extension ClusterView {
             return nil
         }
         if heartbeat > timeout { return .tooSlow(isHeartbeat: true) }
-        let slow = state.links.values.count { $0.latencyMin + $0.latencyMax > timeout }
-        return slow * 2 > state.nodes.count * (state.nodes.count - 1) ? .tooSlow(isHeartbeat: false) : nil
+        func isFast(_ one: NodeID, _ other: NodeID) -> Bool {
+            state.link(from: one, to: other).latencyMin + state.link(from: other, to: one).latencyMax <= timeout
+        }
+        // A slow minority doesn't matter, unless the leader is in it.
+        let hubs = state.ableLeader.map { [$0.id] } ?? state.nodes.map { $0.id }
+        let members = state.members
+        let isFastEnough = hubs.contains { hub in
+            members.isMajority(NodeSet(members.electorate.filter { isFast(hub, $0) }))
+        }
+        return isFastEnough || members.electorate.isEmpty ? nil : .tooSlow(isHeartbeat: false)
     }
 }
 

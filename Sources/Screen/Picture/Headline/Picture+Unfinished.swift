@@ -114,7 +114,7 @@ extension ClusterView {
         }
         let repaired = NodeSet(behind.filter { hasMismatch($0, with: leader) }.map { $0.id })
         let slow = reached.filter {
-            state.load == nil && recent.usualLatency.isSlow(state.link(from: leader.id, to: $0.id))
+            state.load == nil && recent.linkQuality.has(.slow, state.link(from: leader.id, to: $0.id))
         }
         let late = NodeSet((behind + slow).filter { $0.log.last < leader.commit }.map { $0.id })
             .subtracting(repaired.union(receivers))

@@ -32,12 +32,14 @@ package enum FaultNews: Hashable, Sendable {
     case released(LinkWords)
     case loss(LinkWords, share: Double)
     case latency(LinkWords, shortest: Interval, longest: Interval)
+    /// An undo has given these links different values back.
+    case restored(LinkTrouble, LinkWords)
 
     /// True if the news is no fault, but the end of one, or a mere setting.
     var isRepair: Bool {
         switch self {
         case .started, .gotDiskBack, .resumed, .disk(_, .ok), .timers, .rule(_, isOn: true), .options, .healed,
-            .healedSome, .released, .loss(_, share: 0), .latency, .sight(_, isSeen: true), .left:
+            .healedSome, .released, .loss(_, share: 0), .latency, .restored, .sight(_, isSeen: true), .left:
             true
         default: false
         }
@@ -61,6 +63,7 @@ package enum FaultNews: Hashable, Sendable {
         case (.options(let on, let off), .options(let earlierOn, let earlierOff)):
             earlierOn.allSatisfy(on.contains) && earlierOff.allSatisfy(off.contains)
         case (.held, .held), (.released, .released), (.loss, .loss), (.latency, .latency), (.salvaged, .salvaged): true
+        case (.restored, .loss), (.restored, .latency), (.restored, .restored): true
         default: isOfCuts && part.isOfCuts
         }
     }
@@ -114,6 +117,8 @@ package enum FaultNews: Hashable, Sendable {
         case .healedSome(let links, let rest?): return "\(links.were) healed, but \(rest) stayed cut."
         case .held(let links): return "\(links.were) put on hold."
         case .released(let links): return "\(links.were) released."
+        case .restored(let trouble, let links):
+            return "The earlier \(trouble == .slow ? "latency" : "loss") was restored on \(links)."
         case .loss(let links, 0): return "Random loss was switched off on \(links)."
         case .loss(let links, let share):
             return "The loss on \(links) was set to \(RateText.plain((share * 1_000_000).rounded() / 10_000))%."

@@ -60,7 +60,7 @@ extension News {
         case .won(let node, let term, []): "\(node) won term \(term)."
         case .won(let node, let term, let voters): "\(node) won term \(term) once it got yes from \(voters.inWords)."
         case .steppedDown(let node, .laterTerm, let term): "The leader \(node) stepped down: it heard of term \(term)."
-        case .steppedDown(let node, .majorityLost, _): "The leader \(node) stepped down: no majority answered it."
+        case .steppedDown(let node, .majorityLost, _): "The leader \(node) stepped down: no majority answered in time."
         case .steppedDown(let node, .removed, _): "The leader \(node) stepped down: it was removed."
         case .steppedDown(let node, _, _): "The leader \(node) stepped down."
         case .handedOver(let node, let target): "The leader \(node) asked \(target) to take over."

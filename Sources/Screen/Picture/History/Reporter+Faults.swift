@@ -184,12 +184,13 @@ extension FaultNews {
             self =
                 new.isHeld ? .held(LinkWords(effects.links, in: state)) : .released(LinkWords(effects.links, in: state))
         } else if old.loss != new.loss || effects.command == .loss {
-            self = .loss(LinkWords(effects.links, in: state), share: new.loss)
-        } else if old != new, effects.command == .latency || effects.command == .undo {
-            let links = effects.links.map { state.link(from: $0.from, to: $0.to) }
-            self = .latency(
-                LinkWords(effects.links, in: state), shortest: links.map { $0.latencyMin }.min() ?? .zero,
-                longest: links.map { $0.latencyMax }.max() ?? .zero)
+            let words = LinkWords(effects.links, in: state)
+            let isEven = effects.links.allSatisfy { state.link(from: $0.from, to: $0.to).loss == new.loss }
+            self = isEven ? .loss(words, share: new.loss) : .restored(.lossy, words)
+        } else if effects.command == .latency || effects.command == .undo && old != new {
+            let words = LinkWords(effects.links, in: state)
+            let isEven = effects.links.allSatisfy { state.link(from: $0.from, to: $0.to).latencyMax == new.latencyMax }
+            self = isEven ? .latency(words, shortest: new.latencyMin, longest: new.latencyMax) : .restored(.slow, words)
         } else {
             return nil
         }

@@ -135,7 +135,7 @@ extension Reporter {
         }
         // The leader's log may have the same write, from the client's next attempt.
         let isResent = calls.record(of: last).map { $0.entry != last } ?? false
-        let latest = name(at: last.index).map { isResent ? "a first try of \($0)" : $0 }
+        let latest = name(at: last.index).map { isResent ? "an earlier try of \($0)" : $0 }
         let names = [truncated.first < last.index ? name(at: truncated.first) : nil, latest].compactMap { $0 }
         return [.overwritten(truncated.range, names.isEmpty ? nil : names.joined(separator: " and "), on: node.id)]
     }

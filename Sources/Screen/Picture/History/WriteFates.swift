@@ -81,7 +81,7 @@ struct WriteFates: Sendable {
                 record.entries.first.map {
                     truncated.range.contains($0.index) && log.term(at: $0.index) == $0.term && !told.contains($0)
                 } ?? false
-            }.compactMap { fate(ofOverwritten: $0, state) }
+            }.compactMap { fate(ofOverwritten: $0, calls, state) }
         case .command(let command) where command.changesCluster || command.name == .drop:
             watches.removeAll { $0.fate != nil || $0.wasCommitted && state.leader != nil || calls[$0.call] == nil }
             let isThreat = command.isFault || command.has(.decidesLeader) || command.name == .drop
@@ -96,7 +96,7 @@ struct WriteFates: Sendable {
             let known = recent.committed(in: state)
             return watches.indices.compactMap { index in
                 calls.all.last { $0.call.call == watches[index].call }.flatMap {
-                    decide(index, $0, by: leader, committing: committed.to, after: known)
+                    decide(index, $0, calls, by: leader, committing: committed.to, after: known)
                 }
             }
         default: break
@@ -105,11 +105,13 @@ struct WriteFates: Sendable {
     }
 
     /// Returns the fate of a write that a node removes. If no commit has decided it yet, it is watched (paper §5.4.2).
-    private mutating func fate(ofOverwritten record: RecentCalls.Record, _ state: ClusterState) -> WriteFate? {
+    private mutating func fate(ofOverwritten record: RecentCalls.Record, _ calls: RecentCalls, _ state: ClusterState)
+        -> WriteFate?
+    {
         watches.removeAll { $0.call == record.call.call }
         watches.append(Watch(call: record.call.call))
         guard let leader = state.leader else { return nil }
-        return decide(watches.count - 1, record, by: leader, committing: leader.commit, after: .zero)
+        return decide(watches.count - 1, record, calls, by: leader, committing: leader.commit, after: .zero)
     }
 
     private mutating func watch(_ recent: RecentEvents, at time: Instant, _ state: ClusterState) {
@@ -132,12 +134,16 @@ struct WriteFates: Sendable {
     ///
     /// - Parameter known: The last entry that was committed before.
     private mutating func decide(
-        _ index: Int, _ record: RecentCalls.Record, by leader: NodeState, committing commit: LogIndex,
+        _ index: Int, _ record: RecentCalls.Record, _ calls: RecentCalls, by leader: NodeState,
+        committing commit: LogIndex,
         after known: LogIndex
     ) -> WriteFate? {
         guard let entry = record.entries.first, case .write(let operation) = record.call.request.abridged else {
             return nil
         }
+        // The fate of the first call covers its retries.
+        if calls.repeatsEntry(record) { return nil }
+        let attempts = calls.attempts(of: record)
         // The survival of a write that has changed nothing would read as its success.
         if case .mismatch? = record.result { return nil }
         func isCommitted(_ entry: LogPosition) -> Bool {
@@ -158,9 +164,9 @@ struct WriteFates: Sendable {
             return nil
         }
         var fate = WriteFate(entry: entry, name: operation.shorthand.brief, outcome: outcome, leader: leader.id)
-        if !fate.hasSurvived, let retry = record.entries.first(where: isCommitted) {
+        if !fate.hasSurvived, let retry = attempts.first(where: isCommitted) {
             fate.retry = .committed(retry.index)
-        } else if !fate.hasSurvived, record.result == nil && record.call.via == nil || record.entries.count > 1 {
+        } else if !fate.hasSurvived, record.result == nil && record.call.via == nil || attempts.count > 1 {
             fate.retry = .open
         }
         if let told = watches[index].fate, told.outcome == fate.outcome, told.retry == fate.retry { return nil }

@@ -221,7 +221,9 @@ extension ClusterView {
     }
 
     private func words(of entry: ObservedEntry, at position: LogPosition) -> String {
-        if recent.retries.contains(position) { return "retry: skipped" }
+        if recent.retries.contains(position) {
+            return position.index <= recent.committed(in: state) ? "retry: skipped" : "retry: to skip"
+        }
         let words = state.name(of: entry) ?? ""
         return recent.failedWrites.contains(position) ? Picture.Entry.failureSign + words : words
     }

@@ -59,8 +59,7 @@ extension RecentEvents {
                 continue
             }
             let position = LogPosition(term: entry.term, index: LogIndex(index))
-            let isSkipped = retries.contains(position) || failedWrites.contains(position)
-            if !isSkipped, !keys.contains(key) { keys.append(key) }
+            if remark(on: position) == nil, !keys.contains(key) { keys.append(key) }
         }
         return keys
     }

@@ -34,7 +34,8 @@ struct EntriesPage: View {
         return terms.sorted(by: >).map { term in
             let holders = clusterState.nodes.filter { $0.log.term(at: index) == term }
             let entry = holders.lazy.compactMap { $0.log.recalledEntry(at: index) }.first
-            let what = entry.map { clusterState.name(of: $0) == nil ? "" : $0.summary } ?? "?"
+            let remark = moment.run.shownRecent.remark(on: LogPosition(term: term, index: index)).map { " (\($0))" }
+            let what = (entry.map { clusterState.name(of: $0) == nil ? "" : $0.summary } ?? "?") + (remark ?? "")
             let waiting = clusterState.isDerived ? [] : holders.filter { $0.durable < index }
             let committed = holders.filter { $0.isRunning && $0.commit >= index }
             let style =
