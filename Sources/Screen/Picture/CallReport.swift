@@ -29,6 +29,8 @@ package struct CallReport: Hashable, Sendable {
             let entry = record?.entries.first { node?.log.term(at: $0.index) == $0.term }
             if let entry { parts.append(entry.words) }
             if let entry, let node { remark = node.remarkOnRepeat(of: entry) }
+        } else if answer.result == .unknown, let record, recent.calls.hasAnsweredRetry(record) {
+            parts.append("its retry has the answer")
         } else if answer.result == .unknown, let entry = record?.entry {
             parts.append("the client can't know the fate of entry \(entry.index)")
         } else if answer.result.isRedirect, let node, !state.members.contains(node.id) {
@@ -43,7 +45,8 @@ package struct CallReport: Hashable, Sendable {
     /// Returns a remark if the call began before an earlier one had ended, so that either may have taken effect first.
     package static func overlap(of answer: ClientReturn, _ recent: RecentEvents) -> String? {
         guard answer.result.isAnswer, let earlier = recent.calls[answer.call]?.overlapped else { return nil }
-        return "; overlapped \(earlier.abridged.line.brief)"
+        let isAlike = earlier == recent.calls[answer.call]?.call.request
+        return "; overlapped \(isAlike ? "another " : "")\(earlier.abridged.line.brief)"
     }
 
     /// Describes why a call has no answer yet.
@@ -56,7 +59,7 @@ package struct CallReport: Hashable, Sendable {
         -> String
     {
         func lack(of node: NodeState) -> String {
-            if node.role == .leader, recent.isReplaced(node, in: state) { return "hears no majority: it was replaced" }
+            if node.role == .leader, recent.isReplaced(node, in: state) { return "is a replaced leader" }
             return state.isHeardByMajority(node) ? "hears no majority" : "reaches no majority"
         }
         func isInTouchWithLeader(_ node: NodeState) -> Bool {

@@ -105,13 +105,14 @@ extension ClusterState {
         return members.isMajority(NodeSet(reached.map { $0.id }))
     }
 
-    /// Whether a leader reaches a majority over links that hold no messages.
+    /// Whether a leader reaches a majority over links that hold no messages, and lose less than half.
     func hasFreeWayToMajority(_ leader: NodeState) -> Bool {
         let members = leader.members ?? members
         let working = workingNodes(among: members)
         let reached = nodes.filter { node in
             let ways = [link(from: leader.id, to: node.id), link(from: node.id, to: leader.id)]
-            return working.contains(node.id) && isConnected(node, to: leader) && ways.allSatisfy { !$0.isHeld }
+            return working.contains(node.id) && isConnected(node, to: leader)
+                && ways.allSatisfy { !$0.isHeld && $0.loss < 0.5 }
         }
         return members.isMajority(NodeSet(reached.map { $0.id }))
     }

@@ -54,7 +54,7 @@ extension ClusterView {
         for record in (overwritten + current).reversed() {
             let node = record.node
             guard !clients.contains(where: { $0.node == node }) else { continue }
-            let request = record.call.request.abridged.line
+            let request = (record.call.isRetry ? "retry " : "") + record.call.request.abridged.line
             clients.append(
                 Picture.Client(
                     node: node, request: request, isRead: record.call.request.isRead, outcome: outcome(of: record)))

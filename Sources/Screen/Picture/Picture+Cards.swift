@@ -203,7 +203,8 @@ extension ClusterView {
     /// the leader without an event.
     private func isInTouch(_ node: NodeState, with leader: NodeID) -> Bool {
         let start = context.now - (state.settings?.electionTimeout.first ?? .zero)
-        return state.isForeign || recent.traffic.senders(to: node.id, since: start).contains(leader)
+        // A former leader's request for a pre-vote doesn't count.
+        return state.isForeign || recent.traffic.senders(to: node.id, since: start, from: node.term).contains(leader)
     }
 
     /// Returns the nodes from which a leader has heard in its term and within two heartbeats, and itself; `nil` if that

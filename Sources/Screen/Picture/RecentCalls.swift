@@ -48,10 +48,13 @@ struct RecentCalls: Sendable {
     var all: [Record] { doubtful + records }
 
     /// Returns the entries of a write, with those of the retries that the user has sent.
-    func attempts(of record: Record) -> [LogPosition] {
+    func attempts(of record: Record) -> [LogPosition] { record.entries + retries(of: record).flatMap { $0.entries } }
+
+    func hasAnsweredRetry(_ record: Record) -> Bool { retries(of: record).contains { $0.result?.isAnswer == true } }
+
+    private func retries(of record: Record) -> [Record] {
         let later = all.filter { $0.call.client == record.call.client && $0.call.call > record.call.call }
-        let retries = later.filter { !$0.call.request.isRead }.prefix { $0.call.repeats(record.call) }
-        return record.entries + retries.flatMap { $0.entries }
+        return Array(later.filter { !$0.call.request.isRead }.prefix { $0.call.repeats(record.call) })
     }
 
     /// Returns true for the retry of a write that has an entry of its own.

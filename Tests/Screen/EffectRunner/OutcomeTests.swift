@@ -39,6 +39,16 @@ struct OutcomeTests {
         #expect(entries.map { $0.words.hasPrefix("✗") } == [false, hasFailed])
     }
 
+    @Test("a former leader's request for a pre-vote makes no node its follower", arguments: UInt64(1)...4)
+    func follows(seed: UInt64) {
+        let session = SimulatedSession(seed: seed)
+        session.command("transfer 1", "hold-timer 2", "kill 3 4 5")
+        session.wait { session.present.leader == nil }
+        session.wait(0.4)
+        session.onLook = { #expect($0.model.moment.picture.cards[1].fact != .follows(NodeID(1))) }
+        session.wait(1)
+    }
+
     @Test("a write whose retry has succeeded isn't called lost, and doesn't overlap itself")
     func lostAndRetried() {
         session.command("transfer 1", "option checkquorum off", "isolate 1", "incr c as a via 1")

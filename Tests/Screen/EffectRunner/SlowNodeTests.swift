@@ -68,6 +68,16 @@ struct SlowNodeTests {
         return texts.filter { $0.contains("behind") || $0.contains("repairs") }
     }
 
+    @Test("no comparison of logs is reported while the request is still on a slow link")
+    func earlyComparison() {
+        let session = SimulatedSession()
+        session.command("transfer 1", "latency 1 5s")
+        session.type("=", every: 0.5)
+        session.command("timeout 2", "set y 1")
+        let history = session.model.moment.history.lines.map(\.news.text)
+        #expect(session.leader > 1 && !history.contains { $0.contains("matched") }, "\(history)")
+    }
+
     @Test("a slow follower is behind, and only one that has refused entries is repaired")
     func repair() {
         #expect(headlines(after: "latency 3 100ms", endedBy: nil) == ["n3 is behind."])

@@ -56,7 +56,7 @@ package enum Shorthand: Hashable, Sendable {
             $0 != node && (state.link(from: node, to: $0).isCut || state.link(from: $0, to: node).isCut)
         }
         guard !others.isEmpty else {
-            let isLossy = state.links.values.contains { $0.loss > 0 && [$0.from, $0.to].contains(node) }
+            let isLossy = state.nodes.allSatisfy { $0.id == node || state.link(from: node, to: $0.id).loss > 0 }
             var advice = isLossy ? ": loss \(node.rawValue) 0% ends its loss" : ""
             if state[node]?.standing == .down { advice = ": revive \(node.rawValue) starts it" }
             throw CommandError("no link of \(node) is cut" + advice)

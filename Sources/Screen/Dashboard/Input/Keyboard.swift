@@ -86,7 +86,8 @@ extension Model {
         if resumesSearch(with: key, after: gap) { return }
         let before = overlays
         defer { keyboard.closed = closedList(after: key, from: before) }
-        if gap > Keyboard.pause, keyboard.letters.text == "s", overlays.hasCourse { beginSearch(after: gap) }
+        let hasOpenedCourse = overlays.hasCourse && !isAtPrompt && keyboard.letters.text == "s"
+        if hasOpenedCourse, gap > Keyboard.pause { beginSearch(after: gap) }
         if takesRepeat(key, after: gap) { return }
         if case .character(let letter) = key, let word = keyboard.letters.command(endingWith: letter) {
             return openPrompt(withWord: word)
@@ -152,7 +153,8 @@ extension Model {
 
     private func closedList(after key: Key, from before: OverlayStack) -> (Keyboard.ClosedList, Character)? {
         if key == .character("q"), before.hasHelp, !overlays.hasHelp { return (.help, "q") }
-        guard before.hasCourse, !overlays.hasCourse, case .character(let letter) = key else { return nil }
+        let hasClosed = before.hasCourse && overlays.count < before.count
+        guard hasClosed, case .character(let letter) = key else { return nil }
         return "sq".contains(letter) ? (.course, letter) : nil
     }
 
@@ -249,8 +251,8 @@ extension Model {
         keyboard = Keyboard(lastPress: keyboard.lastPress)
         say("")
         let faults = letters.revert(last: word.count - 1, in: &self)
-        if overlays.hasCourse { return overlays.replaceTop(by: LessonList(searching: LineEditor(word))) }
-        openPrompt(word, faultsToRestore: faults)
+        guard overlays.hasCourse else { return openPrompt(word, faultsToRestore: faults) }
+        for letter in word { _ = overlays.top?.handle(.character(letter), in: &self) }
     }
 
     /// Whether a letter has no meaning as a key now.

@@ -65,7 +65,8 @@ extension Moment {
 
     /// The hint for `w`, which people press in order to write.
     var hintOnWipe: Advice {
-        "w wiped the disk of \(run.name(of: selected)): \(recipe(for: .undo)) brings it back. To write, press \(recipe(for: .write))"
+        let undo: Advice = "\(recipe(for: .undo)) undoes that, until you revive it"
+        return "w wiped the disk of \(run.name(of: selected)): \(undo). \(recipe(for: .write)) writes."
     }
 
     /// The hint for a moment in the past, if traffic in the present will soon cost the timeline that moment.

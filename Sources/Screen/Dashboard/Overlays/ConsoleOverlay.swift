@@ -53,8 +53,9 @@ final class ConsoleOverlay: Overlay {
     }
 
     func draw(_ moment: Moment, on canvas: inout Canvas) {
-        // After the first command, the keys matter more than the examples.
-        let isKnown = prompt.line.text.isEmpty && prompt.waiting.isEmpty && !moment.run.console.entries.isEmpty
+        // After the first typed command, the keys matter more than the examples.
+        let hasTyped = !moment.run.console.entries.isEmpty && !moment.setup.history.isEmpty
+        let isKnown = hasTyped && prompt.line.text.isEmpty && prompt.waiting.isEmpty
         let hint = moment.layout.hasHintRow || isKnown ? [] : prompt.hint(at: moment)
         ConsoleView(moment, extent).draw(hint: hint, on: &canvas)
     }

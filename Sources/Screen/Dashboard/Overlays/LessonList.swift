@@ -88,7 +88,7 @@ final class LessonList: Overlay {
         guard search != nil || isLetter, let line = (search ?? LineEditor()).edited(by: key) else { return false }
         let command = "s" + String(line.text)
         let isCommand = mayContinueCommand && Vocabulary.beginsCommand(command.lowercased())
-        let isWhole = Vocabulary.beginsCommand(command.lowercased() + " ")
+        let isWhole = Catalogue.entry(for: command) != nil
         if isCommand, isWhole || !model.classroom.plan.hasWord(beginningWith: String(line.text)) {
             model.openPrompt(command)
         } else {

@@ -27,10 +27,10 @@ package struct LoadShortfall: Sendable {
         guard start < first, !hasOutage, let wait = calls.wait else { return nil }
         // One call may fall just outside the window.
         let isShort = Double(calls.answered + 1) < LoadShortfall.shareMin * Double(load.rate) * window.seconds
-        guard isShort else { return nil }
+        rate = log.lastSecond(before: now).answered
+        guard isShort, rate < load.rate else { return nil }
         self.load = load
         areAllWaiting = state.openCalls.count { $0.owner != .user } >= load.clients
-        rate = log.lastSecond(before: now).answered
         neededClients = Int((Double(load.rate) * wait / 1_000).rounded(.up))
     }
 

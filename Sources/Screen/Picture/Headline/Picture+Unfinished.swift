@@ -125,7 +125,9 @@ extension ClusterView {
 
     /// Returns true if a follower has a conflicting entry, or has refused the leader's entries (paper §5.3).
     private func hasMismatch(_ node: NodeState, with leader: NodeState) -> Bool {
-        node.log.firstConflict(with: leader.log) != nil || recent.refusedAppends[node.id] == leader.term
+        // A replaced leader hasn't compared any entry yet.
+        let hasConflict = node.role != .leader && node.log.firstConflict(with: leader.log) != nil
+        return hasConflict || recent.refusedAppends[node.id] == leader.term
     }
 
     private func heldBack(by leader: NodeState) -> Claim? {

@@ -22,6 +22,8 @@ extension News {
         case .askedForPreVotes(let node): return wordings + ["\(node) asked: can I win?"]
         case .checkedLeadership(let node, _): return wordings + ["\(node) asked: do I still lead?"]
         case .skipped(let node, _): return wordings + ["\(node) skipped a rule."]
+        case .fault(.healedSome(_, let rest?)):
+            return wordings + ["\(rest.were) left cut.", "\(rest.brief.were) left cut."]
         case .command: return wordings + ["A command was given."]
         default: break
         }

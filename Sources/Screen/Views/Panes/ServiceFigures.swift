@@ -25,8 +25,11 @@ struct ServiceFigures: View {
         let second = moment.run.chronicle.service.lastSecond(before: now)
         let wait = second.wait.map { $0 < 1 ? "<1" : Int($0.rounded()).grouped }
         let waitFigure = Figure(number: wait ?? "–", words: ["ms wait", "ms"])
-        let rate = Figure(
-            number: second.answered.grouped, words: [second.answered == 1 ? "answer/s" : "answers/s", "/s"])
+        let noun = second.answered == 1 ? "answer" : "answers"
+        // After the traffic, slow motion stretches its last second, and a rate would seem to go on.
+        let hasEnded = second.answered > 0 && !moment.run.shownRecent.demand.hasTraffic(at: now)
+        let words = (hasEnded ? ["\(noun) in the last 1 s"] : []) + ["\(noun)/s", "/s"]
+        let rate = Figure(number: second.answered.grouped, words: words)
         var rows = Array(zip(place.answers, [rate, writes, losses] + outages))
         let freeRow = place.answers.dropFirst(rows.count).last
         if let row = place.wait.first ?? freeRow { rows.append((row, waitFigure)) }
