@@ -105,14 +105,14 @@ extension ClusterState {
         return members.isMajority(NodeSet(reached.map { $0.id }))
     }
 
-    /// Whether a leader reaches a majority over links that hold no messages, and lose less than half.
+    /// Whether a leader reaches a majority over links that hold no messages, and have no heavy loss.
     func hasFreeWayToMajority(_ leader: NodeState) -> Bool {
         let members = leader.members ?? members
         let working = workingNodes(among: members)
         let reached = nodes.filter { node in
             let ways = [link(from: leader.id, to: node.id), link(from: node.id, to: leader.id)]
             return working.contains(node.id) && isConnected(node, to: leader)
-                && ways.allSatisfy { !$0.isHeld && $0.loss < 0.5 }
+                && ways.allSatisfy { !$0.isHeld && $0.loss < LinkState.heavyLoss }
         }
         return members.isMajority(NodeSet(reached.map { $0.id }))
     }
@@ -151,6 +151,9 @@ extension ClusterState {
 }
 
 extension LinkState {
+    /// The share of lost messages from which a leader can't be said to be able to commit.
+    fileprivate static let heavyLoss = 0.5
+
     /// True if no new message can cross the link.
     var isBroken: Bool { isCut || loss >= 1 }
 }

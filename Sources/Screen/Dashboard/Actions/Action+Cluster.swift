@@ -166,7 +166,7 @@ extension Action {
         .giving { $0.call($0.offeredRead, at: $0.selected) }
         .label(.bar) { $0.isAdvised(.get) ? $0.offeredReadText : nil }
         .label(.help) {
-            $0.activity.isTask ? $0.offeredReadText.asTitle : "Read the own copy of \($0.run.name(of: $0.selected))"
+            $0.activity.isTask ? $0.offeredReadText.asTitle : "Read the own copy of \($0.selected)"
         }
         .label(.task) { $0.offeredReadText }
         .label(.nodeBar) { $0.isNodeAwake ? "read its copy" : nil }
@@ -224,7 +224,8 @@ extension Moment {
     /// A lesson revives the nodes that it has killed, and in a task, the label of `x` covers the selected node.
     fileprivate func offersRevival(of node: NodeID) -> Bool {
         if activity.isTask { return isLive && node != selected }
-        return hasKeySlots || !isPast && presentation?.isTouched == true
+        guard let presentation else { return hasKeySlots }
+        return presentation.isTouched && !isPast
     }
 
     /// `kill n2` or `revive n2`.

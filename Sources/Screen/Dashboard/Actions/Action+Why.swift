@@ -81,12 +81,8 @@ extension Action {
         let isOn = state.settings?.mode == .paper
         if isOn {
             model.say("paper mode is off: PreVote and CheckQuorum are back")
-        } else if model.moment.hasKeySlots, !model.setup.display.hasButtons, model.overlays.top == nil,
-            model.moment.canSplitLeaders
-        {
-            model.advise(
-                "paper mode is on: \(model.moment.recipe(for: .secondLeader)) cuts the leader off, and gives two leaders"
-            )
+        } else if model.overlays.top == nil, let hint = model.moment.hintOnSecondLeader {
+            model.advise(hint)
         } else {
             model.say("paper mode is on: a cut-off leader stays leader")
         }

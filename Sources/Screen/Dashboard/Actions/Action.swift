@@ -103,8 +103,7 @@ struct Action: Sendable {
         // The clock's buttons have fixed places, and a task hides its own.
         if let command, surface != .clock, !moment.allows(command(moment)) { return nil }
         let names = moment.run.spokenNames
-        // These labels have a key of the user, and the node's name already.
-        if !names.isEmpty, id != "read-here" { button.effect = names.put(into: button.effect) }
+        if !names.isEmpty { button.effect = names.put(into: button.effect, keeping: [moment.offeredReadText]) }
         guard button.command == nil else { return button }
         if button.name.isEmpty { button.name = name }
         // The button of the view on the screen would close that view.

@@ -162,7 +162,8 @@ extension Model {
     private mutating func resumesSearch(with key: Key, after gap: Int64) -> Bool {
         guard let (list, first) = keyboard.closed, case .character(let second) = key else { return false }
         let isQuick = (Keyboard.programGap...Keyboard.pause).contains(gap) && second.isLowercase
-        guard first == "q" ? second == "u" && gap <= Keyboard.longPause : isQuick else { return false }
+        let beginsWord = first == "q" ? second == "u" : isQuick
+        guard beginsWord, gap <= Keyboard.longPause else { return false }
         let line = LineEditor(String([first, second]))
         keyboard = Keyboard(lastPress: keyboard.lastPress)
         if list == .help { overlays.push(HelpOverlay(line)) } else { overlays.push(LessonList(searching: line)) }

@@ -55,10 +55,8 @@ extension Model {
             return reject("'\(letter)' is no key: switch your keyboard's layout or input method to English")
         }
         if letter.isLowercase { return beginCommand(with: key) }
-        reject(
-            with:
-                "unknown key '\(String(letter))'\(letter.isUppercase ? " (is Caps Lock on?)" : ""): \(moment.recipe(for: .help)) lists the keys"
-        )
+        let question = letter.isUppercase ? " (is Caps Lock on?)" : ""
+        reject(with: "unknown key '\(String(letter))'\(question): \(moment.recipe(for: .help)) lists the keys")
     }
 
     private mutating func beginCommand(with key: Key) {

@@ -17,8 +17,8 @@ struct RecentLetters: Sendable {
         let setup: Setup
         let plan: LecturePlan
         let viewport: Viewport
-        let past: Past?
-        let activity: Activity
+        @Indirect var past: Past?
+        @Indirect var activity: Activity
     }
 
     private struct Letter: Sendable {

@@ -83,10 +83,8 @@ extension Model {
         case .hands(let hands): count(hands: hands)
         case .presenter(let code):
             guard classroom.audience != nil else {
-                reject(
-                    with:
-                        "the audience's page is closed: press \(moment.recipe(for: .audience)), and open it on your phone"
-                )
+                let keys = moment.recipe(for: .audience)
+                reject(with: "the audience's page is closed: press \(keys), and open it on your phone")
                 break
             }
             effects.append(.screen(.audience(.presenter(code))))

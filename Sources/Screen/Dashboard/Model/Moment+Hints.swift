@@ -8,7 +8,7 @@ import RaftEvents
 
 extension Moment {
     /// True if a partition would cut off a leader, and leave the other side a majority.
-    var canSplitLeaders: Bool {
+    private var canSplitLeaders: Bool {
         let others = NodeSet(clusterState.nodes.map { $0.id }).subtracting(offeredSide)
         guard let leader = clusterState.ableLeader, offeredSide.contains(leader.id) else { return false }
         return clusterState.members.isMajority(others.intersection(clusterState.workingNodes))
@@ -22,6 +22,12 @@ extension Moment {
         return "\(opening). For two leaders, press \(recipe(for: .twoLeaders))"
     }
 
+    /// The hint for the start of paper mode; `nil` if a partition wouldn't give two leaders now.
+    var hintOnSecondLeader: Advice? {
+        guard hasKeySlots, !display.hasButtons, canSplitLeaders else { return nil }
+        return "paper mode is on: \(recipe(for: .secondLeader)) cuts the leader off, and gives two leaders"
+    }
+
     /// The faults that remain when all cuts are healed, and how to end them.
     var hintAfterHealing: Advice? {
         let links = clusterState.links.values
@@ -32,7 +38,7 @@ extension Moment {
         ]
         let left = faults.filter { $0.isPresent }
         guard let first = left.first else {
-            guard let node = nodeToRevive, !hasCutLink, !display.hasButtons, !activity.isTask else { return nil }
+            guard let node = nodeToRevive, !hasCutLink, hasKeySlots, !display.hasButtons else { return nil }
             return "no link is cut, but \(run.name(of: node)) is down: \(recipe(for: .revival)) revives it"
         }
         let subject = troubledNode.map { "\(run.name(of: $0)) is" } ?? "links are"

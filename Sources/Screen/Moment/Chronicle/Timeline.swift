@@ -137,8 +137,8 @@ package struct Past: Sendable {
     package internal(set) var now: Instant
     package var clusterState: ClusterState
     var calls: CallHistory
-    var recent: RecentEvents
-    var narrator: Narrator
+    @Indirect var recent: RecentEvents
+    @Indirect var narrator: Narrator
     /// The chapter of that event. A branch needs it, and the timeline may drop it while the user looks at this moment.
     let chapter: Timeline.Chapter
     /// The reason why the nodes can't continue from this moment; `nil` if they can.
