@@ -62,7 +62,8 @@ struct SlowNodeTests {
         session.command("transfer 1", fault, "speed 1/10")
         var texts: Set<String> = []
         session.onLook = { texts.formUnion($0.model.moment.picture.headline.claims.map(\.text)) }
-        session.type("==", every: 0.7)
+        session.type("==", every: 0.1)
+        session.wait(1)
         if let repair { session.command(repair) }
         session.wait(6)
         return texts.filter { $0.contains("behind") || $0.contains("repairs") }
@@ -71,16 +72,15 @@ struct SlowNodeTests {
     @Test("no comparison of logs is reported while the request is still on a slow link")
     func earlyComparison() {
         let session = SimulatedSession()
-        session.command("transfer 1", "latency 1 5s")
-        session.type("=", every: 0.5)
-        session.command("timeout 2", "set y 1")
+        session.command("transfer 1", "freeze", "latency 1 5s", "set x 1 via 1", "thaw")
+        session.wait(1)
         let history = session.model.moment.history.lines.map(\.news.text)
         #expect(session.leader > 1 && !history.contains { $0.contains("matched") }, "\(history)")
     }
 
     @Test("a slow follower is behind, and only one that has refused entries is repaired")
     func repair() {
-        #expect(headlines(after: "latency 3 100ms", endedBy: nil) == ["n3 is behind."])
+        #expect(headlines(after: "latency 3 140ms", endedBy: nil) == ["n3 is behind."])
         #expect(headlines(after: "cut 1>3", endedBy: "heal").contains("n1 repairs the log of n3."))
     }
 }
