@@ -39,6 +39,14 @@ struct OutcomeTests {
         #expect(entries.map { $0.words.hasPrefix("✗") } == [false, hasFailed])
     }
 
+    @Test("the entry that has won a lock keeps its words beside the one that has lost")
+    func winner() {
+        session.command("set x 1", "set x 2", "kill leader", "set x 3")
+        session.wait(1)
+        session.command("setnx lock alice", "setnx lock bob")
+        #expect(session.screen.contains(/lock←alice.*✗ nx lock←bob/), "\(session.screen)")
+    }
+
     @Test("a former leader's request for a pre-vote makes no node its follower", arguments: UInt64(1)...4)
     func follows(seed: UInt64) {
         let session = SimulatedSession(seed: seed)

@@ -81,8 +81,10 @@ struct LogLayout {
         if level >= firstBands, lowestLevel(leaving: min(remarks, LogLayout.shortRemarkWidth)) < firstBands {
             level = firstBands - 1
         }
+        // A `setnx` that has lost would mislead without the words of the one that has won.
+        let lastKept: Picture.Folding = logs.endsWithConditionalWrite ? .recentWords : .recentEntries
         let concessions: [(before: Picture.Folding, remarks: Int)] = [
-            (.settledTerms, LogLayout.shortRemarkWidth), (.recentEntries, logs.isBoard ? 1 : 4), (.anchorWords, 0),
+            (.settledTerms, LogLayout.shortRemarkWidth), (lastKept, logs.isBoard ? 1 : 4), (.anchorWords, 0),
         ]
         for (stage, shorter) in concessions where level >= stage.level {
             level = max(stage.level - 1, lowestLevel(leaving: min(remarks, shorter)))
@@ -191,6 +193,10 @@ extension Picture.Logs {
         }
     }
 
+    fileprivate var endsWithConditionalWrite: Bool {
+        rows.contains { row in row.cells.last { $0.entry?.kind == .command }?.entry?.condition != nil }
+    }
+
     /// Returns the width of a column's longest words, apart from no-ops.
     fileprivate func commandWidth(at place: Int) -> Int {
         rows.compactMap { $0.cells[place].entry }.filter { $0.kind != .blank }.map { $0.wordsWidth }.max() ?? 0
@@ -199,5 +205,5 @@ extension Picture.Logs {
 
 extension Picture.Entry {
     /// The width doesn't change when the entry turns out to have failed, so that no box moves.
-    fileprivate var wordsWidth: Int { words.width + (mayFail ? Picture.Entry.failureSign.width : 0) }
+    fileprivate var wordsWidth: Int { words.width + (condition == .mayFail ? Picture.Entry.failureSign.width : 0) }
 }

@@ -95,8 +95,14 @@ extension Picture {
         /// True if the entry is part of a broken property.
         package var isAtFault: Bool = false
 
-        /// True for a `setnx` or a `cas` whose box must have room for a ``failureSign``.
-        package var mayFail: Bool = false
+        /// `nil` for an entry whose effect has no condition.
+        package var condition: Condition?
+
+        package enum Condition: Sendable {
+            /// A `setnx` or a `cas` whose box needs room for a ``failureSign``.
+            case mayFail
+            case hasFailed
+        }
 
         /// The sign before the words of a write that has changed nothing, because its condition didn't hold.
         package static let failureSign: String = "✗ "
@@ -202,7 +208,9 @@ extension ClusterView {
             keys: stores.columns(of: keys), chosen: context.chosenEntry)
     }
 
-    private typealias Contents = [LogPosition: (words: String, kind: Picture.Entry.Kind, mayFail: Bool)]
+    private typealias Contents = [LogPosition: (
+        words: String, kind: Picture.Entry.Kind, condition: Picture.Entry.Condition?
+    )]
 
     /// Returns the content of each entry that any of the nodes has revealed. Entries with the same index and term are
     /// equal (paper §5.3).
@@ -213,8 +221,9 @@ extension ClusterView {
                 guard let entry = node.log.recalledEntry(at: column.index) else { continue }
                 let position = LogPosition(term: entry.term, index: column.index)
                 guard contents[position] == nil else { continue }
-                let mayFail = entry.isConditional && !recent.failedWrites.contains(position)
-                contents[position] = (words(of: entry, at: position), entry.kind, mayFail)
+                var condition: Picture.Entry.Condition? = entry.isConditional ? .mayFail : nil
+                if recent.failedWrites.contains(position) { condition = .hasFailed }
+                contents[position] = (words(of: entry, at: position), entry.kind, condition)
             }
         }
         return contents
@@ -248,14 +257,14 @@ extension ClusterView {
         var content = contents[LogPosition(term: term, index: index)]
         // With a broken property, or after a salvage, two entries at the same position may differ.
         if !context.findings.isEmpty || recent.hasSalvage {
-            content = node.log.recalledEntry(at: index).map { (state.name(of: $0) ?? "", $0.kind, false) }
+            content = node.log.recalledEntry(at: index).map { (state.name(of: $0) ?? "", $0.kind, nil) }
         }
         return .entry(
             Picture.Entry(
                 firstTerm: term, term: term, words: content?.words ?? "?", kind: content?.kind ?? .blank,
                 isCommitted: node.isRunning && index <= node.commit,
                 isAtFault: context.findings.contains { $0.entry == index && $0.nodes.contains(node.id) },
-                mayFail: content?.mayFail ?? false))
+                condition: content?.condition))
     }
 
     private func remark(on node: NodeState, _ repair: Picture.Repair?) -> Picture.Remark? {
