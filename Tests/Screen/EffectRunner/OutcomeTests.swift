@@ -1,6 +1,5 @@
 import Canvas
 import EffectRunner
-import FoundationEssentials
 import Moment
 import Picture
 import RaftCore
@@ -22,7 +21,7 @@ struct OutcomeTests {
         session.wait { session.present.acknowledgedWrites > earlierWrites }
         session.type(" X", every: 0.5)
         #expect(session.present.leader == nil)
-        #expect(session.screen.components(separatedBy: "│stale").count - 1 == 4, "\(session.screen)")
+        #expect(session.screen.ranges(of: "│stale").count == 4, "\(session.screen)")
         session.type(" ", every: 3)
         #expect(!session.screen.contains("stale"), "\(session.screen)")
     }

@@ -1,5 +1,4 @@
 import EffectRunner
-import FoundationEssentials
 import Moment
 import Picture
 import RaftCore
@@ -28,7 +27,7 @@ struct SlowNodeTests {
         #expect(
             session.model.moment.picture.cards.compactMap { card in card.linkMark.map { "\(card.id) \($0)" } } == marked
         )
-        #expect(session.screen.components(separatedBy: "│slow ").count - 1 == marked.count, "\(session.screen)")
+        #expect(session.screen.ranges(of: "│slow ").count == marked.count, "\(session.screen)")
     }
 
     @Test("under traffic, a slow node's lane says so")
