@@ -47,6 +47,7 @@ struct SlowNodeTests {
                 "n1 leads term 2, and can commit. n2 and n3 are slow: a message takes up to 200 ms."
             ),
             (["latency 3 60ms", "latency 4-5 90ms"], "up to 60 ms. The link between n4 and n5 is slow."),
+            (["freeze", "latency 2 200ms", "latency 3 200ms", "kill 4"], "A round trip is longer"),
             (["freeze", "latency 1 200ms"], "n1 leads term 2. n1 is slow: a message takes up to 200 ms. A round trip"),
         ])
     func headline(lines: [String], words: String) {
@@ -75,6 +76,18 @@ struct SlowNodeTests {
         session.wait(1)
         let history = session.model.moment.history.lines.map(\.news.text)
         #expect(session.leader > 1 && !history.contains { $0.contains("matched") }, "\(history)")
+    }
+
+    @Test("a victory with a slow vote never names fewer voters than a majority needs")
+    func slowVote() {
+        let session = SimulatedSession()
+        session.command("transfer 1", "latency 2 200ms", "latency 4 200ms", "kill 1")
+        var victories: Set<String> = []
+        session.onLook = {
+            victories.formUnion($0.model.moment.history.lines.map(\.news.text).filter { $0.contains("won term") })
+        }
+        session.wait(10)
+        #expect(victories.count > 2 && !victories.contains { $0.contains(/from n\d\.$/) }, "\(victories)")
     }
 
     @Test("a slow follower is behind, and only one that has refused entries is repaired")

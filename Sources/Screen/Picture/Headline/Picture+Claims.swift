@@ -203,8 +203,10 @@ extension ClusterView {
         // A slow minority doesn't matter, unless the leader is in it.
         let hubs = state.ableLeader.map { [$0.id] } ?? state.nodes.map { $0.id }
         let members = state.members
+        // Without a majority, the latency is not the obstacle.
+        let voters = state.hasMajority ? state.workingNodes : members.electorate
         let isFastEnough = hubs.contains { hub in
-            members.isMajority(NodeSet(members.electorate.filter { isFast(hub, $0) }))
+            members.isMajority(NodeSet(voters.filter { isFast(hub, $0) }))
         }
         return isFastEnough || members.electorate.isEmpty ? nil : .tooSlow(isHeartbeat: false)
     }

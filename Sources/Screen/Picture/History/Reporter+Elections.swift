@@ -61,7 +61,10 @@ extension Reporter {
             // The repairs of the leader before it will never end.
             refusals = [:]
             laggards = NodeSet()
-            let victory = News.won(node.id, term, voters: voters.removeValue(forKey: node.id) ?? NodeSet())
+            // Too few names would read as a victory without a majority.
+            let seen = voters.removeValue(forKey: node.id) ?? NodeSet()
+            let isComplete = (node.members ?? state.members).isMajority(seen.with(node.id))
+            let victory = News.won(node.id, term, voters: isComplete ? seen : NodeSet())
             return campaigns.decide(term, winner: node.id) + [victory]
         case .follower:
             guard node.role == .leader else { return campaigns.end(of: node.id, before: term) }
