@@ -26,7 +26,7 @@ package struct CallReport: Hashable, Sendable {
             }
         } else if answer.result.isAnswer {
             // A write that was sent again may be in the log twice. The first entry has changed the store (paper §8).
-            let entry = record?.entries.first { node?.log.term(at: $0.index) == $0.term }
+            let entry = record?.firstEntry(on: node)
             if let entry { parts.append(entry.words) }
             if let entry, let node { remark = node.remarkOnRepeat(of: entry) }
         } else if answer.result == .unknown, let record, recent.calls.hasAnsweredRetry(record) {
@@ -112,16 +112,20 @@ extension NodeState {
     }
 }
 
+extension Bytes {
+    /// True for a value that `incr` accepts.
+    var isInteger: Bool { Int64(String(decoding: self, as: UTF8.self)) != nil }
+}
+
 extension LogPosition {
     fileprivate var words: String { "entry \(index), term \(term)" }
 }
 
 extension ClientResult {
     private static func reason(for value: Bytes, rejecting request: Request?) -> String {
-        let isInteger = Int64(String(decoding: value, as: UTF8.self)) != nil
-        return switch request {
+        switch request {
         case .write(.setIfAbsent)?: "held by \(Word.quoted(value))"
-        case .write(.increment)? where !isInteger: "the value \(Word.quoted(value)) isn't an integer"
+        case .write(.increment)? where !value.isInteger: "the value \(Word.quoted(value)) isn't an integer"
         default: "the value is \(Word.quoted(value))"
         }
     }

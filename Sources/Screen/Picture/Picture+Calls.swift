@@ -97,7 +97,7 @@ extension ClientResult {
     /// The result in plain words. For a `setnx` that has lost, they name the holder.
     func words(answering request: Request?) -> String {
         if case .write(.increment)? = request, case .mismatch(let value?) = self,
-            Int64(String(decoding: value, as: UTF8.self)) == nil
+            !value.isInteger
         {
             return "not an integer"
         }

@@ -26,6 +26,11 @@ struct RecentCalls: Sendable {
         var overlapped: Request?
 
         var entry: LogPosition? { entries.last }
+
+        /// Returns the first of the write's entries that a node has in its log.
+        func firstEntry(on node: NodeState?) -> LogPosition? {
+            entries.first { node?.log.term(at: $0.index) == $0.term }
+        }
     }
 
     /// The calls, the oldest first.

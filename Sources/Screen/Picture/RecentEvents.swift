@@ -71,8 +71,8 @@ package struct RecentEvents: Sendable {
     /// from that time (paper §8).
     func isEarlierAnswer(_ answer: ClientReturn, in state: ClusterState) -> Bool {
         guard answer.result.isAnswer, let record = calls[answer.call], record.call.isRetry else { return false }
-        let log = (answer.node ?? record.node).flatMap { state[$0]?.log }
-        return record.entries.first { log?.term(at: $0.index) == $0.term }.map(retries.contains) ?? false
+        let node = (answer.node ?? record.node).flatMap { state[$0] }
+        return record.firstEntry(on: node).map(retries.contains) ?? false
     }
 
     /// Returns why an entry leaves the store as it is; `nil` for an entry with its usual effect.

@@ -44,8 +44,9 @@ extension Model {
     private mutating func offerPaperMode() {
         guard let node = run.deposedLeader, present.ableLeader != nil else { return }
         run.deposedLeader = nil
-        let isBusy = overlays.top != nil || run.past != nil || run.hasTraffic || classroom.stage.hasChaos
-        if !isBusy, let hint = moment.hintOnPaperMode(for: node) { advise(hint) }
+        let looksElsewhere = overlays.top != nil || run.past != nil
+        let hasOtherActivity = run.hasTraffic || classroom.stage.hasChaos
+        if !looksElsewhere, !hasOtherActivity, let hint = moment.hintOnPaperMode(for: node) { advise(hint) }
     }
 
     /// Reports new violations. Freezes the cluster if possible, so that they can be examined.

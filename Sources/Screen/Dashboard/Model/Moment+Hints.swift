@@ -32,7 +32,7 @@ extension Moment {
     var hintAfterHealing: Advice? {
         let links = clusterState.links.values
         let faults: [(word: String, goal: Recipe.Goal, isPresent: Bool)] = [
-            ("slow", .usualLatency, links.contains { $0.latencyMax > latencyToRestore.upperBound }),
+            ("slow", .usualLatency, links.contains(where: isDelayed)),
             ("lossy", .noLoss, links.contains { $0.loss > 0 }),
             ("held", .releasedMessages, links.contains { $0.isHeld }),
         ]
@@ -47,6 +47,8 @@ extension Moment {
         return left.dropFirst().reduce(opening) { "\($0), then \(recipe(for: $1.goal))" }
     }
 
+    private func isDelayed(_ link: LinkState) -> Bool { link.latencyMax > latencyToRestore.upperBound }
+
     /// The node whose links have all the delays and losses; `nil` if there is no such node, or if messages are held.
     private var troubledNode: NodeID? {
         let quality = run.shownRecent.linkQuality
@@ -54,7 +56,8 @@ extension Moment {
         guard let node = nodes.first, nodes.count == 1 else { return nil }
         let hasOtherFault = clusterState.links.values.contains { link in
             let isOther = link.from != node && link.to != node
-            return link.isHeld || isOther && (link.loss > 0 || link.latencyMax > latencyToRestore.upperBound)
+            let isSlowOrLossy = isDelayed(link) || link.loss > 0
+            return link.isHeld || isOther && isSlowOrLossy
         }
         return hasOtherFault ? nil : node
     }
