@@ -27,6 +27,10 @@ final class SimulatedSession: EffectRunner {
     private(set) var progress: Set<String> = []
     var keptScripts: [String: String] = [:]
     var scripts: [String: Script] = [:]
+    /// All clusters so far, also closed ones and branches.
+    private(set) var clusters: [SteppedCluster] = []
+    /// True if no further cluster can be opened.
+    var refusesClusters: Bool = false
     /// Runs after each change of the cluster or the screen.
     var onLook: (SimulatedSession) -> Void = { _ in }
     private let seed: UInt64
@@ -43,7 +47,7 @@ final class SimulatedSession: EffectRunner {
     /// - Parameter standsInForReal: False for a session as with `--simulated`.
     init(
         seed: UInt64 = 1, nodes: Int = 5, age: Int = 0, size: Size = Size(rows: 24, columns: 80), isPaced: Bool = false,
-        standsInForReal: Bool = true, pastBytes: Int = PastLimit.nodeBytes
+        standsInForReal: Bool = true, hasFixedPlace: Bool = false, pastBytes: Int = PastLimit.nodeBytes
     ) {
         _ = setlocale(LC_CTYPE, "C.UTF-8")
         self.seed = seed
@@ -51,11 +55,14 @@ final class SimulatedSession: EffectRunner {
         let timing: ClusterTiming = isPaced ? .textbook : .standard
         let settings = timing.applied(to: Settings())
         let options = SimulatedCluster.Options(nodes: nodes, seed: seed, latency: timing.latency, settings: settings)
-        stage = Stage(SteppedCluster(options, standsInForReal: standsInForReal, pastBytes: pastBytes))
+        let first = SteppedCluster(options, standsInForReal: standsInForReal, pastBytes: pastBytes)
+        first.hasFixedPlace = hasFixedPlace
+        stage = Stage(first)
         model = Model(Setup(size: size, speed: 1))
         model.setup.limits = stage.cluster?.limits ?? [:]
         model.setup.hasAutomaticPace = isPaced
         model.setup.slowsTo = isPaced ? 0.1 : nil
+        try? admit(first)
         let term = Term(UInt64(age))
         let log = Array(repeating: Entry(term: term, payload: .noop), count: age)
         for node in 1...nodes where age > 0 {
@@ -183,8 +190,17 @@ final class SimulatedSession: EffectRunner {
         return script
     }
 
-    func openCluster(nodes: Int?, for purpose: ClusterPurpose) -> any RunningCluster {
+    func openCluster(nodes: Int?, for purpose: ClusterPurpose) throws(CommandError) -> any RunningCluster {
         let options = SimulatedCluster.Options(nodes: nodes ?? 5, seed: seed, latency: ClusterTiming.standard.latency)
-        return SteppedCluster(options)
+        let cluster = SteppedCluster(options)
+        if case .reset = purpose { cluster.hasFixedPlace = stage.cluster?.hasFixedPlace == true }
+        try admit(cluster)
+        return cluster
+    }
+
+    private func admit(_ cluster: SteppedCluster) throws(CommandError) {
+        guard !refusesClusters else { throw CommandError("no port is free") }
+        clusters.append(cluster)
+        cluster.onBranch = { [unowned self] branch throws(CommandError) in try admit(branch) }
     }
 }

@@ -10,6 +10,11 @@ import RaftEvents
 final class SteppedCluster: RunningCluster {
     let cluster: SimulatedCluster
     private(set) var isClosed: Bool = false
+    var hasFixedPlace: Bool = false
+    /// True while the disks have made way for those of a successor.
+    private(set) var isVacated: Bool = false
+    /// Gets each branch of this cluster, and may refuse it.
+    var onBranch: (SteppedCluster) throws(CommandError) -> Void = { _ in }
     /// True if the nodes stand in for real ones, so that a branch is a what-if.
     private let standsInForReal: Bool
 
@@ -50,6 +55,8 @@ final class SteppedCluster: RunningCluster {
     func takeEvents() -> [Event] { cluster.takeEvents() }
     func releaseWatched() {}
     func close() { isClosed = true }
+    func vacate() { isVacated = true }
+    func reoccupy() { isVacated = false }
 
     func waitForEvents(until moment: Instant?, orReadable descriptor: Int32) {
         cluster.waitForEvents(until: moment)
@@ -63,6 +70,8 @@ final class SteppedCluster: RunningCluster {
 
     func branch(at point: BranchPoint, given clusterState: ClusterState) throws(CommandError) -> any RunningCluster {
         guard let past = cluster.recorder?.past else { throw .foreignPast }
-        return SteppedCluster(try past.branch(at: point, given: clusterState), standsInForReal: false)
+        let branch = SteppedCluster(try past.branch(at: point, given: clusterState), standsInForReal: false)
+        try onBranch(branch)
+        return branch
     }
 }
