@@ -46,10 +46,8 @@ final class PageSession: EffectRunner {
         stage = Stage(cluster)
         // A link with a seed promises the same run in every version.
         if link.seed != nil { stage.boardSetup = [] }
-        model = Model(Setup(size: size, speed: 1))
-        model.setup.limits = cluster.limits
-        model.setup.slowsTo = Performance.defaultPace
-        model.setup.hasAutomaticPace = true
+        let setup = Setup(size: size, speed: ClockSpeed(rate: Performance.defaultPace, isAutomatic: true))
+        model = Model(setup, ClusterTraits(of: cluster), electsInRealTime: true)
         model.setup.display.mouse = .on
         model.setup.display.hasButtons = true
         update(.planned(LecturePlan(among: Lesson.forStudents, progress: progress)))
@@ -146,7 +144,7 @@ final class PageSession: EffectRunner {
     // MARK: - EffectRunner
 
     var auditedState: AuditedState { model.auditedState }
-    var pace: Double? { model.setup.speed }
+    var pace: Double? { model.speed.rate }
     var hasSlowMotion: Bool { true }
     var dashboard: Model? { model }
 

@@ -13,7 +13,7 @@ extension EffectRunner {
         let state = dashboard.run.clusterState
         let nodes = try source.branch(at: branch.point, given: state)
         if branch.restores { nodes.restore(given: state) }
-        if state.rate != dashboard.setup.speed { _ = try? nodes.perform(.speed(dashboard.setup.speed), given: state) }
+        if state.rate != dashboard.speed.rate { _ = try? nodes.perform(.speed(dashboard.speed.rate), given: state) }
         if branch.freezes { _ = try? nodes.perform(.freeze, given: state) }
         var calls: [DashboardMessage] = []
         for command in branch.commands where !branch.restores || !command.isDoneByRestoring {

@@ -154,6 +154,7 @@ extension EffectRunner {
         stage.chaos = frozen.chaos
         update(.broughtBack(frozen.view, from: slot))
         adoptCluster(after: former)
+        if let pace, stage.cluster != nil { try? perform(.speed(pace)) }
         guard slot == .real else { return try thaw(to: frozen.faults) }
         if !frozen.faults.isFrozen { attempt([.thaw]) }
     }

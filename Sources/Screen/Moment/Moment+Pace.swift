@@ -15,18 +15,18 @@ extension Moment {
     package var isStaged: Bool { presentation.map { !$0.isSilent && !$0.isDisturbed } ?? false }
 
     package var paceControl: Pace.Control {
-        guard paceRefusal == nil, setup.slowsTo == nil else { return .none }
+        guard paceRefusal == nil, !run.awaitsFirstLeader else { return .none }
         if let presentation, presentation.ending == nil, !presentation.allowsSlowMotion { return .none }
-        guard isInLesson || setup.hasAutomaticPace && setup.speed < 1 else { return .none }
+        guard isInLesson || speed.hasSlowMotion else { return .none }
         let isHistoryRead =
             display.hasSentence && presentation?.isSilent != false && !isPast && lens == nil && !needsCells
-        return isHistoryRead && setup.speed <= Performance.defaultPace ? .waits : .slows
+        return isHistoryRead && speed.rate <= Performance.defaultPace ? .waits : .slows
     }
 
     /// Why this cluster has no automatic pace; `nil` if it can have one.
     package var paceRefusal: String? {
         run.present.isForeign
-            ? "only raft-tui's own nodes have an automatic pace: give a rate, such as speed 1/3" : setup.limits[.clock]
+            ? "only raft-tui's own nodes have an automatic pace: give a rate, such as speed 1/3" : run.limits[.clock]
     }
 
     /// Chooses the messages that have words, and the columns that the logs keep.
@@ -45,7 +45,7 @@ extension Moment {
     /// Seconds of the cluster's time in a second of real time, with slow motion.
     package var actualRate: Double { baseRate / Double(run.pace.slowdown) }
 
-    private var baseRate: Double { activity.isBetweenMoves ? 0 : activity.isTask ? setup.speed : clusterState.rate }
+    private var baseRate: Double { activity.isBetweenMoves ? 0 : activity.isTask ? speed.rate : clusterState.rate }
 
     /// Returns the running clock for the first line: `slow motion`, `LIVE 1×`. The automatic pace doesn't change it.
     package func rateText(isShort: Bool) -> String {
@@ -53,7 +53,7 @@ extension Moment {
             let source = activity.isTrace ? "REPLAY" : run.isWhatIf ? "SPEED" : "LIVE"
             return "\(source) \(RateText.text(of: baseRate))×"
         }
-        let isUsual = isInLesson || setup.speed == Performance.defaultPace
+        let isUsual = isInLesson || speed.rate == Performance.defaultPace
         let usual = isShort ? "slow" : "slow motion"
         let pace = isUsual || isShort ? usual : "at most \(RateText.text(of: baseRate))×"
         return activity.isTrace ? "REPLAY \(pace)" : pace

@@ -80,7 +80,7 @@ package final class Moment: Sendable {
 
     /// Whether a leader without a majority steps down, and `M` can change that.
     package var canKeepTwoLeaders: Bool {
-        !activity.isScript && setup.limits[.options] == nil && allows(.option(.checkQuorum(false)))
+        !activity.isScript && run.limits[.options] == nil && allows(.option(.checkQuorum(false)))
             && run.present.settings?.options.contains("checkquorum") == true
     }
 

@@ -60,19 +60,18 @@ final class ScreenInterface: UserInterface {
         setup.isASCII = options.isASCII || asciiReason != nil
         setup.display = display
         setup.history = history.lines
-        setup.limits = cluster.limits
         setup.isTraced = options.tracePath != nil
         setup.isServed = options.http != nil
         setup.sizeLimit = options.dataDirectory.map(ClusterRequest.sizeLimit)
         setup.frameBytes = { $0.frame(number: $1) }
-        setup.slowsTo = options.slowsTo
-        setup.hasAutomaticPace = options.hasAutomaticPace
-        model = Model(setup, activity: replay == nil ? .freeUse : .trace)
+        model = Model(
+            setup, ClusterTraits(of: cluster), activity: replay == nil ? .freeUse : .trace,
+            electsInRealTime: options.electsInRealTime)
     }
 
     var auditedState: AuditedState { model.auditedState }
     var transcript: Transcript { model.run.chronicle.transcript }
-    var pace: Double? { model.setup.speed }
+    var pace: Double? { model.speed.rate }
     var dashboard: Model? { model }
 
     func finish() -> Bool { false }

@@ -84,11 +84,9 @@ extension Session {
         package var isPlan = false
         /// The names of the lessons that the summary offers.
         package var encores: [String] = []
-        /// The rate of the cluster's clock at the start, and after the first election.
-        package var speed = 1.0
-        package var slowsTo: Double?
-        /// True if the clock slows down further while something happens.
-        package var hasAutomaticPace = false
+        package var speed: ClockSpeed = ClockSpeed(rate: 1)
+        /// True if that speed applies only once the first leader is elected.
+        package var electsInRealTime: Bool = false
         /// The directory in which the nodes' disks outlast the session.
         package var dataDirectory: String?
         /// True if the user has asked for the paper's Raft.

@@ -38,7 +38,7 @@ extension Session.Options {
     /// Takes over the speed and the colours of the last run.
     package mutating func adopt(_ run: LastRun) {
         display.chosenTheme = display.chosenTheme ?? run.theme.flatMap(Theme.init)
-        if slowsTo != nil { (slowsTo, hasAutomaticPace) = (run.speed, run.hasAutomaticPace) }
+        if electsInRealTime { speed = ClockSpeed(rate: run.speed, isAutomatic: run.hasAutomaticPace) }
     }
 
     /// Prepares the session's first cluster. For a resumed lesson it never starts, and leaves the data directory alone.
@@ -96,8 +96,8 @@ extension Session {
         let setup = model.setup
         var run = LastRun(
             arguments: launch.arguments, workingDirectory: FileManager.default.currentDirectoryPath,
-            step: step(at: model.moment), speed: setup.usualSpeed,
-            hasAutomaticPace: setup.hasAutomaticPace, theme: setup.display.chosenTheme?.rawValue,
+            step: step(at: model.moment), speed: setup.speed.rate,
+            hasAutomaticPace: setup.speed.isAutomatic, theme: setup.display.chosenTheme?.rawValue,
             allowsTextbookTiming: launch.allowsTextbookTiming ? true : nil)
         do {
             run.cluster = try savedCluster()

@@ -60,7 +60,7 @@ package struct ConsoleView: View {
         }
         var keys = ["Esc: leave"]
         if upper.count < rows.count { keys.append("Ctrl-V: later") }
-        if moment.setup.limits[.clock] == nil, !moment.activity.isTask {
+        if moment.run.limits[.clock] == nil, !moment.activity.isTask {
             keys.append(moment.isFrozen ? "Ctrl-S: run" : "Ctrl-S: freeze")
         }
         keys.append(moment.isPast ? "Shift-Right: forward" : "Shift-Left: back")

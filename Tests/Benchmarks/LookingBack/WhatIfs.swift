@@ -15,7 +15,7 @@ func whatIfTimes(afterEvents count: UInt64) throws -> [Duration] {
     options.pastBytes = PastLimit.nodeBytes
     let cluster = try LiveCluster(options)
     defer { cluster.close() }
-    var model = Model(Setup(size: Size(rows: 40, columns: 120), speed: 1))
+    var model = Model(Setup(size: Size(rows: 40, columns: 120), speed: ClockSpeed(rate: 1)), ClusterTraits())
     func follow(until isDone: (ClusterState) -> Bool) {
         cluster.run { events in
             _ = model.update(.events(events, now: cluster.now))

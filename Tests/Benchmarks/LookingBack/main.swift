@@ -32,7 +32,7 @@ func events(_ count: Int) throws -> [Event] {
 func milliseconds(_ duration: Duration) -> Double { (duration / .milliseconds(1) * 100).rounded() / 100 }
 
 let all = try events(110_000)
-var model = Model(Setup(size: Size(rows: 40, columns: 120), speed: 1))
+var model = Model(Setup(size: Size(rows: 40, columns: 120), speed: ClockSpeed(rate: 1)), ClusterTraits())
 let folding = clock.measure {
     for start in stride(from: 0, to: all.count, by: 500) {
         let batch = Array(all[start..<min(all.count, start + 500)])

@@ -64,7 +64,7 @@ struct CopyTests {
 
     @Test("y reports that there is nothing to copy before anything has happened")
     func nothing() {
-        var model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
+        var model = Model(Setup(size: Size(rows: 24, columns: 80), speed: ClockSpeed(rate: 1)), ClusterTraits())
         #expect(model.update(.key(.character("y"))) == [])
         #expect(model.view().text.contains("nothing to copy"))
     }

@@ -22,9 +22,9 @@ struct EtcdStage {
         rows: Int = 24, columns: Int = 80, isASCII: Bool = false, limits: [Capability: String] = [:]
     ) {
         _ = setlocale(LC_CTYPE, "C.UTF-8")
-        model = Model(Setup(size: Size(rows: rows, columns: columns), speed: 1))
+        let traits = ClusterTraits(limits: limits.merging([.goingBack: "real processes can't go back"]) { $1 })
+        model = Model(Setup(size: Size(rows: rows, columns: columns), speed: ClockSpeed(rate: 1)), traits)
         model.setup.isASCII = isASCII
-        model.setup.limits = limits.merging([.goingBack: "real processes can't go back"]) { $1 }
         model.setup.display.showsDetails = true
         var settings = Settings()
         settings.timing.electionTimeout = .milliseconds(5_000) ... .milliseconds(10_000)

@@ -29,9 +29,8 @@ struct Film {
         let timing = ClusterTiming.textbook
         let settings = timing.applied(to: Settings())
         cluster = SimulatedCluster(.init(nodes: nodes, seed: seed, latency: timing.latency, settings: settings))
-        model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
-        model.setup.slowsTo = 0.1
-        model.setup.hasAutomaticPace = true
+        let setup = Setup(size: Size(rows: 24, columns: 80), speed: ClockSpeed(rate: 0.1, isAutomatic: true))
+        model = Model(setup, ClusterTraits(), electsInRealTime: true)
         cluster.start()
         wait { $0.model.present.leader?.commit ?? .zero > .zero }
     }

@@ -162,7 +162,7 @@ struct GoldenTests {
 
     @Test("before the first event there is no leader")
     func nothing() {
-        let model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
+        let model = Model(Setup(size: Size(rows: 24, columns: 80), speed: ClockSpeed(rate: 1)), ClusterTraits())
         #expect(model.view().text.contains("no leader"))
     }
 }

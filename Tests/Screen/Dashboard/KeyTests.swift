@@ -68,8 +68,8 @@ struct KeyTests {
     func slowsDown() {
         for isChosen in [false, true] {
             var stage = Stage(3)
-            var model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
-            model.setup.slowsTo = 0.1
+            let setup = Setup(size: Size(rows: 24, columns: 80), speed: ClockSpeed(rate: 0.1))
+            var model = Model(setup, ClusterTraits(), electsInRealTime: true)
             if isChosen { _ = model.update(.key(.character("["))) }
             stage.act { $0.elect(NodeID(1)) }
             let effects = model.update(.events(stage.bench.events, now: .zero))

@@ -196,7 +196,7 @@ struct MouseTests {
         #expect(stage.screen.contains("no mouse support"))
         var display = DisplaySettings()
         display.mouse = .on
-        var model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
+        var model = Model(Setup(size: Size(rows: 24, columns: 80), speed: ClockSpeed(rate: 1)), ClusterTraits())
         model.setup.display = display
         _ = model.update(.key(.character("m")))
         #expect(model.setup.display.mouse == .off)

@@ -19,7 +19,8 @@ struct PictureViewTests {
 
     @Test("the dashboard opens on the picture, in the theme of the terminal's background")
     func start() {
-        var display = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1)).setup.display
+        var display = Model(Setup(size: Size(rows: 24, columns: 80), speed: ClockSpeed(rate: 1)), ClusterTraits()).setup
+            .display
         #expect(!display.showsDetails && display.theme == .dark)
         display.background = .light
         #expect(display.theme == .light)

@@ -24,7 +24,9 @@ struct PlayedLesson {
             .init(nodes: script.nodes ?? 5, seed: seed, latency: .milliseconds(10) ... .milliseconds(30)))
         player = Player(script, performance: Performance(pace: Performance.defaultPace))
         player.performance?.choices = choices
-        model = Model(Setup(size: Size(rows: rows, columns: columns), speed: Performance.defaultPace))
+        model = Model(
+            Setup(size: Size(rows: rows, columns: columns), speed: ClockSpeed(rate: Performance.defaultPace)),
+            ClusterTraits())
         _ = model.update(.presenting(script, Start(Subject(named: lesson.name), step: 1)))
     }
 

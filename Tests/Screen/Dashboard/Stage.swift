@@ -25,15 +25,14 @@ struct Stage {
 
     init(
         _ nodes: Int, rows: Int = 24, columns: Int = 80, isASCII: Bool = false, settings: Settings = Settings(),
-        slowsTo: Double? = nil, canBranch: Bool = false, limits: [Capability: String] = [:], showsDetails: Bool = true
+        canBranch: Bool = false, limits: [Capability: String] = [:], showsDetails: Bool = true
     ) {
         _ = setlocale(LC_CTYPE, "C.UTF-8")
         bench = NodeBench(nodes, settings: settings)
-        model = Model(Setup(size: Size(rows: rows, columns: columns), speed: 0.1))
+        let traits = ClusterTraits(limits: canBranch ? limits : limits.merging([.goingBack: "it can't go back"]) { $1 })
+        model = Model(Setup(size: Size(rows: rows, columns: columns), speed: ClockSpeed(rate: 0.1)), traits)
         model.setup.isASCII = isASCII
         model.setup.history = ["set old 1", "get old"]
-        model.setup.slowsTo = slowsTo
-        model.setup.limits = canBranch ? limits : limits.merging([.goingBack: "it can't go back"]) { $1 }
         model.setup.frameBytes = { $0.frame(number: $1) }
         model.setup.display.showsDetails = showsDetails
         emitNewEvents()

@@ -38,13 +38,28 @@ struct ClientsPaneTests {
     }
 
     @Test(
-        "load off also ends the key's real time, and a typed speed stays",
-        arguments: [([String](), 0.1), (["speed 2"], 2.0)])
-    func typedEnd(lines: [String], rate: Double) {
+        "the end of the traffic brings back the earlier pace, whatever was chosen meanwhile",
+        arguments: ["", "[", "]", ":speed 2\n", ":speed auto\n"], ["&", ":load off\n"])
+    func earlierPace(change: String, end: String) {
         let session = SimulatedSession(isPaced: true)
-        session.type("&", every: 0.3)
-        for line in lines + ["load off"] { session.type(":\(line)\n") }
-        #expect(session.present.load == nil && session.present.rate == rate)
+        session.type("]&", every: 0.3)
+        session.type(change + end)
+        session.wait(0.1)
+        #expect(
+            session.present.load == nil && session.model.speed.text == "auto 1/3" && session.present.rate == 1.0 / 3)
+    }
+
+    @Test("a what-if from before the traffic has the earlier pace, and the real nodes keep real time")
+    func paceOfWhatIf() {
+        let session = SimulatedSession(isPaced: true)
+        session.command("set x 1")
+        let index = session.model.run.shownIndex
+        session.type("&", every: 1)
+        session.send(.pointed(.event(index)))
+        session.type("x", every: 0.5)
+        #expect(session.model.run.isWhatIf && session.present.load == nil && session.present.rate == 0.1)
+        session.type("qq", every: 0.5)
+        #expect(session.present.load != nil && session.present.rate == 1)
     }
 
     @Test("a typed load keeps the pace, and a lesson or a reset during the key's traffic gets the earlier one")
@@ -58,7 +73,7 @@ struct ClientsPaneTests {
             session.type(":\(line)\n")
             if session.model.overlays.top != nil { session.press(.enter) }
             session.wait(1)
-            #expect(session.present.load == nil && session.model.setup.usualSpeed == 0.1, "\(session.screen)")
+            #expect(session.present.load == nil && session.model.setup.speed.rate == 0.1, "\(session.screen)")
         }
     }
 

@@ -58,10 +58,8 @@ final class SimulatedSession: EffectRunner {
         let first = SteppedCluster(options, standsInForReal: standsInForReal, pastBytes: pastBytes)
         first.hasFixedPlace = hasFixedPlace
         stage = Stage(first)
-        model = Model(Setup(size: size, speed: 1))
-        model.setup.limits = stage.cluster?.limits ?? [:]
-        model.setup.hasAutomaticPace = isPaced
-        model.setup.slowsTo = isPaced ? 0.1 : nil
+        let speed = ClockSpeed(rate: isPaced ? 0.1 : 1, isAutomatic: isPaced)
+        model = Model(Setup(size: size, speed: speed), ClusterTraits(of: first), electsInRealTime: isPaced)
         try? admit(first)
         let term = Term(UInt64(age))
         let log = Array(repeating: Entry(term: term, payload: .noop), count: age)
@@ -75,10 +73,9 @@ final class SimulatedSession: EffectRunner {
     /// Opens a saved script, as `--resume`, a link and a reload do, or else as `play` does.
     init(opening script: Script, seed: UInt64, isRestoring: Bool) {
         self.seed = seed
-        stage = Stage(
-            SteppedCluster(.init(nodes: script.nodes ?? 5, seed: seed, latency: ClusterTiming.standard.latency)))
-        model = Model(Setup(size: Size(rows: 24, columns: 80), speed: 1))
-        model.setup.limits = stage.cluster?.limits ?? [:]
+        let first = SteppedCluster(.init(nodes: script.nodes ?? 5, seed: seed, latency: ClusterTiming.standard.latency))
+        stage = Stage(first)
+        model = Model(Setup(size: Size(rows: 24, columns: 80), speed: ClockSpeed(rate: 1)), ClusterTraits(of: first))
         let start = Start(.restoring(script, then: nil, remark: nil))
         if isRestoring { present(script, start) } else { present(script, named: "saved.raft", from: 1) }
     }
@@ -164,7 +161,7 @@ final class SimulatedSession: EffectRunner {
 
     var auditedState: AuditedState { model.auditedState }
     var dashboard: Model? { model }
-    var pace: Double? { model.setup.speed }
+    var pace: Double? { model.speed.rate }
     var hasSlowMotion: Bool { true }
 
     func show(_ message: DashboardMessage) -> [Effect] { model.update(message) }

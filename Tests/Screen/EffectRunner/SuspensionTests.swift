@@ -77,6 +77,16 @@ struct SuspensionTests {
         #expect(hasData)
     }
 
+    @Test(
+        "a speed that is chosen on one cluster holds on the next, and on the one that returns",
+        arguments: [("lesson election", "qq"), ("reset", "uu"), ("back 1\n:pause 1", "qq")])
+    func speed(line: String, wayBack: String) {
+        session.command("speed 2", line)
+        #expect(session.model.speed.rate == 2)
+        session.type("]" + wayBack, every: 0.5)
+        #expect(hasData && session.present.rate == 4)
+    }
+
     @Test("a new size keeps the options")
     func options() {
         session.type("#3", every: 0.5)

@@ -4,6 +4,7 @@ import ClusterControl
 import EffectRunner
 import EtcdCluster
 import LiveCluster
+import Moment
 import ProgramCluster
 import RaftCore
 import RaftEvents
@@ -82,10 +83,9 @@ struct DashboardOptions: ParsableArguments {
         options.isPaperMode = clusterOptions.paper
         options.boardSetup = boardSetup
         if on == .raft {
-            // Without `--speed`, the clock starts at full speed, and slows down once a leader is elected.
-            options.speed = clusterOptions.speed?.rate ?? 1
-            options.slowsTo = clusterOptions.speed?.rate == nil ? Performance.defaultPace : nil
-            options.hasAutomaticPace = hasAutomaticPace
+            let rate = clusterOptions.speed?.rate
+            options.speed = ClockSpeed(rate: rate ?? Performance.defaultPace, isAutomatic: hasAutomaticPace)
+            options.electsInRealTime = rate == nil
         }
         options.http = http.map { HTTPServers.Options(firstPort: $0, isShared: share) }
         (options.opensAudience, options.wantsPhones) = (audience || phones, phones)

@@ -1,6 +1,7 @@
 import ArgumentParser
 import ClusterControl
 import GoLab
+import Moment
 import RaftAudit
 import RaftEvents
 import Session
@@ -53,8 +54,8 @@ struct ReplayTrace: ParsableCommand {
         }
         var options = screen.session(on: source)
         options.replay = replay
-        (options.speed, options.warning) = (rate, trace.cut)
-        options.hasAutomaticPace = speed?.rate == nil
+        options.speed = ClockSpeed(rate: rate, isAutomatic: speed?.rate == nil)
+        options.warning = trace.cut
         try Session.run(options)
     }
 }

@@ -54,28 +54,14 @@ extension Model {
 
     /// Traffic belongs to the present, so the key begins no what-if.
     fileprivate mutating func toggleTraffic() {
-        guard present.load == nil else {
-            effects.append(.perform(.load(nil)))
-            return restoreSpeedAfterTraffic()
-        }
+        guard present.load == nil else { return effects.append(.perform(.load(nil))) }
         run.returnToPresent()
         order(.load(Model.traffic))
         guard effects.contains(.perform(.load(Model.traffic))) else { return }
         run.viewport.showClients(true)
-        guard setup.limits[.clock] == nil else { return }
-        setup.speedBeforeTraffic = setup.speedWithoutTraffic
-        setSpeed(1)
+        guard run.limits[.clock] == nil else { return }
+        beginRealTimeForTraffic()
         if present.rate == 0, !effects.contains(.perform(.thaw)) { perform(.thaw) }
-    }
-
-    mutating func restoreSpeedAfterTraffic() {
-        if let speed = setup.speedBeforeTraffic.take() { setSpeed(speed) }
-    }
-
-    private mutating func setSpeed(_ rate: Double) {
-        setup.speed = rate
-        setup.slowsTo = nil
-        effects.append(.perform(.speed(rate)))
     }
 
     fileprivate mutating func toggleClients() {

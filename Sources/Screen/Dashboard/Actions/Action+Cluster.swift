@@ -124,11 +124,11 @@ extension Action {
         ) { MessageChoice.open(in: &$0) }
         .label(.bar) {
             let isOffered = $0.isPast ? $0.isOpenPast : $0.isFrozen && !$0.isStaged
-            guard isOffered, $0.setup.limits[.messages] == nil else { return nil }
+            guard isOffered, $0.run.limits[.messages] == nil else { return nil }
             return $0.isLive || $0.sizeClass < .wide ? "message" : "pick a message"
         }
         .label(.help) {
-            $0.setup.limits[.messages] == nil ? "Pick a message to drop" : nil
+            $0.run.limits[.messages] == nil ? "Pick a message to drop" : nil
         },
     ]
 

@@ -105,7 +105,7 @@ extension Action {
             "phones", keys: "N N",
             does: "Let five phones be the nodes. Once they are: free the node's seat for another phone.",
             warning: {
-                $0.setup.hasPhones
+                $0.run.traits.hasPhones
                     ? "press N again to free the seat of \($0.selected) for another phone"
                     : "press N again to replace this cluster: five phones become its nodes"
             }
@@ -113,7 +113,8 @@ extension Action {
             let isOpen = $0.classroom.audience != nil
             if !isOpen { $0.openAudience() }
             if $0.run.activity.isTrace { return }
-            $0.effects.append(.session($0.setup.hasPhones && isOpen ? .freeSeat($0.run.viewport.selected) : .openSeats))
+            $0.effects.append(
+                .session($0.run.traits.hasPhones && isOpen ? .freeSeat($0.run.viewport.selected) : .openSeats))
         },
         Action(
             "vote", keys: "v",

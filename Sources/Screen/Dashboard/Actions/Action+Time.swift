@@ -60,7 +60,7 @@ extension Action {
             if $0.moment.isInClients { return $0.goToIncident(isEarlier: false) }
             if !$0.moment.isPast, $0.moment.isFrozen { return $0.perform(.step(1)) }
             guard $0.moment.isPast else {
-                let canStep = $0.setup.limits[.steps] == nil && !$0.run.activity.isTask
+                let canStep = $0.run.limits[.steps] == nil && !$0.run.activity.isTask
                 guard canStep else { return $0.say(Run.presentNotice) }
                 let way = $0.moment.recipe(for: .frozenClock)
                 return $0.advise("\(Run.presentNotice): \(way) freezes it, and then Right makes steps")

@@ -62,11 +62,11 @@ struct Action: Sendable {
     var isDouble: Bool { name.dropFirst().first == " " }
 
     /// Returns why the cluster lacks what the action needs; `nil` if it has it.
-    func refusal(in setup: Setup) -> String? { help.capability.flatMap { setup.limits[$0] } }
+    func refusal(in run: Run) -> String? { help.capability.flatMap { run.limits[$0] } }
 
     /// Runs the action, or shows its refusal.
     func attempt(in model: inout Model) {
-        if let reason = refusal(in: model.setup) { model.reject(reason) } else { body(&model) }
+        if let reason = refusal(in: model.run) { model.reject(reason) } else { body(&model) }
     }
 
     // MARK: - Labels
@@ -97,7 +97,7 @@ struct Action: Sendable {
 
     /// Returns the button that a surface shows for the action; `nil` if it shows none now.
     func button(on surface: Surface, at moment: Moment) -> Button? {
-        guard var button = labels[surface]?(moment), exists(moment), refusal(in: moment.setup) == nil else {
+        guard var button = labels[surface]?(moment), exists(moment), refusal(in: moment.run) == nil else {
             return nil
         }
         // The clock's buttons have fixed places, and a task hides its own.

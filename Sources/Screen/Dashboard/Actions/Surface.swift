@@ -73,7 +73,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             : [hasRevival ? "revive" : "write", "kill-leader"]
         let hasChaos = moment.classroom.stage.hasChaos
         var load = hasChaos && !moment.run.hasTraffic ? "chaos" : "traffic"
-        if moment.isFrozen, !moment.run.hasTraffic, moment.setup.limits[.messages] == nil { load = "message" }
+        if moment.isFrozen, !moment.run.hasTraffic, moment.run.limits[.messages] == nil { load = "message" }
         let rest = ["freeze", "earlier", "explain", "lessons", load == "chaos" ? "traffic" : "chaos"]
         return ["console"] + nodeKeys + [moment.hasCutLink ? "heal" : "partition", load] + rest
     }

@@ -77,7 +77,7 @@ extension Model {
 
     private mutating func trigger(_ action: Action, by key: Key?, isConfirmed: Bool) {
         if action.reach != .everywhere { dismissNotices() }
-        guard !isConfirmed, action.refusal(in: setup) == nil, let warning = action.warning(moment) else {
+        guard !isConfirmed, action.refusal(in: run) == nil, let warning = action.warning(moment) else {
             isLossAccepted = isConfirmed && action.isDouble
             isSecondPress = isConfirmed
             defer { isSecondPress = false }

@@ -14,7 +14,7 @@ struct RecentLetters: Sendable {
         let leader: NodeID?
         let isUsed: Bool
         let overlays: OverlayStack
-        let setup: Setup
+        let display: DisplaySettings
         let plan: LecturePlan
         let viewport: Viewport
         @Indirect var past: Past?
@@ -36,8 +36,8 @@ struct RecentLetters: Sendable {
     mutating func add(_ letter: Character, in model: Model) {
         let run = model.run
         let before = Snapshot(
-            clusterNumber: model.classroom.clusterNumber, faults: run.present.userFaults,
-            leader: run.present.leader?.id, isUsed: run.isUsed, overlays: model.overlays, setup: model.setup,
+            clusterNumber: model.run.number, faults: run.present.userFaults,
+            leader: run.present.leader?.id, isUsed: run.isUsed, overlays: model.overlays, display: model.setup.display,
             plan: model.classroom.plan, viewport: run.viewport, past: run.past, activity: run.activity)
         let isText = model.isAtPrompt || model.overlays.hasHelp
         letters = letters.suffix(1) + [Letter(letter: letter, before: isText ? nil : before)]
@@ -72,11 +72,11 @@ struct RecentLetters: Sendable {
         guard let before = letters.suffix(count).first?.before else { return nil }
         let done = letters.suffix(count).flatMap { $0.effects }
         model.overlays = before.overlays
-        model.setup.display = before.setup.display
+        model.setup.display = before.display
         model.classroom.plan = before.plan
         model.run.presentation?.start.sequel = nil
         if done.contains(.screen(.audience(.open))) { model.effects.append(.screen(.audience(.close))) }
-        let isReplaced = model.classroom.clusterNumber != before.clusterNumber
+        let isReplaced = model.run.number != before.clusterNumber
         let slot = model.classroom.stage.suspended.first { $0.value.number == before.clusterNumber }?.key
         guard isReplaced ? slot != nil : !before.isLeft(by: model.run.presentation, after: done) else {
             if let presentation = before.activity.presentation {

@@ -40,9 +40,10 @@ extension Model {
 
     /// Continues on the nodes of a branch.
     mutating func adoptBranch(limits: [Capability: String], isFrozen: Bool) {
-        classroom.countCluster()
+        run.number = classroom.countCluster()
         run.branch(startsWhatIf: !moment.canBranch)
-        setup.limits = limits
+        run.traits = ClusterTraits(limits: limits)
+        if present.load == nil { endOverride(for: .traffic) }
         // The console has its own note.
         guard !overlays.hasConsole else { return run.notice = Notice("") }
         if isFrozen, !setup.display.hasButtons {

@@ -13,15 +13,12 @@ extension Model {
     /// Carries out a line whose command depends on the cluster's state.
     mutating func order(_ shorthand: Shorthand) {
         if shorthand == .automaticPace { return resumeAutomaticPace() }
-        do { order(try shorthand.command(in: run.clusterState, speed: setup.speed)) } catch { reject(error) }
+        do { order(try shorthand.command(in: run.clusterState, speed: speed.rate)) } catch { reject(error) }
     }
 
     /// Carries out a command. The console, and a screen without a history, show its effect.
     mutating func order(_ command: Command) {
-        if case .speed(let rate) = command, !run.activity.isTask {
-            setup.speed = rate
-            setup.slowsTo = nil
-        }
+        if case .speed(let rate) = command, !run.activity.isTask { choose(rate: rate) }
         if command == .thaw, run.activity.isTask {
             say(moment.noticeOfWait)
             return perform(command)
@@ -88,15 +85,6 @@ extension Model {
         }
         effects += needed.filter { !effects.contains($0) }
         return true
-    }
-
-    /// Carries out `speed auto`.
-    private mutating func resumeAutomaticPace() {
-        if let paceRefusal = moment.paceRefusal { return reject(paceRefusal) }
-        order(.speed(Performance.defaultPace))
-        setup.hasAutomaticPace = true
-        setup.speedBeforeTraffic = nil
-        say("speed auto \(moment.symbols.arrow) the clock slows down while something happens")
     }
 }
 

@@ -23,6 +23,7 @@ extension Model {
             }
             run.fold(event)
             note(event)
+            followSpeed(at: event)
             for outcome in run.openCommands.apply(event, given: present) { note(outcome) }
             if run.presentation?.isPreparing == false { classroom.plan.story.apply(event) }
         }
@@ -32,12 +33,7 @@ extension Model {
         if run.audit.findings.count > run.reportedFindings { return reportFindings() }
         run.reportedFindings = run.audit.findings.count
         run.viewport.selectExisting(among: run.clusterState.nodes)
-        guard let slower = setup.slowsTo, !run.activity.isScript, present.leader != nil else { return }
-        // The first leader is elected. Slow down, so that events can be followed by eye.
-        (setup.slowsTo, setup.speed) = (nil, slower)
-        // The first election is over, so slow motion would only delay the start.
-        if present.rate > 0 { run.pace = Pace() }
-        effects.append(.perform(.speed(slower)))
+        slowDownForLeader()
     }
 
     /// Says how to get two leaders, once a cut-off leader has stepped down and the majority has a new one.
@@ -73,7 +69,7 @@ extension Model {
         }
     }
 
-    /// Updates the notice with the result of the last typed command or the failure of a node, and updates the speed.
+    /// Updates the notice with the result of the last typed command or the failure of a node.
     private mutating func note(_ event: Event) {
         switch event.kind {
         case .returned(let answer):
@@ -120,14 +116,6 @@ extension Model {
             run.staleReads = []
             run.unseenSkip = nil
             run.lastWritten = 0
-            // After a reset, slow motion begins with the first leader, as at the start.
-            if setup.hasAutomaticPace, run.activity.isFreeUse, !present.isForeign {
-                setup.slowsTo = setup.slowsTo ?? setup.speed
-            }
-            if let speed = setup.speedBeforeTraffic.take() { setup.slowsTo = speed }
-        // In a replay, this is the replay's rate, not the recorded one. Lessons and tasks have their own rates, so keep
-        // the user's choice.
-        case .clock(let rate) where rate > 0 && !run.activity.isScript && !run.activity.isTask: setup.speed = rate
         default: break
         }
     }

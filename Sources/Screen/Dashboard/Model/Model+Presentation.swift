@@ -33,10 +33,9 @@ extension Model {
 
     /// Drops the state of the cluster that a new activity has replaced.
     mutating func leaveCluster() {
-        classroom.countCluster()
-        run = Run()
-        (setup.speed, setup.slowsTo) = (setup.speedWithoutTraffic, nil)
-        setup.speedBeforeTraffic = nil
+        run = Run(run.traits)
+        run.number = classroom.countCluster()
+        if run.traits.hasPhones { run.speedOverride = SpeedOverride(for: .phones) }
         keyboard.forgetScreen()
         overlays.closeAllButPrompt()
     }
@@ -262,7 +261,7 @@ extension Model {
 
     mutating func undoLessonFaults() {
         // The lesson may have frozen the clock, or slowed it down.
-        effects += [.endLesson, .restore, .perform(.speed(setup.speed))]
+        effects += [.endLesson, .restore, .perform(.speed(speed.rate))]
         if present.rate == 0 { effects.append(.perform(.thaw)) }
     }
 

@@ -45,12 +45,8 @@ extension Model {
         say("")
         switch line {
         case .command(let command):
-            if case .speed = command, !moment.isInLesson {
-                setup.hasAutomaticPace = false
-                setup.speedBeforeTraffic = nil
-            }
             order(command)
-            if effects.contains(.perform(.load(nil))) { restoreSpeedAfterTraffic() }
+            if case .speed = command, !moment.isInLesson { speed.isAutomatic = false }
         case .shorthand(let shorthand): order(shorthand)
         case .status(nil): say(run.spokenNames.put(into: run.clusterState.summary(after: run.shownRecent)))
         case .status(let node?):

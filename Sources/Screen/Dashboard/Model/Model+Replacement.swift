@@ -27,7 +27,7 @@ extension Model {
     mutating func adoptNewCluster(limits: [Capability: String]) {
         replaceNodes(byPhones: false, limits: limits)
         (run.isUsed, run.hasOwnWrite) = (false, false)
-        setup.slowsTo = limits[.clock] == nil ? setup.speed : nil
+        if limits[.clock] == nil { run.speedOverride = SpeedOverride(for: .firstElection, speed) }
         let undo: Advice = setup.display.hasButtons ? "undo" : "\(moment.recipe(for: .oldCluster))"
         let isWorthIt = classroom.stage.replaced.contains { classroom.stage.suspended[$0]?.isWorthKeeping == true }
         advise(isWorthIt ? "a new cluster: until the next write, \(undo) brings the old one back" : "")
@@ -35,13 +35,10 @@ extension Model {
 
     /// Continues on a new cluster. Phones run in real time, because their timeouts are long enough to watch.
     mutating func replaceNodes(byPhones: Bool, limits: [Capability: String]) {
-        classroom.countCluster()
+        run.number = classroom.countCluster()
         closePresentation(at: 0)
-        let usual = setup.usualSpeed
-        setup.speedBeforeTraffic = nil
-        setup.limits = limits
-        setup.speedWithoutPhones = byPhones ? usual : nil
-        (setup.speed, setup.slowsTo) = (byPhones ? 1 : usual, nil)
+        run.traits = ClusterTraits(limits: limits, hasPhones: byPhones)
+        run.speedOverride = byPhones ? SpeedOverride(for: .phones) : nil
         run.restart(as: .freeUse)
         guard byPhones else { return }
         discardReplaced()
@@ -87,7 +84,6 @@ extension Model {
             if isLesson || classroom.plan.origin != nil { ended = EndedLesson(left) }
         }
         let start = slot == .real && suspended.run.past != nil ? run.whatIfStart : nil
-        classroom.clusterNumber = suspended.number
         run = suspended.run
         if let start { run.past = start }
         run.ended = ended
@@ -95,10 +91,6 @@ extension Model {
         viewBeforeLetters = nil
         run.pace = Pace()
         run.console.endAnswer()
-        setup.limits = suspended.setup.limits
-        (setup.speed, setup.slowsTo) = (suspended.setup.speed, suspended.setup.slowsTo)
-        setup.speedWithoutPhones = nil
-        setup.speedBeforeTraffic = suspended.setup.speedBeforeTraffic
         keyboard.forgetScreen()
         overlays.closeAllButPrompt()
         switch slot {
@@ -122,7 +114,7 @@ extension Model {
         let notice = run.notice
         defer { if notice.isTrouble { run.notice = notice } }
         // The clock would otherwise slow down only for a leader.
-        if !present.hasMajority, let slower = setup.slowsTo { order(.speed(slower)) }
+        if !present.hasMajority, run.awaitsFirstLeader { order(.speed(setup.speed.rate)) }
         let hasGap = run.audit.safety.unchecked > 0
         let remark =
             hasGap ? "the audit can't check the entries in its snapshots" : "for Raft, its nodes have restarted"

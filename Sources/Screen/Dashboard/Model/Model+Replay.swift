@@ -38,7 +38,7 @@ extension Model {
         run.hasOwnWrite = present.hasUserWrites || present.hadDisks
         closePresentation(at: 0)
         run.pace = Pace()
-        effects += [.endLesson, .perform(.speed(setup.speed))]
+        effects += [.endLesson, .perform(.speed(speed.rate))]
         show(notice.isTrouble ? notice : remark.map { Notice($0) } ?? notice)
         guard let step else { return }
         guard !notice.isTrouble, moment.canSetAside else { return run.ended = EndedLesson(step) }

@@ -14,7 +14,7 @@ import ScriptPlayer
 package struct Model: Sendable {
     package var setup: Setup
     package internal(set) var classroom: Classroom = Classroom()
-    package internal(set) var run: Run = Run()
+    package internal(set) var run: Run
     var overlays: OverlayStack = OverlayStack()
     var keyboard: Keyboard = Keyboard()
     var heldKey: HeldKey = HeldKey()
@@ -29,7 +29,14 @@ package struct Model: Sendable {
     /// True while an action runs whose key was pressed to confirm it.
     var isSecondPress = false
 
-    package init(_ setup: Setup, activity: Activity = .freeUse) { (self.setup, run.activity) = (setup, activity) }
+    /// - Parameter electsInRealTime: True if the user's speed applies only once the first leader is elected.
+    package init(_ setup: Setup, _ traits: ClusterTraits, activity: Activity = .freeUse, electsInRealTime: Bool = false)
+    {
+        self.setup = setup
+        run = Run(traits)
+        run.activity = activity
+        if electsInRealTime { run.speedOverride = SpeedOverride(for: .firstElection) }
+    }
 
     /// The cluster's current state, and the audit of its events.
     package var auditedState: AuditedState { run.auditedState }
@@ -78,7 +85,7 @@ package struct Model: Sendable {
         case .silence: handleSilence()
         case .forgot(let sequence): run.chronicle.forget(upTo: sequence)
         case .obstacle(let obstacle): run.past?.obstacle = obstacle
-        case .limits(let limits): setup.limits = limits
+        case .limits(let limits): run.traits = ClusterTraits(limits: limits, hasPhones: run.traits.hasPhones)
         case .stage(let summary): classroom.stage = summary
         case .resumed(let console, let ended, let hasOwnWrite, let look):
             run.chronicle.transcript.origin.look = run.look ?? look

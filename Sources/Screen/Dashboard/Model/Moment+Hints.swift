@@ -80,13 +80,15 @@ extension Moment {
 
     /// The hint for a moment in the past, if traffic in the present will soon cost the timeline that moment.
     var hintOnTraffic: Advice? {
-        guard isPast, run.hasTraffic, !isFrozen, setup.limits[.clock] == nil, !display.hasButtons else { return nil }
+        guard isPast, run.hasTraffic, !isFrozen, run.limits[.clock] == nil, !display.hasButtons else { return nil }
         return "the traffic runs on, so this moment won't be kept for long: \(recipe(for: .frozenClock)) freezes it"
     }
 
     /// The hint for chaos in slow motion, where minutes may pass between two faults.
     var hintOnChaos: Advice? {
-        guard (setup.slowsTo ?? setup.speed) < 1, setup.limits[.clock] == nil, !activity.isTask else { return nil }
+        guard (run.awaitsFirstLeader ? setup.speed : speed).rate < 1, run.limits[.clock] == nil, !activity.isTask else {
+            return nil
+        }
         let opening = "chaos is on, but faults are rare in slow motion"
         return display.hasButtons
             ? "\(opening): speed 1 gives real time" : "\(opening): \(recipe(for: .realTime)) gives real time"

@@ -61,7 +61,7 @@ final class HelpOverlay: Overlay {
         let isNarrow = moment.sizeClass == .narrow
         return Help.groups(matching: filter.line, moment.symbols, isForeign: present.isForeign && !present.isDerived)
             .flatMap {
-                $0.rows(left: isNarrow ? 0 : 27, right: columns - (isNarrow ? 6 : 33), limits: moment.setup.limits)
+                $0.rows(left: isNarrow ? 0 : 27, right: columns - (isNarrow ? 6 : 33), limits: moment.run.limits)
             }
     }
 

@@ -30,7 +30,7 @@ final class MessageChoice: Overlay {
     /// Points at the most important message. A running clock is frozen first.
     static func open(in model: inout Model) {
         if !model.run.isStill {
-            if let refusal = model.setup.limits[.clock] { return model.reject(refusal) }
+            if let refusal = model.run.limits[.clock] { return model.reject(refusal) }
             model.perform(.freeze)
         }
         model.run.show(nil)

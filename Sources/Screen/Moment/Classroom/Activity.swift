@@ -62,18 +62,18 @@ extension Moment {
 
     /// True if the cluster can wait, frozen, while another one is on the screen.
     package var canSetAside: Bool {
-        hasLessons && setup.limits[.reset] == nil && !setup.isTraced && !setup.hasPhones
+        hasLessons && run.limits[.reset] == nil && !setup.isTraced && !run.traits.hasPhones
     }
 
     package var hasOwnNodes: Bool { !activity.isTrace && plan.hasAnswers }
-    package var hasLessons: Bool { !activity.isTrace && setup.limits[.clock] == nil }
+    package var hasLessons: Bool { !activity.isTrace && run.limits[.clock] == nil }
 
     /// Why the cluster can't be replaced by one of another size; `nil` if it can.
     package var resizeRefusal: String? {
         switch activity {
         case .trace: "a replay can't be changed: start raft-tui without a trace"
         case .task: "a task has its own number of nodes: q q leaves it"
-        case .freeUse, .script: setup.sizeLimit ?? (setup.hasPhones ? nil : setup.limits[.reset])
+        case .freeUse, .script: setup.sizeLimit ?? (run.traits.hasPhones ? nil : run.limits[.reset])
         }
     }
 

@@ -4,15 +4,14 @@ package struct Classroom: Sendable {
     /// The state of the audience's web page; `nil` while it is closed.
     package var audience: AudienceStatus?
     package var stage: StageSummary = StageSummary()
-    /// The number of the cluster on the screen, and the highest number so far.
-    package var clusterNumber: Int = 0
+    /// The highest number of a cluster so far.
     private var clusterCount: Int = 0
 
     package init() {}
 
-    /// Gives a new cluster its number.
-    package mutating func countCluster() {
+    /// Returns the number for a new cluster.
+    package mutating func countCluster() -> Int {
         clusterCount += 1
-        clusterNumber = clusterCount
+        return clusterCount
     }
 }

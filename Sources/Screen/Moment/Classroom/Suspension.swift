@@ -14,11 +14,9 @@ package enum SuspensionSlot: Hashable, Sendable {
 
 /// The dashboard's state of a cluster that is set aside.
 package struct SuspendedRun: Sendable {
-    package let number: Int
     package var run: Run
-    package let setup: Setup
 
-    package init(_ moment: Moment) { (number, run, setup) = (moment.classroom.clusterNumber, moment.run, moment.setup) }
+    package init(_ moment: Moment) { run = moment.run }
 }
 
 /// The facts that the dashboard needs about the clusters. Their owner derives them after each change.
@@ -31,7 +29,7 @@ package struct StageSummary: Equatable, Sendable {
         package let bookmark: Bookmark?
 
         package init(_ suspended: SuspendedRun) {
-            number = suspended.number
+            number = suspended.run.number
             isWorthKeeping = suspended.run.isUsed || suspended.run.hasData
             bookmark = suspended.run.presentation?.bookmark
         }

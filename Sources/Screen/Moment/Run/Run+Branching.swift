@@ -58,11 +58,11 @@ extension Run {
 
 extension Moment {
     /// Whether the cluster itself returns to an earlier moment, because its nodes are simulated.
-    package var canBranch: Bool { setup.limits[.goingBack] == nil && !activity.isTask }
+    package var canBranch: Bool { run.limits[.goingBack] == nil && !activity.isTask }
 
     /// True if simulated nodes can have the state of these nodes. That is impossible for another program's nodes.
     package var hasCopyableNodes: Bool {
-        canBranch || hasOwnNodes && hasLessons && !setup.hasPhones && !activity.isTask
+        canBranch || hasOwnNodes && hasLessons && !run.traits.hasPhones && !activity.isTask
     }
 
     /// True if a command in the past plays the lesson's step again on new nodes.

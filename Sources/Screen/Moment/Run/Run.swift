@@ -11,6 +11,10 @@ import ScriptPlayer
 
 /// The state that belongs to one cluster. A lesson starts a new cluster, and replaces this value as a whole.
 package struct Run: Sendable {
+    /// The cluster's number in this session.
+    package var number: Int = 0
+    package var traits: ClusterTraits
+    package var speedOverride: SpeedOverride?
     /// Everything that is derived from the cluster's events.
     @Indirect package var chronicle: Chronicle = Chronicle()
     /// The number of the audit's findings that were already reported to the user.
@@ -61,7 +65,10 @@ package struct Run: Sendable {
     /// and settings.
     package var presentationEnd: Int = 0
 
-    package init() {}
+    package init(_ traits: ClusterTraits = ClusterTraits()) { self.traits = traits }
+
+    /// The capabilities that the cluster lacks, each with the reason.
+    package var limits: [Capability: String] { traits.limits }
 
     /// The cluster's current state, and the audit of its events.
     package var auditedState: AuditedState { chronicle.auditedState }

@@ -72,7 +72,7 @@ extension StatusLine {
     // MARK: - The leader
 
     /// The nodes that lead, without locked phones, which would all stay leaders.
-    private var leaders: [NodeState] { clusterState.leaders.filter { !moment.setup.hasPhones || !$0.isPaused } }
+    private var leaders: [NodeState] { clusterState.leaders.filter { !moment.run.traits.hasPhones || !$0.isPaused } }
 
     /// The leader that no later one has replaced.
     private var leader: NodeState? { leaders.first { !moment.run.shownRecent.isReplaced($0, in: clusterState) } }

@@ -148,7 +148,7 @@ package struct LessonText: View {
 
     /// The phones that the lesson waits for, as a sentence; `nil` if it waits for something else.
     var missingPhones: String? {
-        guard moment.setup.hasPhones, moment.run.present.rate > 0, presentation?.work?.isEmpty == false else {
+        guard moment.run.traits.hasPhones, moment.run.present.rate > 0, presentation?.work?.isEmpty == false else {
             return nil
         }
         let paused = moment.run.present.nodes.filter { $0.isPaused }

@@ -51,6 +51,6 @@ struct OptionsPage: View {
                 (Page.padded(name, to: 19), .plain.bold),
                 (Page.padded(value, to: 14), isOn ? .plain.bold : .faint),
                 (sentence, .plain),
-            ], link: moment.setup.limits[.options] == nil ? link : nil)
+            ], link: moment.run.limits[.options] == nil ? link : nil)
     }
 }

@@ -90,7 +90,7 @@ package enum Page: Hashable, Sendable {
         case .keys: KeysPage(moment: moment).lines
         case .key(let key): ValuePage(moment: moment, key: key, columns: columns).lines
         case .options:
-            (moment.setup.limits[.options].map { [Line($0, .faint)] } ?? []) + OptionsPage(moment: moment).lines
+            (moment.run.limits[.options].map { [Line($0, .faint)] } ?? []) + OptionsPage(moment: moment).lines
         case .rules: RulesPage(moment: moment).lines
         case .audience: AudiencePage(moment: moment).lines(columns: columns)
         case .summary: SummaryPage(moment).lines(columns: columns)

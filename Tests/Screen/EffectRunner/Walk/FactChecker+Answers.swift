@@ -25,7 +25,7 @@ extension FactChecker {
         let isPlain = !model.moment.isPast && model.run.activity.savesCluster
         return Question(
             witness: isPlain ? session.cluster.map { AnswerWitness($0, wiped: wiped) } : nil, line: session.line,
-            clusterNumber: model.classroom.clusterNumber, index: model.run.chronicle.timeline.endIndex,
+            clusterNumber: model.run.number, index: model.run.chronicle.timeline.endIndex,
             state: session.present, wasFreeUse: model.run.activity.isFreeUse)
     }
 
@@ -44,7 +44,7 @@ extension FactChecker {
     /// Call this a moment after a move. If nodes or links have changed, or a step was made, the history on the screen must tell that.
     func checkSentence(_ question: Question, in session: SimulatedSession) {
         let moment = session.model.moment
-        guard question.witness != nil, question.clusterNumber == moment.classroom.clusterNumber,
+        guard question.witness != nil, question.clusterNumber == moment.run.number,
             !moment.isPast, !moment.hidesWords, moment.display.hasSentence
         else { return }
         let kinds = moment.run.chronicle.timeline[question.index...].map(\.kind)

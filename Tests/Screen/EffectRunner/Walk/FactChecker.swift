@@ -47,8 +47,8 @@ final class FactChecker {
     func look(at session: SimulatedSession) {
         guard let cluster = session.cluster else { return }
         let run = session.model.run
-        if clusterNumber != session.model.classroom.clusterNumber {
-            clusterNumber = session.model.classroom.clusterNumber
+        if clusterNumber != session.model.run.number {
+            clusterNumber = session.model.run.number
             nextIndex = 0
             checkedIndex = -1
         }
