@@ -61,7 +61,7 @@ extension LectureTests {
         stage.write(1...1, every: .milliseconds(10))
         emit(.sentence("Three."), &stage)
         stage.press(.pageUp)
-        let start = Start(.lesson("test"), then: .command(.nodes(.kill, [.node(NodeID(3))])))
+        let start = Start(.lesson("test"), then: .commands([.nodes(.kill, [.node(NodeID(3))])]))
         #expect(stage.type("3x") == [.start(start)])
         stage.update(.presenting(Self.script, start))
         stage.update(.events(stage.bench.events, now: stage.bench.now))

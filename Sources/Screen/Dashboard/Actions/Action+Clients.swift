@@ -56,12 +56,11 @@ extension Model {
     fileprivate mutating func toggleTraffic() {
         guard present.load == nil else { return effects.append(.perform(.load(nil))) }
         run.returnToPresent()
-        order(.load(Model.traffic))
-        guard effects.contains(.perform(.load(Model.traffic))) else { return }
+        guard order(.load(Model.traffic)) == .accepted else { return }
         run.viewport.showClients(true)
         guard run.limits[.clock] == nil else { return }
         beginRealTimeForTraffic()
-        if present.rate == 0, !effects.contains(.perform(.thaw)) { perform(.thaw) }
+        runClock()
     }
 
     fileprivate mutating func toggleClients() {

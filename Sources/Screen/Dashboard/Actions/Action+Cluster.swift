@@ -193,8 +193,7 @@ extension Action {
     ) -> Action {
         Action(id, keys: key, needs: capability, does: sentence) {
             let command = Command.nodes(action($0.moment), [.node($0.moment.selected)])
-            $0.order(command)
-            if $0.effects.last == .perform(command), let hint = hint($0.moment) { $0.advise(hint) }
+            if $0.order(command) == .accepted, let hint = hint($0.moment) { $0.advise(hint) }
         }
         .giving { .nodes(action($0), [.node($0.selected)]) }
     }

@@ -92,6 +92,6 @@ extension Action {
         if model.run.activity.isTask, !model.moment.isPast {
             return model.effects.append(.task(.move(changes.map { .option($0) })))
         }
-        for change in changes { model.perform(.option(change)) }
+        model.perform(all: changes.map { .option($0) })
     }
 }

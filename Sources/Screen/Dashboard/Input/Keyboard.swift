@@ -22,8 +22,8 @@ struct Keyboard: Sendable {
     /// How long ``waiting`` waits.
     fileprivate var delay = Keyboard.pause
     fileprivate var repeated: Repetition?
-    /// The keys that wait until the program has carried out the key before them, each with its real time.
-    fileprivate var deferred: [(key: Key, time: Int64)] = []
+    /// The input that waits for the cluster that the key before it has asked for.
+    fileprivate var deferred: [DashboardMessage] = []
     /// The help or the course's list, if the last key was a letter that closed it.
     fileprivate var closed: (list: ClosedList, letter: Character)?
 
@@ -66,20 +66,34 @@ extension Model {
 
     /// Carries out the keys that wait. After a longer silence, the last letters can no longer become a command.
     mutating func handleSilence() {
-        if !keyboard.deferred.isEmpty { return receiveDeferredKeys() }
+        if !keyboard.deferred.isEmpty { return receiveDeferredInput() }
         if keyboard.hasWaitingKeys { return endKeys() }
         if classroom.stage.suspended[.typing] != nil { effects.append(.discard(.typing)) }
     }
 
-    mutating func receiveDeferredKeys() {
+    mutating func receiveDeferredInput() {
         let deferred = keyboard.deferred
         keyboard.deferred = []
-        for (key, time) in deferred { receive(key, at: time) }
+        for input in deferred { receive(input) }
+    }
+
+    /// Handles a key, a button or a click.
+    mutating func receive(_ input: DashboardMessage) {
+        guard !isReplacing else { return keyboard.deferred.append(input) }
+        switch input {
+        case .typed(.escaped(let key), let time): for key in keys(forEscaped: key) { receive(.typed(key, at: time)) }
+        case .typed(let key, let time):
+            receive(isAtPrompt ? key : key.narrowed, at: time)
+            joinMoves(ofHeld: key, at: time)
+        case .key(let key): act(on: input) { $0.handle($0.isAtPrompt ? key : key.narrowed) }
+        case .action(let id): act(on: input) { $0.trigger(id) }
+        case .pointed(let place): act(on: input) { $0.handle(place) }
+        default: break
+        }
     }
 
     /// Handles a key from a keyboard, pressed at this real time.
-    mutating func receive(_ key: Key, at time: Int64) {
-        guard keyboard.deferred.isEmpty else { return keyboard.deferred.append((key, time)) }
+    private mutating func receive(_ key: Key, at time: Int64) {
         let gap = time - keyboard.lastPress
         keyboard.lastPress = time
         if gap > Keyboard.longPause { keyboard.letters = RecentLetters() }
@@ -94,10 +108,8 @@ extension Model {
         }
         if continuesWord(with: key, after: gap) { return }
         let isAfterWaiting = !keyboard.waiting.isEmpty
-        let isAfterDouble = if case .confirming? = keyboard.repeated { true } else { false }
         endKeys()
-        // After `q q`, the key is meant for the cluster that the program is about to bring back.
-        if isAfterDouble, effects.contains(where: { $0.command == nil }) { return keyboard.deferred = [(key, time)] }
+        if isReplacing { return keyboard.deferred.append(.typed(key, at: time)) }
         if case .character(let letter) = key, letter.isLetter { addToTrail(letter) } else { keyboard.letters = .init() }
         if isAfterWaiting, Keyboard.toggles.contains(key) {
             keyboard.waiting = [key]
@@ -121,14 +133,17 @@ extension Model {
         keyboard = Keyboard(unconfirmed: ended.unconfirmed, lastClick: ended.lastClick, lastPress: ended.lastPress)
         keyboard.letters = ended.letters
         if case .confirming(let key)? = ended.repeated { act(key) }
-        for key in ended.waiting { act(key) }
+        for key in ended.waiting {
+            if isReplacing { keyboard.waiting.append(key) } else { act(key) }
+        }
     }
 
     /// Carries out the keys that wait, and then other input.
-    mutating func actAfterWaitingKeys(_ input: (inout Model) -> Void) {
+    private mutating func act(on input: DashboardMessage, _ body: (inout Model) -> Void) {
         endKeys()
+        if isReplacing { return keyboard.deferred.append(input) }
         keyboard.letters = RecentLetters()
-        act(input)
+        act(body)
     }
 
     /// Carries out a key now.

@@ -6,18 +6,28 @@ import RaftEvents
 
 // Commands in the past. They begin a what-if, or replace the later events of simulated nodes.
 extension Model {
-    mutating func performInPast(_ command: Command) {
-        if moment.repeatsStepInPast { return tryAtShownStep(command) }
+    @discardableResult
+    mutating func performInPast(_ commands: [Command], about message: UInt64? = nil) -> OrderOutcome {
+        if moment.repeatsStepInPast {
+            tryAtShownStep(commands)
+            return .branched
+        }
         // A reset has the same result at any moment, and is meant for the real nodes.
-        if command == .reset, run.isWhatIf || !moment.canBranch { return reject(Run.pastNotice) }
-        guard moment.pastRefusal == nil else { return rejectPast() }
-        if extendBranch({ $0.commands.append(command) }) { return }
+        if commands == [.reset], run.isWhatIf || !moment.canBranch {
+            reject(Run.pastNotice)
+            return .refused
+        }
+        guard moment.pastRefusal == nil else {
+            rejectPast()
+            return .refused
+        }
         run.goBeforeUnseenCommand()
-        guard let past = run.past else { return }
-        momentOfBranch = past
+        guard let past = run.past else { return .refused }
         var point = BranchPoint(after: past.clusterState.sequence, at: past.now)
-        if case .messages(_, .numbered(let number)) = command { point.message = number }
-        effects.append(.branch(Branch(point: point, restores: past.index < run.presentationEnd, commands: [command])))
+        point.message = message
+        if case .messages(_, .numbered(let number))? = commands.first { point.message = number }
+        effects.append(.branch(Branch(point: point, restores: past.index < run.presentationEnd, commands: commands)))
+        return .branched
     }
 
     /// Says why the cluster can't continue from the moment on the screen, and shows the nearest one from which it can.
@@ -27,15 +37,6 @@ extension Model {
         }
         run.showMoment(after: run.chronicle.timeline.index(ofSequence: nearest))
         reject("\(obstacle.reason.text): now at \(run.now.clockText), the nearest that works")
-    }
-
-    /// Changes the branch that the present input has just asked for. Returns false if there is none.
-    @discardableResult
-    mutating func extendBranch(_ change: (inout Branch) -> Void) -> Bool {
-        guard case .branch(var branch)? = effects.last else { return false }
-        change(&branch)
-        effects[effects.count - 1] = .branch(branch)
-        return true
     }
 
     /// Continues on the nodes of a branch.

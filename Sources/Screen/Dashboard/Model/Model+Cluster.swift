@@ -9,6 +9,16 @@ import Views
 
 // The user's commands.
 
+/// What has become of a command of the user.
+enum OrderOutcome {
+    /// It goes to the cluster on the screen.
+    case accepted
+    /// It goes nowhere. A notice or a question says why, unless its effect is there already.
+    case refused
+    /// It goes to other nodes, which continue from the earlier moment on the screen.
+    case branched
+}
+
 extension Model {
     /// Carries out a line whose command depends on the cluster's state.
     mutating func order(_ shorthand: Shorthand) {
@@ -17,11 +27,14 @@ extension Model {
     }
 
     /// Carries out a command. The console, and a screen without a history, show its effect.
-    mutating func order(_ command: Command) {
+    ///
+    /// - Parameter message: The number of the message that the user has pointed at. The clock then stays frozen.
+    @discardableResult
+    mutating func order(_ command: Command, about message: UInt64? = nil) -> OrderOutcome {
         if case .speed(let rate) = command, !run.activity.isTask { choose(rate: rate) }
         if command == .thaw, run.activity.isTask {
             say(moment.noticeOfWait)
-            return perform(command)
+            return dispatch(command, about: nil)
         }
         let effect = command.effect(in: run.clusterState).map { run.spokenNames.put(into: $0) }
         let echo = command.description + (effect.map { " \(moment.symbols.arrow) \($0)" } ?? "")
@@ -37,17 +50,30 @@ extension Model {
             run.awaitedCommands[command] = min(run.awaitedCommands[command] ?? .max, run.clusterState.sequence)
             if overlays.hasConsole { run.console.awaitOutcome(of: command) }
         }
-        perform(command)
+        return dispatch(command, about: message)
     }
 
-    /// Carries out a command at the moment on the screen. Those for the clock's rate and for chaos act on the present.
-    mutating func perform(_ command: Command) {
-        if run.past != nil, !command.isOfPresent { return performInPast(command) }
-        if admit(command) { effects.append(.perform(command)) }
+    /// Carries out a command at the moment on the screen, without a remark.
+    mutating func perform(_ command: Command) { _ = dispatch(command, about: nil) }
+
+    /// Commands for the clock's rate and for chaos act on the present.
+    private mutating func dispatch(_ command: Command, about message: UInt64?) -> OrderOutcome {
+        if run.past != nil, !command.isOfPresent { return performInPast([command], about: message) }
+        guard admit(command, runsClock: message == nil) else { return .refused }
+        effects.append(.perform(command))
+        return .accepted
     }
+
+    /// Carries out the commands of one key. In the past, they share one branch.
+    mutating func perform(all commands: [Command]) {
+        if run.past == nil { for command in commands { perform(command) } } else { performInPast(commands) }
+    }
+
+    /// Starts the clock if it is frozen.
+    mutating func runClock() { if present.rate == 0 { requestOnce(.perform(.thaw)) } }
 
     /// Prepares the activity for a command of the user. Returns false if the command must not be carried out.
-    private mutating func admit(_ command: Command) -> Bool {
+    private mutating func admit(_ command: Command, runsClock: Bool) -> Bool {
         run.presentation?.isTouched = true
         // Other programs take long to start, so their lesson continues until a line fails.
         let passesTime = command == .thaw || command.capability == .steps
@@ -61,29 +87,32 @@ extension Model {
             return true
         }
         guard presentation.ending?.isTrouble == false else {
-            return presentation.isSilent || disturb(presentation, by: command)
+            return presentation.isSilent || disturb(presentation, by: command, runsClock: runsClock)
         }
         guard !run.isUsed else { return true }
         // The cluster may not work with the finished lesson's faults. While the user's own cluster waits, the lesson's last
         // words stay and name the way back.
-        if moment.hasOwnCluster || presentation.subject.isDemonstration { undoLessonFaults() } else { leaveActivity() }
+        if moment.hasOwnCluster || presentation.subject.isDemonstration {
+            undoLessonFaults(runsClock: runsClock)
+        } else {
+            beginFreeUse(runsClock: runsClock)
+        }
         run.isUsed = true
         return presentation.isSilent || !command.isDoneByRestoring
     }
 
     /// Lets the clock run for a command during a lesson. The next step then needs a fresh cluster.
-    private mutating func disturb(_ presentation: Presentation, by command: Command) -> Bool {
+    private mutating func disturb(_ presentation: Presentation, by command: Command, runsClock: Bool) -> Bool {
         guard !presentation.isPreparing else {
             reject("wait a moment: the lesson prepares step \(presentation.start.step)")
             return false
         }
         run.presentation?.isDisturbed = true
-        var needed: [Effect] = present.rate == 0 && !command.actsOnMessages ? [.perform(.thaw)] : []
+        if runsClock, !command.actsOnMessages { runClock() }
         // After a fault, the audience wants to see an election. Timers that the lesson holds would prevent it.
         if command.isFault, present.nodes.contains(where: { $0.isTimerHeld }) {
-            needed.append(.perform(.nodes(.freeTimer, [])))
+            requestOnce(.perform(.nodes(.freeTimer, [])))
         }
-        effects += needed.filter { !effects.contains($0) }
         return true
     }
 }

@@ -70,9 +70,9 @@ extension Model {
             run.presentation?.start.sequel = nil
             switch sequel {
             case .turns(let count): effects += Array(repeating: .turnPage, count: count)
-            case .command(let command):
-                say("what if: \(command)")
-                return perform(command)
+            case .commands(let commands):
+                say("what if: " + commands.map { $0.description }.joined(separator: "; "))
+                return perform(all: commands)
             }
         }
         // A script that fails freezes the clock, but the presenter's experiment continues.
@@ -133,11 +133,11 @@ extension Model {
         effects.append(.lesson(name, step: Lesson.firstStep(of: name)))
     }
 
-    /// Tries a command at the earlier step on the screen. Running nodes can't go back, so fresh ones play up to there.
-    mutating func tryAtShownStep(_ command: Command) {
+    /// Tries commands at the earlier step on the screen. Running nodes can't go back, so fresh ones play up to there.
+    mutating func tryAtShownStep(_ commands: [Command]) {
         guard let presentation = run.presentation, let past = run.past else { return }
         let step = presentation.isAtLatest ? presentation.step(at: past.index) : presentation.step
-        effects.append(.start(Start(presentation.subject, step: step, then: .command(command))))
+        effects.append(.start(Start(presentation.subject, step: step, then: .commands(commands))))
     }
 
     /// Records the step for the summary.
@@ -176,7 +176,7 @@ extension Model {
             if let test = moment.test { return showResult(of: test) }
             return continueLecture()
         }
-        if case .command = presentation.start.sequel { run.presentation?.start.sequel = .turns(1) }
+        if case .commands = presentation.start.sequel { run.presentation?.start.sequel = .turns(1) }
         if presentation.isWorking, present.rate > 0 { effects.append(.hurry) }
         if let choice = moment.chosenCommand {
             effects.append(.choose(choice))
@@ -240,7 +240,7 @@ extension Model {
         }
     }
 
-    private mutating func beginFreeUse() {
+    mutating func beginFreeUse(runsClock: Bool = true) {
         // A saved script is played to reach its final state, so don't undo anything.
         let isKept = run.presentation.map { $0.isSilent && $0.ending != nil && $0.typed == nil } ?? true
         let farewell =
@@ -256,13 +256,13 @@ extension Model {
             say(farewell)
         }
         run.chronicle.log.add(farewell, at: run.presentNow, weight: .normal)
-        undoLessonFaults()
+        undoLessonFaults(runsClock: runsClock)
     }
 
-    mutating func undoLessonFaults() {
+    mutating func undoLessonFaults(runsClock: Bool) {
         // The lesson may have frozen the clock, or slowed it down.
         effects += [.endLesson, .restore, .perform(.speed(speed.rate))]
-        if present.rate == 0 { effects.append(.perform(.thaw)) }
+        if runsClock { runClock() }
     }
 
     /// Removes the lesson from the screen at a timeline index, and remembers its step.

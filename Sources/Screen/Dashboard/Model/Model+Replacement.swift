@@ -61,8 +61,7 @@ extension Model {
 
     /// Carries out the key for undo. Two presses undo a reset, whatever chaos does before or between them.
     mutating func undo() {
-        guard moment.canUndoReplacement else { return order(.undo) }
-        guard !isSecondPress else { return bringBackReplaced() }
+        guard moment.canUndoReplacement, !isSecondPress else { return bringBackReplaced() }
         // The first press has no warning to show while it can end a fault of chaos.
         order(.undo)
         say(Model.offerOfOldCluster)
@@ -70,7 +69,10 @@ extension Model {
     }
 
     mutating func bringBackReplaced() {
-        guard moment.canUndoReplacement, let slot = classroom.stage.replaced.last else { return order(.undo) }
+        guard moment.canUndoReplacement, let slot = classroom.stage.replaced.last else {
+            order(.undo)
+            return
+        }
         effects.append(.bringBack(slot))
     }
 
@@ -126,6 +128,6 @@ extension Model {
     }
 
     mutating func discardReplaced() {
-        effects += classroom.stage.replaced.reversed().map { .discard($0) }.filter { !effects.contains($0) }
+        for slot in classroom.stage.replaced.reversed() { requestOnce(.discard(slot)) }
     }
 }

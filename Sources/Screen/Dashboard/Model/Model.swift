@@ -20,8 +20,6 @@ package struct Model: Sendable {
     var heldKey: HeldKey = HeldKey()
     /// The view to restore when the cluster that a letter has replaced is back.
     @Indirect var viewBeforeLetters: RecentLetters.Snapshot?
-    /// The moment from which the current ``update(_:)`` has requested a branch.
-    @Indirect var momentOfBranch: Past?
     /// The effects that the current ``update(_:)`` requests.
     var effects: [Effect] = []
     /// True if the current input has confirmed a warning already.
@@ -73,15 +71,9 @@ package struct Model: Sendable {
             handleDuringReplay(message)
             return effects
         }
-        if message.isInput { receiveDeferredKeys() }
+        if message.isInput { receiveDeferredInput() }
         switch message {
-        case .key(let key): actAfterWaitingKeys { $0.handle($0.isAtPrompt ? key : key.narrowed) }
-        case .action(let id): actAfterWaitingKeys { $0.trigger(id) }
-        case .pointed(let input): actAfterWaitingKeys { $0.handle(input) }
-        case .typed(.escaped(let key), let time): for key in keys(forEscaped: key) { receive(key, at: time) }
-        case .typed(let key, let time):
-            receive(isAtPrompt ? key : key.narrowed, at: time)
-            joinMoves(ofHeld: key, at: time)
+        case .key, .action, .pointed, .typed: receive(message)
         case .silence: handleSilence()
         case .forgot(let sequence): run.chronicle.forget(upTo: sequence)
         case .obstacle(let obstacle): run.past?.obstacle = obstacle
@@ -114,10 +106,20 @@ package struct Model: Sendable {
             reject(error)
             run.chronicle.log.add(error.description, at: run.presentNow, weight: .normal)
         }
-        // A key that waited acts together with the next one, which must not leave the moment of its branch.
-        if let past = momentOfBranch.take() { run.past = past }
         run.updateLens()
         return effects
+    }
+
+    /// Requests an effect that several commands of one key may need.
+    mutating func requestOnce(_ effect: Effect) { if !effects.contains(effect) { effects.append(effect) } }
+
+    var isReplacing: Bool {
+        effects.contains {
+            switch $0 {
+            case .start, .newCluster, .branch, .bringBack: true
+            default: false
+            }
+        }
     }
 
     /// Shows a notice: in the console while that is open, and otherwise above the keys. An empty one removes the last.

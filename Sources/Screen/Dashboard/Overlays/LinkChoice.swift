@@ -63,8 +63,8 @@ final class LinkChoice: Overlay {
         switch (state.link(from: node, to: other).isCut, state.link(from: other, to: node).isCut) {
         case (false, false): model.perform(.links(.cut, [LinkReference(from: .node(node), to: .node(other))]))
         case (true, false):
-            model.perform(.links(.heal, [LinkReference(from: .node(node), to: .node(other), isBothWays: false)]))
-            model.perform(.links(.cut, [back]))
+            let forth = LinkReference(from: .node(node), to: .node(other), isBothWays: false)
+            model.perform(all: [.links(.heal, [forth]), .links(.cut, [back])])
         case (_, true): model.perform(.links(.heal, [back]))
         }
     }

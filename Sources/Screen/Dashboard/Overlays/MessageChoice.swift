@@ -85,10 +85,7 @@ final class MessageChoice: Overlay {
                 guard sent != nil else { return model.reject("no message is chosen") }
                 guard isPossible else { return model.rejectPast() }
                 model.overlays.pop()
-                model.order(command)
-                model.extendBranch { $0.point.message = sent?.number }
-                // A command during a lesson would start the clock.
-                model.effects.removeAll { $0 == .perform(.thaw) }
+                model.order(command, about: sent?.number)
             }
             .giving { _ in command }
             .label(.bar, .browser, text: isPossible ? text : nil)

@@ -67,8 +67,7 @@ final class PromptOverlay: Overlay {
             if case .command(.links) = line, let hint = line.hint(forText: text) { model.say(hint) }
         }
         if model.overlays.top == nil { model.overlays = pages }
-        guard !prompt.waiting.isEmpty, model.screen.footer.question == nil, !model.effects.contains(.quit)
-        else { return }
+        guard !prompt.waiting.isEmpty, model.screen.footer.question == nil, line != .quit else { return }
         model.overlays = pages
         model.overlays.push(PromptOverlay(prompt.next(after: model.setup.history)))
     }

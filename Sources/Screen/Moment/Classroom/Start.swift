@@ -16,7 +16,7 @@ package struct Start: Hashable, Sendable {
     package var failures: Int = 0
 
     package enum Sequel: Hashable, Sendable {
-        case command(Command)
+        case commands([Command])
         /// So many presses of "next".
         case turns(Int)
     }
