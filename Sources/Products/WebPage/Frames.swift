@@ -28,8 +28,7 @@ struct Frames {
     /// Notes that a message may change the screen.
     mutating func note(_ message: DashboardMessage) {
         if case .events(let events, _) = message, events.isEmpty { return }
-        if case .presenting = message { announced = -1 }
-        if case .beganTask = message { announced = -1 }
+        if case .replaced(let replacement, _, _) = message, replacement.start != nil { announced = -1 }
         isStale = true
     }
 

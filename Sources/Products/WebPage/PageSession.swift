@@ -56,24 +56,29 @@ final class PageSession: EffectRunner {
             if case .lesson(let name) = link.content { step = Bookmark(lesson: name, number: link.step) }
             // Given logs that the user has worked with are the saved cluster itself.
             if saved.boots == script?.boots, script?.isSilent == true { step = nil }
-            present(saved, Start(.restoring(saved, then: step, remark: nil)))
+            update(.presenting(saved, Start(.restoring(saved, then: step, remark: nil))))
             return
         }
         switch link.content {
-        case .lesson(let name): try begin(Start(Subject(named: name), step: link.step))
-        case .script where script?.isOnlyTask == false:
-            try begin(Start(.lesson(PageSession.linkedName), step: link.step))
+        case .lesson(let name): try begin(Subject(named: name), at: link.step)
+        case .script where script?.isOnlyTask == false: try begin(.lesson(PageSession.linkedName), at: link.step)
         case .cluster: cluster.start()
-        case .task(let name): if let script { try begin(Start(.task(script, name: name))) }
-        case .script: if let script { try begin(Start(.task(script, name: "task"))) }
+        case .task(let name): if let script { try begin(.task(script, name: name)) }
+        case .script: if let script { try begin(.task(script, name: "task")) }
         }
     }
+
+    private func begin(_ subject: Subject, at step: Int = 1) throws(CommandError) {
+        try apply(model.effect(for: .start(Start(subject, step: step))))
+    }
+
+    /// The task on the screen, or the one that a story has interrupted.
+    private var mainWorkbench: Workbench? { stage.occupant(of: model.moment.mainRun).workbench }
 
     /// The user's own cluster as a script; `nil` if there is none.
     var ownPlay: String? {
         guard model.run.activity.acceptsInput else { return resumed }
-        return stage.suspended[.questioned]?.occupant.workbench ?? workbench == nil
-            ? ownCluster?.view.run.scriptToResume(savedAt: date) : nil
+        return mainWorkbench == nil ? model.moment.ownRun?.scriptToResume(savedAt: date) : nil
     }
 
     /// True while the user waits for a moment, so that time should pass as fast as the device allows.
@@ -103,13 +108,13 @@ final class PageSession: EffectRunner {
     /// The link that opens what is on the screen: a lesson at its step, or else the task, the script or a cluster.
     var link: PageLink? {
         var content = origin.link.content
-        if let workbench = stage.suspended[.questioned]?.occupant.workbench ?? workbench {
+        if let workbench = mainWorkbench {
             let isLinked = workbench.assignment.task == origin.script
             return try? isLinked ? PageLink(content, origin.link.variant) : PageLink(.task(workbench.assignment.name))
         }
         if case .script = content, origin.script?.isOnlyTask == false {} else { content = .cluster }
         guard model.run.activity.acceptsInput else { return origin.link }
-        let presentation = (stage.suspended[.questioned]?.view.run ?? model.run).presentation
+        let presentation = model.moment.mainRun.presentation
         if let name = presentation?.subject.name, name != PageSession.linkedName { content = .lesson(name) }
         return try? PageLink(content, step: presentation?.namedStep ?? 1, seed: origin.link.seed)
     }
@@ -125,11 +130,11 @@ final class PageSession: EffectRunner {
         let keys = model.keyDeadline.map { max(0, $0 - RealTime.now) }
         readEvents()
         advanceLesson()
-        advanceTask(to: RealTime.now)
+        advanceTask(to: RealTime.now, at: model.speed.rate, slowdown: model.slowdown)
         if model.keepPace(at: RealTime.now) { frames.noteChange() }
         stage.slowdown = model.slowdown
         let subtitle = model.paceDeadline.map { max(0, $0 - RealTime.now) }
-        return [keys, subtitle, stage.delay(at: model.present.rate, pace: pace)].compactMap { $0 }.min()
+        return [keys, subtitle, stage.delay(at: model.present.rate, pace: model.speed.rate)].compactMap { $0 }.min()
     }
 
     /// Moves the cards that change their seats. In a scene, the browser does that.
@@ -144,9 +149,7 @@ final class PageSession: EffectRunner {
     // MARK: - EffectRunner
 
     var auditedState: AuditedState { model.auditedState }
-    var pace: Double? { model.speed.rate }
     var hasSlowMotion: Bool { true }
-    var dashboard: Model? { model }
 
     func readEvents() { if let cluster = stage.cluster { update(.events(takeEvents(), now: cluster.now)) } }
 
@@ -157,19 +160,18 @@ final class PageSession: EffectRunner {
         return model.update(message)
     }
 
-    func script(ofLesson name: String) throws(CommandError) -> Script {
+    func script(ofLesson name: String, for replacement: Replacement) throws(CommandError) -> Script {
         guard let script = name == PageSession.linkedName ? origin.script : try PageLink(.lesson(name)).script() else {
             throw CommandError(Lesson.unknown(name))
         }
         return script
     }
 
-    func openCluster(nodes: Int?, for purpose: ClusterPurpose) -> any RunningCluster {
-        let isLesson = if case .script = purpose { true } else { false }
-        return PageSession.cluster(nodes: nodes, seed: origin.link.seed, isLesson: isLesson)
+    func openCluster(nodes: Int?, for replacement: Replacement) -> any RunningCluster {
+        PageSession.cluster(nodes: nodes, seed: origin.link.seed, isLesson: replacement.start != nil)
     }
 
-    func adoptCluster(after former: (any RunningCluster)?) {}
+    func adoptCluster(isBesideOwn: Bool) {}
 
     /// The page keeps a task's script itself, and sends it when the task has opened.
     func keptScript(ofTask name: String) -> String? { name == workbench?.archiveName ? archive : nil }
@@ -177,7 +179,7 @@ final class PageSession: EffectRunner {
 
     func carryOut(_ effect: SessionEffect) throws(CommandError) {
         switch effect {
-        case .openSeats, .freeSeat: throw CommandError("phones as nodes need raft-tui in a terminal")
+        case .freeSeat: throw .phonesInBrowser
         case .quit: update(.done("close the tab to quit; r r starts the cluster again"))
         case .save(let name):
             download(script(named: name, isPinned: true), as: name)

@@ -8,59 +8,85 @@ import Moment
 import RaftEvents
 import Script
 
-// Replacing the cluster, setting it aside, and bringing it back.
-
-/// The use of a new cluster.
-package enum ClusterPurpose {
-    /// An activity with a script. If the user's own cluster is set aside, it keeps its ports.
-    case script(Subject, isBesideOwn: Bool)
-    /// Free use, with another number of nodes.
-    case resize
-    /// Free use in the place of the present cluster, which has vacated its data directory.
-    case reset
-}
+// Carrying out a replacement. If it fails, the present cluster continues, and the dashboard gets no reply but the error.
 
 extension EffectRunner {
-    /// Starts an activity on a new cluster.
-    package func begin(_ start: Start) throws(CommandError) {
-        let (script, isDemonstration) = (try script(of: start.subject), start.subject.isDemonstration)
-        if start.subject.isInCourseOnly, dashboard?.moment.hasOwnNodes != true {
-            throw CommandError("stories and tasks need the dashboard: start raft-tui without --plain and --on")
+    func replace(_ replacement: Replacement) throws(CommandError) {
+        switch replacement.successor {
+        case .bringBack(let number): try bringBack(number, in: replacement)
+        case .branch(let branch): try begin(branch, in: replacement)
+        case .newCluster(let nodes): try beginFreeUse(nodes: nodes, in: replacement)
+        case .reset: try beginFreeUse(nodes: present.began?.nodes, in: replacement)
+        case .start, .phones:
+            guard let start = replacement.start else { return try beginFreeUse(nodes: nil, in: replacement) }
+            try begin(start, in: replacement)
         }
-        if isDemonstration || start.subject.isTask, dashboard?.moment.canSetAside == false {
-            throw CommandError("stories and tasks need raft-tui's own nodes: start raft-tui without --trace and phones")
+    }
+
+    // MARK: - The kinds of successors
+
+    private func bringBack(_ number: Int, in replacement: Replacement) throws(CommandError) {
+        // A write among these events closes the cluster.
+        readEvents()
+        guard let act = stage.take(numbered: number) else {
+            throw CommandError("the old cluster is gone after a write")
         }
-        if !isDemonstration { endDetours() }
-        let slot = isDemonstration && stage.suspended[.questioned] == nil ? .questioned : slotDuringLesson
+        try install(act, in: replacement, after: present.userFaults)
+    }
+
+    private func begin(_ branch: Branch, in replacement: Replacement) throws(CommandError) {
+        if stage.cluster?.isSettled == false { settle() }
+        guard let source = stage.cluster else { throw .foreignPast }
+        let state = branch.state
+        let nodes = try source.branch(at: branch.point, given: state)
+        if branch.restores { nodes.restore(given: state) }
+        if state.rate != branch.rate { _ = try? nodes.perform(.speed(branch.rate), given: state) }
+        if branch.freezes { _ = try? nodes.perform(.freeze, given: state) }
+        var calls: [DashboardMessage] = []
+        for command in branch.commands where !branch.restores || !command.isDoneByRestoring {
+            let call = try nodes.perform(command.withClient(timeout: Client.callTimeout), given: state)
+            if let call { calls.append(.called(call, by: command)) }
+        }
+        let act = Stage.Act(.cluster(nodes), chaos: Chaos(inheriting: nodes, given: state))
+        // No event is read here, because it would end the console's answer to the command.
+        if replacement.suspension != nil { attempt([.freeze]) }
+        try install(act, in: replacement, after: present.userFaults)
+        for call in calls { update(call) }
+        // The screen may have taken a while to go back, and that time must not count.
+        nodes.slowDown(by: 1)
+    }
+
+    private func beginFreeUse(nodes: Int?, in replacement: Replacement) throws(CommandError) {
+        let chosen = replacement.keepsOptions ? present.settings : nil
+        let (cluster, faults) = try open(nodes: nodes, for: replacement)
+        try install(Stage.Act(.cluster(cluster)), in: replacement, after: faults)
+        if let chosen {
+            readEvents()
+            if let fresh = present.settings { attempt(chosen.commands(changing: fresh)) }
+        }
+        if case .reset = replacement.successor, faults.isFrozen { attempt([.freeze]) }
+        cluster.start()
+    }
+
+    private func begin(_ start: Start, in replacement: Replacement) throws(CommandError) {
+        let script = try script(of: start.subject, for: replacement)
         if case .task(_, let name) = start.subject {
             let workbench = Workbench(Assignment(script, named: name))
-            if let slot { suspend(stage.occupant, with: freeze(), in: slot) }
-            replaceOccupant(by: .task(workbench))
+            try install(Stage.Act(.task(workbench)), in: replacement, after: freeze(for: replacement))
             return open(workbench)
         }
-        let isBesideOwn = isDemonstration || slot == .own || stage.suspended[.own] != nil
-        let purpose = ClusterPurpose.script(start.subject, isBesideOwn: isBesideOwn)
-        let cluster = try replaceCluster(nodes: script.nodes, for: purpose, keepingIn: slot)
-        update(.limits(cluster.limits))
+        let (cluster, faults) = try open(nodes: script.nodes, for: replacement)
+        // The next presenter takes over from this one.
+        try install(Stage.Act(.cluster(cluster), presenter: stage.presenter), in: replacement, after: faults)
         var start = start
         start.step = min(start.step, max(1, script.slideCount))
-        present(script, start)
+        update(.presenting(script, start))
     }
 
-    /// The slot for the present cluster while a lesson plays; `nil` if it isn't worth keeping.
-    private var slotDuringLesson: SuspensionSlot? {
-        guard let dashboard, dashboard.moment.canSetAside else { return nil }
-        let (run, hasFixedPlace) = (dashboard.run, stage.cluster?.hasFixedPlace == true)
-        let isOwn =
-            run.isUsed || dashboard.setup.isServed || !stage.replaced.isEmpty || hasFixedPlace && run.ended == nil
-        if run.activity.isFreeUse, isOwn { return .own }
-        return dashboard.isAfterLetter && !hasFixedPlace ? .typing : nil
-    }
-
-    private func script(of subject: Subject) throws(CommandError) -> Script {
+    private func script(of subject: Subject, for replacement: Replacement) throws(CommandError) -> Script {
         let text: String
         switch subject {
-        case .lesson(let name), .answer(let name): return try script(ofLesson: name)
+        case .lesson(let name), .answer(let name): return try script(ofLesson: name, for: replacement)
         case .task(let script, _), .savedSession(let script), .restoring(let script, _, _): return script
         case .givenLogs(let board): text = board.script(after: stage.boardSetup.map { $0.description })
         case .story(let story, _): text = story.text
@@ -69,109 +95,36 @@ extension EffectRunner {
         do { return try Script(parsing: text, nodes: nil) } catch { throw CommandError(error.message) }
     }
 
-    /// Ends a demonstration and a what-if, which bring back the clusters that they are about.
-    package func endDetours() {
-        if stage.suspended[.questioned] != nil { execute(.bringBack(.questioned)) }
-        endWhatIf()
-    }
+    // MARK: - The change
 
-    /// Starts a new cluster for free use. It keeps the options that the user has chosen.
-    func resize(to nodes: Int) throws(CommandError) {
-        endDetours()
-        let chosen = dashboard?.run.activity.isFreeUse == true && !present.isForeign ? present.settings : nil
-        let cluster = try replaceCluster(nodes: nodes, for: .resize, keepingIn: dashboard?.slotAfterReplacement)
-        stage.endLesson(given: present)
-        update(.newCluster(limits: cluster.limits))
-        adopt(chosen)
-        cluster.start()
-    }
-
-    /// Carries out `reset` by starting a new cluster with the same settings, so that it can be undone. Returns false if
-    /// the cluster must reset itself.
-    func resetByReplacing() throws(CommandError) -> Bool {
-        guard stage.presenter == nil, dashboard?.run.activity.isScript == false,
-            let slot = dashboard?.slotAfterReplacement
-        else {
-            return false
-        }
-        let before = present
-        let cluster = try replaceCluster(nodes: before.began?.nodes, for: .reset, keepingIn: slot)
-        update(.newCluster(limits: cluster.limits))
-        adopt(before.settings)
-        if before.rate == 0 { attempt([.freeze]) }
-        cluster.start()
-        return true
-    }
-
-    private func adopt(_ settings: SettingsChanged?) {
-        guard let settings else { return }
-        readEvents()
-        if let fresh = present.settings { attempt(settings.commands(changing: fresh)) }
-    }
-
-    /// Puts a new cluster on the stage. If that fails, the present one continues.
-    private func replaceCluster(nodes: Int?, for purpose: ClusterPurpose, keepingIn slot: SuspensionSlot?)
-        throws(CommandError) -> any RunningCluster
-    {
-        let faults = slot.map { _ in freeze() }
-        let fresh: any RunningCluster
+    /// Returns a new cluster, and the user's faults on the present one.
+    private func open(nodes: Int?, for replacement: Replacement) throws(CommandError) -> (any RunningCluster, Faults) {
+        let faults = freeze(for: replacement)
         do throws(CommandError) {
-            if case .replaced = slot, stage.cluster?.hasFixedPlace == true { try vacate() }
+            if replacement.suspension?.vacates == true { try vacate() }
             readEvents()
-            fresh = try openCluster(nodes: nodes, for: purpose)
+            return (try openCluster(nodes: nodes, for: replacement), faults)
         } catch {
-            if let faults { try thaw(to: faults) }
+            guard replacement.suspension != nil else { throw error }
+            try stage.cluster?.reoccupy()
+            revert(to: faults)
             throw error
         }
-        if let slot, let faults { suspend(stage.occupant, with: faults, in: slot) }
-        replaceOccupant(by: .cluster(fresh))
-        return fresh
     }
 
-    func suspend(_ occupant: Stage.Occupant, with faults: Faults, in slot: SuspensionSlot) {
-        guard let view = dashboard.map({ SuspendedRun($0.moment) }) else { return }
-        stage.put(
-            Stage.SuspendedCluster(
-                occupant: occupant, presenter: stage.presenter, chaos: stage.chaos, faults: faults, view: view),
-            in: slot)
+    /// Puts the successor on the stage, and reports that.
+    private func install(_ act: Stage.Act, in replacement: Replacement, after faults: Faults) throws(CommandError) {
+        stage.replace(by: act, keepingAs: replacement.suspension?.number)
+        let effects = show(.replaced(replacement, stage.cluster.map { ClusterTraits(of: $0) }, faults: faults))
+        adoptCluster(isBesideOwn: replacement.isBesideOwn)
+        // Nodes that have vacated their place must not start again without their own disks.
+        try stage.cluster?.reoccupy()
+        for effect in effects { execute(effect) }
     }
 
-    package func replaceOccupant(by fresh: Stage.Occupant) {
-        let former = stage.cluster
-        stage.replace(by: fresh)
-        reportStage()
-        adoptCluster(after: former)
-    }
-
-    func bringBack(from slot: SuspensionSlot) throws(CommandError) {
-        if ![.typing, .questioned, .real].contains(slot) { endDetours() }
-        // A write among these events empties the slot.
-        readEvents()
-        guard let frozen = stage.take(from: slot) else { throw CommandError("the old cluster is gone after a write") }
-        let former = stage.cluster
-        stage.replace(by: frozen.occupant)
-        stage.presenter = frozen.presenter
-        stage.chaos = frozen.chaos
-        update(.broughtBack(frozen.view, from: slot))
-        adoptCluster(after: former)
-        if let pace, stage.cluster != nil { try? perform(.speed(pace)) }
-        guard slot == .real else { return try thaw(to: frozen.faults) }
-        if !frozen.faults.isFrozen { attempt([.thaw]) }
-    }
-
-    /// Returns the user's faults and the options to an earlier state. The fault of chaos is left to chaos.
-    ///
-    /// - Parameter onlyRepairs: True to leave out the faults that have ended since.
-    package func revert(to faults: Faults, onlyRepairs: Bool = false) {
-        settle()
-        var now = present.userFaults
-        // A node that seems to be down may be starting, because its first event comes later.
-        for node in faults.downNodes where now[node].isDown && !now[node].isWiped { now.apply(.start, to: node) }
-        attempt(faults.commands(from: now).filter { !onlyRepairs || !$0.isFault })
-    }
-
-    /// Stops the clock, and returns the user's faults before that.
-    private func freeze() -> Faults {
+    /// Stops the clock of a cluster that is to be set aside. Returns the user's faults before that.
+    private func freeze(for replacement: Replacement) -> Faults {
+        guard replacement.suspension != nil else { return present.userFaults }
         settle()
         let faults = present.userFaults
         attempt([.freeze])
@@ -179,20 +132,10 @@ extension EffectRunner {
         return faults
     }
 
-    private func thaw(to faults: Faults) throws(CommandError) {
-        try stage.cluster?.reoccupy()
-        revert(to: faults)
-    }
-
     /// Stops the nodes, so that the next cluster can have their ports and their directory.
     private func vacate() throws(CommandError) {
         let running = present.nodes.filter { $0.isRunning }.map { NodeReference.node($0.id) }
         if !running.isEmpty { attempt([.nodes(.kill, running)]) }
         try stage.cluster?.vacate()
-    }
-
-    /// Carries out commands that fail only if their effect is there already.
-    func attempt(_ commands: [Command]) {
-        for command in commands { _ = try? stage.cluster?.perform(command, given: present) }
     }
 }

@@ -10,14 +10,12 @@ import ScriptPlayer
 
 /// A session that carries out the dashboard's effects. The terminal and the browser supply only what differs between
 /// them: new clusters, scripts, files and the screen.
+///
+/// It can't see the model. An effect has all that is needed to carry it out, and messages report the results.
 package protocol EffectRunner: AnyObject {
     var stage: Stage { get set }
     /// The cluster's current state, and the audit of its events.
     var auditedState: AuditedState { get }
-    /// The dashboard's state; `nil` without a screen.
-    var dashboard: Model? { get }
-    /// The pace of lessons; `nil` if they don't control the clock.
-    var pace: Double? { get }
     /// True if lessons have slow motion on the current cluster.
     var hasSlowMotion: Bool { get }
 
@@ -27,11 +25,11 @@ package protocol EffectRunner: AnyObject {
     func readEvents()
     /// Shows events until all commands have taken effect, as far as the session can wait for that.
     func settle()
-    func script(ofLesson name: String) throws(CommandError) -> Script
+    func script(ofLesson name: String, for replacement: Replacement) throws(CommandError) -> Script
     /// Returns a new cluster whose nodes haven't started.
-    func openCluster(nodes: Int?, for purpose: ClusterPurpose) throws(CommandError) -> any RunningCluster
+    func openCluster(nodes: Int?, for replacement: Replacement) throws(CommandError) -> any RunningCluster
     /// Connects the session to the cluster that is now on the stage: a new one, or one that has returned.
-    func adoptCluster(after former: (any RunningCluster)?)
+    func adoptCluster(isBesideOwn: Bool)
     /// Returns the script with which the student has left a built-in task; `nil` if there is none.
     func keptScript(ofTask name: String) -> String?
     /// Returns false if the script can't be kept.
@@ -46,63 +44,91 @@ extension EffectRunner {
     package func update(_ message: DashboardMessage) {
         finishMove(before: message)
         for effect in show(message) { execute(effect) }
-        if case .events = message { reportForgotten() } else { reportObstacle() }
-    }
-
-    /// Brings the dashboard's knowledge of the clusters up to date.
-    func reportStage() {
-        let summary = stage.summary
-        if let known = dashboard?.classroom.stage, known != summary { update(.stage(summary)) }
+        reportChanges()
     }
 
     /// Carries out an effect, or shows why it has failed.
     package func execute(_ effect: Effect) {
-        defer { reportStage() }
-        do throws(CommandError) {
-            switch effect {
-            case .perform(let command): try perform(command)
-            case .start(let start): try begin(start)
-            case .turnPage: stage.presenter?.turnPage()
-            case .hurry: stage.presenter?.hurry()
-            case .choose(let number): stage.presenter?.choose(number)
-            case .endLesson: stage.endLesson(given: present)
-            case .restore: stage.cluster?.restore(given: present)
-            case .newCluster(let nodes): try resize(to: nodes)
-            case .revert(let faults, let onlyRepairs): revert(to: faults, onlyRepairs: onlyRepairs)
-            case .bringBack(let slot): try bringBack(from: slot)
-            case .discard(let slot): stage.put(nil, in: slot)
-            case .branch(let request): try branch(request)
-            case .task(let order): try carryOut(order)
-            case .session(let effect): try carryOut(effect)
-            }
-        } catch {
-            update(.refused(error))
+        do { try apply(effect) } catch { update(.refused(error)) }
+        reportChanges()
+    }
+
+    /// Carries out an effect whose failure ends the session.
+    package func apply(_ effect: Effect) throws(CommandError) {
+        switch effect {
+        case .perform(let command): try perform(command)
+        case .replace(let replacement): try replace(replacement)
+        case .close(let number): stage.take(numbered: number)?.occupant.cluster?.close()
+        case .play(let script, let start, let pace): play(script, from: start, at: pace)
+        case .turnPage: stage.presenter?.turnPage()
+        case .hurry: stage.presenter?.hurry()
+        case .choose(let number): stage.presenter?.choose(number)
+        case .endLesson: stage.endLesson(given: present)
+        case .restore: stage.cluster?.restore(given: present)
+        case .revert(let faults, let onlyRepairs): revert(to: faults, onlyRepairs: onlyRepairs)
+        case .holdMoment(let sequence, let first): holdMoment(after: sequence, lookingFrom: first)
+        case .releaseMoment: stage.cluster?.past?.shown = nil
+        case .task(let order): try carryOut(order)
+        case .session(let effect): try carryOut(effect)
         }
     }
 
-    func perform(_ command: Command) throws(CommandError) {
-        if command == .reset, dashboard?.run.isWhatIf == true { return try resetRealNodes() }
+    /// Reports the changes of the cluster that have no event.
+    private func reportChanges() {
+        guard let cluster = stage.cluster else { return }
+        // The timeline drops the moments that the cluster has dropped, so that a branch can begin at all others.
+        if let forgotten = cluster.past?.forgotten, forgotten != stage.forgotten {
+            stage.forgotten = forgotten
+            update(.forgot(upTo: forgotten))
+        }
+        let control = FaultControl(canUndo: cluster.canUndo, hasChaos: stage.chaos.isOn)
+        guard control != stage.faultControl else { return }
+        stage.faultControl = control
+        update(.faultControl(control))
+    }
+
+    private func holdMoment(after sequence: UInt64, lookingFrom first: UInt64) {
+        guard let past = stage.cluster?.past else { return }
+        past.shown = sequence
+        update(.obstacle(past.obstacle(at: sequence, lookingFrom: first)))
+    }
+
+    // MARK: - Commands
+
+    private func perform(_ command: Command) throws(CommandError) {
         guard let cluster = stage.cluster else { return try carryOut(.move([command])) }
-        if command == .reset, try resetByReplacing() { return }
         if case .chaos(let isOn) = command {
             return try stage.chaos.turn(
                 on: isOn, cluster, given: present, isBroken: auditedState.audit.firstFinding != nil)
         }
-        let mayUndoReset = dashboard?.run.activity.isFreeUse == true && cluster.chaosFault.isEmpty
-        if command == .undo, mayUndoReset, let slot = stage.slotToUndo { return try bringBack(from: slot) }
         if case .speed(let rate) = command, stage.presenter?.play(at: rate) == true { return }
         let timeout = stage.presenter?.subject.callTimeout ?? Client.callTimeout
         if let call = try cluster.perform(
-            command.withClient(timeout: timeout, isPatient: dashboard != nil), given: present)
+            command.withClient(timeout: timeout, isPatient: stage.hasPatientClients), given: present)
         {
             update(.called(call, by: command))
         }
     }
 
-    /// Starts a script on the cluster, which must be new.
-    package func present(_ script: Script, _ start: Start) {
-        let start = dashboard?.classroom.plan.continuing(start, of: script) ?? start
-        update(.presenting(script, start))
+    /// Returns the user's faults and the options to an earlier state. The fault of chaos is left to chaos.
+    ///
+    /// - Parameter onlyRepairs: True to leave out the faults that have ended since.
+    package func revert(to faults: Faults, onlyRepairs: Bool = false) {
+        settle()
+        var now = present.userFaults
+        // A node that seems to be down may be starting, because its first event comes later.
+        for node in faults.downNodes where now[node].isDown && !now[node].isWiped { now.apply(.start, to: node) }
+        attempt(faults.commands(from: now).filter { !onlyRepairs || !$0.isFault })
+    }
+
+    /// Carries out commands that fail only if their effect is there already.
+    func attempt(_ commands: [Command]) {
+        for command in commands { _ = try? stage.cluster?.perform(command, given: present) }
+    }
+
+    // MARK: - Lessons
+
+    private func play(_ script: Script, from start: Start, at pace: Double?) {
         // If the same lesson is presented again, the same nodes should win its elections.
         let before = stage.presenter?.subject == start.subject ? stage.presenter : nil
         var performance = Performance(
@@ -126,7 +152,7 @@ extension EffectRunner {
         guard let cluster = stage.cluster else { return }
         if stage.chaos.deadline != nil {
             stage.chaos.advance(on: cluster, given: present, isBroken: auditedState.audit.firstFinding != nil)
-            if !stage.chaos.isOn { reportStage() }
+            reportChanges()
         }
         let messages = stage.presenter?.advance(on: cluster, given: auditedState) ?? []
         for message in messages { update(message) }

@@ -18,8 +18,10 @@ package struct Stage {
     package internal(set) var presenter: Presenter?
     /// The random faults that the user has asked for on this cluster.
     var chaos = Chaos()
-    /// The clusters that are set aside.
-    package private(set) var suspended: [SuspensionSlot: SuspendedCluster] = [:]
+    /// The frozen clusters that are set aside, by the numbers that the dashboard has given them.
+    package private(set) var suspended: [Int: Act] = [:]
+    /// The value of ``ClientCall/isPatient`` for the user's calls.
+    package var hasPatientClients: Bool = true
     /// True if the user has asked for the paper's Raft.
     package var isPaperMode: Bool = false
     /// The commands that nodes with typed logs get before they start. With them, a repair can be watched step by step.
@@ -29,19 +31,21 @@ package struct Stage {
         didSet { if slowdown != oldValue { cluster?.slowDown(by: slowdown) } }
     }
 
-    /// The cluster's ``ClusterPast/forgotten``, as far as the dashboard knows.
+    /// The last reports about the cluster on the stage.
     var forgotten: UInt64 = 0
+    var faultControl: FaultControl?
 
-    /// A cluster that was frozen to be set aside.
-    package struct SuspendedCluster {
+    /// A cluster or a task, with all that acts on it.
+    package struct Act {
         package let occupant: Occupant
         let presenter: Presenter?
-        var chaos = Chaos()
-        /// The user's faults before it was frozen.
-        package var faults: Faults
-        package var view: SuspendedRun
+        let chaos: Chaos
 
-        package var cluster: (any RunningCluster)? { occupant.cluster }
+        init(_ occupant: Occupant, presenter: Presenter? = nil, chaos: Chaos = Chaos()) {
+            self.occupant = occupant
+            self.presenter = presenter
+            self.chaos = chaos
+        }
     }
 
     package init(_ cluster: any RunningCluster) { occupant = .cluster(cluster) }
@@ -68,51 +72,30 @@ package struct Stage {
         return [cluster.delay, presenter?.delay(at: cluster.now, rate: rate), fault].compactMap { $0 }.min()
     }
 
-    /// Continues with another cluster. The present one is closed unless it is in a slot.
-    mutating func replace(by other: Occupant) {
+    /// Continues with another act. The present one is set aside under this number, or else closed.
+    mutating func replace(by act: Act, keepingAs number: Int?) {
         slowdown = 1
+        if let number {
+            suspended[number] = Act(occupant, presenter: presenter, chaos: chaos)
+        } else {
+            cluster?.close()
+        }
+        occupant = act.occupant
+        presenter = act.presenter
+        chaos = act.chaos
         forgotten = 0
-        chaos = Chaos()
-        if !suspended.values.contains(where: { $0.cluster === cluster }) { cluster?.close() }
-        occupant = other
+        faultControl = nil
     }
 
-    /// Puts a cluster in a slot, or empties the slot. The cluster that was there is closed.
-    mutating func put(_ frozen: SuspendedCluster?, in slot: SuspensionSlot) {
-        suspended[slot]?.cluster?.close()
-        suspended[slot] = frozen
-    }
+    mutating func take(numbered number: Int) -> Act? { suspended.removeValue(forKey: number) }
 
-    mutating func changeView(in slot: SuspensionSlot, _ change: (inout Run) -> Void) {
-        guard var frozen = suspended[slot] else { return }
-        change(&frozen.view.run)
-        suspended[slot] = frozen
-    }
-
-    mutating func take(from slot: SuspensionSlot) -> SuspendedCluster? { suspended.removeValue(forKey: slot) }
-
-    /// The slots of the clusters that resets have replaced, the latest last.
-    package var replaced: [SuspensionSlot] {
-        (0..<suspended.count).map { .replaced($0) }.filter { suspended[$0] != nil }
-    }
-
-    /// The cluster that `undo` brings back; `nil` if there is none, or if a later fault of the user comes first.
-    var slotToUndo: SuspensionSlot? {
-        cluster?.canUndo != false || presenter != nil || suspended[.real] != nil ? nil : replaced.last
-    }
-
-    var summary: StageSummary {
-        var summary = StageSummary()
-        for (slot, frozen) in suspended { summary.suspended[slot] = StageSummary.Cluster(frozen.view) }
-        (summary.replaced, summary.undoesReplacement) = (replaced, slotToUndo != nil)
-        summary.hasChaos = chaos.isOn
-        return summary
-    }
+    /// Returns what a run shows, whether it is on the stage or set aside.
+    package func occupant(of run: Run) -> Occupant { suspended[run.number]?.occupant ?? occupant }
 
     /// Closes all clusters.
     package func close() {
         cluster?.close()
-        for frozen in suspended.values { frozen.cluster?.close() }
+        for act in suspended.values { act.occupant.cluster?.close() }
     }
 
     package mutating func endLesson(given present: ClusterState) {

@@ -155,13 +155,14 @@ package struct Plain: Sendable {
         case .store: (clusterState.storeLines(isForScript: true) { "\($0)" }, [])
         case .nodes(let count):
             clusterState.hasUserData
-                ? ([Plain.error("a new cluster deletes all data: run reset first")], []) : ([], [.newCluster(count)])
+                ? ([Plain.error("a new cluster deletes all data: run reset first")], [])
+                : replace(by: .newCluster(count))
         case .expect(let condition): ([condition.answer(for: auditedState)], [])
         case .say(let sentence): (["» \(sentence)"], [])
-        case .lesson(let name?): ([], [.lesson(name, step: Lesson.firstStep(of: name))])
+        case .lesson(let name?): replace(by: .lesson(name, step: Lesson.firstStep(of: name)))
         case .lesson(nil): (lessons.map { "\($0.name)  \($0.title)" }, [])
         case .faq(let words): (FrequentQuestion.matching(words).map { "lesson \($0.answer.name)  \($0.text)" }, [])
-        case .futures(let board): ([], [.lesson(board.lineWithNames, step: 1)])
+        case .futures(let board): replace(by: .lesson(board.lineWithNames, step: 1))
         case .display(.futures): (futures, [])
         case .next: ([], [.turnPage])
         case .save(let path): ([], [.session(.save(path))])
@@ -171,6 +172,16 @@ package struct Plain: Sendable {
             .clear:
             ([Plain.error("this needs a screen: start raft-tui without --plain")], [])
         }
+    }
+
+    /// Returns the effect that leads to a cluster. Without a screen, none is set aside.
+    static func effect(for successor: Successor) throws(CommandError) -> Effect {
+        if case .start(let start) = successor { try start.check(at: nil) }
+        return .replace(Replacement(by: successor))
+    }
+
+    private func replace(by successor: Successor) -> (lines: [String], effects: [Effect]) {
+        do { return ([], [try Plain.effect(for: successor)]) } catch { return ([Plain.error(error.description)], []) }
     }
 
     private var futures: [String] {

@@ -58,9 +58,9 @@ final class PlainInterface: UserInterface {
     var auditedState: AuditedState { plain.auditedState }
     var clusterState: ClusterState { plain.clusterState }
     var transcript: Transcript { plain.transcript }
-    var pace: Double? { nil }
     var dashboard: Model? { nil }
 
+    func effect(for successor: Successor) throws(CommandError) -> Effect { try Plain.effect(for: successor) }
     func keepPace() -> Int { 1 }
     var writeError: WriteError? { nil }
 
@@ -96,11 +96,11 @@ final class PlainInterface: UserInterface {
         case .presenting(let script, let start):
             requestedSteps = 0
             Console.print(plain.begin(script, named: start.subject.name ?? ""))
+            return [.play(script, start, pace: nil)]
         case .progress(let progress): print(plain.apply(progress))
-        case .newCluster: plain.restart()
-        case .key, .action, .pointed, .typed, .silence, .resized, .branched, .restarted, .limits, .forgot, .obstacle,
-            .phones, .audience, .planned,
-            .stage, .beganTask, .task, .skipped, .broughtBack, .resumed:
+        case .replaced: plain.restart()
+        case .key, .action, .pointed, .typed, .silence, .resized, .restarted, .foundMoves, .forgot, .obstacle,
+            .faultControl, .audience, .planned, .task, .skipped, .resumed:
             break
         }
         return []
@@ -224,5 +224,5 @@ final class PlainInterface: UserInterface {
 }
 
 extension Effect {
-    fileprivate var discardsCluster: Bool { if case .start = self { true } else { self == .perform(.reset) } }
+    fileprivate var discardsCluster: Bool { if case .start? = successor { true } else { self == .perform(.reset) } }
 }

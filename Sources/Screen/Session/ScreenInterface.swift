@@ -71,7 +71,6 @@ final class ScreenInterface: UserInterface {
 
     var auditedState: AuditedState { model.auditedState }
     var transcript: Transcript { model.run.chronicle.transcript }
-    var pace: Double? { model.speed.rate }
     var dashboard: Model? { model }
 
     func finish() -> Bool { false }
@@ -83,8 +82,7 @@ final class ScreenInterface: UserInterface {
     }
 
     func update(_ message: DashboardMessage) -> [Effect] {
-        if case .broughtBack = message { audience?.endCalls() }
-        if case .branched = message { audience?.endCalls() }
+        if case .replaced = message { audience?.endCalls() }
         guard case .events(let events, _) = message else {
             isStale = true
             return model.update(message)
@@ -102,6 +100,8 @@ final class ScreenInterface: UserInterface {
         if model.present.nodes.count(where: \.isStarting) < startingCount { nextDrawing = 0 }
         return effects
     }
+
+    func effect(for successor: Successor) throws(CommandError) -> Effect { try model.effect(for: successor) }
 
     func keepPace() -> Int {
         if model.keepPace(at: RealTime.now) { isStale = true }

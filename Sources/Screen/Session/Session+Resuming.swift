@@ -64,14 +64,14 @@ extension Session {
         let remark = lesson.map { "--resume continues the last run: leave it out to start \($0)" }
         defer { if let remark, dashboard?.run.activity.acceptsInput != false { update(.done(remark)) } }
         guard let saved = run.cluster, options.guest == nil else {
-            if let step = run.step { try begin(Start(Subject(named: step.lesson), step: step.number)) }
+            if let step = run.step { try open(.lesson(step)) }
             return
         }
         let message = DashboardMessage.resumed(
             ConsoleLog(saved.console), ended: saved.ended, hasOwnWrite: saved.hasOwnWrite != false, look: saved.look)
         if case .script(let text) = saved.contents {
             let script = try Script(parsing: text, nodes: saved.nodes)
-            present(script, Start(.restoring(script, then: run.step, remark: remark)))
+            update(.presenting(script, Start(.restoring(script, then: run.step, remark: remark))))
             return update(message)
         }
         // No timer may expire before the faults are in place.
@@ -82,12 +82,12 @@ extension Session {
         if let failure = present.nodes.compactMap(\.failure).first { throw Failure(failure) }
         if let undoStack = saved.undoStack { realNodes?.undoStack = undoStack }
         update(message)
-        if let step = run.step { execute(.lesson(step)) }
+        if let step = run.step { tryOpening(.lesson(step)) }
     }
 
     /// Saves the run if it has done something, and prints how to resume it. The nodes can't be used afterwards.
     func keepRun(_ launch: Launch) {
-        endDetours()
+        while let effect = dashboard?.endOfDetour { execute(effect) }
         settle()
         guard let model = dashboard else { return }
         let advice = "To continue where you were:\n\(launch.command)\n"
@@ -100,7 +100,7 @@ extension Session {
             hasAutomaticPace: setup.speed.isAutomatic, theme: setup.display.chosenTheme?.rawValue,
             allowsTextbookTiming: launch.allowsTextbookTiming ? true : nil)
         do {
-            run.cluster = try savedCluster()
+            run.cluster = try savedCluster(at: model.moment)
             // A run that is resumed on other programs has carried the cluster along without opening it.
             guard run.cluster != nil || run.step != nil || launch.resumed?.cluster?.arguments != nil else { return }
             let isEarlierKept = (try? LastRun.read()).map { run.keepData(of: $0) } ?? false
@@ -133,28 +133,29 @@ extension Session {
         return hasBegun && !FrequentQuestion.isAnswer(step.lesson) ? step : nil
     }
 
-    private func savedCluster() throws -> LastRun.Cluster? {
-        var own = ownCluster
+    private func savedCluster(at moment: Moment) throws -> LastRun.Cluster? {
+        var own = moment.ownRun
         // After a reset, a data directory has the disks of the new cluster.
-        if let first = stage.replaced.first,
-            let directory = stage.suspended[first]?.cluster.flatMap(options.realNodes)?.directory,
-            !directory.isTemporary
+        if let directory = moment.shelf.runs(in: .replaced).first.flatMap(realNodes)?.directory, !directory.isTemporary
         {
             Console.report("the disks from before the reset are in \(directory.path), as n1.wiped-N and so on")
-            own = stage.suspended[.own] ?? mainCluster
-            own?.view.run.console = ConsoleLog()
+            own = moment.shelf[.own] ?? moment.mainRun
+            own?.console = ConsoleLog()
         }
-        guard var own else { return nil }
-        let (run, live) = (own.view.run, own.cluster.flatMap(options.realNodes))
-        own.faults.isFrozen = false
+        guard let run = own else { return nil }
+        let live = realNodes(of: run)
+        var faults = moment.userFaults(in: run)
+        faults.isFrozen = false
         let contents =
-            try live.map { try Session.contents(of: $0, wiped: own.faults.wipedNodes) }
+            try live.map { try Session.contents(of: $0, wiped: faults.wipedNodes) }
             ?? .script(run.scriptToResume(savedAt: "at its end"))
         return LastRun.Cluster(
-            nodes: run.present.began?.nodes ?? run.present.nodes.count, contents: contents, faults: own.faults,
+            nodes: run.present.began?.nodes ?? run.present.nodes.count, contents: contents, faults: faults,
             console: run.console.entries, ended: run.ended, committed: run.lastCommitted, undoStack: live?.undoStack,
             hasOwnWrite: run.hasOwnWrite, look: run.look, lastBareTerm: run.present.lastBareTerm)
     }
+
+    private func realNodes(of run: Run) -> LiveCluster? { stage.occupant(of: run).cluster.flatMap(options.realNodes) }
 
     private static func contents(of cluster: LiveCluster, wiped: [NodeID]) throws -> LastRun.Contents {
         cluster.stop()

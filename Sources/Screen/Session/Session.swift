@@ -83,6 +83,7 @@ package final class Session: @MainActor EffectRunner {
         self.trace = trace
         stage.isPaperMode = options.isPaperMode
         stage.boardSetup = options.boardSetup
+        stage.hasPatientClients = !options.isPlain
         self.options = options
         scripts = Dictionary(options.lecture.map { ($0.name, $0.script) }) { first, _ in first }
         httpServers = options.http.map { HTTPServers($0, of: options.realNodes(cluster)) }
@@ -100,7 +101,7 @@ package final class Session: @MainActor EffectRunner {
         while true {
             try handleEvents()
             advanceLesson()
-            advanceTask(to: RealTime.now)
+            if let dashboard { advanceTask(to: RealTime.now, at: dashboard.speed.rate, slowdown: dashboard.slowdown) }
             stage.slowdown = interface.keepPace()
             try interface.show()
             let situation = InputContext(cluster: cluster, presenter: stage.presenter, isStarting: isStarting)
@@ -140,17 +141,28 @@ package final class Session: @MainActor EffectRunner {
         if let run = options.launch?.resumed {
             try resume(run, ignoring: options.launch?.ignoredLesson)
         } else if let first = options.lecture.first {
-            present(first.script, named: first.name, from: options.firstStep)
+            let isLecture = options.isPlain || options.isPlan
+            let subject = isLecture ? Subject(named: first.name) : Subject(of: first.script, named: first.name)
+            update(.presenting(first.script, Start(subject, step: options.firstStep)))
         } else {
             cluster?.start()
-            if let item = options.firstItem { try begin(Start(Subject(named: item), step: options.firstStep)) }
+            if let item = options.firstItem { try open(.lesson(item, step: options.firstStep)) }
         }
         if let remark = options.remark { update(.done(remark)) }
         if let file = options.recordingPath { execute(.screen(.record(file))) }
         if options.listsCourse { update(.action("lessons")) }
         if options.opensAudience { update(.action("audience")) }
-        if options.wantsPhones, stage.presenter == nil || isAboutPhones { execute(.session(.openSeats)) }
+        if options.wantsPhones, stage.presenter == nil || isAboutPhones { tryOpening(.phones) }
     }
+
+    /// Replaces the cluster as the command line or the last run asks.
+    func open(_ successor: Successor) throws(CommandError) { try apply(interface.effect(for: successor)) }
+
+    /// The same if the session can do without it.
+    func tryOpening(_ successor: Successor) { do { try open(successor) } catch { update(.refused(error)) } }
+
+    /// The dashboard's state; `nil` without a screen.
+    var dashboard: Model? { interface.dashboard }
 
     var realNodes: LiveCluster? { cluster.flatMap(options.realNodes) }
     private var hasPhones: Bool { cluster?.hasPhones == true }
@@ -167,7 +179,7 @@ package final class Session: @MainActor EffectRunner {
             let results = RealTime.wait(forReadable: descriptors, nanoseconds: Session.busyPause)
             if results.contains(where: { $0 != 0 }) { return results[0] }
         }
-        let delays = [interface.delay, stage.delay(at: present.rate, pace: pace)]
+        let delays = [interface.delay, stage.delay(at: present.rate, pace: dashboard?.speed.rate)]
         return RealTime.wait(
             forReadable: descriptors + [cluster?.eventDescriptor ?? -1], nanoseconds: delays.compactMap { $0 }.min())[0]
     }
@@ -251,8 +263,6 @@ package final class Session: @MainActor EffectRunner {
     // MARK: - EffectRunner
 
     package var auditedState: AuditedState { interface.auditedState }
-    package var pace: Double? { interface.pace }
-    package var dashboard: Model? { interface.dashboard }
     package var hasSlowMotion: Bool { options.guest == nil && !hasPhones }
 
     package func show(_ message: DashboardMessage) -> [Effect] {
@@ -263,7 +273,6 @@ package final class Session: @MainActor EffectRunner {
     package func carryOut(_ effect: SessionEffect) throws(CommandError) {
         switch effect {
         case .save(let path): try refusing { try save(to: Files.expanded(path)) }
-        case .openSeats: try refusing(openSeats)
         case .freeSeat(let node):
             guard options.seats.free(node) else {
                 throw CommandError("the seat of \(node) is free: select another node")
@@ -287,68 +296,45 @@ package final class Session: @MainActor EffectRunner {
         return true
     }
 
-    package func script(ofLesson name: String) throws(CommandError) -> Script {
+    package func script(ofLesson name: String, for replacement: Replacement) throws(CommandError) -> Script {
         try refusing {
-            if isOnPhones(name) { return try Lesson.onPhones.script() }
+            if needsPhones(replacement) { return try Lesson.onPhones.script() }
             if let script = scripts[name] { return script }
-            // Without a lecture or an audience, the lesson speaks to one student, as in a browser.
-            guard options.guest == nil, let moment = dashboard?.moment, moment.plan.chosen.isEmpty,
-                moment.audience == nil,
-                let lesson = Lesson(named: name)
-            else { return try Lesson.read(name, on: options.guest) }
+            guard options.guest == nil, replacement.isForStudent, let lesson = Lesson(named: name) else {
+                return try Lesson.read(name, on: options.guest)
+            }
             return try Script(parsing: lesson.textForStudent, nodes: nil)
         }
     }
 
-    package func openCluster(nodes: Int?, for purpose: ClusterPurpose) throws(CommandError) -> any RunningCluster {
-        var request = ClusterRequest(
-            nodes: nodes, isForScript: false, beginning: (present.sequence + 1, cluster?.now ?? present.now))
-        switch purpose {
-        case .script(let activity, let isBesideOwn):
-            if case .lesson(let name) = activity, isOnPhones(name) { return try refusing(openPhones) }
-            (request.isForScript, request.needsOtherPorts) = (true, isBesideOwn)
-        case .resize: if !hasPhones, let reason = cluster?.limits[.reset] { throw CommandError(reason) }
-        case .reset: request.inheritsDirectory = realNodes?.directory.isTemporary == false
+    package func openCluster(nodes: Int?, for replacement: Replacement) throws(CommandError) -> any RunningCluster {
+        let beginning = (present.sequence + 1, cluster?.now ?? present.now)
+        if needsPhones(replacement) { return try refusing { try options.openPhones(options.seats, beginning) } }
+        var request = ClusterRequest(nodes: nodes, isForScript: replacement.start != nil, beginning: beginning)
+        request.needsOtherPorts = replacement.isBesideOwn
+        if case .newCluster = replacement.successor, !hasPhones, let reason = cluster?.limits[.reset] {
+            throw CommandError(reason)
         }
+        if case .reset = replacement.successor { request.inheritsDirectory = realNodes?.directory.isTemporary == false }
         return try refusing { try options.open(request) }
     }
 
-    package func adoptCluster(after former: (any RunningCluster)?) {
+    /// The lesson on phones gets them if there is one for each of its five nodes.
+    private func needsPhones(_ replacement: Replacement) -> Bool {
+        guard replacement.successor != .phones else { return true }
+        let areThere = hasPhones || options.wantsPhones && devices >= 5
+        return areThere && replacement.start?.subject == .lesson(Lesson.onPhones.name)
+    }
+
+    package func adoptCluster(isBesideOwn: Bool) {
+        guard let httpServers else { return }
+        guard !isBesideOwn else { return httpServers.refuseRequests() }
         let running = cluster?.hasStarted == true ? present.nodes.filter(\.isRunning).map(\.id) : []
-        if [.own, .questioned, .real].contains(where: { stage.suspended[$0] != nil }) {
-            httpServers?.refuseRequests()
-        } else {
-            httpServers?.adopt(realNodes, running: running)
-        }
-        let hadPhones = former?.hasPhones == true
-        if let cluster, !cluster.hasStarted, hadPhones || hasPhones {
-            update(.phones(hasPhones, limits: cluster.limits))
-        }
+        httpServers.adopt(realNodes, running: running)
     }
 
     /// Runs `body`, and turns its error into a refusal.
     private func refusing<Result>(_ body: () throws -> Result) throws(CommandError) -> Result {
         do { return try body() } catch { throw CommandError("\(error)") }
-    }
-
-    // MARK: - Phones
-
-    /// Returns true for the lesson on phones, if there is one for each of its five nodes.
-    private func isOnPhones(_ lesson: String) -> Bool {
-        lesson == Lesson.onPhones.name && (hasPhones || options.wantsPhones && devices >= 5)
-    }
-
-    /// Replaces the nodes by phones. The lesson about them begins again, and any other one ends.
-    private func openSeats() throws {
-        endDetours()
-        readEvents()
-        replaceOccupant(by: .cluster(try openPhones()))
-        if isAboutPhones { return present(try Lesson.onPhones.script(), named: Lesson.onPhones.name, from: 1) }
-        stage.endLesson(given: present)
-        cluster?.start()
-    }
-
-    private func openPhones() throws -> any RunningCluster {
-        try options.openPhones(options.seats, (present.sequence + 1, cluster?.now ?? present.now))
     }
 }

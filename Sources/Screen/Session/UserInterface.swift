@@ -15,8 +15,6 @@ protocol UserInterface: AnyObject {
     var transcript: Transcript { get }
     /// The dashboard's state; `nil` without a screen.
     var dashboard: Model? { get }
-    /// The pace of presentations; `nil` if they don't control the clock.
-    var pace: Double? { get }
     /// The reason why the last picture, summary or recording wasn't written; `nil` if it was.
     var writeError: WriteError? { get }
 
@@ -27,6 +25,8 @@ protocol UserInterface: AnyObject {
 
     /// Shows a message. Returns the actions to carry out.
     func update(_ message: DashboardMessage) -> [Effect]
+    /// Returns the effect that leads to this cluster.
+    func effect(for successor: Successor) throws(CommandError) -> Effect
     /// Brings the automatic pace up to date. Returns the number by which it divides the clock's rate.
     func keepPace() -> Int
     /// Draws or prints what has changed.

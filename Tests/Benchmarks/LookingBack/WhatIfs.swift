@@ -33,12 +33,14 @@ func whatIfTimes(afterEvents count: UInt64) throws -> [Duration] {
         var copy = model
         _ = copy.update(.pointed(.event(timeline.startIndex + timeline.count * percent / 100)))
         return try ContinuousClock().measure {
-            guard case .branch(let branch)? = copy.update(.key(.character("x"))).first else {
+            guard case .replace(let replacement)? = copy.update(.key(.character("x"))).first,
+                case .branch(let branch) = replacement.successor
+            else {
                 throw CommandError("no what-if begins at \(percent) % of the timeline")
             }
             let nodes = try cluster.branch(at: branch.point, given: copy.run.clusterState)
             for command in branch.commands { try nodes.perform(command, given: copy.run.clusterState) }
-            _ = copy.update(.branched(limits: nodes.limits, isFrozen: false))
+            _ = copy.update(.replaced(replacement, ClusterTraits(of: nodes), faults: copy.present.userFaults))
             _ = copy.update(.events(nodes.takeEvents(), now: nodes.now))
             _ = copy.view()
         }

@@ -176,7 +176,7 @@ struct FirstMinuteTests {
     func next() throws {
         var stage = stage()
         let script = try Script(parsing: "say \"one\"\nwait leader\nsay \"two\"", nodes: 5)
-        stage.update(.presenting(script, Start(Subject(named: "mine"), step: 1)))
+        stage.present(script, Start(Subject(named: "mine"), step: 1))
         stage.emit(.clock(rate: 0))
         stage.update(.progress(PresentationProgress(slides: [.sentence("one")], work: nil, ending: nil)))
         #expect(try click(on: "n next", &stage) == [.turnPage])

@@ -61,7 +61,9 @@ struct GoldenTests {
         for step in try #require(Self.walks[name]) {
             let before = stage.model.view()
             let effects = stage.press(try Key(named: step) ?? click(on: step.dropFirst("click ".count), in: before))
-            lines += ["", "== \(step)"] + effects.map { "effect: \($0)" }
+            lines +=
+                ["", "== \(step)"]
+                + effects.map { effect in "effect: " + (effect.successor.map { "\($0)" } ?? "\(effect)") }
             let after = stage.model.view()
             let changed = (0..<after.size.rows).filter { after.row($0) != before.row($0) }
             lines += changed.map { "\($0): " + styledText(ofRow: $0, in: after) }

@@ -36,7 +36,7 @@ struct KeyTests {
         #expect(stage.type("u") == [.perform(.undo)])
         #expect(stage.type("r") == [], "it asks once")
         #expect(stage.screen.contains("press r again"))
-        #expect(stage.type("r") == [.perform(.reset)])
+        #expect(stage.type("r").map(\.successor) == [.reset(endsWhatIf: false)])
         #expect(stage.type("r") == [])
         #expect(stage.type("u") == [.perform(.undo)])
         #expect(stage.type("r") == [], "another key came between")

@@ -61,7 +61,7 @@ struct KeyboardTests {
         typist.wait()
         #expect(typist.commands == [command])
         #expect(!typist.stage.model.screen.isAnythingOpen && typist.stage.model.setup.display == display)
-        #expect(!typist.effects.contains { if case .start = $0 { true } else { false } })
+        #expect(!typist.effects.contains { if case .start? = $0.successor { true } else { false } })
     }
 
     @Test("no name of a command acts as keys, apart from quit", .long)
@@ -154,7 +154,7 @@ struct KeyboardTests {
         typist.type("rr")
         #expect(typist.effects.isEmpty)
         typist.wait(300)
-        #expect(typist.commands == ["reset"])
+        #expect(typist.effects.map(\.successor) == [.reset(endsWhatIf: false)])
     }
 
     @Test("a held Enter doesn't answer the question before a new cluster")

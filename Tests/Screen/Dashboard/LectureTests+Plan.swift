@@ -20,13 +20,13 @@ extension LectureTests {
         let end = Notice("The end.")
         emit(.sentence("Three."), ending: end, &stage)
         #expect(stage.effects == [.lesson("own.raft", step: 1)], "a lecture has one end")
-        stage.update(.presenting(Self.script, Start(Subject(named: "own.raft"), step: 1)))
+        stage.present(Self.script, Start(Subject(named: "own.raft"), step: 1))
         #expect(stage.screen.contains("lesson 2 of 2 │ A test"))
         emit(.sentence("Three."), ending: end, &stage)
         #expect(
             stage.press(.pageDown) == [] && stage.screen.contains("The end."), "nothing is lost by one press too many")
         for _ in 1...2 { stage.press(.pageUp) }
-        stage.update(.presenting(Self.script, Start(Subject(named: "own.raft"), step: 1)))
+        stage.present(Self.script, Start(Subject(named: "own.raft"), step: 1))
         emit(.sentence("One."), &stage)
         #expect(stage.press(.pageUp) == [.lesson("test", step: .max)])
     }
@@ -35,7 +35,7 @@ extension LectureTests {
     func encore() {
         var stage = stage()
         stage.update(.planned(LecturePlan([.init(name: "test", title: "A test")], encores: ["figure-8"])))
-        stage.update(.presenting(Self.script, Start(Subject(named: "test"), step: 1)))
+        stage.present(Self.script, Start(Subject(named: "test"), step: 1))
         emit(.sentence("Three."), ending: Notice("The end."), &stage)
         #expect(stage.screen.contains("To remember") && stage.model.moment.isOwnClusterOffered)
         #expect(stage.press(.pageDown) == [])
@@ -47,10 +47,10 @@ extension LectureTests {
         var stage = stage()
         emit(Self.open, &stage)
         stage.type(":lesson split-vote\n")
-        stage.update(.presenting(Self.script, Start(Subject(named: "split-vote"), step: 1)))
+        stage.present(Self.script, Start(Subject(named: "split-vote"), step: 1))
         emit(.sentence("Three."), ending: Notice("The end."), &stage)
         #expect(stage.effects == [.screen(.keepProgress("split-vote")), .lesson("test", step: 2)])
-        stage.update(.presenting(Self.script, Start(Subject(named: "test"), step: 2)))
+        stage.present(Self.script, Start(Subject(named: "test"), step: 2))
         emit(.sentence("Three."), ending: Notice("The end."), &stage)
         #expect(stage.effects == [])
     }
@@ -63,7 +63,7 @@ extension LectureTests {
         stage.press(.pageUp)
         let start = Start(.lesson("test"), then: .commands([.nodes(.kill, [.node(NodeID(3))])]))
         #expect(stage.type("3x") == [.start(start)])
-        stage.update(.presenting(Self.script, start))
+        stage.present(Self.script, start)
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         emit(.sentence("One."), &stage)
         #expect(stage.effects.last == .perform(.nodes(.kill, [.node(NodeID(3))])))
@@ -100,7 +100,7 @@ extension LectureTests {
         stage.type(":hands 3 9\n")
         #expect(stage.press(.pageDown) == [.choose(2), .turnPage])
         let slide = stage.model.run.presentation?.slide
-        stage.update(.presenting(Self.script, Start(Subject(named: "test"), step: 1)))
+        stage.present(Self.script, Start(Subject(named: "test"), step: 1))
         emit(slide, &stage)
         #expect(stage.press(.pageDown) == [.choose(1), .turnPage], "a step that is taken again has a new vote")
     }
@@ -118,8 +118,10 @@ extension LectureTests {
     @Test("a lesson on phones names the nodes that it waits for")
     func missingPhones() {
         var stage = Stage(3)
-        stage.update(.phones(true, limits: [:]))
-        stage.update(.presenting(Self.script, Start(Subject(named: "test"), step: 1)))
+        var traits = ClusterTraits()
+        traits.hasPhones = true
+        stage.update(.replaced(Replacement(by: .phones), traits, faults: stage.model.present.userFaults))
+        stage.present(Self.script, Start(Subject(named: "test"), step: 1))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         stage.emit(.node(NodeID(3), .zero, .paused))
         emit(.sentence("One."), work: "until all are here", &stage)

@@ -26,7 +26,7 @@ struct LectureTests {
 
     func stage(canBranch: Bool = false) -> Stage {
         var stage = Stage(3, canBranch: canBranch)
-        stage.update(.presenting(Self.script, Start(Subject(named: "test"), step: 1)))
+        stage.present(Self.script, Start(Subject(named: "test"), step: 1))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         stage.act { $0.elect(NodeID(1)) }
         emit(.sentence("One."), &stage)
@@ -62,7 +62,7 @@ struct LectureTests {
     func silent() {
         let script = Script([Statement(line: 1, kind: .title("Saved")), Statement(line: 2, kind: .command(.freeze))])
         var stage = Stage(3, rows: 24, columns: 80)
-        stage.update(.presenting(script, Start(Subject(named: "saved"), step: 1)))
+        stage.present(script, Start(Subject(named: "saved"), step: 1))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         #expect(stage.screen.contains(" Saved ─") && !stage.screen.contains("of 0"))
         #expect(stage.screen.contains("plays by itself"))
@@ -78,7 +78,7 @@ struct LectureTests {
             let script = try lesson.script()
             for case .ask(let question) in script.statements.map(\.kind) {
                 var stage = Stage(script.nodes ?? 5)
-                stage.update(.presenting(script, Start(Subject(named: lesson.name), step: 1)))
+                stage.present(script, Start(Subject(named: lesson.name), step: 1))
                 stage.update(.events(stage.bench.events, now: stage.bench.now))
                 emit(.question(question, isAnswered: true), &stage)
                 for number in 1...question.choices.count {
@@ -187,7 +187,7 @@ struct LectureTests {
     @Test("a step that is being repeated is shown as in preparation, and the earlier steps stay available")
     func retakes() {
         var stage = stage()
-        stage.update(.presenting(Self.script, Start(Subject(named: "test"), step: 3)))
+        stage.present(Self.script, Start(Subject(named: "test"), step: 3))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         #expect(stage.screen.contains("3 of 3") && stage.screen.contains("preparing step 3"))
         let slides = [Slide.sentence("One."), .question(Self.question, isAnswered: true)]
@@ -204,7 +204,7 @@ struct LectureTests {
     @Test("a branch from a moment during a lesson undoes the faults of that moment, but one from after it doesn't")
     func branches() {
         func restores(_ effects: [Effect]) -> Bool? {
-            if case .branch(let branch)? = effects.first { branch.restores } else { nil }
+            if case .branch(let branch)? = effects.first?.successor { branch.restores } else { nil }
         }
         var stage = stage(canBranch: true)
         stage.write(1...1, every: .milliseconds(10))
@@ -250,7 +250,7 @@ struct LectureTests {
         let lessons = stage.model.classroom.plan.parts.map(\.name)
         stage.type("s")
         #expect(stage.press(.down, .enter) == [.lesson(lessons[1], step: 1)])
-        stage.update(.presenting(Self.script, Start(Subject(named: lessons[1]), step: 1)))
+        stage.present(Self.script, Start(Subject(named: lessons[1]), step: 1))
         emit(.sentence("One."), ending: .init("The end.", isTrouble: false), &stage)
         stage.type("s")
         #expect(stage.screen.contains("✓ \(lessons[1])") && !stage.screen.contains("✓ \(lessons[0])"))
@@ -269,7 +269,7 @@ struct LectureTests {
             #expect(stage.screen.contains(lesson.name) == Lesson.onEtcd.contains { $0.name == lesson.name })
         }
         stage.press(.escape)
-        stage.update(.presenting(Self.script, Start(Subject(named: Lesson.onEtcd[0].name), step: 1)))
+        stage.present(Self.script, Start(Subject(named: Lesson.onEtcd[0].name), step: 1))
         emit(.sentence("One."), ending: .init("The end.", isTrouble: false), &stage)
         #expect(stage.press(.pageDown) == [.lesson(Lesson.onEtcd[1].name, step: 1)])
     }
@@ -286,8 +286,8 @@ struct LectureTests {
         #expect(stage.press(.pageDown) == [] && stage.screen.contains("lesson second"))
         #expect(stage.press(.pageDown) == [.lesson("second", step: 1)])
         // A lesson outside the plan, after the second one, leads on to the third.
-        stage.update(.presenting(Self.script, Start(Subject(named: "second"), step: 1)))
-        stage.update(.presenting(Self.script, Start(Subject(named: "another"), step: 1)))
+        stage.present(Self.script, Start(Subject(named: "second"), step: 1))
+        stage.present(Self.script, Start(Subject(named: "another"), step: 1))
         emit(.sentence("One."), ending: Notice("The end."), &stage)
         #expect(stage.press(.pageDown) == [.lesson("third", step: 1)])
     }

@@ -126,7 +126,7 @@ struct LookingBackTests {
         stage.press(.left)
         for keys in ["x", "X", "P", "w", "z", "t", "i", "H", "u", "M", "=", "c2"] {
             let effects = stage.type(keys)
-            guard effects.count == 1, case .branch(let branch) = effects[0] else {
+            guard effects.count == 1, case .branch(let branch)? = effects[0].successor else {
                 Issue.record("\(keys): \(effects)")
                 continue
             }

@@ -267,7 +267,7 @@ struct PageTests {
         var stage = stage()
         stage.press(.left, .left, .left)
         stage.type("o")
-        #expect(stage.press(.enter).map { if case .branch = $0 { true } else { false } } == [true])
+        #expect(stage.press(.enter).map { if case .branch? = $0.successor { true } else { false } } == [true])
         stage.press(.escape)
         stage.type("3\n")
         #expect(!stage.screen.contains("lastApplied       9"))

@@ -27,7 +27,7 @@ struct PlayedLesson {
         model = Model(
             Setup(size: Size(rows: rows, columns: columns), speed: ClockSpeed(rate: Performance.defaultPace)),
             ClusterTraits())
-        _ = model.update(.presenting(script, Start(Subject(named: lesson.name), step: 1)))
+        model.presentOnNewCluster(script, Start(Subject(named: lesson.name), step: 1))
     }
 
     /// The lines that the cluster has refused.

@@ -81,10 +81,10 @@ struct SceneTests {
         var model = try question().model
         for letter in "Fall votes" { _ = model.update(.key(.character(letter))) }
         #expect(model.view().text.contains("14  Does a candidate wait for all votes?"))
-        #expect(model.update(.key(.enter)) == [.lesson("faq-14", step: 4)])
+        #expect(model.update(.key(.enter)).map(\.successor) == [.lesson("faq-14", step: 4)])
         #expect(model.classroom.plan.origin == Bookmark(lesson: "split-brain", number: 3))
         let answer = try #require(Lesson(named: "faq-14")).script()
-        _ = model.update(.presenting(answer, Start(Subject(named: "faq-14"), step: 4)))
+        model.presentOnNewCluster(answer, Start(Subject(named: "faq-14"), step: 4))
         #expect(LessonStep(model.moment)?.number == 1 && LessonStep(model.moment)?.count == 4)
         model.leaveActivity()
         #expect(model.view().text.contains("n goes back to step 3 of split-brain"))

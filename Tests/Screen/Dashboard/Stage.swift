@@ -64,18 +64,22 @@ struct Stage {
     @discardableResult
     mutating func press(_ keys: Key...) -> [Effect] {
         effects = []
-        for key in keys { effects += model.update(.key(key)) }
+        for key in keys { effects += model.update(.key(key)).map(\.abridged) }
         return effects
     }
 
     @discardableResult
     mutating func type(_ text: String) -> [Effect] {
         effects = []
-        for letter in text { effects += model.update(.key(letter == "\n" ? .enter : .character(letter))) }
+        for letter in text {
+            effects += model.update(.key(letter == "\n" ? .enter : .character(letter))).map(\.abridged)
+        }
         return effects
     }
 
-    mutating func update(_ message: DashboardMessage) { effects = model.update(message) }
+    mutating func update(_ message: DashboardMessage) { effects = model.update(message).map(\.abridged) }
+
+    mutating func present(_ script: Script, _ start: Start) { model.presentOnNewCluster(script, start) }
 
     /// Shows the moment after the event at this index of the timeline.
     mutating func showMoment(after index: Int) { model.run.showMoment(after: index) }

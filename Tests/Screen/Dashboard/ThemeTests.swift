@@ -114,7 +114,7 @@ struct ThemeTests {
         stage.press(.escape)
         stage.type(":T")
         #expect(stage.model.setup.display.theme == .contrast, "in a line it is a letter")
-        stage.update(.presenting(Script([]), Start(Subject(named: "test"), step: 1)))
+        stage.present(Script([]), Start(Subject(named: "test"), step: 1))
         #expect(stage.model.setup.display.theme == .contrast)
         stage.press(.escape)
         stage.type("TT")

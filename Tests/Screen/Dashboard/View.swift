@@ -161,7 +161,7 @@ enum View: String, CaseIterable {
             Statement(line: 3, kind: .ask(question)),
         ])
         var stage = Stage(5, rows: rows, columns: columns, isASCII: isASCII)
-        stage.update(.presenting(script, Start(Subject(named: "elections"), step: 1)))
+        stage.present(script, Start(Subject(named: "elections"), step: 1))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         if self == .pictureSentence || self == .pictureQuestion { stage.type("b") }
         stage.update(.progress(PresentationProgress(slides: [.sentence(sentence)], work: nil, ending: nil)))

@@ -35,7 +35,7 @@ struct BarTests {
     @Test("a lesson has the verdict from its first step")
     func verdictInLesson() {
         let session = SimulatedSession()
-        session.execute(.lesson("basics", step: 1))
+        session.replaceCluster(by: .lesson("basics", step: 1))
         session.awaitStep()
         #expect(line(0, of: session).contains(" safe "))
     }

@@ -110,7 +110,7 @@ struct ChaosTests {
         session.command("rule majorityCommits off")
         session.type("&%")
         session.wait(atMost: 200) { session.present.rate == 0 }
-        #expect(!session.model.classroom.stage.hasChaos)
+        #expect(!session.model.run.faultControl.hasChaos)
         #expect(
             session.screen.contains(/Clients .*BROKEN: \w/) && session.screen.contains("VIOLATION"),
             "\(session.screen)")
@@ -127,7 +127,7 @@ struct ChaosTests {
         session.wait(10)
         #expect(session.model.run.isWhatIf && commands(of: session)[count...].map(\.name) == [.heal])
         session.type("qq", every: 2.5)
-        #expect(session.model.classroom.stage.hasChaos && commands(of: session).contains { $0.name == .heal })
+        #expect(session.model.run.faultControl.hasChaos && commands(of: session).contains { $0.name == .heal })
     }
 
     @Test("a task has no keys for traffic and chaos, and refuses the command")

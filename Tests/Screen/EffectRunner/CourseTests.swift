@@ -51,7 +51,7 @@ struct CourseTests {
 
     @Test("a lesson ends with its score, and with the next item", .long)
     func score() {
-        session.execute(.lesson("split-vote", step: 1))
+        session.replaceCluster(by: .lesson("split-vote", step: 1))
         var answers: [Int] = []
         while session.awaitStep(), let presentation = session.presentation, presentation.ending == nil {
             if case .question(let question, isAnswered: false)? = presentation.slide, let answer = question.answer {

@@ -16,7 +16,7 @@ struct HintTests {
     private var words: String { session.screen.split { $0.isWhitespace || $0 == "│" }.joined(separator: " ") }
 
     private func open(_ name: String) {
-        session.execute(.lesson(name, step: 1))
+        session.replaceCluster(by: .lesson(name, step: 1))
         session.press(.enter, andWait: 0.5)
     }
 

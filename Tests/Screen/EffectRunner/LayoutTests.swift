@@ -27,7 +27,7 @@ struct LayoutTests {
         let session = SimulatedSession(seed: seed, nodes: count)
         if seed.isMultiple(of: 4) {
             let lesson = Lesson.all[draw(0...Lesson.all.count - 1)]
-            session.execute(.lesson(lesson.name, step: 1))
+            session.replaceCluster(by: .lesson(lesson.name, step: 1))
             for _ in 0...draw(0...4) where session.awaitStep() { session.press(.pageDown) }
             session.awaitStep()
         } else {

@@ -36,7 +36,7 @@ struct LessonPaceTests {
             if news != latest.news || session.presentation?.isWorking != true { latest = (news, session.time) }
         }
         session.wait(10)
-        session.execute(.lesson(name, step: Lesson.firstStep(of: name)))
+        session.replaceCluster(by: .lesson(name, step: Lesson.firstStep(of: name)))
         while session.awaitStep(), session.presentation?.ending == nil, session.model.moment.courseItem == name {
             session.press(.pageDown, andWait: 1)
         }
@@ -49,7 +49,7 @@ struct LessonPaceTests {
     func availability(seed: UInt64) {
         let session = SimulatedSession(seed: seed, isPaced: true)
         session.wait(10)
-        session.execute(.lesson("availability", step: 1))
+        session.replaceCluster(by: .lesson("availability", step: 1))
         var steps: [(outages: Int, answered: Int, wait: Double)] = []
         while session.awaitStep(), let presentation = session.presentation, presentation.ending == nil {
             #expect(session.screen.contains(" 0 lost") && session.screen.contains(" ms wait"), "\(session.screen)")

@@ -112,7 +112,7 @@ struct LongPastTests {
         #expect(session.model.run.isWhatIf && session.model.moment.canBranch)
         session.command("lesson majorityCommits")
         session.awaitStep()
-        #expect(session.stage.suspended[.questioned] != nil && !session.model.moment.canBranch)
+        #expect(session.model.moment.shelf.has(.questioned) && !session.model.moment.canBranch)
     }
 
     @Test("very long values take no room on the timeline, and the audit still follows them", arguments: ["a", "0"])
@@ -121,7 +121,7 @@ struct LongPastTests {
         let (key, value) = (Bytes("x".utf8), Bytes(String(repeating: letter, count: 100_000).utf8))
         let before = session.model.run.chronicle.timeline.bytes
         for request in [Request.write(.set(key: key, value: value)), .get(key: key, .readindex)] {
-            try session.perform(.client(ClientCommand(request)))
+            try session.apply(.perform(.client(ClientCommand(request))))
             session.wait(0.3)
         }
         #expect(session.present.nodes.allSatisfy { $0.store[key] == value.abridged })

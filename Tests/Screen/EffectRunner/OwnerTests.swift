@@ -22,7 +22,7 @@ struct OwnerTests {
         session.command("set mine 7", "reset")
         session.type("&", every: 1)
         #expect(session.present.acknowledgedWrites > 0 && !session.model.run.hasOwnWrite)
-        #expect(session.ownCluster?.view.run.hasOwnWrite == true)
+        #expect(session.model.moment.ownRun?.hasOwnWrite == true)
         session.command("undo")
         #expect(session.storeTable.contains("mine=7"))
     }
@@ -35,7 +35,7 @@ struct OwnerTests {
         session.command("set mine 7", "reset")
         session.wait(1)
         session.command(line == "add 6" ? line : "\(line) \(session.leader % 5 + 1)")
-        #expect(session.model.run.hasData && session.ownCluster?.view.run.hasOwnWrite == true)
+        #expect(session.model.run.hasData && session.model.moment.ownRun?.hasOwnWrite == true)
     }
 
     @Test("on disks from an earlier run, the keys say whether the user has values", arguments: ["load-7", "mine"])
@@ -157,7 +157,7 @@ private struct BusyUser {
         case 18: try resume()
         default: try checkSavedScript()
         }
-        if !session.model.classroom.stage.hasChaos, random.chance(0.7) { press("%") }
+        if !session.model.run.faultControl.hasChaos, random.chance(0.7) { press("%") }
         session.wait(.random(in: 0...2, using: &random))
         try expectUserFaults(session.present.userFaults)
     }
@@ -263,11 +263,11 @@ private struct BusyUser {
         work = replaced.first ?? work
         replaced = []
         session.wait(0.01)
-        let own = try #require(session.ownCluster, story)
+        let own = try #require(session.model.moment.ownRun, story)
         // Real nodes get these faults back, and simulated ones replay the script.
-        try expectUserFaults(own.faults)
-        session = try open(own.view.run.scriptToResume(savedAt: "noon"))
-        try #require(session.present.load == nil && !session.model.classroom.stage.hasChaos, story)
+        try expectUserFaults(session.model.moment.userFaults(in: own))
+        session = try open(own.scriptToResume(savedAt: "noon"))
+        try #require(session.present.load == nil && !session.model.run.faultControl.hasChaos, story)
         try expectUserFaults(Faults(session.present))
         excuseWritesThatTimedOut()
     }

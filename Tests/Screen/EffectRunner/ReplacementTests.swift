@@ -38,7 +38,7 @@ struct ReplacementTests {
     }
 
     enum Way: String, CaseIterable {
-        case lesson, task, typedLogs, story, reset, resize, branch, leave, undo
+        case lesson, task, typedLogs, story, reset, resize, branch, phones, leave, undo
 
         fileprivate var keys: [String] {
             switch self {
@@ -49,6 +49,7 @@ struct ReplacementTests {
             case .reset: [":reset\n"]
             case .resize: ["#", "3"]
             case .branch: [":back 1\n", ":pause 1\n"]
+            case .phones: ["NN"]
             case .leave: ["qq"]
             case .undo: [":undo\n"]
             }
@@ -72,6 +73,42 @@ struct ReplacementTests {
             #expect(ReplacementTests.table.contains(line[...]), "\(line)")
         }
     }
+
+    @Test("a write that the dashboard hasn't seen yet closes the old cluster before undo can bring it back")
+    func lateWrite() throws {
+        let session = SimulatedSession(at: .afterReset)
+        let write = ClientCommand(.write(.set(key: Bytes("late".utf8), value: Bytes("1".utf8))))
+        try session.stage.cluster?.perform(.client(write), given: session.present)
+        session.send(.action("old-cluster"))
+        #expect(session.screen.contains("the old cluster is gone after a write"))
+        #expect(session.clusters.map(\.isClosed) == [true, false])
+    }
+
+    @Test("keys that follow the start of a what-if act on its nodes", arguments: ["tz", "ti", "t2x"])
+    func keysDuringReplacement(keys: String) {
+        let session = SimulatedSession(at: .used)
+        session.command("back 1")
+        session.type(keys)
+        session.wait(3)
+        #expect(session.model.run.isWhatIf && session.clusters.count == 2)
+        let whatIf = session.present.userFaults
+        session.type("qq", every: 0.5)
+        #expect(session.present.nodes.count { $0.isRunning && !$0.isPaused } == 4 && !session.model.moment.hasCutLink)
+        #expect(whatIf.commands(from: session.present.userFaults).contains { $0.isFault })
+    }
+
+    @Test("a key with several commands gives all of them at an earlier step of a lesson")
+    func commandsAtEarlierStep() throws {
+        let session = SimulatedSession()
+        try session.begin(Start(Subject(named: "election"), step: 3))
+        session.awaitStep()
+        let mode = session.present.settings?.mode
+        session.press(.pageUp)
+        session.type("M")
+        session.wait(5)
+        #expect(mode == .paper && session.present.settings?.options.contains("prevote") == true)
+        #expect(session.present.settings?.options.contains("checkquorum") == true)
+    }
 }
 
 extension SimulatedSession {
@@ -92,8 +129,9 @@ extension SimulatedSession {
     fileprivate func result(of way: ReplacementTests.Way) -> String {
         enter(way.keys)
         if model.overlays.top is LossQuestion { enter(["y"]) }
-        // The sheet of a task would take the next key.
-        if model.overlays.top is TaskSheet { press(.escape) }
+        // The sheet of a task, or the audience's page, would take the next key.
+        if model.overlays.top is TaskSheet || model.overlays.top is PageOverlay { press(.escape) }
+        #expect(stage.suspended.keys.sorted() == model.moment.shelf.items.map(\.run.number).sorted())
         guard !hasQuit else { return "quit" }
         let down = present.userFaults.downNodes.map { "-\($0)" }
         let store = present.nodes.flatMap { $0.store.allKeys }
@@ -113,6 +151,7 @@ extension SimulatedSession {
 
     private var use: String {
         if model.run.isWhatIf { return "what-if" }
+        if model.run.traits.hasPhones { return "phones" }
         guard let presentation else { return task == nil ? "free" : "task" }
         if presentation.subject.isDemonstration { return "story" }
         return presentation.typed == nil ? "lesson" : "logs"

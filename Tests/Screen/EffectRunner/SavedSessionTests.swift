@@ -68,7 +68,7 @@ struct SavedSessionTests {
         var differing: [String] = []
         for seed in 1...32 as ClosedRange<UInt64> {
             let first = improvise(seed: seed)
-            let text = try #require(first.ownCluster).view.run.savedScript(savedAt: "today")
+            let text = try #require(first.model.moment.ownRun).savedScript(savedAt: "today")
             for isRestoring in [true, false] {
                 let second = try open(text, seed: seed + 100, isRestoring: isRestoring)
                 let notice = second.model.run.notice.text

@@ -95,7 +95,7 @@ struct ScoreTests {
 
     @Test("an earlier question shows its own answer, and not the one that is marked at the latest question")
     func back() {
-        session.execute(.lesson("test-clients", step: 3))
+        session.replaceCluster(by: .lesson("test-clients", step: 3))
         for keys in ["1nn", "n", "3pp"] {
             session.awaitStep()
             session.type(keys)
@@ -129,7 +129,7 @@ struct ScoreTests {
 
     @Test("a lesson that begins at a later step doesn't count its earlier questions as skipped")
     func lesson() {
-        session.execute(.lesson("exactly-once", step: 6))
+        session.replaceCluster(by: .lesson("exactly-once", step: 6))
         session.playToEnd { _, right in right }
         #expect(session.screen.contains("You answered 1 of 1 question right.") && session.progress == ["exactly-once"])
     }
@@ -152,12 +152,12 @@ extension SimulatedSession {
 
     /// Starts a lesson, and waits until its step is on the screen.
     fileprivate func open(_ name: String, at step: Int) {
-        execute(.lesson(name, step: step))
+        replaceCluster(by: .lesson(name, step: step))
         awaitStep()
     }
 
     fileprivate func takeTest(_ name: String, choosing choice: (_ question: Int, _ right: Int) -> Int?) {
-        execute(.lesson(name, step: 1))
+        replaceCluster(by: .lesson(name, step: 1))
         playToEnd(choosing: choice)
     }
 

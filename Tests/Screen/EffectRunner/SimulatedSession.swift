@@ -76,12 +76,14 @@ final class SimulatedSession: EffectRunner {
         let first = SteppedCluster(.init(nodes: script.nodes ?? 5, seed: seed, latency: ClusterTiming.standard.latency))
         stage = Stage(first)
         model = Model(Setup(size: Size(rows: 24, columns: 80), speed: ClockSpeed(rate: 1)), ClusterTraits(of: first))
-        let start = Start(.restoring(script, then: nil, remark: nil))
-        if isRestoring { present(script, start) } else { present(script, named: "saved.raft", from: 1) }
+        let subject =
+            isRestoring ? .restoring(script, then: nil, remark: nil) : Subject(of: script, named: "saved.raft")
+        update(.presenting(script, Start(subject)))
     }
 
     /// The nodes on the screen; `nil` in a task.
     var cluster: SimulatedCluster? { (stage.cluster as? SteppedCluster)?.cluster }
+    var pace: Double { model.speed.rate }
     var storeTable: [String] { model.view().storeTable }
     var screen: String { model.view().text }
     var presentation: Presentation? { model.run.presentation }
@@ -103,6 +105,13 @@ final class SimulatedSession: EffectRunner {
     func send(_ message: DashboardMessage) {
         update(message)
         look()
+    }
+
+    func begin(_ start: Start) throws { try apply(model.effect(for: .start(start))) }
+
+    /// Replaces the cluster as the command line does.
+    func replaceCluster(by successor: Successor) {
+        do { execute(try model.effect(for: successor)) } catch { update(.refused(error)) }
     }
 
     /// Enters lines at the prompt, and waits for their answers.
@@ -149,7 +158,7 @@ final class SimulatedSession: EffectRunner {
     func look() {
         readEvents()
         advanceLesson()
-        advanceTask(to: time)
+        advanceTask(to: time, at: pace, slowdown: model.slowdown)
         if isPaced { _ = model.keepPace(at: time) }
         onLook(self)
         if let ending = presentation?.ending, ending.isTrouble, failures.last != ending.text {
@@ -160,14 +169,12 @@ final class SimulatedSession: EffectRunner {
     // MARK: - EffectRunner
 
     var auditedState: AuditedState { model.auditedState }
-    var dashboard: Model? { model }
-    var pace: Double? { model.speed.rate }
     var hasSlowMotion: Bool { true }
 
     func show(_ message: DashboardMessage) -> [Effect] { model.update(message) }
     func readEvents() { if let cluster = stage.cluster { update(.events(takeEvents(), now: cluster.now)) } }
     func settle() { readEvents() }
-    func adoptCluster(after former: (any RunningCluster)?) {}
+    func adoptCluster(isBesideOwn: Bool) {}
     func keptScript(ofTask name: String) -> String? { keptScripts[name] }
 
     func keep(_ script: String, ofTask name: String) -> Bool {
@@ -182,15 +189,16 @@ final class SimulatedSession: EffectRunner {
         hasQuit = hasQuit || effect == .quit
     }
 
-    func script(ofLesson name: String) throws(CommandError) -> Script {
+    func script(ofLesson name: String, for replacement: Replacement) throws(CommandError) -> Script {
         guard let script = try? scripts[name] ?? Lesson(named: name)?.script() else { throw CommandError("no lesson") }
         return script
     }
 
-    func openCluster(nodes: Int?, for purpose: ClusterPurpose) throws(CommandError) -> any RunningCluster {
+    func openCluster(nodes: Int?, for replacement: Replacement) throws(CommandError) -> any RunningCluster {
         let options = SimulatedCluster.Options(nodes: nodes ?? 5, seed: seed, latency: ClusterTiming.standard.latency)
         let cluster = SteppedCluster(options)
-        if case .reset = purpose { cluster.hasFixedPlace = stage.cluster?.hasFixedPlace == true }
+        cluster.hasPhones = replacement.successor == .phones
+        if case .reset = replacement.successor { cluster.hasFixedPlace = stage.cluster?.hasFixedPlace == true }
         try admit(cluster)
         return cluster
     }

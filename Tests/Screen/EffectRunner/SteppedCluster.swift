@@ -10,6 +10,7 @@ import RaftEvents
 final class SteppedCluster: RunningCluster {
     let cluster: SimulatedCluster
     private(set) var isClosed: Bool = false
+    var hasPhones: Bool = false
     var hasFixedPlace: Bool = false
     /// True while the disks have made way for those of a successor.
     private(set) var isVacated: Bool = false

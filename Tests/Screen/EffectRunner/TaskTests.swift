@@ -19,7 +19,7 @@ struct TaskTests {
     private var task: TaskState? { session.task }
 
     private func open(_ name: String) {
-        session.execute(.lesson("task \(name)", step: 1))
+        session.replaceCluster(by: .lesson("task \(name)", step: 1))
         session.press(.enter, andWait: 0.5)
     }
 
@@ -168,7 +168,7 @@ struct TaskTests {
     @Test("a long script is played again in parts, and undo interrupts that")
     func longScript() {
         session.keptScripts["two-down"] = "timeout 1\nsleep 590s\n"
-        session.execute(.lesson("task two-down", step: 1))
+        session.replaceCluster(by: .lesson("task two-down", step: 1))
         session.look()
         #expect(task?.progress.phase == .replaying)
         session.type("u")
@@ -265,7 +265,7 @@ struct TaskTests {
         open("two-leaders")
         play(["t||3t", "n"])
         #expect(task?.name == "half-enough")
-        session.execute(.lesson(Course.name(ofStory: .majorityElects), step: 1))
+        session.replaceCluster(by: .lesson(Course.name(ofStory: .majorityElects), step: 1))
         for _ in 1...30 where session.awaitStep() && session.presentation?.ending == nil {
             session.press(.pageDown, andWait: 0.5)
         }

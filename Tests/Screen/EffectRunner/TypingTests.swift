@@ -83,7 +83,7 @@ struct TypingTests {
 
     @Test("a notice from the start outlasts a lesson's first step")
     func notice() {
-        session.execute(.lesson("commit", step: 1))
+        session.replaceCluster(by: .lesson("commit", step: 1))
         session.send(.done("--nodes has no effect"))
         session.awaitStep()
         #expect(session.screen.contains("--nodes has no effect"))

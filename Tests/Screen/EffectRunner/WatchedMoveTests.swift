@@ -16,7 +16,7 @@ struct WatchedMoveTests {
     }
 
     private func open(_ name: String, keys: String = "") {
-        session.execute(.lesson(name, step: 1))
+        session.replaceCluster(by: .lesson(name, step: 1))
         session.type("\n" + keys, every: 2.1)
         session.awaitMove()
     }

@@ -174,7 +174,8 @@ struct WhatIfSessionTests {
         session.type("X", every: 3)
         session.type(keys, every: 0.1)
         session.wait(1)
-        #expect(!session.model.run.isWhatIf && session.stage.suspended.values.map { $0.cluster != nil } == [true])
+        #expect(
+            !session.model.run.isWhatIf && session.stage.suspended.values.map { $0.occupant.cluster != nil } == [true])
         session.type(session.presentation == nil ? "uu" : "qq", every: 0.4)
         #expect(session.cluster === real && !session.model.moment.isPast && session.present.rate > 0)
         #expect(session.present.nodes.allSatisfy { $0.isRunning })
@@ -190,8 +191,10 @@ struct WhatIfSessionTests {
         session.type("=", every: 5)
         session.type("uu", every: 0.4)
         #expect(session.model.run.isWhatIf)
-        #expect((session.ownCluster?.cluster as? SteppedCluster)?.cluster === old)
-        #expect(session.mainCluster?.view.run.isWhatIf == false)
+        #expect(
+            (session.model.moment.ownRun.flatMap { session.stage.occupant(of: $0).cluster } as? SteppedCluster)?.cluster
+                === old)
+        #expect(session.model.moment.mainRun.isWhatIf == false)
     }
 
     @Test("in the console, a read after a look back still runs on the real nodes", .long)

@@ -22,13 +22,13 @@ extension Action {
         Action(
             "chaos", keys: "%", needs: .chaos, does: "Start or stop chaos: a random fault every few seconds.",
             while: { !$0.activity.isTask }
-        ) { $0.order(.chaos(isOn: !$0.classroom.stage.hasChaos)) }
+        ) { $0.order(.chaos(isOn: !$0.run.faultControl.hasChaos)) }
         .label(.bar) {
-            guard $0.classroom.stage.hasChaos else { return $0.isLive ? "chaos" : nil }
+            guard $0.run.faultControl.hasChaos else { return $0.isLive ? "chaos" : nil }
             return $0.sizeClass >= .wide ? "end chaos" : "stop"
         }
         .label(.help) {
-            $0.classroom.stage.hasChaos ? "End the chaos" : "Start chaos: random faults"
+            $0.run.faultControl.hasChaos ? "End the chaos" : "Start chaos: random faults"
         },
         opening(
             "clients", key: "a",

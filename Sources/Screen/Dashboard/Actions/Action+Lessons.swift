@@ -72,7 +72,7 @@ extension Action {
             return Button("answer", name: "1-\(question.choices.count)")
         },
         Action("continue-lesson", shownAs: "n") {
-            if let way = $0.moment.wayBack { $0.effects.append(.lesson(way.place)) }
+            if let way = $0.moment.wayBack { $0.replaceCluster(by: .lesson(way.place)) }
         }
         .label(.browser) {
             $0.wayBack.map { $0.place.number > 1 ? "back to step \($0.place.number)" : "continue learning" }
@@ -113,8 +113,8 @@ extension Action {
             let isOpen = $0.classroom.audience != nil
             if !isOpen { $0.openAudience() }
             if $0.run.activity.isTrace { return }
-            $0.effects.append(
-                .session($0.run.traits.hasPhones && isOpen ? .freeSeat($0.run.viewport.selected) : .openSeats))
+            guard $0.run.traits.hasPhones, isOpen else { return $0.replaceCluster(by: .phones) }
+            $0.effects.append(.session(.freeSeat($0.run.viewport.selected)))
         },
         Action(
             "vote", keys: "v",
@@ -169,10 +169,10 @@ extension Moment {
         case .lesson: "the lesson"
         case .suspended(.real): "the real nodes"
         case .suspended(.questioned):
-            if case .story = presentation?.subject, classroom.stage.suspended[.real] != nil {
+            if case .story = presentation?.subject, shelf.has(.real) {
                 "the what-if"
             } else if case .story = presentation?.subject {
-                classroom.stage.suspended[.questioned]?.bookmark == nil ? "your cluster" : "the lesson"
+                shelf[.questioned]?.presentation?.bookmark == nil ? "your cluster" : "the lesson"
             } else {
                 "the futures"
             }

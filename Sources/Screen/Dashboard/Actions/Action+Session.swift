@@ -24,7 +24,7 @@ extension Action {
         Action(
             "undo", keys: "u", needs: .faults, in: .pages(areClosed: true),
             does: "Undo the last fault. Twice after r r or #: bring the old cluster back, until the next write.",
-            warning: { $0.canUndoReplacement && $0.clusterState.chaosFault.isEmpty ? Model.offerOfOldCluster : nil }
+            warning: { $0.undoesReplacement ? Model.offerOfOldCluster : nil }
         ) {
             $0.undo()
         }
@@ -34,7 +34,7 @@ extension Action {
         }
         .label(.help, text: "Take the last step back")
         .button(.task) { $0.activity.task.map { Button("undo", isEnabled: $0.canUndo, isPrimary: $0.hasTrouble) } },
-        Action("old-cluster", shownAs: "u u") { $0.bringBackReplaced() }.label(.browser) {
+        Action("old-cluster", shownAs: "u u") { $0.undoAtOnce() }.label(.browser) {
             $0.canUndoReplacement ? "undo" : nil
         },
         Action(

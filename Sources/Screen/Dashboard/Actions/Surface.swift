@@ -71,7 +71,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             moment.sizeClass >= .wide
             ? ["write", "kill-leader", hasRevival ? "revive" : "kill"]
             : [hasRevival ? "revive" : "write", "kill-leader"]
-        let hasChaos = moment.classroom.stage.hasChaos
+        let hasChaos = moment.run.faultControl.hasChaos
         var load = hasChaos && !moment.run.hasTraffic ? "chaos" : "traffic"
         if moment.isFrozen, !moment.run.hasTraffic, moment.run.limits[.messages] == nil { load = "message" }
         let rest = ["freeze", "earlier", "explain", "lessons", load == "chaos" ? "traffic" : "chaos"]

@@ -61,14 +61,14 @@ extension Model {
     package var keyDeadline: Int64? {
         if !keyboard.deferred.isEmpty { return keyboard.lastPress }
         if keyboard.hasWaitingKeys { return keyboard.lastPress + keyboard.delay }
-        return classroom.stage.suspended[.typing] == nil ? nil : keyboard.lastPress + Keyboard.longPause + 1
+        return classroom.shelf.has(.typing) ? keyboard.lastPress + Keyboard.longPause + 1 : nil
     }
 
     /// Carries out the keys that wait. After a longer silence, the last letters can no longer become a command.
     mutating func handleSilence() {
         if !keyboard.deferred.isEmpty { return receiveDeferredInput() }
         if keyboard.hasWaitingKeys { return endKeys() }
-        if classroom.stage.suspended[.typing] != nil { effects.append(.discard(.typing)) }
+        discard(.typing)
     }
 
     mutating func receiveDeferredInput() {
@@ -154,7 +154,7 @@ extension Model {
         let count = effects.count
         let isTyped = overlays.top?.traits.prompt != nil
         input(&self)
-        askBeforeLoss(from: count)
+        askBeforeLoss()
         run.updateLens()
         let own = Array(effects.dropFirst(count))
         // The effect of a command doesn't wait for earlier lines of the history.

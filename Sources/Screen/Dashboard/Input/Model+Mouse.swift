@@ -58,7 +58,7 @@ extension Model {
             let isAnswer = screen.listedQuestions != nil
             overlays.closeAll()
             if !isAnswer { classroom.plan.route = [] }
-            isAnswer ? visit(name) : effects.append(.lesson(name, step: 1))
+            isAnswer ? visit(name) : replaceCluster(by: .lesson(name, step: 1))
         case .moment(let place): click(TimelineBar(moment).index(atColumn: place, of: Ruler.places).map { .moment($0) })
         case .event(let index): click(.historyLine(index))
         }

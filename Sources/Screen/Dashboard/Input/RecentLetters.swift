@@ -77,16 +77,16 @@ struct RecentLetters: Sendable {
         model.run.presentation?.start.sequel = nil
         if done.contains(.screen(.audience(.open))) { model.effects.append(.screen(.audience(.close))) }
         let isReplaced = model.run.number != before.clusterNumber
-        let slot = model.classroom.stage.suspended.first { $0.value.number == before.clusterNumber }?.key
-        guard isReplaced ? slot != nil : !before.isLeft(by: model.run.presentation, after: done) else {
+        let isSetAside = model.classroom.shelf.item(numbered: before.clusterNumber) != nil
+        guard isReplaced ? isSetAside : !before.isLeft(by: model.run.presentation, after: done) else {
             if let presentation = before.activity.presentation {
-                model.effects.append(.start(Start(presentation.subject, step: presentation.namedStep)))
+                model.request(.start(Start(presentation.subject, step: presentation.namedStep)))
             }
             return nil
         }
-        if let slot {
+        if isSetAside {
             model.viewBeforeLetters = before
-            model.effects.append(.bringBack(slot))
+            model.request(.bringBack(before.clusterNumber))
         } else {
             before.restoreView(of: &model.run)
         }

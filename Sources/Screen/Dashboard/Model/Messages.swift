@@ -26,27 +26,20 @@ package enum DashboardMessage: Sendable {
     case refused(CommandError)
     /// An action without an event succeeded, such as saving a file. The text describes it.
     case done(String)
-    /// Simulated nodes continue from the moment on the screen. They lack these capabilities.
-    case branched(limits: [Capability: String], isFrozen: Bool)
-    /// Phones have replaced the nodes, or ordinary nodes the phones. The new cluster lacks these capabilities.
-    case phones(Bool, limits: [Capability: String])
-    /// A cluster of another size has replaced the nodes. It lacks these capabilities.
-    case newCluster(limits: [Capability: String])
-    /// A script's new cluster lacks these capabilities.
-    case limits([Capability: String])
+    /// The replacement was carried out. Its successor has these traits, unless it is a task. The former cluster had
+    /// these faults of the user.
+    indirect case replaced(Replacement, ClusterTraits?, faults: Faults)
+    case faultControl(FaultControl)
     /// The cluster has dropped its past up to the event with this number.
     case forgot(upTo: UInt64)
     /// The reason why the cluster can't continue from the earlier moment on the screen; `nil` if it can.
     case obstacle(PastObstacle?)
-    case stage(StageSummary)
-    /// The cluster from this slot has replaced the one on the screen.
-    indirect case broughtBack(SuspendedRun, from: SuspensionSlot)
     /// The cluster continues an earlier run, which had this console, and had left this lesson.
     indirect case resumed(ConsoleLog, ended: EndedLesson?, hasOwnWrite: Bool, look: BoardLook?)
-    /// A task has replaced the cluster. ``restarted(_:)`` follows.
-    case beganTask
-    /// The cluster begins again. Its events replace all earlier ones.
-    indirect case restarted(Activity)
+    /// A task's script begins again. Its events replace all earlier ones.
+    indirect case restarted(TaskState)
+    /// A task continues with the moves of an earlier session.
+    case foundMoves
     indirect case task(TaskState)
     /// Events of a task that aren't watched, and the cluster's time after them.
     case skipped([Event], now: Instant)
@@ -60,51 +53,40 @@ package enum DashboardMessage: Sendable {
 }
 
 /// A request for the program to carry out, returned by ``Model/update(_:)``.
-package enum Effect: Hashable, Sendable {
+package enum Effect: Equatable, Sendable {
     case perform(Command)
-    case start(Start)
+    /// Replace the cluster on the screen. The reply is ``DashboardMessage/replaced(_:_:faults:)``, or a refusal.
+    indirect case replace(Replacement)
+    /// Close the cluster with this number, which is set aside.
+    case close(Int)
+    /// Play a script on the cluster, which is new. With a pace, the script controls the clock.
+    indirect case play(Script, Start, pace: Double?)
     /// Continue the lesson that waits for the presenter.
     case turnPage
     /// Play the rest of the lesson's step at full speed.
     case hurry
-    /// Replace the cluster by a new one of this size.
-    case newCluster(Int)
     /// Make this choice of the open question the audience's.
     case choose(Int)
     case endLesson
     /// Undo all faults except stopped nodes, end the load, and restore the settings that the cluster was started with.
     case restore
-    case branch(Branch)
+    /// Keep the moment after the event with this number in the cluster's past, and report its obstacle. The timeline
+    /// begins at `first`.
+    case holdMoment(UInt64, first: UInt64)
+    case releaseMoment
     /// Return nodes, disks, links and options to this state. With `onlyRepairs`, no fault returns.
     case revert(Faults, onlyRepairs: Bool)
-    /// Replace the cluster by the one from this slot.
-    case bringBack(SuspensionSlot)
-    /// Close the cluster in this slot.
-    case discard(SuspensionSlot)
     case task(TaskOrder)
     case session(SessionEffect)
 
     package static let quit: Effect = .session(.quit)
 
-    package static func lesson(_ name: String, step: Int) -> Effect { .start(Start(Subject(named: name), step: step)) }
-
-    package static func lesson(_ place: Bookmark) -> Effect { .lesson(place.lesson, step: place.number) }
-
     package static func screen(_ effect: ScreenEffect) -> Effect { .session(.screen(effect)) }
 
     var command: Command? { if case .perform(let command) = self { command } else { nil } }
-}
-
-/// A request to continue from the moment on the screen.
-package struct Branch: Hashable, Sendable {
-    package var point: BranchPoint
-    /// Whether the faults of a lesson are undone first.
-    package let restores: Bool
-    /// The commands of one key or line.
-    package var commands: [Command]
-
-    /// True if the commands are about single messages, whose effect the user wants to see step by step.
-    package var freezes: Bool { point.message != nil || commands.contains { $0.actsOnMessages } }
+    package var successor: Successor? {
+        if case .replace(let replacement) = self { replacement.successor } else { nil }
+    }
 }
 
 /// A student's request in a task.
@@ -130,8 +112,6 @@ package enum TaskOrder: Hashable, Sendable {
 package enum SessionEffect: Hashable, Sendable {
     /// Save the commands so far to this file, as a script.
     case save(String)
-    /// Replace the nodes by phones, and open their seats.
-    case openSeats
     /// Let another phone take this node's seat.
     case freeSeat(NodeID)
     case quit

@@ -40,7 +40,7 @@ extension Model {
         let echo = command.description + (effect.map { " \(moment.symbols.arrow) \($0)" } ?? "")
         // A command has the nodes' numbers, which would seem to contradict names such as S0.
         let notice = run.spokenNames.isEmpty ? echo : effect ?? echo
-        if !deletesData(.perform(command)) {
+        if command != .reset || !deletesData(reset) {
             let isToldElsewhere = showsHistory && !command.needsRemark(in: run.clusterState)
             say(overlays.hasConsole ? effect ?? "accepted" : isToldElsewhere ? "" : notice)
         }
@@ -60,9 +60,15 @@ extension Model {
     private mutating func dispatch(_ command: Command, about message: UInt64?) -> OrderOutcome {
         if run.past != nil, !command.isOfPresent { return performInPast([command], about: message) }
         guard admit(command, runsClock: message == nil) else { return .refused }
-        effects.append(.perform(command))
+        switch command {
+        case .reset: replaceCluster(by: reset)
+        case .undo where moment.undoesReplacement: bringBack(.replaced)
+        default: effects.append(.perform(command))
+        }
         return .accepted
     }
+
+    private var reset: Successor { .reset(endsWhatIf: run.isWhatIf) }
 
     /// Carries out the commands of one key. In the past, they share one branch.
     mutating func perform(all commands: [Command]) {

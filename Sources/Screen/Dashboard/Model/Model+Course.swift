@@ -9,19 +9,13 @@ import Script
 // Tasks, and the student's progress through the course.
 
 extension Model {
-    /// Makes room for a task, whose script follows. A browser has the task's text beside the screen.
-    mutating func beginTask() {
-        leaveCluster()
-        if !setup.display.hasButtons, overlays.top == nil || overlays.hasConsole { overlays.push(TaskSheet()) }
-    }
-
     /// Discards the events, which the task's script repeats.
-    mutating func restart(as activity: Activity) {
-        if activity.task?.showing != run.activity.task?.showing {
+    mutating func restart(_ task: TaskState) {
+        if task.showing != run.activity.task?.showing {
             run.console = ConsoleLog()
-            if activity.task?.showing != nil { say("") }
+            if task.showing != nil { say("") }
         }
-        run.restart(as: activity)
+        run.restart(task)
     }
 
     mutating func apply(_ task: TaskState) {
@@ -81,7 +75,7 @@ extension Model {
         }
         if task.hasRuleOff, task.showing == nil { return effects.append(.task(.playWithRule)) }
         guard let next = moment.nextItem else { return overlays.show(LessonList(at: moment)) }
-        effects.append(.lesson(next.name, step: 1))
+        replaceCluster(by: .lesson(next.name, step: 1))
     }
 
     /// Records that an item has reached its end. A test is finished only if it is passed.

@@ -41,7 +41,7 @@ extension Model {
         guard let node = run.deposedLeader, present.ableLeader != nil else { return }
         run.deposedLeader = nil
         let looksElsewhere = overlays.top != nil || run.past != nil
-        let hasOtherActivity = run.hasTraffic || classroom.stage.hasChaos
+        let hasOtherActivity = run.hasTraffic || run.faultControl.hasChaos
         if !looksElsewhere, !hasOtherActivity, let hint = moment.hintOnPaperMode(for: node) { advise(hint) }
     }
 
@@ -127,7 +127,7 @@ extension Model {
         // A node that doesn't lead rejects the write, which must not cost the user an earlier cluster.
         if let via = call.via, !present.leaders.contains(where: { $0.id == via }) { return }
         run.hasOwnWrite = true
-        if run.activity.isFreeUse { discardReplaced() }
+        if run.activity.isFreeUse { discard(.replaced) }
     }
 
     private mutating func note(_ outcome: OpenCommands.Outcome) {

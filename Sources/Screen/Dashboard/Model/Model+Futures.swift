@@ -80,6 +80,6 @@ extension Model {
     mutating func demonstrate(_ subject: Subject) {
         guard moment.hasOwnNodes else { return reject(Model.needsOwnNodes) }
         guard moment.canSetAside else { return reject(Model.needsShelf) }
-        effects.append(.start(Start(subject)))
+        replaceCluster(by: .start(Start(subject)))
     }
 }

@@ -15,13 +15,16 @@ import Views
 // return to an earlier state.
 
 extension Model {
-    /// Starts a lesson on a fresh cluster, and discards earlier events.
-    mutating func begin(_ presentation: Presentation) {
-        let keepsView = presentation.typed.map { run.viewport.lens == .futures || $0.given.brokenRule != nil } ?? false
-        leaveCluster()
+    /// Starts a script on the cluster, which is new.
+    mutating func present(_ script: Script, from start: Start) {
+        let presentation = Presentation(classroom.plan.continuing(start, of: script), script: script)
+        // The script sets the clock from its first line on, and needs the place of the notice.
+        if run.awaitsFirstLeader { run.speedOverride = nil }
+        run.notice = Notice("")
+        effects.append(.play(script, presentation.start, pace: speed.rate))
         run.chronicle.transcript.origin = Transcript.Origin(presentation.script)
         run.chronicle.transcript.origin.wholeScript = presentation.subject.demonstration
-        if keepsView { run.show(.futures) }
+        if presentation.typed?.given.brokenRule != nil { run.show(.futures) }
         run.activity = .script(presentation)
         guard let name = presentation.subject.name else { return }
         beginAttempt(at: presentation)
@@ -29,15 +32,6 @@ extension Model {
         if !presentation.isSilent {
             classroom.plan.story.begin(name, title: presentation.title, from: presentation.start.step)
         }
-    }
-
-    /// Drops the state of the cluster that a new activity has replaced.
-    mutating func leaveCluster() {
-        run = Run(run.traits)
-        run.number = classroom.countCluster()
-        if run.traits.hasPhones { run.speedOverride = SpeedOverride(for: .phones) }
-        keyboard.forgetScreen()
-        overlays.closeAllButPrompt()
     }
 
     /// Updates the lesson's progress.
@@ -94,7 +88,7 @@ extension Model {
             else { return }
             start.failures += 1
         }
-        effects.append(.start(start))
+        replaceCluster(by: .start(start))
     }
 
     /// Continues after a lesson's last step: back from a detour, to a test's result, or on in the lecture.
@@ -102,7 +96,7 @@ extension Model {
         if case .story(let story, let isInCourse) = presentation.subject {
             guard story.keepsRule else {
                 let second = RuleStory(of: story.rule, keepsRule: true)
-                return effects.append(.start(Start(.story(second, isInCourse: isInCourse), step: second.firstStep)))
+                return replaceCluster(by: .start(Start(.story(second, isInCourse: isInCourse), step: second.firstStep)))
             }
             noteFinished(Course.name(ofStory: story.rule))
             if isInCourse { return }
@@ -112,7 +106,7 @@ extension Model {
         noteFinished(presentation.name)
         guard !presentation.isSilent else { return }
         if let test = moment.test { return showResult(of: test) }
-        if let left = classroom.plan.origin { return effects.append(.lesson(left)) }
+        if let left = classroom.plan.origin { return replaceCluster(by: .lesson(left)) }
         if presentation.subject.isAnswer, moment.hasOwnCluster { return leaveActivity() }
         guard classroom.plan.isChosen(presentation.name) else { return }
         continueLecture()
@@ -120,24 +114,24 @@ extension Model {
 
     private mutating func continueLecture() {
         guard let next = moment.nextItem else { return overlays.open(.summary) }
-        effects.append(.lesson(next.name, step: 1))
+        replaceCluster(by: .lesson(next.name, step: 1))
     }
 
     /// Starts a lesson. One outside the lecture is a detour, which returns to the step on the screen.
     mutating func visit(_ name: String) {
-        if let left = classroom.stage.suspended[.questioned]?.bookmark ?? run.presentation?.bookmark,
+        if let left = classroom.shelf[.questioned]?.presentation?.bookmark ?? run.presentation?.bookmark,
             left.lesson != name, !Subject(named: name).isInCourseOnly, !classroom.plan.isChosen(name)
         {
             classroom.plan.origin = classroom.plan.origin ?? left
         }
-        effects.append(.lesson(name, step: Lesson.firstStep(of: name)))
+        replaceCluster(by: .lesson(name, step: Lesson.firstStep(of: name)))
     }
 
     /// Tries commands at the earlier step on the screen. Running nodes can't go back, so fresh ones play up to there.
     mutating func tryAtShownStep(_ commands: [Command]) {
         guard let presentation = run.presentation, let past = run.past else { return }
         let step = presentation.isAtLatest ? presentation.step(at: past.index) : presentation.step
-        effects.append(.start(Start(presentation.subject, step: step, then: .commands(commands))))
+        replaceCluster(by: .start(Start(presentation.subject, step: step, then: .commands(commands))))
     }
 
     /// Records the step for the summary.
@@ -188,7 +182,7 @@ extension Model {
         }
         var turns = presentation.slides.isEmpty ? 0 : 1
         if case .question(_, isAnswered: true)? = presentation.slide { turns = 2 }
-        effects.append(.start(Start(presentation.subject, step: presentation.step, then: .turns(turns))))
+        replaceCluster(by: .start(Start(presentation.subject, step: presentation.step, then: .turns(turns))))
     }
 
     /// Shows the previous slide, and the cluster as it was then. From the first slide, goes to the end of the previous
@@ -200,7 +194,7 @@ extension Model {
         } else if let presentation = run.presentation, run.past == nil,
             let before = classroom.plan.part(before: presentation.name)
         {
-            effects.append(.lesson(before.name, step: .max))
+            replaceCluster(by: .lesson(before.name, step: .max))
         } else if !run.activity.isScript, let continuation = moment.continuation {
             advise("\(moment.recipe(for: .nextLesson)) goes back to \(continuation.title)")
         } else {
@@ -213,7 +207,7 @@ extension Model {
         guard let presentation = run.presentation else { return }
         // If the lesson never reached its first step, start with that step again.
         let leastStep = presentation.slides.count < presentation.start.step ? presentation.start.step : 1
-        effects.append(.start(Start(presentation.subject, step: max(presentation.step, leastStep))))
+        replaceCluster(by: .start(Start(presentation.subject, step: max(presentation.step, leastStep))))
     }
 
     /// Leads on from the lesson that ended last, if there is one.
@@ -226,16 +220,16 @@ extension Model {
             }
             return
         }
-        effects.append(.lesson(continuation.place))
+        replaceCluster(by: .lesson(continuation.place))
     }
 
     /// Leaves the activity. If no other cluster returns, the lesson's faults are undone.
     mutating func leaveActivity() {
         switch moment.exit {
         case .quit: effects.append(.quit)
-        case .suspended(let slot): effects.append(.bringBack(slot))
-        case .lesson(let step): effects.append(.lesson(step))
-        case .newCluster: effects.append(.newCluster(present.nodes.count))
+        case .suspended(let slot): bringBack(slot)
+        case .lesson(let step): replaceCluster(by: .lesson(step))
+        case .newCluster: replaceCluster(by: .newCluster(present.nodes.count))
         case .freeUse: beginFreeUse()
         }
     }
@@ -267,7 +261,7 @@ extension Model {
 
     /// Removes the lesson from the screen at a timeline index, and remembers its step.
     mutating func closePresentation(at index: Int) {
-        if let presentation = run.presentation, !presentation.isSilent { run.ended = EndedLesson(presentation) }
+        run.ended = run.endedAfterClosing
         (run.activity, run.presentationEnd) = (.freeUse, index)
     }
 

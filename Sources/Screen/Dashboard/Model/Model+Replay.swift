@@ -42,7 +42,7 @@ extension Model {
         show(notice.isTrouble ? notice : remark.map { Notice($0) } ?? notice)
         guard let step else { return }
         guard !notice.isTrouble, moment.canSetAside else { return run.ended = EndedLesson(step) }
-        effects.append(.lesson(step))
+        replaceCluster(by: .lesson(step))
     }
 }
 

@@ -22,6 +22,8 @@ package struct Model: Sendable {
     @Indirect var viewBeforeLetters: RecentLetters.Snapshot?
     /// The effects that the current ``update(_:)`` requests.
     var effects: [Effect] = []
+    /// The cluster that the current input has asked for, if that would delete data.
+    var unconfirmedLoss: Successor?
     /// True if the current input has confirmed a warning already.
     var isLossAccepted = false
     /// True while an action runs whose key was pressed to confirm it.
@@ -71,35 +73,32 @@ package struct Model: Sendable {
             handleDuringReplay(message)
             return effects
         }
+        let shownBefore = run.past?.index
         if message.isInput { receiveDeferredInput() }
         switch message {
         case .key, .action, .pointed, .typed: receive(message)
         case .silence: handleSilence()
         case .forgot(let sequence): run.chronicle.forget(upTo: sequence)
         case .obstacle(let obstacle): run.past?.obstacle = obstacle
-        case .limits(let limits): run.traits = ClusterTraits(limits: limits, hasPhones: run.traits.hasPhones)
-        case .stage(let summary): classroom.stage = summary
+        case .faultControl(let control): run.faultControl = control
         case .resumed(let console, let ended, let hasOwnWrite, let look):
             run.chronicle.transcript.origin.look = run.look ?? look
             run.hasOwnWrite = hasOwnWrite
             resume(with: console, after: ended)
-        case .broughtBack(let suspended, let slot): bringBack(suspended, from: slot)
-        case .newCluster(let limits): adoptNewCluster(limits: limits)
+        case .replaced(let replacement, let traits, let faults): complete(replacement, traits, faults: faults)
         case .events(let events, let now): apply(events, at: now)
         case .resized(let size): setup.size = size
         case .called(let call, let command): noteCall(call, by: command)
         case .done(let sentence): say(sentence)
-        case .branched(let limits, let isFrozen): adoptBranch(limits: limits, isFrozen: isFrozen)
-        case .beganTask: beginTask()
-        case .restarted(let activity): restart(as: activity)
+        case .restarted(let task): restart(task)
+        case .foundMoves: say("your earlier moves are back" + (setup.display.hasButtons ? "" : ": r r starts again"))
         case .task(let task): apply(task)
         case .skipped(let events, let now): skip(events, to: now)
-        case .phones(let isOn, let limits): replaceNodes(byPhones: isOn, limits: limits)
         case .audience(let status):
             classroom.audience = status
             recordVotes()
         case .planned(let plan): classroom.plan = plan
-        case .presenting(let script, let start): begin(Presentation(start, script: script))
+        case .presenting(let script, let start): present(script, from: start)
         case .progress(let progress): apply(progress)
         case .refused(let error):
             keyboard.letters.noteRefusal()
@@ -107,20 +106,12 @@ package struct Model: Sendable {
             run.chronicle.log.add(error.description, at: run.presentNow, weight: .normal)
         }
         run.updateLens()
+        if needsLookAtPast(after: message, from: shownBefore) { effects.insert(lookAtPast, at: 0) }
         return effects
     }
 
     /// Requests an effect that several commands of one key may need.
     mutating func requestOnce(_ effect: Effect) { if !effects.contains(effect) { effects.append(effect) } }
-
-    var isReplacing: Bool {
-        effects.contains {
-            switch $0 {
-            case .start, .newCluster, .branch, .bringBack: true
-            default: false
-            }
-        }
-    }
 
     /// Shows a notice: in the console while that is open, and otherwise above the keys. An empty one removes the last.
     mutating func show(_ notice: Notice) {

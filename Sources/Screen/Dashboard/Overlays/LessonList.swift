@@ -102,7 +102,7 @@ final class LessonList: Overlay {
         model.overlays.pop()
         model.classroom.plan.route = []
         let isDetour = !model.classroom.plan.chosen.isEmpty && part.kind == .lesson
-        isDetour ? model.visit(part.name) : model.effects.append(.lesson(part.name, step: 1))
+        isDetour ? model.visit(part.name) : model.replaceCluster(by: .lesson(part.name, step: 1))
     }
 
     func click(_ target: MouseTarget?, in model: inout Model) {

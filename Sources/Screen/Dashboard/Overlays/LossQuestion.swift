@@ -6,10 +6,10 @@ import ScriptPlayer
 /// The question before a lesson or a reset deletes data that no undo brings back.
 final class LossQuestion: Overlay {
     let traits: OverlayTraits = OverlayTraits()
-    /// The effects that wait for a yes.
-    private let effects: [Effect]
+    /// The cluster that waits for a yes.
+    private let successor: Successor
 
-    init(before effects: [Effect]) { self.effects = effects }
+    init(before successor: Successor) { self.successor = successor }
 
     func question(at moment: Moment) -> String? {
         "That deletes your cluster's data for good\(moment.setup.isTraced ? ", because of --trace" : ""). Go on?"
@@ -20,8 +20,7 @@ final class LossQuestion: Overlay {
             Action("close", keys: "Esc", "n", body: cancel).closing(as: "cancel"),
             Action("accept", keys: "y") { model in
                 model.overlays.pop()
-                model.effects += self.effects
-                model.isLossAccepted = true
+                model.request(self.successor)
             }
             .label(.bar, .browser, text: "yes"),
         ]
@@ -41,18 +40,16 @@ final class LossQuestion: Overlay {
 }
 
 extension Model {
-    /// Holds back the effects from this index on, and asks first, if one of them deletes data for good.
-    mutating func askBeforeLoss(from index: Int) {
-        defer { isLossAccepted = false }
-        guard !isLossAccepted, let first = effects[index...].firstIndex(where: deletesData) else { return }
-        overlays.push(LossQuestion(before: Array(effects[first...])))
-        effects.removeSubrange(first...)
+    /// Asks about the cluster that an input has wanted. The question lies over all that the input has opened.
+    mutating func askBeforeLoss() {
+        isLossAccepted = false
+        if let successor = unconfirmedLoss.take() { overlays.push(LossQuestion(before: successor)) }
     }
 
-    func deletesData(_ effect: Effect) -> Bool {
+    func deletesData(_ successor: Successor) -> Bool {
         guard run.hasData else { return false }
-        switch (effect, run.activity) {
-        case (.perform(.reset), .freeUse): return (run.hasOwnWrite || hasEarlierData) && slotAfterReplacement == nil
+        switch (successor, run.activity) {
+        case (.reset, .freeUse): return (run.hasOwnWrite || hasEarlierData) && slot(before: successor) == nil
         case (.start, .freeUse): return run.hasOwnWrite && !moment.canSetAside
         // A typed board isn't set aside.
         case (.start(let start), .script(let shown)) where shown.typed != nil && classroom.plan.origin == nil:

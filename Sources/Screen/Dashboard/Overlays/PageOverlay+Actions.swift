@@ -75,7 +75,7 @@ extension PageOverlay {
             model.run.showChecks(at: index)
         case .perform(let command): model.perform(command)
         case .type(let line): model.overlays.show(PromptOverlay(Prompt(line, after: model.setup.history)))
-        case .lesson(let name): model.effects.append(.lesson(name, step: 1))
+        case .lesson(let name): model.replaceCluster(by: .lesson(name, step: 1))
         case .audience(let order): model.order(order)
         case nil: break
         }

@@ -41,7 +41,7 @@ final class ReportList: Overlay {
         }
         model.overlays.closeAll()
         model.classroom.plan.route = route
-        model.effects.append(.lesson(first.name, step: 1))
+        model.replaceCluster(by: .lesson(first.name, step: 1))
     }
 
     func click(_ target: MouseTarget?, in model: inout Model) {

@@ -35,6 +35,17 @@ final class SizeChoice: Overlay {
     private func choose(_ count: Int?, in model: inout Model) {
         model.overlays.pop()
         guard let count, count > 0 else { return model.say("the cluster stays as it is") }
-        model.startCluster(of: count)
+        model.replaceCluster(by: .newCluster(count))
+    }
+}
+
+extension Model {
+    /// Starts a new cluster of this size, after asking if that deletes data. Without a size, asks for one.
+    mutating func resize(to count: Int?) {
+        if let resizeRefusal = moment.resizeRefusal { return reject(resizeRefusal) }
+        guard let count, !run.hasData, !run.activity.isScript, !run.isWhatIf else {
+            return overlays.show(SizeChoice(offering: count))
+        }
+        replaceCluster(by: .newCluster(count))
     }
 }

@@ -9,8 +9,6 @@ import Moment
 extension EffectRunner {
     /// Starts a task, with the script that the student has left it with.
     func open(_ workbench: Workbench) {
-        stage.presenter = nil
-        update(.beganTask)
         if let kept = unseenScript(of: workbench) { continueTask(with: kept) }
         showMessages(of: workbench)
     }
@@ -26,8 +24,7 @@ extension EffectRunner {
             update(
                 .refused(CommandError("another window has changed this task, so here are its moves: go on from them")))
         } else if workbench.draft.hasMoves {
-            let advice = dashboard?.setup.display.hasButtons == true ? "" : ": r r starts again"
-            update(.done("your earlier moves are back" + advice))
+            update(.foundMoves)
         }
     }
 
@@ -44,8 +41,10 @@ extension EffectRunner {
     }
 
     /// Moves a task's picture on to a real time, in nanoseconds. Call this before the pace is updated.
-    package func advanceTask(to time: Int64) {
-        guard let workbench = stage.workbench, let slowdown = dashboard?.slowdown, let pace else { return }
+    ///
+    /// - Parameter pace: The rate of the task's clock, which slow motion divides by `slowdown`.
+    package func advanceTask(to time: Int64, at pace: Double, slowdown: Int) {
+        guard let workbench = stage.workbench else { return }
         workbench.advance(to: time, rate: pace / Double(slowdown), maySkip: slowdown == 1)
         showMessages(of: workbench)
         workbench.reportProgress(shown: auditedState)

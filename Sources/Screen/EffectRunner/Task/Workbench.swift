@@ -155,7 +155,7 @@ package final class Workbench {
 
     private func restart(_ referee: Referee) {
         playback = Playback(referee)
-        messages.append(.restarted(.task(currentState())))
+        messages.append(.restarted(currentState()))
     }
 
     private func requireEnd() throws(CommandError) {

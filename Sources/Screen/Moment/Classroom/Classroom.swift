@@ -3,7 +3,7 @@ package struct Classroom: Sendable {
     @Indirect package var plan: LecturePlan = LecturePlan()
     /// The state of the audience's web page; `nil` while it is closed.
     package var audience: AudienceStatus?
-    package var stage: StageSummary = StageSummary()
+    package var shelf: Shelf = Shelf()
     /// The highest number of a cluster so far.
     private var clusterCount: Int = 0
 

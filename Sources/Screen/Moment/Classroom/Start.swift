@@ -62,6 +62,11 @@ package enum Subject: Hashable, Sendable {
         }
     }
 
+    /// Creates the subject of a user's script. A saved session without slides is played as such.
+    package init(of script: Script, named name: String) {
+        self = script.isSavedSession && script.isSilent ? .savedSession(script) : Subject(named: name)
+    }
+
     /// The name by which it can be started again; `nil` if it has none.
     package var name: String? {
         switch self {

@@ -9,12 +9,13 @@ import RaftEvents
 import Script
 import ScriptPlayer
 
-/// The state that belongs to one cluster. A lesson starts a new cluster, and replaces this value as a whole.
+/// The state that belongs to one cluster. It is replaced, set aside and brought back with its cluster.
 package struct Run: Sendable {
     /// The cluster's number in this session.
-    package var number: Int = 0
+    package var number: Int
     package var traits: ClusterTraits
     package var speedOverride: SpeedOverride?
+    package var faultControl: FaultControl = FaultControl()
     /// Everything that is derived from the cluster's events.
     @Indirect package var chronicle: Chronicle = Chronicle()
     /// The number of the audit's findings that were already reported to the user.
@@ -65,7 +66,11 @@ package struct Run: Sendable {
     /// and settings.
     package var presentationEnd: Int = 0
 
-    package init(_ traits: ClusterTraits = ClusterTraits()) { self.traits = traits }
+    package init(_ traits: ClusterTraits = ClusterTraits(), number: Int = 0) {
+        self.traits = traits
+        self.number = number
+        if traits.hasPhones { speedOverride = SpeedOverride(for: .phones) }
+    }
 
     /// The capabilities that the cluster lacks, each with the reason.
     package var limits: [Capability: String] { traits.limits }
@@ -133,10 +138,27 @@ package struct Run: Sendable {
         chronicle.transcript.textToResume(for: "Your cluster", savedAt: time, endingIn: chronicle.auditedState)
     }
 
-    /// Discards all events.
-    package mutating func restart(as activity: Activity) {
-        if let task = activity.task { console.follow(script: task.script) } else { console.leaveTask() }
-        self.activity = activity
+    /// Takes over what the user keeps after a reset or a change of size: the console, the panes, and the way back to a
+    /// lesson.
+    package mutating func inheritView(of former: Run) {
+        console = former.console
+        console.leaveTask()
+        viewport = former.viewport
+        viewport.followHistory()
+        viewport.chosenEntry = nil
+        ended = former.endedAfterClosing
+    }
+
+    /// The value of ``ended`` once the script on the screen is closed.
+    package var endedAfterClosing: EndedLesson? {
+        guard let presentation, !presentation.isSilent else { return ended }
+        return EndedLesson(presentation)
+    }
+
+    /// Discards all events of a task, whose script repeats them.
+    package mutating func restart(_ task: TaskState) {
+        console.follow(script: task.script)
+        activity = .task(task)
         chronicle = Chronicle()
         past = nil
         openCall = nil

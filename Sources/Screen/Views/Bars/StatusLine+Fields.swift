@@ -60,7 +60,7 @@ extension StatusLine {
             let isEven = clusterState.links.values.count { $0.loss == loss } == count * (count - 1)
             items.append(.warning("loss \(isEven ? "" : "up to ")\(PercentText.text(of: loss))", .usual))
         }
-        if moment.classroom.stage.hasChaos, !moment.isPast { items.append(.warning("chaos on", .vital)) }
+        if moment.run.faultControl.hasChaos, !moment.isPast { items.append(.warning("chaos on", .vital)) }
         if let rulesOff { items.append(.warning(rulesOff, .important)) }
         let mayNameMajority = count > 0 && !moment.isAsking && presentation?.hasSaid("majorit") != false
         if mayNameMajority, !clusterState.hasMajority {

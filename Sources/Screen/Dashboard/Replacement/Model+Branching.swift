@@ -26,7 +26,11 @@ extension Model {
         var point = BranchPoint(after: past.clusterState.sequence, at: past.now)
         point.message = message
         if case .messages(_, .numbered(let number))? = commands.first { point.message = number }
-        effects.append(.branch(Branch(point: point, restores: past.index < run.presentationEnd, commands: commands)))
+        let restores = past.index < run.presentationEnd
+        request(
+            .branch(
+                Branch(point: point, state: past.clusterState, rate: speed.rate, restores: restores, commands: commands)
+            ))
         return .branched
     }
 
@@ -40,14 +44,14 @@ extension Model {
     }
 
     /// Continues on the nodes of a branch.
-    mutating func adoptBranch(limits: [Capability: String], isFrozen: Bool) {
-        run.number = classroom.countCluster()
+    mutating func adopt(_ branch: Branch, on traits: ClusterTraits) {
         run.branch(startsWhatIf: !moment.canBranch)
-        run.traits = ClusterTraits(limits: limits)
+        run.number = classroom.countCluster()
+        run.traits = traits
         if present.load == nil { endOverride(for: .traffic) }
         // The console has its own note.
         guard !overlays.hasConsole else { return run.notice = Notice("") }
-        if isFrozen, !setup.display.hasButtons {
+        if branch.freezes || branch.state.rate == 0, !setup.display.hasButtons {
             let kind = run.isWhatIf ? "a what-if" : "a new branch"
             advise(
                 "\(kind), with a frozen clock: \(moment.recipe(for: .runningClock)) runs it, and Right makes one step")
@@ -56,5 +60,23 @@ extension Model {
         } else {
             say("new branch from this event")
         }
+    }
+
+    // MARK: - The moment on the screen
+
+    /// Whether the cluster must learn which moment is on the screen. An input may show the same one again, without its
+    /// obstacle.
+    func needsLookAtPast(after message: DashboardMessage, from index: Int?) -> Bool {
+        guard run.traits.recordsPast else { return false }
+        switch message {
+        case .replaced: return true
+        case .forgot: return run.past != nil
+        default: return run.past?.index != index || message.isInput && index != nil
+        }
+    }
+
+    var lookAtPast: Effect {
+        guard let shown = run.past?.clusterState.sequence else { return .releaseMoment }
+        return .holdMoment(shown, first: run.chronicle.timeline[run.chronicle.firstIndex].sequence)
     }
 }
