@@ -10,7 +10,7 @@ import Views
 extension Model {
     /// The speed of the cluster on the screen. A change lasts as long as the override, if there is one.
     package internal(set) var speed: ClockSpeed {
-        get { run.speedOverride?.speed ?? setup.speed }
+        get { run.speed(given: setup) }
         set { if run.speedOverride == nil { setup.speed = newValue } else { run.speedOverride?.speed = newValue } }
     }
 
@@ -45,7 +45,7 @@ extension Model {
         switch event.kind {
         case .began:
             // After a reset, slow motion begins with the first leader, as at the start.
-            let hasSlowMotion = speed.isAutomatic && run.activity.isFreeUse && !present.isForeign
+            let hasSlowMotion = speed.isAutomatic && isFreeUseOfOwnNodes
             guard hasSlowMotion || run.speedOverride?.reason == .traffic else { return }
             run.speedOverride = SpeedOverride(for: .firstElection, speed)
         // In a replay, this is the replay's rate, not the recorded one. Lessons and tasks have their own rates.

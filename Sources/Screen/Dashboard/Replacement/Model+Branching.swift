@@ -27,10 +27,9 @@ extension Model {
         point.message = message
         if case .messages(_, .numbered(let number))? = commands.first { point.message = number }
         let restores = past.index < run.presentationEnd
-        request(
-            .branch(
-                Branch(point: point, state: past.clusterState, rate: speed.rate, restores: restores, commands: commands)
-            ))
+        let branch = Branch(
+            point: point, state: past.clusterState, rate: speed.rate, restores: restores, commands: commands)
+        request(.branch(branch))
         return .branched
     }
 
@@ -51,7 +50,8 @@ extension Model {
         if present.load == nil { endOverride(for: .traffic) }
         // The console has its own note.
         guard !overlays.hasConsole else { return run.notice = Notice("") }
-        if branch.freezes || branch.state.rate == 0, !setup.display.hasButtons {
+        let isFrozen = branch.freezes || branch.state.rate == 0
+        if isFrozen, !setup.display.hasButtons {
             let kind = run.isWhatIf ? "a what-if" : "a new branch"
             advise(
                 "\(kind), with a frozen clock: \(moment.recipe(for: .runningClock)) runs it, and Right makes one step")
@@ -71,7 +71,9 @@ extension Model {
         switch message {
         case .replaced: return true
         case .forgot: return run.past != nil
-        default: return run.past?.index != index || message.isInput && index != nil
+        default:
+            let mayShowSameMoment = message.isInput && index != nil
+            return run.past?.index != index || mayShowSameMoment
         }
     }
 

@@ -13,6 +13,9 @@ extension Model {
     /// True if the current ``update(_:)`` has asked for another cluster.
     var isReplacing: Bool { effects.contains { $0.successor != nil } }
 
+    /// True outside lessons and tasks, on nodes that run raft-tui's Raft.
+    var isFreeUseOfOwnNodes: Bool { run.activity.isFreeUse && !present.isForeign }
+
     /// Asks for another cluster. If that deletes data for good, the user is asked first.
     mutating func replaceCluster(by successor: Successor) {
         if deletesData(successor), !isLossAccepted { unconfirmedLoss = successor } else { request(successor) }
@@ -83,7 +86,7 @@ extension Model {
             slots.append(slot)
         }
         replacement.isBesideOwn = slots.contains { $0.isInterrupted }
-        replacement.keepsOptions = run.activity.isFreeUse && !present.isForeign && successor != .phones
+        replacement.keepsOptions = isFreeUseOfOwnNodes && successor != .phones
         replacement.isForStudent = classroom.plan.chosen.isEmpty && classroom.audience == nil
         // The lesson about phones begins again on them, and any other one ends.
         let onPhones = Subject.lesson(Lesson.onPhones.name)
@@ -118,7 +121,8 @@ extension Model {
     private var slotForUndo: SuspensionSlot? {
         guard moment.canSetAside, !run.activity.isTask else { return nil }
         let count = classroom.shelf.runs(in: .replaced).count
-        return count == 0 || run.isUsed && count < Model.replacedMax ? .replaced : nil
+        if count == 0 { return .replaced }
+        return run.isUsed && count < Model.replacedMax ? .replaced : nil
     }
 }
 

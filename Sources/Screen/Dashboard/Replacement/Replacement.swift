@@ -2,7 +2,7 @@ import ClusterControl
 import Moment
 import RaftEvents
 
-/// The cluster that is wanted in the place of the one on the screen.
+/// The cluster that is to replace the one on the screen.
 package enum Successor: Equatable, Sendable {
     /// A new cluster for a lesson, or a task.
     case start(Start)

@@ -19,10 +19,10 @@ package struct ClockSpeed: Hashable, Sendable {
     package var text: String { (hasSlowMotion ? "auto " : "") + RateText.text(of: rate) }
 }
 
-/// The speed of one cluster, in the place of the user's choice, for as long as its reason lasts.
+/// The speed of one cluster, instead of the user's choice, for as long as its reason lasts.
 package struct SpeedOverride: Sendable {
     package enum Reason: Sendable {
-        /// Nobody wants to wait for the first leader in slow motion.
+        /// In slow motion, the wait for the first leader would be long.
         case firstElection
         /// The key for traffic sets real time.
         case traffic
@@ -41,9 +41,11 @@ package struct SpeedOverride: Sendable {
 
 extension Moment {
     /// The speed of the cluster on the screen.
-    package var speed: ClockSpeed { run.speedOverride?.speed ?? setup.speed }
+    package var speed: ClockSpeed { run.speed(given: setup) }
 }
 
 extension Run {
+    package func speed(given setup: Setup) -> ClockSpeed { speedOverride?.speed ?? setup.speed }
+
     package var awaitsFirstLeader: Bool { speedOverride?.reason == .firstElection }
 }
