@@ -87,6 +87,48 @@ struct SuspensionTests {
         #expect(hasData && session.present.rate == 4)
     }
 
+    @Test(
+        "a typed speed is constant afterwards, unless a task has refused it",
+        arguments: [("lesson election", false), ("lesson task two-down", true)])
+    func typedSpeed(line: String, isAutomatic: Bool) {
+        session.command("speed auto", line)
+        if session.model.overlays.top is TaskSheet { session.press(.escape) }
+        session.command("speed 1/20")
+        session.type("qq", every: 0.5)
+        #expect(hasData && session.model.speed.isAutomatic == isAutomatic)
+    }
+
+    @Test("a task refuses the automatic pace without changing the user's speed")
+    func automaticPaceInTask() {
+        session.command("speed 1/2", "lesson task two-down")
+        session.press(.escape)
+        session.command("speed auto")
+        #expect(session.model.speed == ClockSpeed(rate: 0.5))
+    }
+
+    @Test("a cluster that returns at its old speed gets no command for it")
+    func sameSpeed() {
+        session.command("speed 2", "lesson election")
+        session.type("qq", every: 0.5)
+        let timeline = session.model.run.chronicle.timeline
+        let speeds = timeline.indices.count {
+            if case .command(let done) = timeline[$0].kind { done.command == .speed(2) } else { false }
+        }
+        #expect(hasData && speeds == 1 && session.present.rate == 2)
+    }
+
+    @Test("after undo, the way back leads to the lesson that has ended last")
+    func lastLesson() {
+        for line in ["lesson commit", "reset", "lesson election"] {
+            session.command(line)
+            if line == "reset" { continue }
+            session.awaitStep()
+            session.type("qq", every: 0.5)
+        }
+        session.command("undo")
+        #expect(hasData && session.model.moment.continuation?.place.lesson == "election")
+    }
+
     @Test("a new size keeps the options")
     func options() {
         session.type("#3", every: 0.5)

@@ -31,7 +31,7 @@ extension Model {
     /// - Parameter message: The number of the message that the user has pointed at. The clock then stays frozen.
     @discardableResult
     mutating func order(_ command: Command, about message: UInt64? = nil) -> OrderOutcome {
-        if case .speed(let rate) = command, !run.activity.isTask { choose(rate: rate) }
+        if case .speed(let rate) = command, takesSpeed { choose(rate: rate) }
         if command == .thaw, run.activity.isTask {
             say(moment.noticeOfWait)
             return dispatch(command, about: nil)

@@ -46,7 +46,7 @@ extension Model {
         switch line {
         case .command(let command):
             order(command)
-            if case .speed = command, !moment.isInLesson { speed.isAutomatic = false }
+            if case .speed = command, takesSpeed { speed.isAutomatic = false }
         case .shorthand(let shorthand): order(shorthand)
         case .status(nil): say(run.spokenNames.put(into: run.clusterState.summary(after: run.shownRecent)))
         case .status(let node?):

@@ -14,6 +14,9 @@ extension Model {
         set { if run.speedOverride == nil { setup.speed = newValue } else { run.speedOverride?.speed = newValue } }
     }
 
+    /// A task refuses commands for the clock.
+    var takesSpeed: Bool { !run.activity.isTask }
+
     /// Records a rate that the user has asked for.
     mutating func choose(rate: Double) {
         if run.awaitsFirstLeader { run.speedOverride = nil }
@@ -24,6 +27,7 @@ extension Model {
     mutating func resumeAutomaticPace() {
         if let paceRefusal = moment.paceRefusal { return reject(paceRefusal) }
         order(.speed(Performance.defaultPace))
+        guard takesSpeed else { return }
         speed.isAutomatic = true
         say("speed auto \(moment.symbols.arrow) the clock slows down while something happens")
     }

@@ -27,7 +27,7 @@ extension Model {
 
     private mutating func setAside(with faults: Faults, in slot: SuspensionSlot, before successor: Successor) {
         if slot != .replaced { discard(slot) }
-        var item = Shelf.Item(run, with: faults, in: slot)
+        var item = Shelf.Item(run, with: faults, rate: speed.rate, in: slot)
         if case .branch = successor { item.run.console.noteWhatIf() }
         classroom.shelf.add(item)
     }
@@ -82,13 +82,18 @@ extension Model {
             if isLesson || classroom.plan.origin != nil { run.ended = EndedLesson(left) }
         } else if item.slot == .real, run.past != nil {
             if sequel == nil { run.past = former.whatIfStart } else { run.returnToPresent() }
+        } else if item.slot == .replaced {
+            run.ended = former.ended
         }
         run.pace = Pace()
         run.console.endAnswer()
         closeViewsOfFormerCluster()
         advise(greeting(from: item.slot))
-        // The user may have chosen another speed meanwhile.
-        if !run.activity.isTask { effects += [.perform(.speed(speed.rate)), .revert(item.faults, onlyRepairs: false)] }
+        if !run.activity.isTask {
+            // The user may have chosen another speed meanwhile.
+            if item.rate != speed.rate { effects.append(.perform(.speed(speed.rate))) }
+            effects.append(.revert(item.faults, onlyRepairs: false))
+        }
         guard let sequel else { return }
         if case .reset = sequel { say(Model.realNodesWereReset) }
         request(sequel)

@@ -24,11 +24,14 @@ package struct Shelf: Sendable {
         @Indirect package var run: Run
         /// The user's faults before the cluster was frozen.
         package let faults: Faults
+        /// The rate at which its clock would continue.
+        package let rate: Double
 
-        package init(_ run: Run, with faults: Faults, in slot: SuspensionSlot) {
+        package init(_ run: Run, with faults: Faults, rate: Double, in slot: SuspensionSlot) {
             self.slot = slot
             self.run = run
             self.faults = faults
+            self.rate = rate
         }
     }
 
