@@ -45,7 +45,10 @@ extension Moment {
     /// Seconds of the cluster's time in a second of real time, with slow motion.
     package var actualRate: Double { baseRate / Double(run.pace.slowdown) }
 
-    private var baseRate: Double { activity.isBetweenMoves ? 0 : activity.isTask ? speed.rate : clusterState.rate }
+    private var baseRate: Double {
+        if activity.isBetweenMoves { return 0 }
+        return activity.isTask ? speed.rate : clusterState.rate
+    }
 
     /// Returns the running clock for the first line: `slow motion`, `LIVE 1×`. The automatic pace doesn't change it.
     package func rateText(isShort: Bool) -> String {

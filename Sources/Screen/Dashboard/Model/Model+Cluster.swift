@@ -9,7 +9,7 @@ import Views
 
 // The user's commands.
 
-/// What has become of a command of the user.
+/// The outcome of a user's command.
 enum OrderOutcome {
     /// It goes to the cluster on the screen.
     case accepted

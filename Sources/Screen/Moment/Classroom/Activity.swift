@@ -62,7 +62,8 @@ extension Moment {
 
     /// True if the cluster can wait, frozen, while another one is on the screen.
     package var canSetAside: Bool {
-        hasLessons && run.limits[.reset] == nil && !setup.isTraced && !run.traits.hasPhones
+        let canBeReplaced = hasLessons && run.limits[.reset] == nil
+        return canBeReplaced && !setup.isTraced && !run.traits.hasPhones
     }
 
     package var hasOwnNodes: Bool { !activity.isTrace && plan.hasAnswers }

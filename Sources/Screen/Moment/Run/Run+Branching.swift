@@ -62,7 +62,9 @@ extension Moment {
 
     /// True if simulated nodes can have the state of these nodes. That is impossible for another program's nodes.
     package var hasCopyableNodes: Bool {
-        canBranch || hasOwnNodes && hasLessons && !run.traits.hasPhones && !activity.isTask
+        if canBranch { return true }
+        let hasNodesInProcess = hasOwnNodes && hasLessons && !activity.isTask
+        return hasNodesInProcess && !run.traits.hasPhones
     }
 
     /// True if a command in the past plays the lesson's step again on new nodes.
