@@ -11,6 +11,10 @@ final class HelpOverlay: Overlay {
     /// The index of the first visible row.
     private let top: Int
 
+    /// The columns for keys and commands, and those around and between them and their sentences.
+    private static let formWidth = 27
+    private static let margins = 6
+
     init(_ filter: LineEditor = LineEditor(), top: Int = 0) { (self.filter, self.top) = (filter, top) }
 
     /// Returns the help, scrolled to the commands.
@@ -58,11 +62,11 @@ final class HelpOverlay: Overlay {
 
     func rows(at moment: Moment) -> [HelpRow] {
         let (columns, present) = (moment.size.columns, moment.run.present)
-        let isNarrow = moment.sizeClass == .narrow
+        // On a narrow screen, a key has no column of its own.
+        let formWidth = moment.sizeClass == .narrow ? 0 : HelpOverlay.formWidth
+        let sentenceWidth = columns - formWidth - HelpOverlay.margins
         return Help.groups(matching: filter.line, moment.symbols, isForeign: present.isForeign && !present.isDerived)
-            .flatMap {
-                $0.rows(left: isNarrow ? 0 : 27, right: columns - (isNarrow ? 6 : 33), limits: moment.run.limits)
-            }
+            .flatMap { $0.rows(left: formWidth, right: sentenceWidth, limits: moment.run.limits) }
     }
 
     func draw(_ moment: Moment, on canvas: inout Canvas) {
