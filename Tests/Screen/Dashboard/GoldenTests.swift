@@ -21,7 +21,7 @@ struct GoldenTests {
         try check(model.view().text, "\(name)-\(model.setup.size.columns)x\(model.setup.size.rows)")
     }
 
-    private static func check(_ text: String, _ name: String) throws {
+    static func check(_ text: String, _ name: String) throws {
         let file = directory.appending(path: "\(name).txt")
         if ProcessInfo.processInfo.environment["UPDATE_GOLDENS"] != nil {
             try text.write(to: file, atomically: true, encoding: .utf8)
