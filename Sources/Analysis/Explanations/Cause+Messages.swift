@@ -19,7 +19,7 @@ extension CauseSearch {
             peer == nil || delivered.from == peer
         else { return false }
         guard let start = sending(of: delivered.number, before: index), case .sent(let sent) = events[start].kind else {
-            return !isForeign
+            return showsDecisions
         }
         return fits(sent.message)
     }

@@ -15,10 +15,10 @@ extension Event {
     ///
     /// - Parameters:
     ///   - earlier: The events before this one, in order and without gaps. Later events are ignored.
-    ///   - isForeign: Whether the nodes run another program, so much of what they do can't be observed.
-    package func cause(among earlier: some BidirectionalCollection<Event>, isForeign: Bool = false) -> Event? {
+    ///   - showsDecisions: False if the nodes run another program, so much of what they do can't be observed.
+    package func cause(among earlier: some BidirectionalCollection<Event>, showsDecisions: Bool = true) -> Event? {
         earlier.withContiguousEvents { events in
-            CauseSearch(self, in: events, isForeign: isForeign).index.map { events[$0] }
+            CauseSearch(self, in: events, showsDecisions: showsDecisions).index.map { events[$0] }
         }
     }
 
@@ -28,14 +28,14 @@ extension Event {
     /// - Parameters:
     ///   - earlier: The events before this one, in order and without gaps. Later events are ignored.
     ///   - limit: The largest number of events to return.
-    ///   - isForeign: Whether the nodes run another program, so much of what they do can't be observed.
+    ///   - showsDecisions: False if the nodes run another program, so much of what they do can't be observed.
     package func chain(
-        among earlier: some RandomAccessCollection<Event>, limit: Int = 24, isForeign: Bool = false
+        among earlier: some RandomAccessCollection<Event>, limit: Int = 24, showsDecisions: Bool = true
     ) -> [Event] {
         earlier.withContiguousEvents { events in
             var chain = [self]
             while chain.count < limit, let last = chain.last,
-                let index = CauseSearch(last, in: events, isForeign: isForeign).index
+                let index = CauseSearch(last, in: events, showsDecisions: showsDecisions).index
             {
                 chain.append(events[index])
             }
@@ -68,11 +68,11 @@ struct CauseSearch {
     /// The events before ``event``, in order.
     let events: UnsafeBufferPointer<Event>
     /// Whether the nodes run another program, like etcd.
-    let isForeign: Bool
+    let showsDecisions: Bool
 
-    init(_ event: Event, in events: UnsafeBufferPointer<Event>, isForeign: Bool = false) {
+    init(_ event: Event, in events: UnsafeBufferPointer<Event>, showsDecisions: Bool = true) {
         self.event = event
-        self.isForeign = isForeign
+        self.showsDecisions = showsDecisions
         // `events` may also contain events after `event`. They are left out.
         var (low, high) = (0, events.count)
         while low < high {
@@ -87,8 +87,8 @@ struct CauseSearch {
         switch event.kind {
         case .began: nearestCommand { $0.name == .reset }
         case .node(let node, let term, let event):
-            isForeign ? foreignCause(of: event, on: node, term) : cause(of: event, on: node, term)
-        case .sent(let sent): isForeign && sent.copyOf == nil ? foreignCause(of: sent) : cause(of: sent)
+            showsDecisions ? cause(of: event, on: node, term) : foreignCause(of: event, on: node, term)
+        case .sent(let sent): showsDecisions || sent.copyOf != nil ? cause(of: sent) : foreignCause(of: sent)
         case .delivered(let delivered): sending(of: delivered.number)
         case .lost(let lost): cause(of: lost)
         case .link(let state): cause(of: state)

@@ -51,7 +51,7 @@ extension Board {
     }
 
     private static func check(_ state: ClusterState) throws(BoardError) {
-        guard !state.isForeign, !state.isDerived, !state.nodes.contains(where: { $0.isUnseen }),
+        guard state.shows([.disks, .algorithm]), !state.nodes.contains(where: { $0.isUnseen }),
             let settings = state.settings
         else { throw BoardError("the disks of these nodes can't all be seen") }
         guard (1...nodesMax).contains(state.nodes.count), state.nodes.last?.id == NodeID(state.nodes.count) else {

@@ -10,7 +10,7 @@ extension ClusterState {
         guard let first = running.first else { return false }
         return running.allSatisfy {
             $0.halted == nil && $0.log.matches(first.log) && $0.commit == $0.log.last
-                && (isDerived || $0.durable >= $0.log.last && $0.applied == $0.commit)
+                && (!shows(.disks) || $0.durable >= $0.log.last && $0.applied == $0.commit)
         }
     }
 

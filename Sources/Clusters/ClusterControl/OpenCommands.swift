@@ -43,7 +43,7 @@ package struct OpenCommands: Sendable {
     /// Returns the outcomes that an event decides. `state` includes the event.
     package mutating func apply(_ event: Event, given state: ClusterState) -> [Outcome] {
         if case .began = event.kind { open = [] }
-        if case .command(let done) = event.kind, let command = done.command, !state.isForeign {
+        if case .command(let done) = event.kind, let command = done.command, state.shows(.algorithm) {
             begin(command, sequence: event.sequence, state)
         }
         var outcomes: [Outcome] = []

@@ -9,6 +9,8 @@ package struct ClusterState: Sendable {
     package private(set) var sequence: UInt64 = 0
     /// The first event of the cluster; `nil` before it.
     package private(set) var began: ClusterBegan?
+    /// The screen asks ``shows(_:)`` instead, so that it works for a new kind.
+    package private(set) var kind: ClusterKind = .own
     /// The nodes in ascending order of their numbers.
     package private(set) var nodes: [NodeState] = []
     /// The links whose state was reported. All others have no faults.
@@ -30,8 +32,9 @@ package struct ClusterState: Sendable {
     /// True if a disk wasn't empty at the start.
     package private(set) var hadDisks: Bool = false
     private var startCount = 0
-    /// The values that this program's clients have written or read last, if the nodes' stores can't be seen.
-    package private(set) var clientStore = StoreState()
+    /// The values that this program's clients have written or read last, instead of the stores of a user's program;
+    /// `nil` for other clusters.
+    package private(set) var clientStore: StoreState?
     /// The calls without a result, oldest first.
     package private(set) var openCalls: [ClientCall] = []
     /// The latest result of a client that isn't part of a load.
@@ -71,14 +74,11 @@ package struct ClusterState: Sendable {
 
     package init() {}
 
-    /// Whether the nodes run another program, like etcd.
-    package var isForeign: Bool { began?.engine != nil }
+    /// Returns true if the cluster's events show all of these facts.
+    package func shows(_ facts: Visibility) -> Bool { kind.visibility.contains(facts) }
 
-    /// Whether the nodes are only queried for their status, so neither their messages nor their stores are
-    /// visible.
-    package var isOnlyAsked: Bool { isForeign && began?.running != nil }
-    /// Whether only messages between the nodes are known, so neither disks, stores nor timers.
-    package var isDerived: Bool { began?.isDerived == true }
+    /// True if the nodes are known to keep all rules of Raft.
+    package var keepsAllRules: Bool { shows(.settings) && settings?.rulesOff.isEmpty != false }
 
     package subscript(node: NodeID) -> NodeState? { nodes.first { $0.id == node } }
 
@@ -118,21 +118,21 @@ package struct ClusterState: Sendable {
         case .began(let began): begin(began)
         case .node(let node, let term, let event):
             if !hasHadNoops, term > lastBareTerm {
-                hasHadNoops = isForeign || settings?.options.contains("noop") != false
+                hasHadNoops = !shows(.algorithm) || settings?.options.contains("noop") != false
                 if !hasHadNoops { lastBareTerm = term }
             }
             if case .started(let started) = event { note(started) }
             if event.isOutOfSight { forgetFlights(of: node) }
-            let moment = isForeign && event.restartsElectionTimer ? now : nil
-            let hidesStores = isDerived || isOnlyAsked
-            change(node) { [isForeign] in
-                $0.apply(event, term: term, isForeign: isForeign)
-                if hidesStores { $0.store = .unknown }
+            let moment = !shows(.timers) && event.restartsElectionTimer ? now : nil
+            let visibility = kind.visibility
+            change(node) {
+                $0.apply(event, term: term, visibility)
+                if !visibility.contains(.stores) { $0.store = .unknown }
                 if let moment { $0.silentSince = moment }
             }
         case .sent(let sent): add(sent, at: event.at)
         case .delivered(let delivered):
-            if isForeign { noteLeader(delivered) }
+            if !shows(.timers) { noteLeader(delivered) }
             inFlight[delivered.number] = nil
         case .lost(let lost): inFlight[lost.number] = nil
         case .link(let state): links[LinkID(from: state.from, to: state.to)] = state
@@ -172,9 +172,11 @@ package struct ClusterState: Sendable {
         self = ClusterState()
         (now, sequence) = moment
         self.began = began
+        kind = ClusterKind(began)
+        if kind == .program { clientStore = StoreState() }
         settings = began.settings
         lastBareTerm = began.lastBareTerm ?? .zero
-        nodes = began.members.sorted().map { NodeState(id: $0, isStarting: began.running == nil) }
+        nodes = began.members.sorted().map { NodeState(id: $0, isStarting: shows(.start)) }
     }
 
     private mutating func change(_ node: NodeID, _ body: (inout NodeState) -> Void) {
@@ -195,10 +197,10 @@ package struct ClusterState: Sendable {
     /// Notes what a client knows of a key.
     private mutating func noteValue(of request: Request, _ result: ClientResult) {
         switch (request, result) {
-        case (.get(let key, _), .value(let value)): clientStore[key] = value
-        case (.get(let key, _), .notFound): clientStore[key] = nil
+        case (.get(let key, _), .value(let value)): clientStore?[key] = value
+        case (.get(let key, _), .notFound): clientStore?[key] = nil
         case (.write(.set(let key, let value)), .ok), (.write(.compareAndSet(let key, _, let value)), .ok):
-            clientStore[key] = value
+            clientStore?[key] = value
         default: break
         }
     }
@@ -224,7 +226,7 @@ package struct ClusterState: Sendable {
         guard let index else { return }
         let call = openCalls.remove(at: index)
         if answer.result.isOK, !call.request.isRead { acknowledgedWrites += 1 }
-        if isDerived { noteValue(of: call.request, answer.result) }
+        if clientStore != nil { noteValue(of: call.request, answer.result) }
     }
 }
 

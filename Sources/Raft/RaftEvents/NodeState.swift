@@ -112,19 +112,20 @@ package struct NodeState: Hashable, Sendable {
     /// removed and added again (thesis §4.1).
     package var hasForgottenVotes: Bool { members?.incarnation(of: id).map { $0 != incarnation } ?? false }
 
-    /// - Parameter isForeign: True if the node runs another program. Its store is then observed apart from its log.
-    mutating func apply(_ event: NodeEvent, term: Term, isForeign: Bool) {
+    mutating func apply(_ event: NodeEvent, term: Term, _ visibility: Visibility) {
+        // The store of another program is observed apart from its log.
+        let knowsAlgorithm = visibility.contains(.algorithm)
         self.term = term
         faults.apply(event)
         defer { if isUnseen { store = .unknown } }
-        if !isForeign, changesStoreUnseen(event) { store = .unknown }
+        if knowsAlgorithm, changesStoreUnseen(event) { store = .unknown }
         switch event {
         case .raft(let observation):
             apply(observation)
-            if !isForeign { addNewPeers(after: observation) }
+            if knowsAlgorithm { addNewPeers(after: observation) }
         case .started(let started):
             start(started)
-            if !isForeign, snapshot != nil { store = .unknown }
+            if knowsAlgorithm, snapshot != nil { store = .unknown }
         case .stopped(let stopped): stop(stopped)
         case .unwiped: restoreDisk()
         case .failed(let reason):

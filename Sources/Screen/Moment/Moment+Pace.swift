@@ -25,8 +25,8 @@ extension Moment {
 
     /// Why this cluster has no automatic pace; `nil` if it can have one.
     package var paceRefusal: String? {
-        run.present.isForeign
-            ? "only raft-tui's own nodes have an automatic pace: give a rate, such as speed 1/3" : run.limits[.clock]
+        run.present.shows(.decisions)
+            ? run.limits[.clock] : "only raft-tui's own nodes have an automatic pace: give a rate, such as speed 1/3"
     }
 
     /// Chooses the messages that have words, and the columns that the logs keep.
@@ -39,7 +39,7 @@ extension Moment {
         // A user who freezes the clock without news wants to inspect the messages. A lesson has its own sentence, and
         // the news doesn't cover all messages of other programs.
         let isInspected = !isPast && isFrozen && context.news.isEmpty
-        context.isFocused = !isInspected && !isStaged && !clusterState.isForeign
+        context.isFocused = !isInspected && !isStaged && clusterState.shows(.decisions)
     }
 
     /// Seconds of the cluster's time in a second of real time, with slow motion.
@@ -68,7 +68,7 @@ extension Moment {
         if run.glide.way != nil { return true }
         guard run.past == nil, clusterState.rate > 0, !activity.isBetweenMoves else { return false }
         if run.viewport.showsClients { return true }
-        if clusterState.isForeign { return showsSilence || !clusterState.inFlight.isEmpty }
+        if !clusterState.shows(.timers) { return showsSilence || !clusterState.inFlight.isEmpty }
         let hasTimer = clusterState.nodes.contains { $0.isRunning && !$0.isPaused && $0.halted == nil }
         return hasTimer || !clusterState.inFlight.isEmpty
     }

@@ -165,8 +165,9 @@ package final class Moment: Sendable {
     /// Returns the sentence for a view that has nothing to show.
     package func lack(in lens: Lens) -> String {
         guard case .checks(let node) = lens else { return "There is nothing to show yet." }
-        return clusterState.isOnlyAsked
-            ? "This cluster doesn't reveal its messages, so no checks can be seen."
-            : "No decision\(node.map { " of \($0)" } ?? "") is kept up to this moment. A vote or a write needs one."
+        guard clusterState.shows(.messages) else {
+            return "This cluster doesn't reveal its messages, so no checks can be seen."
+        }
+        return "No decision\(node.map { " of \($0)" } ?? "") is kept up to this moment. A vote or a write needs one."
     }
 }

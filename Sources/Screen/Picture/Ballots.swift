@@ -18,7 +18,7 @@ struct Ballots: Sendable {
 
     /// Returns the tally of a node that asks; `nil` if it has counted answers that weren't observed.
     func tally(of node: NodeState, in state: ClusterState) -> Tally? {
-        guard !state.isOnlyAsked else { return nil }
+        guard state.shows(.messages) else { return nil }
         let ballot = answers[node.id] ?? (yes: NodeSet(), no: NodeSet())
         // A candidate's own vote counts once it is on disk. A pre-vote needs no disk.
         let yes = node.role == .precandidate ? ballot.yes.with(node.id) : ballot.yes

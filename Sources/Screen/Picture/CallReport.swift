@@ -70,7 +70,7 @@ package struct CallReport: Hashable, Sendable {
         if let asked, asked.isPaused { return "\(asked.id) is paused" }
         if record?.call.request.readMode == .local { return "the client looks for a node that answers" }
         let isConfirmedRead = record?.call.request.readMode?.isLinearizable == true
-        if isConfirmedRead, !state.isForeign, let leader = state.leader, leader.commitTerm != leader.term,
+        if isConfirmedRead, state.shows(.algorithm), let leader = state.leader, leader.commitTerm != leader.term,
             state.canReachMajority(leader),
             asked?.leader ?? leader.id == leader.id
         {

@@ -38,19 +38,16 @@ package struct Absence: Hashable, Sendable {
 }
 
 extension ClusterState {
-    /// True if the nodes were running before they were observed. Their real network can't be seen.
-    var isWatched: Bool { began?.running != nil }
-
     /// Returns why a node can't vote or store entries, whatever its links; `nil` if it can, or if that can't be seen.
     func impediment(of node: NodeState, among members: Configuration) -> Absence.Reason? {
         if node.isUnseen || node.isStarting { return nil }
-        if !node.isRunning { return isWatched ? .unreachable : .down }
+        if !node.isRunning { return shows(.network) ? .down : .unreachable }
         if node.isPaused { return .paused }
         if node.halted != nil { return .halted }
-        if isWatched, node.exclusion == .foreign || node.exclusion == .alone { return .foreignDisk }
+        if !shows(.start), node.exclusion == .foreign || node.exclusion == .alone { return .foreignDisk }
         // A learner's disk is recorded only when it becomes a voter.
         let hasOtherDisk = members.incarnation(of: node.id) != node.incarnation && !members.learners.contains(node.id)
-        if hasOtherDisk, remembersDisks { return isWatched ? .otherDisk : .lostDisk }
+        if hasOtherDisk, remembersDisks { return shows(.start) ? .lostDisk : .otherDisk }
         return node.disk == .ok ? nil : .disk(node.disk)
     }
 
@@ -62,7 +59,7 @@ extension ClusterState {
     }
 
     /// True if the members tell a node's new disk from its old one.
-    var remembersDisks: Bool { !isForeign && settings?.rulesOff.contains(Rule.rememberIdentity.name) != true }
+    var remembersDisks: Bool { shows(.algorithm) && settings?.rulesOff.contains(Rule.rememberIdentity.name) != true }
 
     /// The voters that can't take part, grouped by their reasons.
     package var absences: [Absence] {

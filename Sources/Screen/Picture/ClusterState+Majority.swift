@@ -134,7 +134,7 @@ extension ClusterState {
     /// Returns the voters that a leader knows to have an entry on disk. It counts itself.
     package func copies(of index: LogIndex, knownTo leader: NodeState) -> Tally {
         let followers = leader.peers.values.filter { $0.isCounted && $0.match >= index }.map { $0.peer }
-        let own = isForeign || leader.durable >= index ? [leader.id] : []
+        let own = !shows(.decisions) || leader.durable >= index ? [leader.id] : []
         return Tally(leader.members ?? members, yes: NodeSet(followers + own))
     }
 

@@ -28,7 +28,7 @@ package struct Peaks: Sendable {
 }
 
 extension ClusterState {
-    fileprivate var showsWholeLogs: Bool { began != nil && !isForeign && began?.running == nil && droppedEvents == 0 }
+    fileprivate var showsWholeLogs: Bool { began != nil && shows([.start, .decisions]) && droppedEvents == 0 }
 }
 
 extension LogState {

@@ -143,7 +143,7 @@ extension ClusterView {
     private func condition(of node: NodeState, _ role: Picture.Role) -> Picture.Fact? {
         guard role == .follower || role == .candidate else { return nil }
         if node.isTimerHeld { return .timerHeld }
-        return state.isForeign ? .timerUnknown : nil
+        return state.shows(.timers) ? nil : .timerUnknown
     }
 
     private func fact(of node: NodeState, _ role: Picture.Role) -> Picture.Fact? {
@@ -161,7 +161,7 @@ extension ClusterView {
         case .follower where node.role == .precandidate, .outsider where node.role == .precandidate:
             return .asks(recent.votes(of: node, in: state).map(shown))
         case .follower where node.hasForgottenVotes && state.remembersDisks: return .mayNotVote
-        case .follower where state.isWatched && state.votersOnOtherDisks.contains(node.id): return .mayNotVote
+        case .follower where !state.shows(.start) && state.votersOnOtherDisks.contains(node.id): return .mayNotVote
         case .follower, .learner, .outsider: return allegiance(of: node)
         case .paused: return .pausedAs(node.role)
         case .down: return node.failure != nil ? .failed : node.isWiped ? .wiped : nil
@@ -171,7 +171,7 @@ extension ClusterView {
 
     /// Returns the copies of a leader's last entry; `nil` if that entry is committed, or if its copies are unknown.
     func copies(knownTo leader: NodeState) -> Tally? {
-        guard !state.isOnlyAsked, leader.commit < leader.log.last else { return nil }
+        guard state.shows(.messages), leader.commit < leader.log.last else { return nil }
         let copies = state.copies(of: leader.log.last, knownTo: leader)
         // The leader's own copy counts once it is on disk, an instant after its box has appeared.
         return copies.yes.isEmpty && leader.disk == .ok ? nil : shown(copies)
@@ -184,7 +184,7 @@ extension ClusterView {
 
     /// Returns what a follower has done in this term's election, or whom it follows.
     private func allegiance(of node: NodeState) -> Picture.Fact? {
-        if state.isForeign, !node.isTimerHeld, let silence = state.silence(of: node, at: context.now),
+        if !state.shows(.timers), !node.isTimerHeld, let silence = state.silence(of: node, at: context.now),
             node.leader != nil || node.vote == nil
         {
             return .silent(silence)
@@ -204,21 +204,22 @@ extension ClusterView {
     private func isInTouch(_ node: NodeState, with leader: NodeID) -> Bool {
         let start = context.now - (state.settings?.electionTimeout.first ?? .zero)
         // A former leader's request for a pre-vote doesn't count.
-        return state.isForeign || recent.traffic.senders(to: node.id, since: start, from: node.term).contains(leader)
+        return !state.shows(.timers)
+            || recent.traffic.senders(to: node.id, since: start, from: node.term).contains(leader)
     }
 
     /// Returns the nodes from which a leader has heard in its term and within two heartbeats, and itself; `nil` if that
     /// is unknown.
     private func heard(by leader: NodeState) -> NodeSet? {
-        guard !state.isOnlyAsked else { return nil }
+        guard state.shows(.messages) else { return nil }
         var start = context.now - longestPause
         // The unseen history of a typed board counts as one moment, however long it has taken.
         if let opening = context.boardOpening, start <= opening { start = .zero }
         // The answers of some users' programs have no term.
         let senders =
-            state.isDerived
-            ? recent.traffic.senders(to: leader.id, since: start)
-            : recent.traffic.senders(to: leader.id, since: start, from: leader.term)
+            state.shows(.settings)
+            ? recent.traffic.senders(to: leader.id, since: start, from: leader.term)
+            : recent.traffic.senders(to: leader.id, since: start)
         // A node whose disk was wiped answers, but doesn't count.
         let counted = senders.filter { sender in
             let incarnation = recent.traffic.lastArrival(from: sender, to: leader.id)?.incarnation
@@ -234,7 +235,7 @@ extension ClusterState {
     /// Returns the time since another program's node last heard from a leader; `nil` while heartbeats arrive on time,
     /// or if the time is unknown.
     package func silence(of node: NodeState, at now: Instant) -> Interval? {
-        guard !isOnlyAsked, let since = node.silentSince, let heartbeat = settings?.heartbeat else { return nil }
+        guard shows(.messages), let since = node.silentSince, let heartbeat = settings?.heartbeat else { return nil }
         let silence = now - since
         return node.leader == nil || silence > heartbeat + heartbeat ? max(.zero, silence) : nil
     }

@@ -153,7 +153,7 @@ extension ClusterView {
         if message.kind == .append, let sender, let receiver, let progress = sender.peers[receiver.id],
             sender.term == message.term, progress.isProbing, message.previous?.index == progress.next.previous
         {
-            wording.isInRepair = !state.isForeign && needsRepair(receiver, by: sender)
+            wording.isInRepair = state.shows(.decisions) && needsRepair(receiver, by: sender)
         }
         return wording
     }

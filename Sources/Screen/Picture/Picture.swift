@@ -94,7 +94,7 @@ package struct Picture: Sendable {
         links = view.links(within: groups)
         headline = Headline(state, recent, context)
         messages = view.messages(in: context.isFocused ? Focus(on: context.news, headline.claims) : nil)
-        showsMessages = !state.isOnlyAsked
+        showsMessages = state.shows(.messages)
         clients = view.clients
         heldLogs = logs.isSteady ? nil : context.heldLogs
     }
@@ -113,7 +113,7 @@ struct ClusterView {
 
     /// The time without a message after which a node counts as silent. The heartbeats of a user's program aren't known.
     /// Those of usual labs take up to 150 ms.
-    var longestPause: Interval { heartbeat * (state.isDerived ? 7 : 2) }
+    var longestPause: Interval { heartbeat * (state.shows(.settings) ? 2 : 7) }
 
     /// The latest term that has or had a leader.
     var latestLedTerm: Term { recent.latestLedTerm(in: state) }

@@ -58,7 +58,7 @@ struct Traffic: Sendable {
     /// Applies an event that `state` doesn't include yet.
     mutating func apply(_ event: Event, index: Int, before state: ClusterState) {
         switch event.kind {
-        case .began(let began): if began.running != nil { gap = event.at }
+        case .began(let began): if !ClusterKind(began).visibility.contains(.start) { gap = event.at }
         case .sent(let sent): if !unsent.isEmpty { noteRefusal(in: sent) }
         case .delivered(let delivered):
             let link = ClusterState.LinkID(from: delivered.from, to: delivered.to)

@@ -75,7 +75,7 @@ extension ClusterView {
     }
 
     private func contact(with id: NodeID, of node: NodeState, since arrival: Instant?) -> Viewpoint.Contact {
-        let isComplete = !state.isOnlyAsked && recent.traffic.isComplete(since: arrival ?? .zero)
+        let isComplete = state.shows(.messages) && recent.traffic.isComplete(since: arrival ?? .zero)
         guard let arrival else { return isComplete ? .never : .unobserved }
         let age = Interval.milliseconds(max(0, (context.now - arrival).nanoseconds) / 1_000_000)
         // A candidate expects only one answer in each election.

@@ -228,7 +228,7 @@ package struct Player {
 
     /// The outcome if a node of the user's own program has ended by itself.
     private var ownEnd: Outcome? {
-        guard clusterState.isDerived, let node = clusterState.nodes.first(where: { $0.failure != nil }) else {
+        guard clusterState.kind == .program, let node = clusterState.nodes.first(where: { $0.failure != nil }) else {
             return nil
         }
         let reason = "\(node.id): \(node.failure ?? "")"

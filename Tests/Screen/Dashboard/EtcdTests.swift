@@ -92,7 +92,7 @@ struct EtcdTests {
     private static func chain(_ events: [Event], _ fits: (Event) -> Bool) throws -> [Event] {
         let found = events.lastIndex(where: fits)
         let index = try #require(found)
-        return events[index].chain(among: events[..<index], limit: 40, isForeign: true)
+        return events[index].chain(among: events[..<index], limit: 40, showsDecisions: false)
     }
 
     @Test("the causes of a new leader lead back to the kill of the old one")

@@ -55,7 +55,7 @@ struct ChecksTests {
         var events = session.events
         events.remove(at: skip.index)
         let window = EventWindow(events.indices) { events[$0] }
-        let older = Checks(at: skip.index, in: window, isForeign: false, rulesOff: [Rule.electionRestriction.name])
+        let older = Checks(at: skip.index, in: window, showsDecisions: true, rulesOff: [Rule.electionRestriction.name])
         #expect(older?.steps.last?.answer == .off)
     }
 

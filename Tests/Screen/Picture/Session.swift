@@ -91,7 +91,7 @@ struct Session {
     var window: EventWindow { EventWindow(events.indices) { [events] in events[$0] } }
 
     func checks(at index: Int) -> Checks? {
-        Checks(at: index, in: window, isForeign: false, rulesOff: recent.rules.off(at: index))
+        Checks(at: index, in: window, showsDecisions: true, rulesOff: recent.rules.off(at: index))
     }
 
     var diagramLog: DiagramLog {

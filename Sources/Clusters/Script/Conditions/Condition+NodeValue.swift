@@ -155,7 +155,8 @@ extension Condition {
         case next, match
 
         func value(for link: ClusterState.LinkID, in state: ClusterState) -> UInt64? {
-            guard !state.isForeign, let leader = state[link.from], leader.isRunning, leader.role == .leader else {
+            guard state.shows(.decisions), let leader = state[link.from], leader.isRunning, leader.role == .leader
+            else {
                 return nil
             }
             if let known = leader.peers[link.to] { return (self == .next ? known.next : known.match).rawValue }

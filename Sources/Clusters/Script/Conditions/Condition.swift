@@ -100,7 +100,7 @@ extension Condition {
             }
         case .progress(let index, let link, let comparison, let value):
             return index.value(for: link, in: clusterState).map { comparison.holds($0, value) }
-                ?? (clusterState.isForeign ? nil : false)
+                ?? (clusterState.shows(.decisions) ? false : nil)
         case .cut(let link): return clusterState.link(from: link.from, to: link.to).isCut
         case .answered(let key, let value):
             switch clusterState.lastAnswered {
@@ -169,8 +169,8 @@ extension Condition {
             return "\(holds(for: auditedState) ? "a" : "no") message is on its way from \(link.from) to \(link.to)"
         case .progress(let index, let link, _, _):
             return index.value(for: link, in: clusterState).map { "\(index.words(for: link)) is \($0)" }
-                ?? (clusterState.isForeign
-                    ? "unknown: these nodes don't report it" : "\(link.from) isn't the leader of \(link.to)")
+                ?? (clusterState.shows(.decisions)
+                    ? "\(link.from) isn't the leader of \(link.to)" : "unknown: these nodes don't report it")
         case .cut, .answered: return holds(for: auditedState) ? sentence : Condition.not(self).sentence
         case .result: return "the last result is \(clusterState.lastReturn.map { "\($0.result)" } ?? "missing")"
         case .acknowledged: return "\(clusterState.acknowledgedWrites) writes are acknowledged"

@@ -100,7 +100,7 @@ package struct Completion: Hashable, Sendable {
     private static func keys(beginningWith typed: String, in clusterState: ClusterState) -> [String] {
         let prefix = Bytes(typed.drop { $0 == "\"" || $0 == "'" }.utf8)
         let known = clusterState.nodes.max { $0.applied < $1.applied }?.store.someKeys ?? []
-        let keys = (known.isEmpty ? clusterState.clientStore.someKeys : known).filter { $0.starts(with: prefix) }
+        let keys = (known.isEmpty ? clusterState.clientStore?.someKeys ?? [] : known).filter { $0.starts(with: prefix) }
             .sorted { $0.lexicographicallyPrecedes($1) }
         // With the last key, the common prefix is that of all keys.
         return (keys.prefix(63) + keys.dropFirst(63).suffix(1)).map { Word.quoted($0) }

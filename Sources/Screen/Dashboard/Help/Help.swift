@@ -55,17 +55,17 @@ package enum Help {
     /// Returns the groups of the help, with only the entries that contain `filter`. Each title begins with its topic,
     /// because keys and commands have groups of the same name.
     ///
-    /// - Parameter isForeign: Whether the nodes run etcd. Adds what differs in etcd, and the commands that only etcd
+    /// - Parameter isEtcd: Whether the nodes run etcd. Adds what differs in etcd, and the commands that only etcd
     ///   has.
-    static func groups(matching filter: String, _ symbols: Symbols, isForeign: Bool = false) -> [HelpGroup] {
+    static func groups(matching filter: String, _ symbols: Symbols, isEtcd: Bool = false) -> [HelpGroup] {
         let wanted = filter.lowercased()
-        let topics = (isForeign ? [Topic(name: "What differs in etcd", groups: [etcd])] : []) + topics(symbols)
+        let topics = (isEtcd ? [Topic(name: "What differs in etcd", groups: [etcd])] : []) + topics(symbols)
         return topics.flatMap { topic in
             topic.groups.compactMap { group in
                 let name = topic.name.asTitle
                 let title = topic.groups.count == 1 ? name : "\(name): \(group.title.lowercased())"
                 return HelpGroup(title, group.entries).filtered {
-                    (isForeign || $0.capability != .maintenance)
+                    (isEtcd || $0.capability != .maintenance)
                         && (wanted.isEmpty || "\($0.form) \($0.sentence)".lowercased().contains(wanted))
                 }
             }

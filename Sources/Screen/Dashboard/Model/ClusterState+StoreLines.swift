@@ -12,9 +12,9 @@ extension ClusterState {
     /// - Parameter isForScript: True for `--plain`, whose format is fixed. There, differing keys come first only if the
     ///   lines would otherwise be equal.
     package func storeLines(isForScript: Bool, naming name: (NodeID) -> String) -> [String] {
-        if isOnlyAsked { return ["these nodes don't report their stores: keys lists the keys"] }
         var listing = StoreListing(notesUnknownKeys: !isForScript)
-        if isDerived { return ["as clients have seen it last: \(listing.text(of: clientStore))"] }
+        if let clientStore { return ["as clients have seen it last: \(listing.text(of: clientStore))"] }
+        guard shows(.stores) else { return ["these nodes don't report their stores: keys lists the keys"] }
         let shown = nodes.filter { !$0.hasLeft }
         let differing = StoreState.differingKeys(among: shown.filter { $0.isRunning }.map { $0.store }) {
             !isForScript || listing.text(of: $0) == listing.text(of: $1)

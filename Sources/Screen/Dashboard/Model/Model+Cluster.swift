@@ -83,7 +83,9 @@ extension Model {
         run.presentation?.isTouched = true
         // Other programs take long to start, so their lesson continues until a line fails.
         let passesTime = command == .thaw || command.capability == .steps
-        if passesTime, !present.isForeign, run.presentation?.isPresenting == true { run.presentation?.wasThawed = true }
+        if passesTime, present.shows(.algorithm), run.presentation?.isPresenting == true {
+            run.presentation?.wasThawed = true
+        }
         let changesCluster =
             ![.clock, .steps].contains(command.capability) && (present.leader != nil || !command.needsLeader)
         guard changesCluster else { return true }

@@ -106,7 +106,7 @@ extension Model {
             guard let before = command.takesBack, overlays.hasConsole || !isAtPrompt && !showsHistory else { return }
             say("\(command.text): reverts \(before)")
         // The history has no steps of other programs' nodes.
-        case .stepped(let step) where !showsHistory || present.isForeign && step.message == nil:
+        case .stepped(let step) where !showsHistory || !present.shows(.decisions) && step.message == nil:
             guard !overlays.hasConsole, overlays.top?.traits.pick == nil, run.presentation?.isWorking != true else {
                 return
             }

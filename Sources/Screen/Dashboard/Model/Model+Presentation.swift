@@ -83,7 +83,8 @@ extension Model {
         let step = max(presentation.start.step, presentation.slides.count + 1)
         var start = step == presentation.start.step ? presentation.start : Start(presentation.subject, step: step)
         if !presentation.isTouched {
-            guard Lesson(named: presentation.name) != nil || presentation.subject.isDemonstration, !present.isForeign,
+            guard Lesson(named: presentation.name) != nil || presentation.subject.isDemonstration,
+                present.shows(.algorithm),
                 run.audit.findings.isEmpty, start.failures < 2
             else { return }
             start.failures += 1

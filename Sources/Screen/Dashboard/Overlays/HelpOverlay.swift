@@ -65,7 +65,7 @@ final class HelpOverlay: Overlay {
         // On a narrow screen, a key has no column of its own.
         let formWidth = moment.sizeClass == .narrow ? 0 : HelpOverlay.formWidth
         let sentenceWidth = columns - formWidth - HelpOverlay.margins
-        return Help.groups(matching: filter.line, moment.symbols, isForeign: present.isForeign && !present.isDerived)
+        return Help.groups(matching: filter.line, moment.symbols, isEtcd: present.kind.isEtcd)
             .flatMap { $0.rows(left: formWidth, right: sentenceWidth, limits: moment.run.limits) }
     }
 

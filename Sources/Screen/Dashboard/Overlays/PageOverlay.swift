@@ -48,7 +48,7 @@ final class PageOverlay: Overlay {
         let (layout, symbols) = (layout(at: moment), moment.symbols)
         var canvas = Canvas(layout.area.size)
 
-        let switches = moment.clusterState.isDerived ? ("", "") : ("\(symbols.tick) on, ", ", OFF switched off")
+        let switches = moment.clusterState.shows(.settings) ? ("\(symbols.tick) on, ", ", OFF switched off") : ("", "")
         let legend = page == .rules ? "\(switches.0)\(symbols.atWork) used just now\(switches.1)" : ""
         canvas.frame(title: page.title, note: legend)
         let edge = canvas.size.columns - 2

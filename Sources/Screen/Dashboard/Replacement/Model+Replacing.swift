@@ -14,7 +14,7 @@ extension Model {
     var isReplacing: Bool { effects.contains { $0.successor != nil } }
 
     /// True outside lessons and tasks, on nodes that run raft-tui's Raft.
-    var isFreeUseOfOwnNodes: Bool { run.activity.isFreeUse && !present.isForeign }
+    var isFreeUseOfOwnNodes: Bool { run.activity.isFreeUse && present.shows(.algorithm) }
 
     /// Asks for another cluster. If that deletes data for good, the user is asked first.
     mutating func replaceCluster(by successor: Successor) {

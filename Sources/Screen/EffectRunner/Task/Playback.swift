@@ -14,7 +14,7 @@ struct Playback {
     private(set) var referee: Referee
     private var reel = Reel()
     /// True if the events that are still to be simulated go to the reel.
-    private var isWatched = false
+    private var fillsReel = false
 
     /// The simulator's turns in one part: about six seconds of five idle nodes.
     private static let turns = 1_000
@@ -27,7 +27,7 @@ struct Playback {
     /// Continues at a time with events that are watched, and then with the lines that the referee hasn't played.
     init(_ referee: Referee, watching events: [Event], from start: Instant) {
         self.referee = referee
-        isWatched = true
+        fillsReel = true
         reel = Reel(from: start, hasRests: !referee.isPlayed)
         reel.add(events, until: end)
     }
@@ -59,7 +59,7 @@ struct Playback {
         var messages: [DashboardMessage] = []
         if !referee.isPlayed {
             let events = referee.play(turns: Playback.turns)
-            if isWatched { reel.add(events, until: end) } else { messages = [.skipped(events, now: end)] }
+            if fillsReel { reel.add(events, until: end) } else { messages = [.skipped(events, now: end)] }
         }
         if referee.isPlayed { referee.judge(turns: Playback.turns) }
         return messages

@@ -83,7 +83,7 @@ extension Moment {
     /// No write has followed a reset that can still be undone. It may have been a slip, so the data before it comes first.
     package var ownRun: Run? {
         let used = (shelf.runs(in: .replaced) + [shelf[.own] ?? mainRun]).filter {
-            $0.isUsed && $0.activity.savesCluster && !$0.present.isForeign
+            $0.isUsed && $0.activity.savesCluster && $0.present.shows(.algorithm)
         }
         return used.last { $0.hasOwnWrite } ?? used.last { $0.hasData } ?? used.last
     }

@@ -45,7 +45,8 @@ extension Run {
         // The present has forgotten the rules of a cluster that was reset.
         let rules = (index <= shownIndex ? shownRecent : chronicle.recent).rules
         return Checks(
-            at: index, in: chronicle.timeline.window, isForeign: present.isForeign, rulesOff: rules.off(at: index))
+            at: index, in: chronicle.timeline.window, showsDecisions: present.shows(.decisions),
+            rulesOff: rules.off(at: index))
     }
 
     /// Opens the checks to which the event at `index` belongs, at their moment.

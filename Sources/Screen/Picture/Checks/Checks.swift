@@ -62,11 +62,11 @@ package struct Checks: Hashable, Sendable {
     /// Returns the checks to which the event at `index` belongs: the arrival of a message, or a node's report.
     ///
     /// - Parameter rulesOff: The names of the rules that were off at that moment.
-    package init?(at index: Int, in events: EventWindow, isForeign: Bool, rulesOff: [String]) {
+    package init?(at index: Int, in events: EventWindow, showsDecisions: Bool, rulesOff: [String]) {
         guard events.indices.contains(index) else { return nil }
         let checks =
-            isForeign
-            ? Exchange.checks(at: index, in: events) : Turn(around: index, in: events, rulesOff: rulesOff)?.checks
+            showsDecisions
+            ? Turn(around: index, in: events, rulesOff: rulesOff)?.checks : Exchange.checks(at: index, in: events)
         guard let checks else { return nil }
         self = checks
     }

@@ -101,8 +101,8 @@ package struct Demand: Sendable {
         case .returned(let answer): end(answer, at: event.at)
         case .load(let load): loadStart = load == nil ? nil : event.at
         // The ends of these calls can't be seen any more.
-        case .node(let node, _, .stopped) where state.isWatched: calls.removeAll { $0.client.httpNode == node }
-        case .dropped where state.isWatched: calls = []
+        case .node(let node, _, .stopped) where !state.shows(.network): calls.removeAll { $0.client.httpNode == node }
+        case .dropped where !state.shows(.network): calls = []
         default: return
         }
         if calls.last(where: { $0.isWaiting }) == nil {

@@ -104,7 +104,7 @@ struct OutageFinder: Sendable {
     mutating func follow(_ state: ClusterState, at time: Instant) {
         if isSilenceAnOutage(at: time) { silence?.isOutage = true }
         let leader = state.leaders.first
-        let mayHaveHiddenLeader = state.isForeign || state.nodes.contains { $0.isUnseen }
+        let mayHaveHiddenLeader = !state.shows(.decisions) || state.nodes.contains { $0.isUnseen }
         hasLeader = leader != nil || mayHaveHiddenLeader
         roundTrip = leader.flatMap(state.roundTripToMajority)
     }

@@ -24,9 +24,6 @@ extension ClusterView {
         return alarms + [advice].compactMap { $0 } + leadership + faults + rest
     }
 
-    /// True if the nodes are known to commit only with a majority.
-    var isBinding: Bool { !state.isDerived && state.settings?.rulesOff.isEmpty != false }
-
     private var alarms: [Claim] {
         if let finding = context.findings.min(by: { $0.sequence < $1.sequence }) {
             return [.violation(finding.sentence, brief: finding.brief)]
@@ -48,14 +45,15 @@ extension ClusterView {
 
     private func ability(of leader: NodeState, isReplaced: Bool) -> Claim.Ability? {
         // The viewer of watched nodes can't see their network, but a leader of a past term is beyond help.
-        if state.isWatched, !isReplaced { return nil }
+        if !state.shows(.network), !isReplaced { return nil }
         if leader.isAwake, state.canReachMajority(leader) {
             // A leader can commit without a stalled disk, but a write that fails stops it.
             let survivesWrite = leader.disk == .ok || leader.disk == .stall
-            let isCertain = survivesWrite && !state.isDerived && slowness == nil && state.hasFreeWayToMajority(leader)
+            let isOrdinary = state.shows(.settings) && slowness == nil
+            let isCertain = survivesWrite && isOrdinary && state.hasFreeWayToMajority(leader)
             return isCertain ? .canCommit : nil
         }
-        guard isBinding else { return .lacksMajority }
+        guard state.keepsAllRules else { return .lacksMajority }
         let isOutdated = !isReplaced && leader.isAwake && state.hasMajority(around: leader.id)
         return isOutdated ? .outdated(scope(of: leader)) : .cannotCommit(scope(of: leader))
     }
@@ -101,10 +99,10 @@ extension ClusterView {
             return asking.isEmpty || state.ableLeader != nil ? [] : [.askForPreVotes(NodeSet(asking.map { $0.id }))]
         }
         // The election is decided, although the other candidates don't know it yet.
-        guard !state.leaders.contains(where: { $0.term >= first.term }), !state.isOnlyAsked else { return [] }
+        guard !state.leaders.contains(where: { $0.term >= first.term }), state.shows(.messages) else { return [] }
         let rivals = all.filter { $0.term == first.term }
         // Where too few voters can take part, no split is to blame.
-        let isSplit = isBinding && state.hasMajority(around: first.id) && !rivals.contains(where: canWin)
+        let isSplit = state.keepsAllRules && state.hasMajority(around: first.id) && !rivals.contains(where: canWin)
         if rivals.count > 1 || isSplit {
             return [.compete(NodeSet(rivals.map { $0.id }), first.term, isSplit: isSplit)]
         }
@@ -131,10 +129,10 @@ extension ClusterView {
         let rest = absences.reduce(members.electorate) { $0.subtracting($1.nodes) }
         let tally = Tally(members, yes: rest)
         guard hasMajority else {
-            if state.isWatched { return [.absent(absences, .noMajoritySeen)] }
+            if !state.shows(.network) { return [.absent(absences, .noMajoritySeen)] }
             let isAnyOpen = state.leaders.contains { scope(of: $0) == .new }
             // A change of members that is on its way may give a node its majority.
-            let isFinal = isBinding && members.isSettled
+            let isFinal = state.keepsAllRules && members.isSettled
             let entries: Claim.Scope = isAnyOpen ? .new : .all
             let verdict: Claim.Remainder = isFinal ? .cannotCommit(entries) : .noMajority(tally)
             // The absent voters are given as the reason only if they are the whole reason.
@@ -193,7 +191,7 @@ extension ClusterView {
     }
 
     var slowness: Claim? {
-        guard !state.isForeign, state.nodes.count > 1, let timeout = state.settings?.electionTimeout.first else {
+        guard state.shows(.algorithm), state.nodes.count > 1, let timeout = state.settings?.electionTimeout.first else {
             return nil
         }
         if heartbeat > timeout { return .tooSlow(isHeartbeat: true) }

@@ -51,13 +51,14 @@ extension ClusterView {
             $0.commit >= entry.index && $0.log.term(at: entry.index) == entry.term
         }
         let part = recent.retries.contains(entry) ? "The retry of " : isCommitted ? "The ok for " : ""
-        let isReplaced = isBinding && recent.isReplaced(leader, in: state) && scope(of: leader) == .all
+        let isReplaced = state.keepsAllRules && recent.isReplaced(leader, in: state) && scope(of: leader) == .all
         return .waits(part + name, .copies(leader: leader.id, copies, isReplaced: isReplaced))
     }
 
     /// Without a no-op, a new leader can commit nothing until a client writes (paper §5.4.2, §8).
     var waitForWrite: Claim? {
-        guard let input = context.electionInput, let leader = state.ableLeader, isBinding, !state.isForeign,
+        guard state.keepsAllRules, state.shows(.algorithm) else { return nil }
+        guard let input = context.electionInput, let leader = state.ableLeader,
             leader.log.end.term < leader.term, repairs(by: leader).isEmpty
         else { return nil }
         let isForRead = state.openCalls.contains { $0.request.readMode?.isLinearizable == true }
@@ -68,14 +69,14 @@ extension ClusterView {
     /// - Parameter hasAdvice: True if another claim says why the leader commits nothing.
     func unfinishedWork(hasAdvice: Bool) -> [Claim] {
         let change = [changeOfMembers].compactMap { $0 }
-        guard let leader = state.leader, leader.isAwake, !state.isOnlyAsked else { return change }
+        guard let leader = state.leader, leader.isAwake, state.shows(.messages) else { return change }
         let transfer = leader.transferTarget.map { Claim.handsOver(leader.id, to: $0) }
         return change + [transfer, hasAdvice ? nil : heldBack(by: leader)].compactMap { $0 } + repairs(by: leader)
     }
 
     /// Other programs may keep a learner for good.
     var changeOfMembers: Claim? {
-        guard !state.isForeign else { return nil }
+        guard state.shows(.algorithm) else { return nil }
         let members = state.members
         let learners = state.nodes.filter { members.learners.contains($0.id) }
         for learner in learners {
@@ -109,7 +110,7 @@ extension ClusterView {
             let isAcknowledged = node.log.firstConflict(with: leader.log).map { $0 <= progress.match } ?? false
             guard !isAcknowledged, needsRepair(node, by: leader) else { return false }
             // A leader learns of a lost message only from the next refusal.
-            return progress.isProbing || state.isForeign
+            return progress.isProbing || !state.shows(.decisions)
                 || state.requests(from: leader, to: node.id).contains(where: node.log.wouldChange)
         }
         let repaired = NodeSet(behind.filter { hasMismatch($0, with: leader) }.map { $0.id })
@@ -132,7 +133,7 @@ extension ClusterView {
 
     private func heldBack(by leader: NodeState) -> Claim? {
         let ends = (leader.peers.values.map { $0.match } + [leader.log.last]).filter { $0 > leader.commit }
-        guard isBinding, let index = ends.filter({ state.copies(of: $0, knownTo: leader).isMajority }).max(),
+        guard state.keepsAllRules, let index = ends.filter({ state.copies(of: $0, knownTo: leader).isMajority }).max(),
             let term = leader.log.term(at: index), term < leader.term
         else { return nil }
         return .holdsBack(leader.id, index, term)

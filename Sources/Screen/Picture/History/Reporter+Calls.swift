@@ -136,7 +136,7 @@ extension Reporter {
             leader.log.term(at: index).map { recent.retries.contains(LogPosition(term: $0, index: index)) } ?? false
         }
         // Messages reveal a commit only with the next heartbeat, when its call may have been answered.
-        if state.isDerived, recent.calls.records.last?.result?.isAnswer == true { return [] }
+        if !state.shows(.disks), recent.calls.records.last?.result?.isAnswer == true { return [] }
         let next = committed.to.next
         guard leader.log.entry(at: next)?.isCommand != true || isRetry(next) else { return [] }
         // A later leader learns again what is committed. Without an earlier run's word, that may be all it has inherited.
@@ -149,7 +149,7 @@ extension Reporter {
             {
                 guard index > known || entry.term == latestTerm else { return [] }
                 // An entry of an earlier term is committed with a later one, and not by its copies (paper §5.4.2).
-                let isCounted = entry.term == leader.term && !state.isDerived
+                let isCounted = entry.term == leader.term && state.shows(.disks)
                 let position = LogPosition(term: entry.term, index: index)
                 if recent.unanswered(in: leader.term).contains(position) { return [] }
                 if entry.term < leader.term, leader.log.term(at: committed.to) == leader.term {
@@ -178,7 +178,7 @@ extension RecentCalls {
     /// moved on. The clients of other programs don't always reveal their node.
     fileprivate func openRead(at nodes: NodeSet, in state: ClusterState) -> ClientCall? {
         let reads = records.filter { $0.result == nil && $0.call.request.isRead }
-        return reads.last { $0.node.map(nodes.contains) ?? (state.isForeign || state.isWatched) }?.call
+        return reads.last { $0.node.map(nodes.contains) ?? !state.shows(.attempts) }?.call
     }
 
     /// Returns the leader that has answered the previous call of a record's client (paper §8).
@@ -203,7 +203,7 @@ extension RecentCalls {
 extension ObservedEntry {
     /// Whether the entry is etcd's, and no call has asked for it.
     fileprivate func isInternal(_ state: ClusterState, _ calls: RecentCalls) -> Bool {
-        state.isForeign && !state.isDerived && !calls.records.contains { contains($0.call.request) }
+        !state.shows(.commands) && !calls.records.contains { contains($0.call.request) }
     }
 
     var isNoop: Bool { content == .payload(.noop) }

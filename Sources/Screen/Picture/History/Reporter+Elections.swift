@@ -86,7 +86,7 @@ extension ClusterState {
     /// Whether a term has several candidates, and the votes that each has or can still ask for are no majority.
     fileprivate func isSplit(_ term: Term) -> Bool {
         let candidates = nodes.filter { $0.term == term && $0.vote == $0.id }
-        guard candidates.count > 1, !isDerived, settings?.rulesOff.isEmpty != false else { return false }
+        guard candidates.count > 1, keepsAllRules else { return false }
         return candidates.allSatisfy { candidate in
             let voters = nodes.filter { node in
                 if node.term == term, let vote = node.vote { return vote == candidate.id }

@@ -63,7 +63,8 @@ extension Reporter {
     }
 
     private mutating func news(in progress: Progressed, of leader: NodeState, _ state: ClusterState) -> [News] {
-        guard !state.isForeign, let current = repair, current.follower == progress.peer, current.leader == leader.id,
+        guard state.shows(.decisions), let current = repair, current.follower == progress.peer,
+            current.leader == leader.id,
             let before = leader.peers[progress.peer], progress.next < before.next, let node = state[progress.peer]
         else { return [] }
         repair?.steps += 1

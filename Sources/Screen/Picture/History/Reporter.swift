@@ -78,7 +78,7 @@ struct Reporter: Sendable {
         let news =
             faultNews(in: event, state) + raftNews(in: event, before: state, recent)
             + fates.apply(event, before: state, recent).map { .fate($0) }
-        guard step?.isTold == false, !state.isForeign else { return news }
+        guard step?.isTold == false, state.shows(.decisions) else { return news }
         let isTold = news.contains { !$0.isAddition }
         step?.isTold = isTold
         guard !isTold, let ofStep = stepNews(in: event, state) else { return news }
@@ -131,7 +131,7 @@ struct Reporter: Sendable {
         case .sent(let sent) where latestWrite != nil: return callNews(in: sent.message, state, calls)
         case .node(let id, let term, let event):
             guard let node = state[id] else { break }
-            if winner == nil, state.began?.running == nil { inherited = max(inherited, node.log.last) }
+            if winner == nil, state.shows(.start) { inherited = max(inherited, node.log.last) }
             let late = lateCommits(in: event, of: node, recent)
             let news = late + electionNews(in: event, of: node, term: term, state)
             if let change = changeOfVoters(in: event, of: node, state, recent) {

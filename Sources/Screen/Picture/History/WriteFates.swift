@@ -75,7 +75,7 @@ struct WriteFates: Sendable {
     private mutating func fates(in event: Event, before state: ClusterState, _ recent: RecentEvents) -> [WriteFate] {
         let calls = recent.calls
         switch event.kind {
-        case .node(let id, _, .raft(.truncated(let truncated))) where !state.isForeign:
+        case .node(let id, _, .raft(.truncated(let truncated))) where state.shows(.algorithm):
             guard let log = state[id]?.log, state.settings?.rulesOff.isEmpty == true else { break }
             return calls.all.filter { record in
                 record.entries.first.map {
@@ -85,7 +85,7 @@ struct WriteFates: Sendable {
         case .command(let command) where command.changesCluster || command.name == .drop:
             watches.removeAll { $0.fate != nil || $0.wasCommitted && state.leader != nil || calls[$0.call] == nil }
             let isThreat = command.isFault || command.has(.decidesLeader) || command.name == .drop
-            if isThreat, !state.isForeign { watch(recent, at: event.at, state) }
+            if isThreat, state.shows(.algorithm) { watch(recent, at: event.at, state) }
         case .called(let call) where call.owner == .user:
             watches.removeAll { $0.fate != nil || $0.wasCommitted }
         case .node(let id, _, .raft(.committed(let committed))) where !watches.isEmpty:

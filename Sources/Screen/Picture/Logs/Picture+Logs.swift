@@ -277,7 +277,7 @@ extension ClusterView {
         if let incoming = node.incoming {
             return .receivesSnapshot(Int(Int64(incoming.received) * 100 / Int64(max(1, incoming.size))))
         }
-        guard !state.isOnlyAsked else { return nil }
+        guard state.shows(.messages) else { return nil }
         if node.standing == .leader { return copies(knownTo: node).map { .copies($0) } }
         return repair.map { .progress(next: $0.next, match: $0.match) }
     }

@@ -53,7 +53,7 @@ extension Picture.Repair {
 extension ClusterView {
     /// Returns `nil` unless a leader reaches the node, and their logs differ. Other programs don't reveal nextIndex.
     func repair(of node: NodeState) -> Picture.Repair? {
-        guard !state.isForeign, node.role != .leader,
+        guard state.shows(.decisions), node.role != .leader,
             let leader = state.leaders.first(where: { state.reaches(node, from: $0) }),
             let progress = leader.peers[node.id], progress.installing == nil,
             node.log.last > leader.log.last || needsRepair(node, by: leader)
@@ -102,7 +102,7 @@ extension ClusterView {
         }
         guard lacking >= leader.commit, leader.log.term(at: lacking) == leader.term else { return true }
         // Under a load, the events of messages may be missing.
-        guard state.load == nil, !state.isForeign else { return false }
+        guard state.load == nil, state.shows(.decisions) else { return false }
         return lacking < progress.next
             && !state.requests(from: leader, to: node.id).contains(where: node.log.wouldChange)
     }

@@ -91,14 +91,15 @@ package struct StoreComparison {
     ) {
         self.state = state
         self.changed = changed
-        let running = state.isDerived || state.isOnlyAsked ? [] : nodes.filter { $0.isRunning }
+        let running = state.shows(.stores) ? nodes.filter { $0.isRunning } : []
         let foremost = running.max { $0.applied < $1.applied }
         newest = foremost?.store
         // The most up-to-date log has all committed entries (paper §5.4.1).
         let log = nodes.max { $0.log.end < $1.log.end }?.log ?? LogState()
         unapplied = foremost.map { recent.keysWritten(in: log, after: $0.applied, upTo: committed) } ?? []
-        // With all rules, nodes that have applied the same entries have equal stores (paper §5.4.3).
-        let isSafe = !state.isForeign && (state.settings?.rulesOff ?? []).isEmpty
+        // With all rules, nodes that have applied the same entries have equal stores (paper §5.4.3). The
+        // stores of etcd are read apart from its logs, so they may lag.
+        let isSafe = state.keepsAllRules && state.shows(.decisions)
         others = running.filter { node in
             let isLevel = node.applied == foremost?.applied && node.log.end == foremost?.log.end
             return !isSafe || !isLevel

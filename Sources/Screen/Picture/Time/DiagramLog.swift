@@ -63,7 +63,7 @@ package struct DiagramLog: Sendable {
         markTime(of: event, at: moment)
         switch event.kind {
         case .sent(let sent):
-            guard state.isForeign, arrows.isShown(sent.number) else { break }
+            guard !state.shows(.decisions), arrows.isShown(sent.number) else { break }
             let message = sent.message
             if message.kind == .voteResponse || message.isAnswerToAppend {
                 decisions.append(Decision(index: moment.index, node: message.from))
@@ -136,7 +136,7 @@ package struct DiagramLog: Sendable {
         case .committed(let committed) where state[node]?.role == .leader:
             mark(["✓ commits \(committed.to)", "✓\(committed.to)"], on: node, isFault: false, at: moment)
             return decisions.append(Decision(index: moment.index, node: node))
-        case .committed(let committed) where !state.isForeign && state.load == nil:
+        case .committed(let committed) where state.shows(.decisions) && state.load == nil:
             return mark(["✓ commits \(committed.to)", "✓\(committed.to)"], on: node, isFault: false, at: moment)
         case .heldBack(let held):
             let words = ["no commit: entry \(held.index) is of term \(held.entryTerm)"]
@@ -152,7 +152,7 @@ package struct DiagramLog: Sendable {
         case .termChanged(let change) where change.peer != nil: break
         default: return
         }
-        if !state.isForeign { decisions.append(Decision(index: moment.index, node: node)) }
+        if state.shows(.decisions) { decisions.append(Decision(index: moment.index, node: node)) }
     }
 
     private mutating func mark(_ words: [String], on node: NodeID? = nil, isFault: Bool, at moment: TimeDiagram.Moment)
@@ -236,7 +236,7 @@ extension CommandDone {
     fileprivate func isOnDiagram(in state: ClusterState) -> Bool {
         switch command {
         // A remark says that etcd replaces a member. On a cluster that runs already, it only says "done".
-        case nil: !state.isOnlyAsked
+        case nil: state.shows(.messages)
         case .disk, .rule: true
         case .reset: false
         case let command?: command.isFault || command.has(.changesLinks) || command.has(.changesMembers)

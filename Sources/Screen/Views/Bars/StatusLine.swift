@@ -114,7 +114,7 @@ package struct StatusLine: View {
     private var setup: [Item] {
         let whatIf = moment.run.isWhatIf ? [Item.pill("WHAT IF", .plain.filled, .essential)] : []
         guard !isOwnView else { return whatIf }
-        let isPaper = !clusterState.isDerived && clusterState.settings?.mode == .paper
+        let isPaper = clusterState.shows(.settings) && clusterState.settings?.mode == .paper
         let notes: [(text: String?, priority: Item.Priority)] = [
             (audit.isMidway ? "WATCHED" : nil, .optional),
             (clusterState.began?.engine, .minor),

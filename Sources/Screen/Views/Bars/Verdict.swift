@@ -50,7 +50,7 @@ package struct Verdict: Hashable, Sendable {
 
 extension Moment {
     fileprivate var safety: Verdict.Safety {
-        guard !clusterState.isOnlyAsked else {
+        guard clusterState.shows(.messages) else {
             let alarms = Set(clusterState.nodes.flatMap { $0.report?.alarms ?? [] }).sorted()
             return alarms.isEmpty ? .unchecked : .alarms(alarms)
         }
@@ -61,13 +61,13 @@ extension Moment {
     }
 
     fileprivate var calls: Verdict.Calls {
-        guard !clusterState.isOnlyAsked else { return .unproven }
+        guard clusterState.shows(.messages) else { return .unproven }
         let audit = run.audit.clients
         if audit.findings.contains(where: isShown) { return .notLinearizable }
         if let stale = run.staleReads.first, stale.sequence <= clusterState.sequence {
             return showsStaleRead ? .staleRead : .earlierStaleRead
         }
-        let isChecked = audit.unchecked == 0 && (!clusterState.isDerived || audit.checked > 0)
+        let isChecked = audit.unchecked == 0 && (clusterState.shows(.settings) || audit.checked > 0)
         return isChecked ? .linearizable : .unproven
     }
 
@@ -77,7 +77,7 @@ extension Moment {
         if audit.isMidway { return "start wasn't seen" }
         if clusterState.droppedEvents > 0 { return "events were dropped" }
         if audit.safety.unchecked == 0 { return "nothing checked yet" }
-        if clusterState.isForeign { return audit.safety.unchecked.of("step", "steps") + " unchecked" }
+        if !clusterState.shows(.decisions) { return audit.safety.unchecked.of("step", "steps") + " unchecked" }
         let namesResume = run.chronicle.resumeEnd > 0 && sizeClass == .large
         return namesResume ? "entries before the resume unchecked" : "old entries unchecked"
     }

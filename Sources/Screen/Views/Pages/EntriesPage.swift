@@ -20,7 +20,7 @@ struct EntriesPage: View {
         var lines = [
             Page.Line(
                 Page.padded("index", to: 8) + Page.padded("term", to: 6)
-                    + Page.padded(clusterState.isDerived ? "in the log of" : "on disk at", to: 22)
+                    + Page.padded(clusterState.shows(.disks) ? "on disk at" : "in the log of", to: 22)
                     + Page.padded("committed at", to: 22) + "command", .faint)
         ]
         for raw in (shown...last).reversed() { lines += variants(at: LogIndex(raw)) }
@@ -36,14 +36,14 @@ struct EntriesPage: View {
             let entry = holders.lazy.compactMap { $0.log.recalledEntry(at: index) }.first
             let remark = moment.run.shownRecent.remark(on: LogPosition(term: term, index: index)).map { " (\($0))" }
             let what = (entry.map { clusterState.name(of: $0) == nil ? "" : $0.summary } ?? "?") + (remark ?? "")
-            let waiting = clusterState.isDerived ? [] : holders.filter { $0.durable < index }
+            let waiting = clusterState.shows(.disks) ? holders.filter { $0.durable < index } : []
             let committed = holders.filter { $0.isRunning && $0.commit >= index }
             let style =
                 clusterState.nodes.contains { moment.isAtFault(index, of: $0.id) }
                 ? .fault.filled.underlined
                 : Style(Ink(term)).filled(if: !committed.isEmpty)
             let stored =
-                names(clusterState.isDerived ? holders : holders.filter { $0.durable >= index })
+                names(clusterState.shows(.disks) ? holders.filter { $0.durable >= index } : holders)
                 + (waiting.isEmpty ? "" : " (+\(waiting.count) not yet)")
             return Page.Line([
                 (Page.padded("\(index)", to: 8), .plain), (" \(term) ", style), (Page.padded("", to: 3), .plain),

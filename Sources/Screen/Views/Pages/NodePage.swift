@@ -26,7 +26,7 @@ struct NodePage: View {
         lines.append(.fact("members", node.members?.description ?? "as the cluster began"))
         if let port = node.port { lines.append(.fact("listens on", "127.0.0.1:\(port)")) }
         lines.append(.fact("election timer", timerText(node)))
-        if !clusterState.isOnlyAsked {
+        if clusterState.shows(.messages) {
             lines.append(
                 .fact("messages", "\(clusterState.inFlight.count) on their way in the cluster", link: .open(.messages)))
         }
@@ -36,7 +36,7 @@ struct NodePage: View {
     private func timerText(_ node: NodeState) -> String {
         guard node.isRunning else { return "none: the node is down" }
         if node.isTimerHeld { return "held: it never expires" }
-        if clusterState.isForeign, node.standing != .leader {
+        if !clusterState.shows(.timers), node.standing != .leader {
             let silence = moment.silence(of: node).map(silenceText)
             return "can't be seen; " + (silence ?? "the leader is heard")
         }
@@ -45,11 +45,18 @@ struct NodePage: View {
         return "\(left) of \(timer.timeout.nanoseconds / 1_000_000) ms left"
     }
 
+    private func logText(_ node: NodeState) -> String {
+        guard clusterState.shows(.messages) else { return "up to \(node.log.last); entries aren't read" }
+        guard node.log.last != node.log.base.index else { return "empty after \(node.log.base)" }
+        let source = clusterState.shows(.disks) ? "on disk up to \(node.durable)" : "as its messages say"
+        return "\(node.log.base.index.next) to \(node.log.last), \(source)"
+    }
+
     /// Returns the time since a node has heard from a leader, with its timeouts: `silent 3.1 s of 5-10 s`.
     private func silenceText(_ silence: Interval) -> String {
         let time = Picture.Fact.silent(silence).words[0]
         // The timeouts of a program that only its messages show are unknown.
-        guard !clusterState.isDerived, let timeouts = clusterState.settings?.electionTimeout else { return time }
+        guard clusterState.shows(.settings), let timeouts = clusterState.settings?.electionTimeout else { return time }
         return "\(time) of \(timeouts.map { RateText.plain($0.seconds) }.joined(separator: "-")) s"
     }
 
@@ -58,16 +65,7 @@ struct NodePage: View {
         if node.isWiped { return lines + [.fact("disk", "wiped: no term, vote or log", Style(.red))] }
         lines.append(.fact("currentTerm", "\(node.term)", Style(Ink(node.term))))
         lines.append(.fact("votedFor", node.vote?.description ?? "none in this term"))
-        lines.append(
-            .fact(
-                "log",
-                clusterState.isOnlyAsked
-                    ? "up to \(node.log.last); entries aren't read"
-                    : node.log.last == node.log.base.index
-                        ? "empty after \(node.log.base)"
-                        : "\(node.log.base.index.next) to \(node.log.last), "
-                            + (clusterState.isDerived ? "as its messages say" : "on disk up to \(node.durable)"),
-                link: .open(.entries)))
+        lines.append(.fact("log", logText(node), link: .open(.entries)))
         if let snapshot = node.snapshot {
             lines.append(.fact("snapshot", "covers entries up to \(snapshot.index), term \(snapshot.term)"))
         }
@@ -89,7 +87,7 @@ struct NodePage: View {
         }
         return [
             .heading("Volatile state, in memory"), .fact("commitIndex", "\(node.commit)"),
-            .fact("lastApplied", clusterState.isDerived ? "can't be seen" : "\(node.applied)"),
+            .fact("lastApplied", clusterState.shows(.disks) ? "\(node.applied)" : "can't be seen"),
         ] + (votes ?? [])
     }
 
@@ -119,15 +117,15 @@ struct NodePage: View {
     }
 
     private func storeLines(_ node: NodeState) -> [Page.Line] {
-        guard node.isRunning, !clusterState.isOnlyAsked, !clusterState.isDerived else { return [] }
+        guard node.isRunning, clusterState.shows(.stores) else { return [] }
         let keys = node.store.keys(limit: NodeKeyframe.storeMax)
         let part = keys.count < node.store.count ? ", of which \(keys.count) are shown" : ""
         return [.heading("State machine: \(node.store.size)\(part)")]
             + keys.map {
-                let isForeign = clusterState.foreignKeys.contains($0)
+                let isUnchecked = clusterState.foreignKeys.contains($0)
                 return .fact(
                     Word.shown($0),
-                    Word.shown(node.store[$0] ?? []) + (isForeign ? "  changed by another client: not checked" : ""))
+                    Word.shown(node.store[$0] ?? []) + (isUnchecked ? "  changed by another client: not checked" : ""))
             }
     }
 

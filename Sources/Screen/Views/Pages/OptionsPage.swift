@@ -9,7 +9,7 @@ struct OptionsPage: View {
 
     var lines: [Page.Line] {
         guard let settings = clusterState.settings else { return [] }
-        if clusterState.isDerived { return [Page.Line("the options of such nodes can't be seen", .faint)] }
+        if !clusterState.shows(.settings) { return [Page.Line("the options of such nodes can't be seen", .faint)] }
         let switches: [(name: String, sentence: String, change: (Bool) -> OptionChange)] = [
             ("prevote", "a node asks for pre-votes before it starts an election (thesis §9.6)", { .preVote($0) }),
             ("checkquorum", "a leader steps down when no majority answers (thesis §6.2)", { .checkQuorum($0) }),

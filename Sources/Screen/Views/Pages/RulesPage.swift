@@ -41,7 +41,7 @@ package struct RulesPage: View {
         let isLit = firing.map { now - $0.at <= Self.glow } ?? false
         let style: Style = isOff ? .fault : isLit ? .plain.bold : .plain
         // Whether another program keeps a rule isn't known.
-        let isOn = rule.rule != nil && !clusterState.isDerived
+        let isOn = rule.rule != nil && clusterState.shows(.settings)
         let mark = isOff ? "OFF " : isLit ? "\(symbols.atWork)   " : isOn ? "\(symbols.tick)   " : "    "
         if let skip = rule.rule.flatMap({ moment.run.shownRecent.rules.firstSkips[$0.name] }) {
             let text = "\(mark)first skipped by \(skip.node) at \(skip.at.clockText): \(rule.sentence)"

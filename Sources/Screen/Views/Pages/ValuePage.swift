@@ -14,8 +14,8 @@ struct ValuePage: View {
 
     var lines: [Page.Line] {
         let name = wrapped(Word.shown(key), .plain.bold)
-        guard !clusterState.isDerived else {
-            return name + [.heading("As clients have seen it last")] + lines(of: clusterState.clientStore, among: [])
+        if let clientStore = clusterState.clientStore {
+            return name + [.heading("As clients have seen it last")] + lines(of: clientStore, among: [])
         }
         let stores = StoreComparison(clusterState, moment.run.shownRecent)
         let texts = clusterState.nodes.compactMap { $0.store[key].map(Word.shown) }

@@ -49,7 +49,7 @@ package struct WhyPage: View {
                 lines += checkLines(at: index, columns: columns)
             }
         }
-        if clusterState.isForeign, let first = indices.last, timeline.indices.contains(first),
+        if !clusterState.shows(.decisions), let first = indices.last, timeline.indices.contains(first),
             timeline[first].hasCause
         {
             lines.append(Page.Line("what led to this is not visible from outside", .faint))
@@ -88,7 +88,8 @@ package struct WhyPage: View {
     package func causes(of index: Int) -> [Int] {
         // The search reads many events, which is faster in one array than in the timeline's chapters.
         let row = Array(timeline[..<index])
-        let chain = timeline[index].chain(among: row, limit: Self.causesMax, isForeign: moment.run.present.isForeign)
+        let showsDecisions = moment.run.present.shows(.decisions)
+        let chain = timeline[index].chain(among: row, limit: Self.causesMax, showsDecisions: showsDecisions)
         return chain.dropFirst().reduce(into: [index]) { indices, cause in
             if let found = row.lastIndex(where: { $0.sequence == cause.sequence && $0.kind == cause.kind }) {
                 indices.append(timeline.startIndex + found)

@@ -23,7 +23,7 @@ struct EnlargedStore: View {
         self.area = area
         let state = moment.clusterState
         stores = StoreComparison(state, moment.run.shownRecent)
-        let keys = state.isDerived ? state.clientStore.allKeys : stores.allKeys
+        let keys = state.clientStore?.allKeys ?? stores.allKeys
         total = keys.count
         list = KeyList(keys, at: moment.run.viewport.keyList, pageLength: max(1, area.size.rows - 1))
     }
@@ -57,12 +57,14 @@ struct EnlargedStore: View {
         if let chosen = keys.firstIndex(where: { $0 == list.chosenKey }) {
             canvas.restyle(row: area.row + 1 + chosen, columns: nameColumn.columns.dropLast()) { $0 = $0.filled }
         }
-        if clusterState.isOnlyAsked { return write(["not shown: the command keys lists them"], in: rest, on: &canvas) }
+        guard clusterState.shows(.stores) || clusterState.clientStore != nil else {
+            return write(["not shown: the command keys lists them"], in: rest, on: &canvas)
+        }
         // Equal values must look equal, so all columns compare theirs with the same others.
         let others = Array(Set(rows.joined()))
         let width = min(wanted + 1, rest.size.columns / max(1, columns.count))
         for column in columns {
-            let place = rest.takeLeft(clusterState.isDerived ? rest.size.columns : width)
+            let place = rest.takeLeft(column.node == nil ? rest.size.columns : width)
             let room = place.columns.dropLast()
             drawHeading(of: column, row: place.row, columns: room, on: &canvas)
             for (offset, row) in place.rows.dropFirst().prefix(keys.count).enumerated() {
@@ -87,10 +89,10 @@ struct EnlargedStore: View {
     private typealias ValueColumn = (node: NodeState?, values: [Picture.Value]?)
 
     private func valueColumns(of keys: [Bytes]) -> [ValueColumn] {
-        guard clusterState.isDerived else {
+        guard let clientStore = clusterState.clientStore else {
             return clusterState.nodes.map { ($0, stores.store(of: $0, keys: keys)?.values) }
         }
-        let texts = keys.map { Word.shown((clusterState.clientStore[$0] ?? []).excerpt()) }
+        let texts = keys.map { Word.shown((clientStore[$0] ?? []).excerpt()) }
         return [(nil, texts.map { Picture.Value(text: $0, isBehind: false) })]
     }
 

@@ -82,12 +82,12 @@ struct ServiceFigures: View {
 
     /// The part that the audit hasn't checked, in several lengths; empty if it has checked everything.
     private var gaps: [String] {
-        if clusterState.isOnlyAsked || !audit.isJudged(.leaderCompleteness) { return ["not checked"] }
+        if !clusterState.shows(.messages) || !audit.isJudged(.leaderCompleteness) { return ["not checked"] }
         let unchecked = [(audit.safety.unchecked, "step", "steps"), (audit.clients.unchecked, "call", "calls")]
             .filter { $0.0 > 0 }.map { $0.0.of($0.1, $0.2) }.joined(separator: " and ")
         guard !unchecked.isEmpty else { return [] }
         let words = "\(unchecked) not checked"
-        let hasOldEntries = audit.safety.unchecked > 0 && !audit.isMidway && !clusterState.isForeign
+        let hasOldEntries = audit.safety.unchecked > 0 && !audit.isMidway && clusterState.shows(.decisions)
         if clusterState.droppedEvents > 0 { return ["\(words): events were dropped", words, "not all checked"] }
         return (hasOldEntries ? ["\(words): old entries"] : []) + [words, "not all checked"]
     }
