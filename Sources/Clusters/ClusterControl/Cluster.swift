@@ -55,7 +55,7 @@ package protocol Cluster: AnyObject {
     /// Whether each node pauses after every step, before it sends its messages and replies and writes to its disk. The
     /// node continues when its events were taken, all commands have taken effect, and the caller waits for events
     /// again.
-    var isWatched: Bool { get set }
+    var holdsTurns: Bool { get set }
 
     /// Whether ``start()`` and all commands have taken effect, and ``takeEvents()`` has returned the events that report
     /// it.
@@ -102,8 +102,8 @@ package protocol RunningCluster: Cluster {
     /// cluster has no such descriptor; use only ``delay`` then.
     var eventDescriptor: Int32? { get }
 
-    /// Lets the nodes continue that pause because of ``Cluster/isWatched``, if all their events were taken.
-    func releaseWatched()
+    /// Lets the nodes continue that pause because of ``Cluster/holdsTurns``, if all their events were taken.
+    func releaseTurns()
 
     /// Stops the nodes that this process has started, and releases all resources. The cluster can't be used afterwards.
     func close()
@@ -146,7 +146,7 @@ extension RunningCluster {
     package var now: Instant { clock.now }
 
     package func waitForEvents(until moment: Instant?, orReadable descriptor: Int32) {
-        releaseWatched()
+        releaseTurns()
         let delays = [delay, moment.flatMap(clock.realDelay)].compactMap { $0 }
         RealTime.wait(forReadable: [eventDescriptor ?? -1, descriptor], nanoseconds: delays.min())
     }

@@ -23,7 +23,7 @@ package final class Replay: RunningCluster {
     /// Always true: there is nothing to start.
     package let hasStarted = true
     /// Ignored: a replay has no nodes that could pause.
-    package var isWatched = false
+    package var holdsTurns = false
 
     /// Creates a replay of `events`. They must be in order, and start with a ``Event/Kind/began(_:)`` event.
     ///
@@ -102,7 +102,7 @@ package final class Replay: RunningCluster {
         "a replay can't be changed: Space continues it, Right and Page Down go ahead")
 
     /// Does nothing: a replay has no nodes that could pause.
-    package func releaseWatched() {}
+    package func releaseTurns() {}
 
     /// Does nothing: a replay holds no resources.
     package func close() {}

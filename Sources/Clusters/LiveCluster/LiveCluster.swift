@@ -118,8 +118,8 @@ package final class LiveCluster: RunningCluster {
     let callNumbers = CallNumbers()
     /// The nodes that have emitted a failure since they last started.
     private var failed: Set<NodeID> = []
-    /// The number of the last event that was taken, and the number up to which watched nodes were released
-    /// (``releaseWatched()``).
+    /// The number of the last event that was taken, and the number up to which held turns were released
+    /// (``releaseTurns()``).
     private var lastTaken: UInt64 = 0
     private var lastReleased: UInt64 = 0
     private(set) var isClosed = false
@@ -203,7 +203,7 @@ package final class LiveCluster: RunningCluster {
         for other in others.values { other.execute { $0.sendAddress(to: host) } }
         let links = planner.untouchedLinks.filter { $0.from == node || $0.to == node }
         if !links.isEmpty { events.emit(links.map { .link($0) }, at: clock.now) }
-        if isWatched { order(node) { $0.handle(.watched(true)) } }
+        if holdsTurns { order(node) { $0.handle(.holdTurns(true)) } }
     }
 
     /// Removes the nodes that commands have added, because a new cluster starts without them.
@@ -291,16 +291,16 @@ package final class LiveCluster: RunningCluster {
     }
 
     /// Whether every node waits after each turn until the viewer (the caller of ``takeEvents()``) has seen its events.
-    package var isWatched = false {
+    package var holdsTurns = false {
         didSet {
-            guard isWatched != oldValue else { return }
-            for node in nodes { order(node) { [isWatched] in $0.handle(.watched(isWatched)) } }
+            guard holdsTurns != oldValue else { return }
+            for node in nodes { order(node) { [holdsTurns] in $0.handle(.holdTurns(holdsTurns)) } }
         }
     }
 
-    /// Releases the watched nodes whose events the viewer has seen, unless an order has yet to take effect.
-    package func releaseWatched() {
-        guard isWatched, wereOrdersDone, lastReleased < lastTaken else { return }
+    /// Releases the held turns whose events the viewer has seen, unless an order has yet to take effect.
+    package func releaseTurns() {
+        guard holdsTurns, wereOrdersDone, lastReleased < lastTaken else { return }
         lastReleased = lastTaken
         for host in hosts.values { host.execute { [lastTaken] in $0.release(upTo: lastTaken) } }
     }

@@ -80,23 +80,23 @@ package final class PacedCluster: RunningCluster {
     }
 
     /// Whether each node pauses after every step, before its output leaves the node.
-    package var isWatched: Bool {
-        get { cluster.isWatched }
+    package var holdsTurns: Bool {
+        get { cluster.holdsTurns }
         set {
-            guard newValue != cluster.isWatched else { return }
-            cluster.isWatched = newValue
+            guard newValue != cluster.holdsTurns else { return }
+            cluster.holdsTurns = newValue
             // The nodes that pause because of this setting continue.
-            if !newValue { cluster.releaseWatched() }
+            if !newValue { cluster.releaseTurns() }
         }
     }
 
     /// Whether all commands have taken effect, and ``takeEvents()`` has returned all events.
     package var isSettled: Bool { cluster.isSettled }
 
-    /// Lets the nodes continue that pause because of ``isWatched``, if ``takeEvents()`` has returned all events.
-    package func releaseWatched() {
-        guard cluster.isWatched, cluster.isSettled else { return }
-        cluster.releaseWatched()
+    /// Lets the nodes continue that pause because of ``holdsTurns``, if ``takeEvents()`` has returned all events.
+    package func releaseTurns() {
+        guard cluster.holdsTurns, cluster.isSettled else { return }
+        cluster.releaseTurns()
     }
 
     /// Returns the events up to now, in order.

@@ -131,9 +131,9 @@ package final class SimulatedCluster: Cluster {
     }
 
     /// Whether each node pauses after every step, before its output leaves the node.
-    package var isWatched: Bool {
-        get { world.isWatched }
-        set { if newValue != isWatched { change { $0.world.watch(newValue) } } }
+    package var holdsTurns: Bool {
+        get { world.holdsTurns }
+        set { if newValue != holdsTurns { change { $0.world.holdTurns(newValue) } } }
     }
 
     /// Whether all commands have taken effect, and ``takeEvents()`` has returned all events.
@@ -156,7 +156,7 @@ package final class SimulatedCluster: Cluster {
     package func waitForEvents(until moment: Instant?, orReadable descriptor: Int32) {
         // Commands may already have led to events.
         guard world.events.isEmpty else { return }
-        releaseWatched()
+        releaseTurns()
         let wasWorking = hasWork
         // Also return when pending work ends without an event, because the caller may wait for ``isSettled``.
         while world.events.isEmpty, hasWork || !wasWorking {
@@ -208,10 +208,10 @@ extension SimulatedCluster {
     /// Whether ordered steps are left, or disks are still being opened or closed.
     var hasWork: Bool { world.stepsLeft != nil || world.disksInHand > 0 }
 
-    /// Lets the nodes continue that pause because of ``isWatched``.
-    func releaseWatched() {
+    /// Lets the nodes continue that pause because of ``holdsTurns``.
+    func releaseTurns() {
         guard world.servers.indices.contains(where: { world.servers[$0].replica.waitsForViewer }) else { return }
-        change { $0.world.releaseWatched() }
+        change { $0.world.releaseTurns() }
     }
 
     /// Simulates the next step. Returns false if there is none.
@@ -223,11 +223,11 @@ extension SimulatedCluster {
         return true
     }
 
-    /// Simulates what is due by `moment`, in at most `steps` steps. Stops at the first events while ``isWatched`` is
+    /// Simulates what is due by `moment`, in at most `steps` steps. Stops at the first events while ``holdsTurns`` is
     /// on.
     func advance(to moment: Instant, steps: Int) {
         for _ in 0..<steps {
-            if world.isWatched, !world.events.isEmpty { return }
+            if world.holdsTurns, !world.events.isEmpty { return }
             if !world.isFrozen { guard let next = world.next, next <= moment else { return } }
             guard step() else { return }
         }
@@ -237,7 +237,7 @@ extension SimulatedCluster {
     func prepareBranch(at point: BranchPoint) {
         noteFailures(in: world.events.filter { $0.sequence <= point.sequence })
         world.events.removeAll { $0.sequence <= point.sequence }
-        isWatched = false
+        holdsTurns = false
         if let number = point.message { world.recall(number) }
         if !isFrozen { pass(to: min(point.time, next ?? point.time)) }
     }

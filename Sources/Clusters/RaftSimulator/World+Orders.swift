@@ -95,7 +95,7 @@ extension World {
             cluster: known.cluster, node: node, incarnation: .first, configuration: known.configuration)
         servers.append(SimulatedServer(replica: replica(identity), disk: newDisk(of: node)))
         handle(.clock(isFrozen: isFrozen), on: servers.count - 1)
-        handle(.watched(isWatched), on: servers.count - 1)
+        handle(.holdTurns(holdsTurns), on: servers.count - 1)
     }
 
     /// Takes a message back from the network, and returns it to its link.
@@ -113,13 +113,13 @@ extension World {
     }
 
     /// Sets whether nodes pause after every turn (all input that arrived together), before its output leaves the node.
-    mutating func watch(_ isWatched: Bool) {
-        self.isWatched = isWatched
-        for index in servers.indices { handle(.watched(isWatched), on: index) }
+    mutating func holdTurns(_ holdsTurns: Bool) {
+        self.holdsTurns = holdsTurns
+        for index in servers.indices { handle(.holdTurns(holdsTurns), on: index) }
     }
 
-    /// Lets the nodes continue that pause because of ``isWatched``.
-    mutating func releaseWatched() {
+    /// Lets the nodes continue that pause because of ``holdsTurns``.
+    mutating func releaseTurns() {
         for index in servers.indices where servers[index].replica.waitsForViewer { handle(.seen, on: index) }
     }
 }

@@ -68,7 +68,7 @@ package struct World: Sendable {
     /// The number of ordered steps that have not started; `nil` if none was ordered, or all have taken effect.
     var stepsLeft: Int?
     /// Whether nodes pause after every turn (all input that arrived together), before its output leaves the node.
-    var isWatched = false
+    var holdsTurns = false
     /// The number of disks that are being opened or closed.
     var disksInHand = 0
     let keepsEvents: Bool

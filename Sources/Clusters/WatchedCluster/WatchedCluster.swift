@@ -147,13 +147,13 @@ package final class WatchedCluster: RunningCluster {
     }
 
     /// Always false: node processes don't wait for the viewer.
-    package var isWatched: Bool {
+    package var holdsTurns: Bool {
         get { false }
         set {}
     }
 
     /// Does nothing: no node waits.
-    package func releaseWatched() {}
+    package func releaseTurns() {}
 
     package var eventDescriptor: Int32? { inbox.descriptor }
 

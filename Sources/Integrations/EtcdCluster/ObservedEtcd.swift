@@ -33,13 +33,13 @@ protocol ObservedEtcd: RunningCluster {
 
 extension ObservedEtcd {
     /// Always false: etcd processes can't pause after each step.
-    package var isWatched: Bool {
+    package var holdsTurns: Bool {
         get { false }
         set {}
     }
 
     /// Does nothing, because members don't pause after a step.
-    package func releaseWatched() {}
+    package func releaseTurns() {}
 
     package var eventDescriptor: Int32? { inbox.descriptor }
 

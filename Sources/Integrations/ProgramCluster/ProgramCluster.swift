@@ -121,12 +121,12 @@ package final class ProgramCluster: RunningCluster {
 
     package var isSettled: Bool { openOrders == 0 }
 
-    package var isWatched: Bool {
+    package var holdsTurns: Bool {
         get { false }
         set {}
     }
 
-    package func releaseWatched() {}
+    package func releaseTurns() {}
 
     package var eventDescriptor: Int32? { inbox.descriptor }
 

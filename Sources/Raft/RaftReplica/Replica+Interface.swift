@@ -47,7 +47,7 @@ extension Replica {
         case clock(isFrozen: Bool)
         /// Whether every turn waits from now on until its events were seen by the viewer: the caller that takes the
         /// cluster's events.
-        case watched(Bool)
+        case holdTurns(Bool)
         /// The viewer has seen the events of this turn.
         case seen
         /// Check all invariants of the node.

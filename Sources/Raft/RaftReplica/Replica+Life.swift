@@ -158,6 +158,6 @@ extension Replica {
         isPaused = false
         emit(.resumed)
         // If the pause began within a turn that waits for the viewer, that turn still waits.
-        if !isWatched { continueTurn() }
+        if !holdsTurns { continueTurn() }
     }
 }

@@ -2,7 +2,7 @@ import KeyValue
 import RaftCore
 import RaftEvents
 
-// A turn is all input that arrived together, with its effects. If the node is watched, the turn's events are emitted
+// A turn is all input that arrived together, with its effects. If the node holds its turns, the turn's events are emitted
 // first. Its messages, writes and replies wait until the viewer (the caller that takes the cluster's events) has seen
 // them. So a command that reacts to an event takes effect before they leave the node.
 
@@ -12,7 +12,7 @@ extension Replica {
     package mutating func endTurn(at now: Instant, into actions: inout Actions) {
         actions.clear()
         if !wasSeen { continueWork(at: now) }
-        if isWatched, isRunning, !wasSeen, !turn.events.isEmpty { waitsForViewer = true }
+        if holdsTurns, isRunning, !wasSeen, !turn.events.isEmpty { waitsForViewer = true }
         if waitsForViewer {
             swap(&actions.events, &turn.events)
             // These messages were sent in earlier turns, and have waited on their links.
@@ -87,9 +87,9 @@ extension Replica {
 
     // MARK: - Waiting for the viewer
 
-    mutating func watch(_ isWatched: Bool) {
-        self.isWatched = isWatched
-        if !isWatched { continueTurn() }
+    mutating func holdTurns(_ holdsTurns: Bool) {
+        self.holdsTurns = holdsTurns
+        if !holdsTurns { continueTurn() }
     }
 
     /// Continues the turn after the viewer has seen its events. If the node was paused in this turn, the turn waits

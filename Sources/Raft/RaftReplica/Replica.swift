@@ -85,7 +85,7 @@ package struct Replica: Sendable {
     var waiting = WaitingRequests()
 
     /// Whether every turn waits until the viewer has seen its events.
-    var isWatched = false
+    var holdsTurns = false
     /// Whether this turn waits for the viewer now.
     package internal(set) var waitsForViewer = false
     /// Whether the viewer has seen this turn.
@@ -170,7 +170,7 @@ package struct Replica: Sendable {
             node?.adopt(settings)
             glance = node?.glance()
         case .clock(let isFrozen): self.isFrozen = isFrozen
-        case .watched(let isWatched): watch(isWatched)
+        case .holdTurns(let holdsTurns): holdTurns(holdsTurns)
         case .seen: continueTurn()
         case .check:
             precondition(glance == node?.glance(), "the node has changed without a new glance")

@@ -78,7 +78,7 @@ package struct Presenter {
     mutating func advance(on cluster: any RunningCluster, given auditedState: AuditedState) -> [DashboardMessage] {
         guard !isOver else { return [] }
         let step = player.advance(on: cluster, given: auditedState)
-        cluster.releaseWatched()
+        cluster.releaseTurns()
         var messages = (player.warnings + player.refusals).map { DashboardMessage.refused(CommandError($0)) }
         // The screen shows events in the place of the other lines.
         _ = player.takeLines()
@@ -88,7 +88,7 @@ package struct Presenter {
         case .finished(let outcome):
             (isOver, wake) = (true, nil)
             // For the script's `when` lines, nodes have paused after each step. These lines are gone now.
-            cluster.isWatched = false
+            cluster.holdsTurns = false
             // After a failure, freeze the clock so that its cause stays visible.
             if case .passed = outcome {} else { _ = try? cluster.perform(.freeze, given: auditedState.clusterState) }
             if let pace = player.performance?.pace {

@@ -103,7 +103,7 @@ package struct Stage {
         presenter = nil
         guard let cluster else { return }
         // For the lesson's `when` lines, nodes have paused after each step. These lines are gone now.
-        cluster.isWatched = false
+        cluster.holdsTurns = false
         // The script's own chaos is gone, too, and may have left its fault.
         if !chaos.isOn { chaos.end(on: cluster, given: present) }
         // A script runs without these options, and the settings of one without slides aren't restored after it.

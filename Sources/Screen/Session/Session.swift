@@ -174,7 +174,7 @@ package final class Session: @MainActor EffectRunner {
     /// drawing. Returns what `poll` reports about standard input.
     private func wait() -> Int16 {
         let descriptors = interface.descriptors + [httpServers?.descriptor ?? -1]
-        if cluster?.isWatched == false, .now < busyUntil {
+        if cluster?.holdsTurns == false, .now < busyUntil {
             // During the pause, only the cluster's events are ignored.
             let results = RealTime.wait(forReadable: descriptors, nanoseconds: Session.busyPause)
             if results.contains(where: { $0 != 0 }) { return results[0] }

@@ -203,7 +203,7 @@ package struct Player {
             }
             if let end = ownEnd { return .finished(end) }
             // Nodes needn't wait for the player once no line is armed and all triggered commands have taken effect.
-            if cluster.isWatched, armed.isEmpty, cluster.isSettled { cluster.isWatched = false }
+            if cluster.holdsTurns, armed.isEmpty, cluster.isSettled { cluster.holdsTurns = false }
             fire(on: cluster)
             direct(cluster)
             if chaos.isOn {
@@ -362,7 +362,7 @@ package struct Player {
             lines.append("\(statement.kind)")
         case .when(let condition, let command):
             armed.arm(command, when: condition)
-            cluster.isWatched = true
+            cluster.holdsTurns = true
             lines.append("\(statement.kind)")
             armed.check(auditedState)
         case .sleep where clusterState.rate == 0: return .failed(line: line, Player.frozen)

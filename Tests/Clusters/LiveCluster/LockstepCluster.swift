@@ -34,9 +34,9 @@ final class LockstepCluster: Cluster {
     var isSettled: Bool { live.isSettled }
     var restoringCommands: [Command] { live.restoringCommands }
 
-    var isWatched: Bool {
-        get { live.isWatched }
-        set { (live.isWatched, rest) = (newValue, nil) }
+    var holdsTurns: Bool {
+        get { live.holdsTurns }
+        set { (live.holdsTurns, rest) = (newValue, nil) }
     }
 
     func refusal(of capability: Capability) -> CommandError? { live.refusal(of: capability) }
@@ -71,14 +71,14 @@ final class LockstepCluster: Cluster {
             let (earlier, later) = (activity(), activity())
             events += live.takeEvents()
             rest = wasSettled && earlier.isQuiet(until: later) ? later : nil
-            if rest != nil || isWatched { return events }
+            if rest != nil || holdsTurns { return events }
             if wasSettled || !live.isSettled { pause() }
         }
     }
 
     /// Moves the clock to the next moment at which a node, a client or the caller has something to do.
     func waitForEvents(until moment: Instant?, orReadable descriptor: Int32) {
-        live.releaseWatched()
+        live.releaseTurns()
         guard let rest, !live.clock.isFrozen,
             let next = [moment, rest.due?.at, rest.clients.deadline].compactMap(\.self).min()
         else { return pause() }

@@ -24,7 +24,7 @@ struct Performance {
             let end = cluster.now + delay()
             // Watched nodes wait for the player.
             while cluster.now < end, player.clusterState.rate > 0, !events.contains(where: \.stopsClock),
-                !cluster.isWatched
+                !cluster.holdsTurns
             {
                 cluster.waitForEvents(until: end)
                 events += cluster.takeEvents()

@@ -139,12 +139,12 @@ final class PacedClusterTests {
     func unwatched() throws {
         cluster.start()
         let elected = events { $0.leader != nil }
-        cluster.isWatched = true
+        cluster.holdsTurns = true
         try set("1", given: elected)
         var written = elected
         while cluster.now < elected[elected.count - 1].at + .seconds(1) { written += cluster.takeEvents() }
         #expect(clusterState(of: written).acknowledgedWrites == 0)
-        cluster.isWatched = false
+        cluster.holdsTurns = false
         let answered = events(until: { $0.acknowledgedWrites == 1 && $0.isConverged }, after: written)
         #expect(answered.map(\.sequence) == (1...UInt64(answered.count)).map(\.self))
     }

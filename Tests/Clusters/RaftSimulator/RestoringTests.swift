@@ -30,7 +30,7 @@ struct RestoringTests {
 
         /// Restores the cluster, and starts the nodes that are down.
         mutating func restore() throws {
-            cluster.isWatched = false
+            cluster.holdsTurns = false
             cluster.restore(given: clusterState)
             if cluster.isFrozen { try perform(.thaw) }
             // After a reset the nodes are still starting.

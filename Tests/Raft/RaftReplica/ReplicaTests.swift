@@ -93,11 +93,11 @@ struct ReplicaTests {
         #expect(driver.happen(.written).flatMap(\.writes).flatMap(\.entries).count == 2)
     }
 
-    @Test("a watched turn has no effects before the viewer has seen it, and later requests wait for the next turn")
+    @Test("a held turn has no effects before the viewer has seen it, and later requests wait for the next turn")
     func shown() {
         var driver = Driver(of: 1)
         driver.lead()
-        driver.happen(.watched(true))
+        driver.happen(.holdTurns(true))
         let shown = driver.happen(.requests([write(1, "a")], from: Requester(1)))
         #expect(shown.allSatisfy { !$0.events.isEmpty && $0.writes.isEmpty })
         let meanwhile = driver.happen(.requests([write(2, "b")], from: Requester(1)))
@@ -159,7 +159,7 @@ struct ReplicaTests {
     func revivedEarly() {
         var driver = Driver(of: 1)
         driver.lead()
-        driver.happen(.watched(true))
+        driver.happen(.holdTurns(true))
         driver.happen(.diskFailed("it burns"))
         #expect(driver.replica.waitsForViewer)
         driver.happen(.intervention(.start))

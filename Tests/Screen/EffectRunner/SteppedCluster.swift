@@ -42,9 +42,9 @@ final class SteppedCluster: RunningCluster {
     var past: (any ClusterPast)? { cluster.recorder?.past }
     var delay: Int64? { nil }
 
-    var isWatched: Bool {
-        get { cluster.isWatched }
-        set { cluster.isWatched = newValue }
+    var holdsTurns: Bool {
+        get { cluster.holdsTurns }
+        set { cluster.holdsTurns = newValue }
     }
 
     func refusal(of capability: Capability) -> CommandError? {
@@ -54,7 +54,7 @@ final class SteppedCluster: RunningCluster {
     func prepare(_ boot: Boot) throws(CommandError) { try cluster.prepare(boot) }
     func start() { cluster.start() }
     func takeEvents() -> [Event] { cluster.takeEvents() }
-    func releaseWatched() {}
+    func releaseTurns() {}
     func close() { isClosed = true }
     func vacate() { isVacated = true }
     func reoccupy() { isVacated = false }

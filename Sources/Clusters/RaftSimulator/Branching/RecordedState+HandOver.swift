@@ -84,7 +84,7 @@ extension RecordedState {
             world.step(.clock(isFrozen: planner.isFrozen), on: index)
         }
         world.setUntouchedLatency(planner.untouchedLatency)
-        world.watch(false)
+        world.holdTurns(false)
         world.rescheduleAllWakes()
         if let load = planner.load { world.setLoad(load) }
     }
