@@ -52,7 +52,7 @@ package protocol Cluster: AnyObject {
     var limits: [Capability: String] { get }
     func restore(given clusterState: ClusterState)
 
-    /// Whether each node pauses after every step, before it sends its messages and replies and writes to its disk. The
+    /// Whether each node holds every turn back, before it sends its messages and replies and writes to its disk. The
     /// node continues when its events were taken, all commands have taken effect, and the caller waits for events
     /// again.
     var holdsTurns: Bool { get set }

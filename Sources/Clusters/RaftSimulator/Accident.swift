@@ -70,7 +70,7 @@ struct Accident {
         guard Set(world.servers.map { $0.replica.clusterID }).count == 1 else {
             throw .stuck("the nodes of one cluster have different cluster IDs")
         }
-        if let server = world.servers.first(where: { $0.replica.hasMetStrangers }) {
+        if let server = world.servers.first(where: { $0.replica.memory.hasMetStrangers }) {
             throw .stuck("\(server.id) took a node of its own cluster for a stranger")
         }
     }
@@ -160,7 +160,7 @@ struct Accident {
     /// Asks each leader for a membership change, until it is complete.
     private mutating func change(adding added: NodeSet = [], removing removed: NodeSet = []) throws(Verdict) {
         for _ in 0..<Accident.changesMax {
-            guard let leader = world.leader, let members = world.servers[leader].replica.node?.raft.configuration
+            guard let leader = world.leader, let members = world.servers[leader].replica.memory.node?.raft.configuration
             else { break }
             if members.voters == members.target(adding: added, removing: removed) { return }
             world.carryOut(.changeMembers(adding: added, removing: removed), on: leader)

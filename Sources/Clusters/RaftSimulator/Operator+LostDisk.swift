@@ -12,7 +12,7 @@ extension Operator {
     /// Empties a follower's disk at the worst moment: the last write needed it for its majority. The supervisor starts it
     /// without `--replaces`. Later it meets only the nodes that lack the write, so its vote would lose that write.
     mutating func loseDisk() throws(Verdict) {
-        guard let leader = servingLeader, let raft = world.servers[leader].replica.node?.raft else { return }
+        guard let leader = servingLeader, let raft = world.servers[leader].replica.memory.node?.raft else { return }
         let followers = raft.configuration.voters.without(raft.id)
         guard followers.count >= 2, let victim = followers.first(where: { !replacements.contains($0) }) else { return }
         side = NodeSet(followers.without(victim).prefix(followers.count / 2))
@@ -73,7 +73,7 @@ extension Operator {
         connect()
         let end = world.now + .seconds(2)
         for index in indices {
-            while world.servers[index].replica.node?.raft.durableIndex == .zero, world.now < end { world.step() }
+            while world.servers[index].replica.memory.node?.raft.durableIndex == .zero, world.now < end { world.step() }
         }
     }
 
@@ -86,7 +86,7 @@ extension Operator {
         emptyDisk(of: index)
         if random.chance(0.5) { meet(leader, in: term, index) }
         try pass(.milliseconds(500))
-        if world.servers[index].replica.standing != .halted {
+        if world.servers[index].replica.memory.standing != .halted {
             diary.append("add --replaces to \(victim)")
             replacements.insert(victim)
         }
@@ -103,7 +103,7 @@ extension Operator {
         let node = world.servers[index].id
         return world.olderNodes.isEmpty
             && world.servers.allSatisfy { server in
-                if server.id == node || server.replica.node?.raft.log.last == .zero { return true }
+                if server.id == node || server.replica.memory.node?.raft.log.last == .zero { return true }
                 return server.replica.knowsLog(of: node)
             }
     }
@@ -113,7 +113,7 @@ extension Operator {
         let end = world.now + .seconds(1)
         confined?.peer = world.servers[leader].id
         connect()
-        while leads(leader, in: term), world.servers[index].replica.standing != .halted, world.now < end {
+        while leads(leader, in: term), world.servers[index].replica.memory.standing != .halted, world.now < end {
             world.step()
         }
         confined?.peer = nil
@@ -121,6 +121,6 @@ extension Operator {
     }
 
     func leads(_ index: Int, in term: Term) -> Bool {
-        world.servers[index].replica.term == term && world.servers[index].replica.node?.raft.role.name == .leader
+        world.servers[index].replica.term == term && world.servers[index].replica.memory.node?.raft.role.name == .leader
     }
 }

@@ -218,7 +218,7 @@ extension Operator {
 
     /// Stops a node, and puts its disk on the shelf. That leaves it an empty one.
     private mutating func unmount(_ index: Int) {
-        let raft = world.servers[index].replica.node?.raft
+        let raft = world.servers[index].replica.memory.node?.raft
         order(.stop(random.chance(0.5) ? .kill : .power), on: index)
         if let raft, raft.log.last != .zero {
             shelf.append(Volume(index: index, disk: world.servers[index].disk, raft: raft))

@@ -11,7 +11,7 @@ extension Operator {
     mutating func checkWrongDisks() throws(Verdict) {
         try wait(.milliseconds(500))
         for leader in leaders {
-            guard let raft = world.servers[leader].replica.node?.raft else { continue }
+            guard let raft = world.servers[leader].replica.memory.node?.raft else { continue }
             if raft.configuration.contains(raft.id), !raft.isVoter, raft.configuration.isSettled {
                 throw failure("\(raft.id) leads from a disk that doesn't count")
             }
@@ -20,8 +20,8 @@ extension Operator {
         let answering = world.servers[leader].replica.answeringVoters(at: world.time(on: leader)) ?? []
         for voter in votersOnWrongDisks {
             let replica = world.servers[world.index(of: voter.id)].replica
-            guard replica.node?.raft.leader == world.servers[leader].id else { continue }
-            if replica.standing == .voter || answering.contains(voter.id) {
+            guard replica.memory.node?.raft.leader == world.servers[leader].id else { continue }
+            if replica.memory.standing == .voter || answering.contains(voter.id) {
                 throw failure("\(voter.id) passes for a voter, although its disk doesn't count")
             }
         }
@@ -30,7 +30,7 @@ extension Operator {
     /// Checks that a node on an outdated copy of its disk has halted, and that its leader stops counting on it.
     mutating func checkHalt(of index: Int, ledBy leader: Int) throws(Verdict) {
         let node = world.servers[index].id
-        guard world.servers[index].replica.standing == .halted else {
+        guard world.servers[index].replica.memory.standing == .halted else {
             throw failure("\(node) runs on an outdated copy of its disk")
         }
         // Its report is still on the way to the leader.
@@ -49,7 +49,7 @@ extension Operator {
     mutating func checkNoCampaign(of index: Int) throws(Verdict) {
         restart(index, with: lists[index])
         order(.campaign, on: index)
-        guard let raft = world.servers[index].replica.node?.raft, raft.role.name != .follower else { return }
+        guard let raft = world.servers[index].replica.memory.node?.raft, raft.role.name != .follower else { return }
         if raft.configuration.voters.contains(raft.id), !raft.isVoter {
             throw failure("\(raft.id) campaigns from a disk that doesn't count")
         }
@@ -81,20 +81,20 @@ extension Operator {
     func isWorking(_ index: Int, under leader: Int) -> Bool {
         let (replica, head) = (world.servers[index].replica, world.servers[leader].replica)
         let isCounted = head.answeringVoters(at: world.time(on: leader))?.contains(replica.id) == true
-        return isCounted && replica.standing == .voter
-            && replica.node?.raft.commitIndex == head.node?.raft.log.lastIndex
+        return isCounted && replica.memory.standing == .voter
+            && replica.memory.node?.raft.commitIndex == head.memory.node?.raft.log.lastIndex
     }
 
     /// The members according to the most up-to-date log, mounted or not.
     private var latestMembers: Configuration? {
-        let logs = world.servers.compactMap { $0.replica.node?.raft } + shelf.map { $0.raft }
+        let logs = world.servers.compactMap { $0.replica.memory.node?.raft } + shelf.map { $0.raft }
         return logs.max { $0.log.last < $1.log.last }?.configuration
     }
 
     private var votersOnWrongDisks: [Member] {
         guard let members = latestMembers else { return [] }
         return members.members.filter { member in
-            let raft = world.servers[world.index(of: member.id)].replica.node?.raft
+            let raft = world.servers[world.index(of: member.id)].replica.memory.node?.raft
             // An empty node has the first incarnation until it hears of its old log.
             let isRight = raft?.incarnation == member.incarnation && raft?.log.last != .zero
             return members.electorate.contains(member.id) && !isRight

@@ -111,22 +111,22 @@ struct Operator {
         for _ in 0..<30 {
             try pass(.seconds(2))
             for _ in 0..<10 where servingLeader == nil { try pass(.seconds(1)) }
-            guard let leader = servingLeader, let raft = world.servers[leader].replica.node?.raft else {
+            guard let leader = servingLeader, let raft = world.servers[leader].replica.memory.node?.raft else {
                 try recoverMajority()
                 continue
             }
             let clusterID = world.servers[leader].replica.clusterID
             let missing = world.servers.indices.filter { index in
                 let replica = world.servers[index].replica
-                return replica.clusterID != clusterID || replica.standing != .voter
+                return replica.clusterID != clusterID || replica.memory.standing != .voter
                     || !raft.configuration.voters.contains(replica.id)
-                    || raft.configuration.incarnation(of: replica.id) != replica.node?.raft.incarnation
+                    || raft.configuration.incarnation(of: replica.id) != replica.memory.node?.raft.incarnation
             }
             if missing.isEmpty { return }
             for index in missing {
                 let replica = world.servers[index].replica
                 let isForeign = ![0, clusterID.number].contains(replica.clusterID.number)
-                if isForeign || replica.standing == .halted { try replaceDisk(of: index) }
+                if isForeign || replica.memory.standing == .halted { try replaceDisk(of: index) }
             }
             guard raft.configuration.isSettled else { continue }
             let nodes = NodeSet(missing.map { world.servers[$0].id })
@@ -138,7 +138,7 @@ struct Operator {
 
     /// Salvages the longest log. If all disks are lost, sets the cluster up again.
     private mutating func recoverMajority() throws(Verdict) {
-        let ends = world.servers.map { $0.replica.node?.raft.log.last ?? .zero }
+        let ends = world.servers.map { $0.replica.memory.node?.raft.log.last ?? .zero }
         for index in world.servers.indices { order(.stop(.kill), on: index) }
         guard let survivor = ends.firstIndex(where: { $0 == ends.max() && $0 != .zero }) else {
             diary.append("set the cluster up again")
@@ -152,7 +152,7 @@ struct Operator {
     }
 
     var leaders: [Int] {
-        world.servers.indices.filter { world.servers[$0].replica.node?.raft.role.name == .leader }
+        world.servers.indices.filter { world.servers[$0].replica.memory.node?.raft.role.name == .leader }
     }
 
     /// A leader that accepts clients, and has committed an entry of its term.
@@ -160,7 +160,7 @@ struct Operator {
         leaders.first { index in
             let replica = world.servers[index].replica
             return replica.exclusion == nil
-                && replica.node.flatMap { $0.raft.log.term(at: $0.raft.commitIndex) } == replica.term
+                && replica.memory.node.flatMap { $0.raft.log.term(at: $0.raft.commitIndex) } == replica.term
         }
     }
 
@@ -262,7 +262,7 @@ struct Operator {
         world.now = max(world.now, end)
         if let reason = world.startFailure { throw .unreadable(reason) }
         for server in world.servers {
-            guard let raft = server.replica.node?.raft else { continue }
+            guard let raft = server.replica.memory.node?.raft else { continue }
             if case .diskLost = raft.violation, mayHalt.contains(server.id) { continue }
             if let violation = raft.violation { throw failure("\(server.id) has halted: \(violation)") }
             var index = raft.log.firstIndex

@@ -163,11 +163,11 @@ extension World {
     /// nodes in `absent` don't count.
     func hasRecovered(besides absent: NodeSet = []) -> Bool {
         guard areClientsIdle, servers.allSatisfy({ $0.replica.isRunning || absent.contains($0.id) }),
-            let leader = leader.map({ servers[$0].replica.node?.raft }),
+            let leader = leader.map({ servers[$0].replica.memory.node?.raft }),
             let leader, leader.configuration.isSettled
         else { return false }
         for server in servers where leader.configuration.contains(server.id) && !absent.contains(server.id) {
-            guard let raft = server.replica.node?.raft, raft.log.last == leader.log.last,
+            guard let raft = server.replica.memory.node?.raft, raft.log.last == leader.log.last,
                 raft.commitIndex == raft.log.lastIndex
             else { return false }
         }
@@ -176,7 +176,7 @@ extension World {
 
     var whyStuck: String {
         let servers = servers.map { server in
-            guard let raft = server.replica.node?.raft else { return "\(server.id) is down" }
+            guard let raft = server.replica.memory.node?.raft else { return "\(server.id) is down" }
             return
                 "\(server.id) is \(raft.role.name) in term \(raft.currentTerm), log \(raft.log.last), commit \(raft.commitIndex), members \(raft.configuration)"
         }

@@ -65,13 +65,15 @@ extension World {
 
     /// The leader of the highest term.
     var leader: Int? {
-        servers.indices.filter { servers[$0].replica.node?.raft.role.name == .leader && servers[$0].id != stranger }
-            .max { servers[$0].replica.term < servers[$1].replica.term }
+        servers.indices.filter {
+            servers[$0].replica.memory.node?.raft.role.name == .leader && servers[$0].id != stranger
+        }
+        .max { servers[$0].replica.term < servers[$1].replica.term }
     }
 
     /// Asks a random leader for several membership changes. The leader may be deposed without knowing it.
     private mutating func changeMembers() {
-        let leaders = servers.indices.filter { servers[$0].replica.node?.raft.role.name == .leader }
+        let leaders = servers.indices.filter { servers[$0].replica.memory.node?.raft.role.name == .leader }
         guard !leaders.isEmpty else { return }
         let leader = leaders[Int(random.below(UInt64(leaders.count)))]
         // Only the first change can succeed: the leader must reject the others.
@@ -80,7 +82,7 @@ extension World {
 
     /// Makes a leader remove a member, or add a node that isn't one, and may isolate the leader at once.
     mutating func changeOneMember(through leader: Int) {
-        guard !areFaultsOver, let present = servers[leader].replica.node?.raft.configuration else { return }
+        guard !areFaultsOver, let present = servers[leader].replica.memory.node?.raft.configuration else { return }
         let outsiders = servers.map { $0.id }.filter { !present.target.contains($0) }
         let members = Array(present.target)
         let isAdding = !outsiders.isEmpty && (members.count < 4 || random.chance(0.3))
@@ -100,7 +102,7 @@ extension World {
     }
 
     private mutating func changeMembers(through leader: Int) {
-        guard let present = servers[leader].replica.node?.raft.configuration else { return }
+        guard let present = servers[leader].replica.memory.node?.raft.configuration else { return }
         var (added, removed) = (NodeSet(), NodeSet())
         for _ in 0...random.below(2) {
             let node = servers[Int(random.below(UInt64(servers.count)))].id
@@ -212,7 +214,7 @@ extension World {
     ///   because the leader then keeps its leadership, and without a majority of other voters.
     mutating func hangDisks() -> Bool {
         guard settings.options.checkQuorum, let leader,
-            let configuration = servers[leader].replica.node?.raft.configuration
+            let configuration = servers[leader].replica.memory.node?.raft.configuration
         else { return false }
         let voters = servers.indices.filter {
             let server = servers[$0]

@@ -84,14 +84,16 @@ extension World {
 
     /// Whether the receiver of `message` gets to see its stamp.
     private func passes(_ stamp: KnownLogs.Stamp, of message: Message) -> Bool {
-        guard servers[index(of: message.to)].replica.node?.raft.log.last == .zero else { return true }
+        guard servers[index(of: message.to)].replica.memory.node?.raft.log.last == .zero else { return true }
         if sabotage.contains(.forgottenFormerVoters) { return stamp.voters.contains(message.to) }
         if case .voteRequest = message.body { return !sabotage.contains(.unnoticedEmptyDisk) }
         return sabotage.isDisjoint(with: [.unnoticedEmptyDisk, .onlyVotesGuarded])
     }
 
     private func progress(of peer: NodeID, at leader: NodeID) -> Progress? {
-        guard case .leader(let leadership)? = servers[index(of: leader)].replica.node?.raft.role else { return nil }
+        guard case .leader(let leadership)? = servers[index(of: leader)].replica.memory.node?.raft.role else {
+            return nil
+        }
         return leadership.peers.first { $0.peer == peer }
     }
 }

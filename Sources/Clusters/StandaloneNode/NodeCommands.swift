@@ -64,7 +64,7 @@ final class NodeCommands: Sendable {
     private func transfer(to target: NodeID) async throws(CommandError) -> OrderEffect {
         try await lead { host in
             host.handle(.intervention(.transfer(to: target)))
-            guard target != host.id, case .leader(let leadership)? = host.replica.node?.raft.role else {
+            guard target != host.id, case .leader(let leadership)? = host.replica.memory.node?.raft.role else {
                 return .leader(target)
             }
             guard let chosen = leadership.transfer?.target else {
@@ -85,21 +85,23 @@ final class NodeCommands: Sendable {
         }
         if !removed.isEmpty { try await probeVoters(adding: added, removing: removed) }
         return try await lead { host in
-            let reason = host.replica.node?.raft.rejectionOfChange(adding: added, removing: removed)
+            let reason = host.replica.memory.node?.raft.rejectionOfChange(adding: added, removing: removed)
             if reason == nil, let refusal = host.refusalOfChange(adding: added, removing: removed) {
                 throw CommandError(refusal)
             }
-            let note = host.replica.node?.raft.configuration.cancellation(byRemoving: removed)
+            let note = host.replica.memory.node?.raft.configuration.cancellation(byRemoving: removed)
             host.handle(.intervention(.changeMembers(adding: added, removing: removed)))
             if let reason { throw CommandError("\(host.id) rejects the membership change: \(reason.sentence)") }
-            return .commit(host.replica.node?.raft.log.last ?? .zero, note: note)
+            return .commit(host.replica.memory.node?.raft.log.last ?? .zero, note: note)
         }
     }
 
     /// Waits until enough of the remaining voters have stored a new entry. It gives up before `watch` does, after 1.5 s.
     private func probeVoters(adding added: NodeSet, removing removed: NodeSet) async throws(CommandError) {
         try await lead { host in
-            guard host.replica.node?.raft.rejectionOfChange(adding: added, removing: removed) == nil else { return }
+            guard host.replica.memory.node?.raft.rejectionOfChange(adding: added, removing: removed) == nil else {
+                return
+            }
             host.change { [now = host.clock.now] in $0.probeVoters(at: now) }
             host.endTurn()
         }
@@ -145,12 +147,14 @@ final class NodeCommands: Sendable {
         _ body: @escaping @Sendable (NodeHost) throws -> Value
     ) async throws(CommandError) -> Value {
         try await ask { [id] host in
-            guard let raft = host.replica.node?.raft else { throw CommandError("\(ClientResult.Failure.down(id))") }
+            guard let raft = host.replica.memory.node?.raft else {
+                throw CommandError("\(ClientResult.Failure.down(id))")
+            }
             guard raft.role.name == .leader else {
                 throw CommandError(
                     "\(id) is not the leader: \(raft.leader.map { "ask \($0)" } ?? "retry when there is one")")
             }
-            guard !host.replica.isPaused else { throw CommandError("\(id) is paused: resume it first") }
+            guard !host.replica.memory.isPaused else { throw CommandError("\(id) is paused: resume it first") }
             return try body(host)
         }
     }

@@ -24,7 +24,7 @@ extension NodeHost {
     /// Returns the reason why the cluster would stop after this change; `nil` if it wouldn't. A change takes effect before
     /// it is committed (thesis §4.1), so no later one could undo it.
     func refusalOfChange(adding added: NodeSet, removing removed: NodeSet) -> String? {
-        guard let present = replica.node?.raft.configuration, let answeringVoters,
+        guard let present = replica.memory.node?.raft.configuration, let answeringVoters,
             !removed.intersection(present.voters).isEmpty
         else { return nil }
         let target = present.target(adding: added, removing: removed)
@@ -38,7 +38,7 @@ extension NodeHost {
     /// Starts a transfer to the voter that has answered last and wasn't tried yet, unless one is under way.
     func continueHandover(after tried: NodeSet) -> Handover {
         let peers = NodeSet((endpoint?.connectedPeers ?? NodeSet()).filter(replica.canReach))
-        guard let raft = replica.node?.raft, !replica.isPaused, !peers.isEmpty else { return .ended(nil) }
+        guard let raft = replica.memory.node?.raft, !replica.memory.isPaused, !peers.isEmpty else { return .ended(nil) }
         guard case .leader(let leadership) = raft.role else {
             return tried.isEmpty ? .ended(nil) : raft.leader.map { .ended($0) } ?? .waiting
         }

@@ -12,11 +12,11 @@ import RealNode
 
 extension NodeHost {
     var problems: [NodeProblem] {
-        guard replica.checksFirstMembers, let raft = replica.node?.raft else { return [] }
-        let objection = raft.leader == nil && raft.isVoter ? replica.bootstrap?.objection : nil
+        guard replica.checksFirstMembers, let raft = replica.memory.node?.raft else { return [] }
+        let objection = raft.leader == nil && raft.isVoter ? replica.memory.bootstrap?.objection : nil
         // A follower hears only from its leader, so its knowledge of the others may be old.
         let isInformed = raft.leader == nil || raft.leader == id
-        let strangers = replica.exclusion == nil && isInformed ? replica.strangers : NodeSet()
+        let strangers = replica.exclusion == nil && isInformed ? replica.memory.strangers : NodeSet()
         let connections = (endpoint?.problems ?? [:]).sorted { $0.key < $1.key }
         let disk = replica.diskHang(at: clock.now) == nil ? [] : [NodeProblem.hangingDisk(of: id)]
         return disk + voteProblems(raft) + (objection.map { [problem(with: $0.peer, $0.objection)] } ?? [])
@@ -78,12 +78,12 @@ extension NodeHost {
     /// cluster must also add the node.
     private func listingAdvice(for peer: NodeID) -> String {
         let restart = "restart \(peer) with \(NodeSet(addresses.keys).with(id).without(peer)) in --peers"
-        guard replica.bootstrap != nil else { return restart }
+        guard replica.memory.bootstrap != nil else { return restart }
         return restart + ", and then type add \(id.rawValue) in raft-tui watch unless \(id) is a member"
     }
 
     private func voteProblems(_ raft: Raft) -> [NodeProblem] {
-        guard replica.standing == .nonVoter else { return [] }
+        guard replica.memory.standing == .nonVoter else { return [] }
         // While the node catches up, the members in its own log may be outdated.
         let isConfirmed = !replica.witnessesOfLoss.isEmpty || replica.isStoreRecovered
         let isListed = raft.log.last == .zero || raft.configuration.voters.contains(id)

@@ -22,7 +22,7 @@ enum OrderEffect: Sendable {
         self = .settled
         for case .node(host.id, let intervention) in orders {
             if case .campaign = intervention { self = .election(after: host.replica.term) }
-            if case .snapshot = intervention { self = .snapshot(host.replica.node?.applied ?? .zero) }
+            if case .snapshot = intervention { self = .snapshot(host.replica.memory.node?.applied ?? .zero) }
         }
     }
 
@@ -47,7 +47,7 @@ enum OrderEffect: Sendable {
             return .undecided("\(id) is still waiting for its disk: check the result with raft-tui status")
         }
         if case .settled = self { return .done }
-        guard let node = host.replica.node else {
+        guard let node = host.replica.memory.node else {
             return .undecided("\(id) has stopped meanwhile: check the result with raft-tui status")
         }
         let raft = node.raft
@@ -56,7 +56,7 @@ enum OrderEffect: Sendable {
         case .election(let term):
             if raft.currentTerm > term { return .done }
             if raft.role.name == .leader { return .failed("\(id) is already the leader") }
-            guard host.replica.standing == .voter else {
+            guard host.replica.memory.standing == .voter else {
                 return .failed("\(id) has no vote, so it can't start an election: raft-tui status says why")
             }
             return .failed("\(id) can't start an election during the leader's lease: use transfer \(id.rawValue)")

@@ -102,13 +102,13 @@ extension ServedCall {
 extension NodeHost {
     /// The node's status; `nil` while it is down.
     var servedStatus: ServedStatus? {
-        guard let node = replica.node, let state = replica.state else { return nil }
+        guard let node = replica.memory.node, let state = replica.state else { return nil }
         let address = node.raft.leader.flatMap { httpAddress(of: $0) }
         var status = ServedStatus(
-            term: replica.term, state: state, leaderAddress: address, isVoter: replica.standing == .voter,
+            term: replica.term, state: state, leaderAddress: address, isVoter: replica.memory.standing == .voter,
             clusterID: replica.clusterID, counters: counters)
         status.problems = problems
-        if replica.bootstrap == nil { status.firstMembers = replica.knownFirstMembers }
+        if replica.memory.bootstrap == nil { status.firstMembers = replica.knownFirstMembers }
         status.answeringVoters = answeringVoters?.sorted()
         status.diskHangSeconds = replica.diskHang(at: clock.now).map { Int($0.nanoseconds / 1_000_000_000) }
         return status

@@ -69,14 +69,14 @@ final class Reporter {
                 if !witnesses.isEmpty { report(.lostLog(witnesses: witnesses)) }
             case .started(let started):
                 startedRun = host.replica.runCount
-                report(.started(started, isVoter: host.replica.standing != .nonVoter))
+                report(.started(started, isVoter: host.replica.memory.standing != .nonVoter))
             default:
                 guard event.isForOperator else { continue }
                 report(.noticed(Event(at: host.clock.now, sequence: 0, kind: .node(node, term, event))))
             }
         }
-        guard let role = host.replica.node?.raft.role.name else { return }
-        let state = ServerState(term: host.replica.term, role: role, leader: host.replica.node?.raft.leader)
+        guard let role = host.replica.memory.node?.raft.role.name else { return }
+        let state = ServerState(term: host.replica.term, role: role, leader: host.replica.memory.node?.raft.leader)
         guard state != lastState else { return }
         lastState = state
         report(.state(state))

@@ -87,11 +87,12 @@ package enum NodeStanding: Hashable, Sendable {
 }
 
 extension Replica {
-    package var exclusion: Exclusion? { standing.exclusion }
+    package var exclusion: Exclusion? { memory.standing.exclusion }
 
     mutating func updateStanding(after change: NodeStanding.Change) {
         let before = exclusion
-        standing = standing.after(change, hasVote: glance?.isVoter == true && addressedDisk == nil)
+        memory.standing = memory.standing.after(
+            change, hasVote: memory.glance?.isVoter == true && memory.addressedDisk == nil)
         if exclusion != before { emit(.excluded(exclusion)) }
     }
 
@@ -99,17 +100,17 @@ extension Replica {
     mutating func updateStanding(from before: Node.Glance, to after: Node.Glance) {
         if after.isVoter != before.isVoter { updateStanding(after: .vote) }
         if after.isLeader, !before.isLeader {
-            contacts = FollowerContacts()
-            addressedDisk = nil
+            memory.contacts = FollowerContacts()
+            memory.addressedDisk = nil
             updateStanding(after: .vote)
             updateStanding(after: .electionWon(clusterID))
         }
         guard after.isHalted, !before.isHalted else { return }
         updateStanding(after: .halt)
-        bootstrap = nil
-        if checksFirstMembers, case .diskLost(let acknowledged, let last) = node?.raft.violation {
+        memory.bootstrap = nil
+        if checksFirstMembers, case .diskLost(let acknowledged, let last) = memory.node?.raft.violation {
             diskIdentity?.loss = Identity.Loss(acknowledged: acknowledged, last: last)
-            isIdentityUnsaved = true
+            memory.isIdentityUnsaved = true
         }
     }
 }

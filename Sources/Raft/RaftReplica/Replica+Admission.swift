@@ -5,21 +5,23 @@ import RaftEvents
 
 extension Replica {
     /// The cluster ID of the node's log.
-    package var clusterID: ClusterID { idCheck.clusterID }
+    package var clusterID: ClusterID { memory.idCheck.clusterID }
 
     /// Returns whether Raft may handle `message`.
     mutating func admit(_ message: Message, at now: Instant) -> Bool {
         if checksFirstMembers, !admitUnlessLogIsLost(message) { return false }
         let isOther = checksFirstMembers && hasOtherFirstMembers(message)
-        if isOther || message.clusterID.number != idCheck.clusterID.number, let raft = node?.raft,
-            isOther || idCheck.isForeign(message, raft)
+        if isOther || message.clusterID.number != memory.idCheck.clusterID.number, let raft = memory.node?.raft,
+            isOther || memory.idCheck.isForeign(message, raft)
         {
             ignore(message, raft)
             return false
         }
-        if bootstrap != nil, !admitWhileEmpty(message, at: now) { return false }
-        if strangers.contains(message.from), !message.isBootstrapped || message.clusterID.number == clusterID.number {
-            strangers.remove(message.from)
+        if memory.bootstrap != nil, !admitWhileEmpty(message, at: now) { return false }
+        if memory.strangers.contains(message.from),
+            !message.isBootstrapped || message.clusterID.number == clusterID.number
+        {
+            memory.strangers.remove(message.from)
             updateStanding(after: .peerReturned(message.from))
         }
         if checksFirstMembers { noteAddressee(of: message) }
@@ -30,8 +32,8 @@ extension Replica {
         case .append(let append) where exclusion != nil && message.term >= term:
             updateStanding(after: .ownLeader(message.clusterID, commit: append.commit))
         case .appendResponse(let response) where checksFirstMembers && message.term == term:
-            guard case .accepted(let match) = response.outcome, let commit = glance?.commit else { break }
-            contacts.note(message, match: match, commit: commit, at: now)
+            guard case .accepted(let match) = response.outcome, let commit = memory.glance?.commit else { break }
+            memory.contacts.note(message, match: match, commit: commit, at: now)
         default: break
         }
         return true
@@ -42,9 +44,9 @@ extension Replica {
     private mutating func ignore(_ message: Message, _ raft: Raft) {
         // This may be a late heartbeat of the node's own leader, from before it appended entry 1.
         guard message.clusterID != ClusterID() else { return }
-        if !strangers.contains(message.from) {
-            strangers.insert(message.from)
-            hasMetStrangers = true
+        if !memory.strangers.contains(message.from) {
+            memory.strangers.insert(message.from)
+            memory.hasMetStrangers = true
             emit(.ignores(message.from))
         }
         guard message.clusterID.isBound, message.body.isFromLeader else { return }
@@ -60,18 +62,18 @@ extension Replica {
 
     /// Updates the cluster ID after a step, and stamps it on the step's messages, which begin at `first`.
     mutating func stampMessages(from first: Int, after input: NodeInput) {
-        if !idCheck.clusterID.isBound, let raft = node?.raft {
+        if !memory.idCheck.clusterID.isBound, let raft = memory.node?.raft {
             var message: Message?
             if case .raft(.message(let received)) = input { message = received }
-            var idCheck = idCheck
+            var idCheck = memory.idCheck
             idCheck.update(after: message, raft) { drawsClusterID ? ClusterID(random: random.next()) : ClusterID() }
-            self.idCheck = idCheck
-            if raft.log.last != .zero || idCheck.clusterID.isBound { bootstrap = nil }
+            memory.idCheck = idCheck
+            if raft.log.last != .zero || idCheck.clusterID.isBound { memory.bootstrap = nil }
         }
         guard first < effects.messages.count else { return }
         let members = checksFirstMembers ? statedMembers : FirstMembers()
         for index in first..<effects.messages.count {
-            effects.messages[index].clusterID = idCheck.clusterID
+            effects.messages[index].clusterID = memory.idCheck.clusterID
             effects.messages[index].firstMembers = members
         }
     }
@@ -80,7 +82,7 @@ extension Replica {
 
     /// Notifies the members that the configuration at `index` has removed, after this leader has committed it.
     mutating func notifyRemoved(by index: LogIndex) {
-        guard let raft = node?.raft else { return }
+        guard let raft = memory.node?.raft else { return }
         if raft.configuration.voters.count > 1 { updateStanding(after: .clusterGrew) }
         let notice = RemovalNotice(index: index, clusterID: clusterID)
         for member in raft.configuration(at: index.previous).members where !raft.configuration.contains(member.id) {
@@ -90,7 +92,7 @@ extension Replica {
 
     /// Notifies a candidate that has missed its removal.
     private mutating func notifyIfRemoved(_ candidate: NodeID) {
-        guard let raft = node?.raft, raft.commitIndex > .zero, !raft.configuration.contains(candidate),
+        guard let raft = memory.node?.raft, raft.commitIndex > .zero, !raft.configuration.contains(candidate),
             !raft.configuration(at: raft.commitIndex).contains(candidate)
         else { return }
         send(RemovalNotice(index: raft.commitIndex, clusterID: clusterID), to: candidate)
@@ -103,7 +105,8 @@ extension Replica {
     /// Believes a notice, unless this node knows of later changes, one of which may have added it. Raft goes on as
     /// before, so that a wrong notice can't harm safety.
     mutating func handle(_ notice: RemovalNotice) {
-        guard !isPaused, let raft = node?.raft, notice.clusterID.number == clusterID.number || raft.log.last == .zero,
+        guard !memory.isPaused, let raft = memory.node?.raft,
+            notice.clusterID.number == clusterID.number || raft.log.last == .zero,
             notice.index >= raft.configurations.latestIndex,
             notice.index >= raft.commitIndex || !raft.configuration.contains(id)
         else { return }

@@ -10,10 +10,10 @@ extension Replica {
         var found = opened.identity
         if checksFirstMembers, opened.recovered.hasNoEntries, found.loss == nil, !opened.recovered.clusterID.isBound {
             (found.configuration, found.isAdopted) = (identity.configuration, false)
-            bootstrap = Bootstrap(of: identity.configuration.voters.without(id), settings, at: now)
+            memory.bootstrap = Bootstrap(of: identity.configuration.voters.without(id), settings, at: now)
         }
         diskIdentity = found
-        isIdentityUnsaved = found != opened.identity
+        memory.isIdentityUnsaved = found != opened.identity
         return found
     }
 
@@ -24,7 +24,7 @@ extension Replica {
     /// has one can't claim that there were none.
     var statedMembers: FirstMembers {
         let known = knownFirstMembers
-        return FirstMembers(known.nodes, areInForce: known.areInForce && node?.raft.snapshot == nil)
+        return FirstMembers(known.nodes, areInForce: known.areInForce && memory.node?.raft.snapshot == nil)
     }
 
     /// The first members, and whether they are still the members.
@@ -33,7 +33,8 @@ extension Replica {
             return FirstMembers()
         }
         let isUnchanged =
-            node?.raft.configurations.latestIndex == .zero && node?.raft.configuration == own.configuration
+            memory.node?.raft.configurations.latestIndex == .zero
+            && memory.node?.raft.configuration == own.configuration
         return FirstMembers(own.configuration.voters, areInForce: isUnchanged)
     }
 
@@ -41,7 +42,7 @@ extension Replica {
     func hasOtherFirstMembers(_ message: Message) -> Bool {
         guard message.firstMembers.nodes != firstMembers else { return false }
         let own = statedMembers
-        guard bootstrap == nil, own.contradicts(message.firstMembers) else { return false }
+        guard memory.bootstrap == nil, own.contradicts(message.firstMembers) else { return false }
         // A node of 0.1.0 kept its own guess when it was added. That is harmless after the change that added it.
         if message.clusterID.number == clusterID.number {
             return own.areInForce && message.firstMembers.areInForce && message.isBootstrapped
@@ -54,16 +55,16 @@ extension Replica {
         let isOther = statedMembers.contradicts(message.firstMembers)
         let objection: Bootstrap.Objection? =
             message.clusterID.isBound ? .hasCluster : isOther ? .proposes(message.firstMembers.nodes) : nil
-        bootstrap?.note(objection, of: message.from, at: now)
+        memory.bootstrap?.note(objection, of: message.from, at: now)
         switch message.body {
         case .append, .snapshot:
-            if glance?.isLeader == true { return !isOther }
+            if memory.glance?.isLeader == true { return !isOther }
             if message.term >= term { adopt(message.firstMembers.nodes) }
             return true
         // A cluster that exists may need the vote of a first member that comes late.
         case .voteRequest(let request) where !message.isBootstrapProbe && !message.clusterID.isBound:
-            return !isOther && (request.last != .zero || bootstrap?.isAllowed(at: now) == true)
-        case .voteResponse(let response): return !response.isGranted || bootstrap?.isAllowed(at: now) == true
+            return !isOther && (request.last != .zero || memory.bootstrap?.isAllowed(at: now) == true)
+        case .voteResponse(let response): return !response.isGranted || memory.bootstrap?.isAllowed(at: now) == true
         default: return true
         }
     }
@@ -73,14 +74,14 @@ extension Replica {
         guard !members.without(id).isEmpty, members != statedMembers.nodes, var own = diskIdentity else { return }
         own.configuration = Configuration(members.map { Configuration.Member(id: $0) })
         own.isAdopted = own.incarnation != .first
-        (diskIdentity, isIdentityUnsaved) = (own, true)
-        node?.replaceFirstMembers(by: own.configuration)
+        (diskIdentity, memory.isIdentityUnsaved) = (own, true)
+        memory.node?.replaceFirstMembers(by: own.configuration)
         emitState()
     }
 
     /// Sends the questions that are due, and then handles Raft's own deadline if that is due.
     mutating func handleDeadline(at now: Instant) {
-        guard var bootstrap else { return handle(.raft(.deadline), at: now) }
+        guard var bootstrap = memory.bootstrap else { return handle(.raft(.deadline), at: now) }
         if bootstrap.deadline <= now {
             let incarnation = diskIdentity?.incarnation ?? .first
             let question = Message.Body.voteRequest(VoteRequest(poll: .preVote, last: .zero, ignoresLeader: false))
@@ -90,11 +91,11 @@ extension Replica {
                 message.firstMembers = statedMembers
                 effects.messages.append(message)
             }
-            self.bootstrap = bootstrap
+            memory.bootstrap = bootstrap
         }
-        guard let deadline = glance?.deadline, deadline <= now else { return }
-        if glance?.isLeader == true || bootstrap.isAllowed(at: now) { return handle(.raft(.deadline), at: now) }
-        node?.forgetLeader()
+        guard let deadline = memory.glance?.deadline, deadline <= now else { return }
+        if memory.glance?.isLeader == true || bootstrap.isAllowed(at: now) { return handle(.raft(.deadline), at: now) }
+        memory.node?.forgetLeader()
         handle(.raft(.timer(now + random.interval(in: settings.timing.electionTimeout))), at: now)
     }
 }

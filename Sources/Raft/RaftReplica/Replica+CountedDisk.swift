@@ -9,18 +9,18 @@ import RaftCore
 extension Replica {
     /// The incarnation that the cluster counts for this node instead of the present one; `nil` if none is known.
     package var otherCountedDisk: Incarnation? {
-        guard let raft = node?.raft else { return nil }
-        if let addressedDisk { return addressedDisk }
+        guard let raft = memory.node?.raft else { return nil }
+        if let addressed = memory.addressedDisk { return addressed }
         guard raft.configuration.voters.contains(id), !raft.isVoter else { return nil }
         return raft.configuration.incarnation(of: id)
     }
 
     /// Notes the disk that a message addresses, if its sender knows the voters better than this node does.
     mutating func noteAddressee(of message: Message) {
-        let isOther = message.addressee != .unknown && message.addressee != glance?.incarnation
+        let isOther = message.addressee != .unknown && message.addressee != memory.glance?.incarnation
         let addressed = isOther && settings.rules[.rememberIdentity] ? message.addressee : nil
-        guard addressed != addressedDisk, isBetterInformed(message) else { return }
-        addressedDisk = addressed
+        guard addressed != memory.addressedDisk, isBetterInformed(message) else { return }
+        memory.addressedDisk = addressed
         updateStanding(after: .vote)
     }
 
@@ -28,6 +28,6 @@ extension Replica {
         guard case .voteRequest(let request) = message.body else {
             return message.body.isFromLeader && message.term >= term
         }
-        return message.addressee != .unknown && request.last > node?.raft.log.last ?? .zero
+        return message.addressee != .unknown && request.last > memory.node?.raft.log.last ?? .zero
     }
 }

@@ -5,12 +5,16 @@ import RaftEvents
 // while the disk is busy share a sync. While the disk is stalled by a command, it gets no new work.
 
 extension Replica {
-    private var canWrite: Bool { (!writes.isEmpty || idCheck.unsaved != nil || isIdentityUnsaved) && writing == nil }
-    private var canDraft: Bool { draft != nil && !isDrafting && isIdentitySaved }
-    private var canDoTask: Bool { !tasks.isEmpty && !isAtTask && isIdentitySaved }
+    private var canWrite: Bool {
+        (!memory.writes.isEmpty || memory.idCheck.unsaved != nil || memory.isIdentityUnsaved) && memory.writing == nil
+    }
+    private var canDraft: Bool { memory.draft != nil && !memory.isDrafting && isIdentitySaved }
+    private var canDoTask: Bool { !memory.tasks.isEmpty && !memory.isAtTask && isIdentitySaved }
     /// True if the identity and the cluster ID are on disk. Snapshots wait for this, because after a crash they would be left
     /// with the cluster ID of an earlier log.
-    var isIdentitySaved: Bool { idCheck.unsaved == nil && !isIdentityUnsaved && writing?.hasIdentity != true }
+    var isIdentitySaved: Bool {
+        memory.idCheck.unsaved == nil && !memory.isIdentityUnsaved && memory.writing?.hasIdentity != true
+    }
 
     /// Whether the disk can start some work now.
     var hasWorkForDisk: Bool { disk != .stall && !hasFailed && (canWrite || canDraft || canDoTask) }
@@ -19,26 +23,26 @@ extension Replica {
     mutating func startDiskWork(_ actions: inout Actions) {
         guard hasWorkForDisk else { return }
         if canWrite {
-            swap(&actions.writes, &writes)
-            swap(&actions.clusterID, &idCheck.unsaved)
-            if isIdentityUnsaved { actions.identity = diskIdentity }
-            writing = Writing(
-                last: actions.writes.last?.number, hasIdentity: actions.clusterID != nil || isIdentityUnsaved)
-            isIdentityUnsaved = false
+            swap(&actions.writes, &memory.writes)
+            swap(&actions.clusterID, &memory.idCheck.unsaved)
+            if memory.isIdentityUnsaved { actions.identity = diskIdentity }
+            memory.writing = Writing(
+                last: actions.writes.last?.number, hasIdentity: actions.clusterID != nil || memory.isIdentityUnsaved)
+            memory.isIdentityUnsaved = false
         }
         if canDraft {
-            swap(&actions.draft, &draft)
-            isDrafting = true
+            swap(&actions.draft, &memory.draft)
+            memory.isDrafting = true
         }
         if canDoTask {
-            actions.task = tasks.removeFirst()
-            isAtTask = true
+            actions.task = memory.tasks.removeFirst()
+            memory.isAtTask = true
         }
     }
 
     mutating func finishWriting(at now: Instant) {
-        let last = writing?.last
-        writing = nil
+        let last = memory.writing?.last
+        memory.writing = nil
         if let last { handle(.raft(.durable(last)), at: now) }
     }
 
@@ -50,7 +54,7 @@ extension Replica {
     /// Passes the disk failure to the node at once, even if the node was paused.
     mutating func failDisk(_ reason: String, at now: Instant) {
         dropTurn()
-        isPaused = false
+        memory.isPaused = false
         handle(.diskFailed(reason), at: now)
     }
 }

@@ -8,7 +8,7 @@ extension Replica {
     /// The node's faults and settings, with the links that were used or changed.
     package var faults: Faults {
         var node = NodeFaults(id, isDown: !isRunning && !isReadingDisk)
-        if isPaused { node.apply(.pause) }
+        if memory.isPaused { node.apply(.pause) }
         node.apply(.holdTimer(isTimerHeld))
         node.apply(.disk(disk))
         let used = links.all.map { $0.link.state(from: id, to: $0.peer) }

@@ -55,9 +55,9 @@ extension Replica {
         // In one process, a wiped disk gets a new incarnation at once. A standalone node can't know whether it is new.
         let isNew = recovered.hasNoEntries && found.incarnation == .first
         node.recovery.isComplete = isNew && !checksFirstMembers
-        (glance, self.node) = (node.glance(), node)
-        idCheck = ClusterIDCheck(recovered.clusterID, raft)
-        lostLogCheck = LostLogCheck(known: found.knownLogs)
+        (memory.glance, memory.node) = (node.glance(), node)
+        memory.idCheck = ClusterIDCheck(recovered.clusterID, raft)
+        knownLogs = found.knownLogs
         emitStart(repairs: recovered.repairs.map { $0.sentence }, port: port)
         updateStanding(after: raft.violation == nil ? .vote : .halt)
         if let violation = raft.violation { emit(.raft(.halted(violation))) }
@@ -67,7 +67,7 @@ extension Replica {
     }
 
     mutating func emitStart(repairs: [String], port: Int?) {
-        guard let raft = node?.raft else { return }
+        guard let raft = memory.node?.raft else { return }
         var started = NodeStarted(
             incarnation: raft.incarnation, vote: raft.votedFor, log: TermRun.runs(of: raft.log),
             base: raft.log.reportedBase, snapshot: raft.snapshot?.last, members: raft.configuration,
@@ -77,11 +77,11 @@ extension Replica {
     }
 
     /// True once the store has all that was committed before the node started.
-    package var isStoreRecovered: Bool { glance?.isStoreRecovered ?? false }
+    package var isStoreRecovered: Bool { memory.glance?.isStoreRecovered ?? false }
 
     /// The node's complete state; `nil` while it is down.
     package var state: NodeKeyframe? {
-        var state = node?.state
+        var state = memory.node?.state
         state?.excluded = exclusion
         return state
     }
@@ -99,15 +99,10 @@ extension Replica {
         diskTerm = term
         if how == .wipe { (wipedTerm, diskTerm) = (diskTerm, .zero) }
         dropTurn()
-        for pending in waiting.all { turn.replies.append((Reply(id: pending.id, result: .unknown), pending.from)) }
-        (node, glance, isPaused) = (nil, nil, false)
-        (deferred, requests, perhapsForLeader, waiting) = ([], [], [], WaitingRequests())
-        (writes, writing, draft, isDrafting, tasks, isAtTask) = ([], nil, nil, false, [], false)
-        idCheck = ClusterIDCheck()
-        (bootstrap, isIdentityUnsaved) = (nil, false)
-        (strangers, hasMetStrangers) = (NodeSet(), false)
-        (standing, contacts) = (.nonVoter, FollowerContacts())
-        addressedDisk = nil
+        for pending in memory.waiting.all {
+            turn.replies.append((Reply(id: pending.id, result: .unknown), pending.from))
+        }
+        memory = Memory()
         begin(.close(how))
     }
 
@@ -129,8 +124,8 @@ extension Replica {
         case .unwipe: begin(.restore)
         case .salvage: if !isRunning { begin(.salvage(random: random.next())) }
         case .pause:
-            guard isRunning, !isPaused else { return }
-            isPaused = true
+            guard isRunning, !memory.isPaused else { return }
+            memory.isPaused = true
             emit(.paused)
         case .resume: resume()
         case .holdTimer(let isHeld):
@@ -154,8 +149,8 @@ extension Replica {
 
     /// Continues after a pause. Input that arrived during the pause is handled before timers that expired in it.
     private mutating func resume() {
-        guard isPaused else { return }
-        isPaused = false
+        guard memory.isPaused else { return }
+        memory.isPaused = false
         emit(.resumed)
         // If the pause began within a turn that waits for the viewer, that turn still waits.
         if !holdsTurns { continueTurn() }

@@ -88,9 +88,9 @@ extension Replica {
     /// The node's own deadline; `nil` while the node can't act or its election timer is held.
     private var ownDeadline: Instant? {
         guard isAwake else { return nil }
-        if isTimerHeld, glance?.isLeader != true { return nil }
-        guard let questions = bootstrap?.deadline else { return glance?.deadline }
-        return min(questions, glance?.deadline ?? questions)
+        if isTimerHeld, memory.glance?.isLeader != true { return nil }
+        guard let questions = memory.bootstrap?.deadline else { return memory.glance?.deadline }
+        return min(questions, memory.glance?.deadline ?? questions)
     }
 
     /// The next action that waits only for its time: a timer of the node, or the delivery of a message.

@@ -16,7 +16,7 @@ import RaftStorage
 
 /// A running node's state for noticing lost logs.
 struct LostLogCheck: Sendable {
-    var known = KnownLogs()
+
     /// The incarnation that the node will use once it is on disk.
     var pendingIncarnation: Incarnation?
     var witnesses = NodeSet()
@@ -25,45 +25,45 @@ struct LostLogCheck: Sendable {
 extension Replica {
     /// Whether the disk records that `peer` has had a log.
     package func knowsLog(of peer: NodeID) -> Bool {
-        isIdentitySaved && lostLogCheck.known.incarnation(of: peer) != nil
+        isIdentitySaved && knownLogs.incarnation(of: peer) != nil
     }
 
     /// The peers that know of a log of this node and list it as a voter, although it is empty or has no vote.
-    package var witnessesOfLoss: NodeSet { lostLogCheck.witnesses }
+    package var witnessesOfLoss: NodeSet { memory.lostLogCheck.witnesses }
 
     /// Returns false if the node must drop `message`, because its present incarnation has lost its log.
     mutating func admitUnlessLogIsLost(_ message: Message) -> Bool {
-        guard lostLogCheck.pendingIncarnation == nil else { return false }
-        guard let glance, !glance.isHalted else { return true }
+        guard memory.lostLogCheck.pendingIncarnation == nil else { return false }
+        guard let glance = memory.glance, !glance.isHalted else { return true }
         // A leader knows the voters better than other peers do.
-        lostLogCheck.witnesses = message.body.isFromLeader ? [] : witnessesOfLoss.without(message.from)
+        memory.lostLogCheck.witnesses = message.body.isFromLeader ? [] : witnessesOfLoss.without(message.from)
         guard glance.isEmpty || !glance.isVoter else { return true }
         guard let stamp = message.knownLogs, let lost = stamp.logs.incarnation(of: id) else { return true }
-        if stamp.voters.contains(id) { lostLogCheck.witnesses.insert(message.from) }
+        if stamp.voters.contains(id) { memory.lostLogCheck.witnesses.insert(message.from) }
         guard glance.isEmpty, lost >= glance.incarnation else { return true }
         // This peer may have missed later incarnations, and the clock may be wrong. Each covers for the other.
         let incarnation = max(lost.next, spareIncarnation)
-        lostLogCheck.pendingIncarnation = incarnation
+        memory.lostLogCheck.pendingIncarnation = incarnation
         diskIdentity?.incarnation = incarnation
-        isIdentityUnsaved = true
+        memory.isIdentityUnsaved = true
         return false
     }
 
     /// Continues with the new incarnation, if there is one and it is on disk.
     mutating func finishChangeOfIncarnation() {
-        guard let incarnation = lostLogCheck.pendingIncarnation, isIdentitySaved else { return }
-        lostLogCheck.pendingIncarnation = nil
+        guard let incarnation = memory.lostLogCheck.pendingIncarnation, isIdentitySaved else { return }
+        memory.lostLogCheck.pendingIncarnation = nil
         identity.incarnation = max(identity.incarnation, incarnation)
-        node?.replaceIncarnation(by: incarnation)
-        addressedDisk = nil
-        glance = node?.glance()
+        memory.node?.replaceIncarnation(by: incarnation)
+        memory.addressedDisk = nil
+        memory.glance = memory.node?.glance()
         emitStart(repairs: [], port: nil)
         updateStanding(after: .vote)
     }
 
     /// Remembers the logs that a peer of the same cluster knows of.
     mutating func learnLogs(from message: Message) {
-        guard let glance, !glance.isEmpty, message.clusterID.number == clusterID.number else { return }
+        guard let glance = memory.glance, !glance.isEmpty, message.clusterID.number == clusterID.number else { return }
         if let stamp = message.knownLogs {
             for owner in stamp.logs.owners { remember(owner) }
         } else if message.body.provesLog {
@@ -73,19 +73,19 @@ extension Replica {
     }
 
     private mutating func remember(_ owner: Configuration.Member) {
-        guard lostLogCheck.known.insert(owner) else { return }
-        let known = lostLogCheck.known
+        guard knownLogs.insert(owner) else { return }
+        let known = knownLogs
         diskIdentity?.knownLogs = known
-        isIdentityUnsaved = true
+        memory.isIdentityUnsaved = true
     }
 
     /// Stamps the messages that leave with this turn. An earlier stamp could become outdated on a held link.
     mutating func stampKnownLogs() {
-        guard let glance, !turn.messages.isEmpty else { return }
+        guard let glance = memory.glance, !turn.messages.isEmpty else { return }
         if glance.hasEntriesOnDisk {
-            lostLogCheck.known.insert(Configuration.Member(id: id, incarnation: glance.incarnation))
+            knownLogs.insert(Configuration.Member(id: id, incarnation: glance.incarnation))
         }
-        let stamp = KnownLogs.Stamp(lostLogCheck.known, voters: glance.electorate)
+        let stamp = KnownLogs.Stamp(knownLogs, voters: glance.electorate)
         for index in turn.messages.indices { turn.messages[index].message.knownLogs = stamp }
     }
 }

@@ -21,11 +21,11 @@ extension Replica {
             return
         }
         for var request in requests {
-            request.id = waiting.add(request.id, from: requester)
+            request.id = memory.waiting.add(request.id, from: requester)
             if let end, request.needsLeader {
-                perhapsForLeader.append((request, end))
+                memory.perhapsForLeader.append((request, end))
             } else {
-                self.requests.append(request)
+                memory.requests.append(request)
             }
         }
     }
@@ -42,8 +42,8 @@ extension Replica {
     /// Forwards the requests that need the leader. If this node is the leader or knows none, it handles them itself. If
     /// the link to the leader is cut or held, the client gets an error.
     mutating func forwardRequests() {
-        for (request, end) in perhapsForLeader {
-            if let leader = node?.raft.leader, leader != id {
+        for (request, end) in memory.perhapsForLeader {
+            if let leader = memory.node?.raft.leader, leader != id {
                 if canReach(leader) {
                     turn.forwarded.append(
                         ForwardedRequest(request: request, leader: leader, clusterID: clusterID, end: end))
@@ -51,21 +51,21 @@ extension Replica {
                     send(Reply(id: request.id, result: .error(.cutOff(id, from: leader))))
                 }
             } else {
-                requests.append(request)
+                memory.requests.append(request)
             }
         }
-        perhapsForLeader = []
+        memory.perhapsForLeader = []
     }
 
     /// Gives the open requests the requesters of another driver.
     package mutating func replaceRequesters(by new: (Requester, RequestID) -> Requester) {
-        waiting.replaceRequesters(by: new)
+        memory.waiting.replaceRequesters(by: new)
         turn.replies = turn.replies.map { ($0.reply, new($0.to, $0.reply.id)) }
     }
 
     /// Sends a reply to its requester, unless the request is no longer waiting.
     mutating func send(_ reply: Reply) {
-        guard let (requester, id) = waiting.remove(reply.id) else { return }
+        guard let (requester, id) = memory.waiting.remove(reply.id) else { return }
         // Drop a reply that can't reach the node that forwarded the request.
         if let peer = requester.peer, !canReach(peer) { return }
         var reply = reply

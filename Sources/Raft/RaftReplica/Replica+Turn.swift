@@ -30,8 +30,7 @@ extension Replica {
     package var needsAnotherTurn: Bool {
         if waitsForViewer { return false }
         if wasSeen || !turn.isEmpty || !effects.messages.isEmpty || hasWorkForDisk || mustStop { return true }
-        return isAwake
-            && (!deferred.isEmpty || !requests.isEmpty || !perhapsForLeader.isEmpty || glance?.hasUnapplied == true)
+        return isAwake && (memory.hasWaitingInput || memory.glance?.hasUnapplied == true)
     }
 
     /// The facts that a driver needs after each turn.
@@ -46,15 +45,15 @@ extension Replica {
     package mutating func outlook() -> Outlook {
         Outlook(
             needsAnotherTurn: needsAnotherTurn, deadline: deadline, isSettled: isSettled,
-            isLeader: glance?.isLeader == true)
+            isLeader: memory.glance?.isLeader == true)
     }
 
     /// Whether the node does nothing more until a message, a request or an intervention arrives, or a timer expires.
     package var isAtRest: Bool {
         // A turn that waits for the viewer goes on without a command. A stalled disk, or a turn in which the node was
         // paused, goes on only after one.
-        if waitsForViewer, !isPaused { return false }
-        return isSettled && writing == nil && !isDrafting && !isAtTask && !needsAnotherTurn
+        if waitsForViewer, !memory.isPaused { return false }
+        return isSettled && memory.isDiskIdle && !needsAnotherTurn
     }
 
     /// Whether the node has to stop because its disk failed.
@@ -64,15 +63,15 @@ extension Replica {
         if mustStop, turn.isEmpty { return end(.kill) }
         guard isAwake else { return }
         finishChangeOfIncarnation()
-        if !deferred.isEmpty {
-            let inputs = deferred
-            deferred = []
+        if !memory.deferred.isEmpty {
+            let inputs = memory.deferred
+            memory.deferred = []
             for input in inputs { handle(input, at: now) }
         }
-        if !perhapsForLeader.isEmpty { forwardRequests() }
-        if !requests.isEmpty {
-            let requests = requests
-            self.requests.removeAll(keepingCapacity: true)
+        if !memory.perhapsForLeader.isEmpty { forwardRequests() }
+        if !memory.requests.isEmpty {
+            let requests = memory.requests
+            memory.requests.removeAll(keepingCapacity: true)
             handle(.requests(requests), at: now)
         }
         applyLater(at: now)
@@ -80,8 +79,10 @@ extension Replica {
 
     /// Applies a follower's committed entries after the messages and writes that other nodes wait for.
     private mutating func applyLater(at now: Instant) {
-        guard glance?.hasUnapplied == true, effects.messages.isEmpty, turn.isEmpty, !hasWorkForDisk else { return }
-        node?.apply(at: now, into: &effects)
+        guard memory.glance?.hasUnapplied == true, effects.messages.isEmpty, turn.isEmpty, !hasWorkForDisk else {
+            return
+        }
+        memory.node?.apply(at: now, into: &effects)
         takeEffects()
     }
 
@@ -95,7 +96,7 @@ extension Replica {
     /// Continues the turn after the viewer has seen its events. If the node was paused in this turn, the turn waits
     /// until the node is resumed.
     mutating func continueTurn() {
-        guard waitsForViewer, !isPaused else { return }
+        guard waitsForViewer, !memory.isPaused else { return }
         (waitsForViewer, wasSeen) = (false, true)
     }
 

@@ -19,14 +19,10 @@ package struct Replica: Sendable {
     package internal(set) var settings: Settings
     /// The initial settings.
     package let firstSettings: Settings
-    /// The running node; `nil` while it is down.
-    package internal(set) var node: Node?
-    /// The facts about ``node`` that each turn needs. Reading them from the optional would copy the whole node.
-    var glance: Node.Glance?
+    /// All that a crash forgets. The other properties survive it, except for the unfinished turn (``dropTurn()``).
+    package internal(set) var memory: Memory = Memory()
     /// The number of starts. Results from an earlier run are ignored.
     package internal(set) var runCount: UInt64 = 0
-    /// Whether the node is suspended, with its memory intact.
-    package internal(set) var isPaused = false
     /// Whether the election timer is stopped.
     package internal(set) var isTimerHeld = false
     /// The condition of the disk, as set by a command.
@@ -45,27 +41,16 @@ package struct Replica: Sendable {
     /// Whether the node draws a cluster ID if it appends entry 1. Clusters in one process need none, because each has
     /// a random number of its own.
     package var drawsClusterID = false
-    var idCheck = ClusterIDCheck()
     /// Whether the node checks its cluster's first members, and looks for lost logs. Clusters in one process need neither.
     package var checksFirstMembers: Bool = false
     /// Whether the node checks that new voters work before they take over. In one process, lessons show the bare change.
     package var probesNewVoters: Bool = false
-    /// The identity of the open disk, and whether it has yet to be written.
+    /// The identity of the disk that was opened last.
     @Rare var diskIdentity: Identity?
-    var isIdentityUnsaved = false
-    /// `nil` unless the node is empty and checks first members.
-    @Rare package internal(set) var bootstrap: Bootstrap?
-    var lostLogCheck = LostLogCheck()
-    /// Another disk of this node that a better informed peer has addressed last.
-    var addressedDisk: Incarnation?
+    /// The nodes that are known to have had a log. Each start reads them from the disk.
+    var knownLogs = KnownLogs()
     /// An incarnation that no earlier disk of this node has had, in case the node finds that it has lost its log.
     package var spareIncarnation: Incarnation = .first
-    /// The peers whose last message came from another cluster.
-    package internal(set) var strangers: NodeSet = NodeSet()
-    /// Whether the node has ignored a message in this run because it came from another cluster.
-    package internal(set) var hasMetStrangers: Bool = false
-    package internal(set) var standing: NodeStanding = .nonVoter
-    var contacts = FollowerContacts()
 
     var links = Links()
     private var messageCount: UInt64 = 0
@@ -75,14 +60,6 @@ package struct Replica: Sendable {
     var turn = Actions()
     /// The effects of the node's steps in this turn. Their messages are not on the links yet.
     var effects = Effects()
-    /// Inputs that arrived while the node was paused, or waited for the viewer (the caller that takes the cluster's
-    /// events).
-    var deferred: [NodeInput] = []
-    /// Requests that arrived together, and are handled together.
-    var requests: [ClientRequest] = []
-    /// Requests that may have to be forwarded to the leader, each with the time at which the client's call ends.
-    var perhapsForLeader: [(request: ClientRequest, end: Instant)] = []
-    var waiting = WaitingRequests()
 
     /// Whether every turn waits until the viewer has seen its events.
     var holdsTurns = false
@@ -90,24 +67,6 @@ package struct Replica: Sendable {
     package internal(set) var waitsForViewer = false
     /// Whether the viewer has seen this turn.
     var wasSeen = false
-
-    /// Writes that wait for the disk.
-    var writes: [Write] = []
-    /// The sync in progress; `nil` while the disk is idle.
-    var writing: Writing?
-    /// The next snapshot to be written, and whether one is being written.
-    @Rare var draft: SnapshotDraft?
-    var isDrafting = false
-    /// The next tasks with snapshot files, and whether one is in progress. They run one after the other.
-    var tasks: [SnapshotTask] = []
-    var isAtTask = false
-
-    /// The contents of one sync.
-    struct Writing: Sendable {
-        /// The last of Raft's writes; `nil` if only the identity or the cluster ID has changed.
-        let last: WriteNumber?
-        let hasIdentity: Bool
-    }
 
     /// Creates a node that has not started yet.
     package init(identity: Identity, settings: Settings, seed: UInt64) {
@@ -118,19 +77,19 @@ package struct Replica: Sendable {
     }
 
     /// Whether the node runs, paused or not.
-    package var isRunning: Bool { glance != nil }
+    package var isRunning: Bool { memory.glance != nil }
     /// Whether the node is still in run number `run`.
     package func isAlive(in run: UInt64) -> Bool { isRunning && runCount == run }
     /// Whether the node can act now.
-    var isAwake: Bool { isRunning && !isPaused && !waitsForViewer }
+    var isAwake: Bool { isRunning && !memory.isPaused && !waitsForViewer }
     /// Whether all interventions have taken effect.
     package var isSettled: Bool { diskOperation == nil }
     /// True while the node reads its disk, before it runs.
     package var isReadingDisk: Bool { if case .open = diskOperation { !isRunning } else { false } }
     /// The current term; while the node is down, the term on its disk.
-    package var term: Term { glance?.term ?? diskTerm }
+    package var term: Term { memory.glance?.term ?? diskTerm }
     /// True after a disk failure, after which the node stops.
-    var hasFailed: Bool { glance?.hasFailed == true }
+    var hasFailed: Bool { memory.glance?.hasFailed == true }
 
     // MARK: - Steps
 
@@ -144,8 +103,8 @@ package struct Replica: Sendable {
             }
             handle(.raft(.message(message)), at: now)
         case .notice(let notice): handle(notice)
-        case .rejected(let peer): bootstrap?.note(.rejectsNode, of: peer, at: now)
-        case .peerIsReading(let peer): bootstrap?.note(.isReading, of: peer, at: now)
+        case .rejected(let peer): memory.bootstrap?.note(.rejectsNode, of: peer, at: now)
+        case .peerIsReading(let peer): memory.bootstrap?.note(.isReading, of: peer, at: now)
         case .requests(let requests, let requester, let end): accept(requests, from: requester, forwardingUntil: end)
         case .forwarded(let request, let requester, let clusterID): accept(request, from: requester, of: clusterID)
         case .leaderReply(let reply): send(reply)
@@ -153,10 +112,10 @@ package struct Replica: Sendable {
         case .due(let due): act(on: due, at: now)
         case .written: finishWriting(at: now)
         case .snapshotWritten(let outcome):
-            isDrafting = false
+            memory.isDrafting = false
             handle(.snapshotWritten(outcome), at: now)
         case .taskDone(let result):
-            isAtTask = false
+            memory.isAtTask = false
             if let result { handle(result, at: now) }
         case .opened(let disk, let port): begin(disk, port: port, at: now)
         case .diskOperationEnded(let failure): finishDiskOperation(failure, at: now)
@@ -167,13 +126,13 @@ package struct Replica: Sendable {
             if diskOperation == nil { carryOut(intervention, at: now) } else { orders.append(intervention) }
         case .settings(let settings):
             self.settings = settings
-            node?.adopt(settings)
-            glance = node?.glance()
+            memory.node?.adopt(settings)
+            memory.glance = memory.node?.glance()
         case .clock(let isFrozen): self.isFrozen = isFrozen
         case .holdTurns(let holdsTurns): holdTurns(holdsTurns)
         case .seen: continueTurn()
         case .check:
-            precondition(glance == node?.glance(), "the node has changed without a new glance")
+            precondition(memory.glance == memory.node?.glance(), "the node has changed without a new glance")
             handle(.raft(.check), at: now)
         }
     }
@@ -181,17 +140,17 @@ package struct Replica: Sendable {
     /// Passes `input` to the node, or defers it while the node is paused or waits for the viewer.
     mutating func handle(_ input: NodeInput, at now: Instant) {
         guard isAwake else {
-            if isRunning { deferred.append(input) }
+            if isRunning { memory.deferred.append(input) }
             return
         }
         if case .raft(.message(let message)) = input, !admit(message, at: now) { return }
-        let before = glance
+        let before = memory.glance
         let first = effects.messages.count
-        node?.handle(input, at: now, into: &effects)
+        memory.node?.handle(input, at: now, into: &effects)
         stampMessages(from: first, after: input)
         takeEffects()
         if checksFirstMembers, case .raft(.message(let message)) = input { learnLogs(from: message) }
-        guard let before, let glance else { return }
+        guard let before, let glance = memory.glance else { return }
         updateStanding(from: before, to: glance)
         if before.isLeader, glance.committedChange > before.committedChange {
             notifyRemoved(by: glance.committedChange)
@@ -201,18 +160,18 @@ package struct Replica: Sendable {
     /// Moves everything but the messages out of ``effects``. The messages stay there until the turn ends, because a
     /// command may cut a link before that.
     mutating func takeEffects() {
-        glance = node?.glance()
+        memory.glance = memory.node?.glance()
         if let write = effects.write {
-            writes.append(write)
+            memory.writes.append(write)
             effects.write = nil
         }
         for event in effects.events { emit(event) }
         effects.events.removeAllKeepingLittle()
         for reply in effects.replies { send(reply) }
         effects.replies.removeAll(keepingCapacity: true)
-        if let draft = effects.draft { self.draft = draft }
+        if let draft = effects.draft { memory.draft = draft }
         effects.draft = nil
-        tasks += effects.snapshotTasks
+        memory.tasks += effects.snapshotTasks
         effects.snapshotTasks.removeAll(keepingCapacity: true)
         if let replaced = effects.replaced { turn.replaced = replaced }
         effects.replaced = nil
@@ -223,7 +182,7 @@ package struct Replica: Sendable {
     /// Whether a follower sends its messages and writes before it applies committed entries. Off while the node is
     /// observed: a committed write would be visible before it is in the store.
     package var appliesLater = false {
-        didSet { node?.appliesLater = appliesLater }
+        didSet { memory.node?.appliesLater = appliesLater }
     }
 
     /// Whether the node emits events.

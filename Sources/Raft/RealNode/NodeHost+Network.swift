@@ -76,7 +76,7 @@ extension NodeHost {
     /// confirmed yet.
     package func activity() -> NodeActivity {
         NodeActivity(
-            id: id, isIdle: replica.isAtRest, isPaused: replica.isPaused,
+            id: id, isIdle: replica.isAtRest, isPaused: replica.memory.isPaused,
             awaited: resources?.endpoint.awaitedPeers() ?? [],
             actionCount: actionCount, due: replica.due)
     }

@@ -142,8 +142,8 @@ package final class NodeHost {
             isLeader = next.isLeader
         } while next.needsAnotherTurn
         isCarryingOut = false
-        if let endpoint = resources?.endpoint, endpoint.isReading == replica.isPaused {
-            if replica.isPaused { endpoint.pause() } else { endpoint.resume() }
+        if let endpoint = resources?.endpoint, endpoint.isReading == replica.memory.isPaused {
+            if replica.memory.isPaused { endpoint.pause() } else { endpoint.resume() }
             // Messages that have waited were handled in a turn of their own.
             next = replica.outlook()
         }

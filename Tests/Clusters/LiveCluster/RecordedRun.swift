@@ -76,14 +76,14 @@ final class RecordedRun {
     }
 
     private static func memory(of replica: Replica, after events: [Event.Kind]) -> String {
-        let raft = replica.node.map { node in
+        let raft = replica.memory.node.map { node in
             let raft = node.raft
             return "\(raft.role) \(raft.currentTerm) \(raft.votedFor as Any) \(raft.log.last) \(raft.commitIndex) "
                 + "\(raft.durableIndex) \(node.machine.digest)"
         }
         let links = replica.links.all.map { "\($0.link.state(from: replica.id, to: $0.peer)) \($0.link.count)" }
-        return "\(raft ?? "down") \(replica.deadline as Any) \(replica.isPaused) \(replica.disk) \(links) "
-            + "\(replica.waiting.all.map(\.id)) \(replica.writes.count) \(replica.writing as Any) \(events.hashValue)"
+        return "\(raft ?? "down") \(replica.deadline as Any) \(replica.memory.isPaused) \(replica.disk) \(links) "
+            + "\(replica.memory.waiting.all.map(\.id)) \(replica.memory.writes.count) \(replica.memory.writing as Any) \(events.hashValue)"
     }
 }
 

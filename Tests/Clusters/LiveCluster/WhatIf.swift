@@ -104,7 +104,7 @@ final class WhatIf {
                 }
             }
             let isAtNode = world.servers.map(\.replica).contains { replica in
-                replica.waiting.all.contains { $0.from.number == client }
+                replica.memory.waiting.all.contains { $0.from.number == client }
             }
             return call.via != nil && step == nil && !isAtNode
         }
@@ -123,7 +123,7 @@ final class WhatIf {
         let paused = state.nodes.filter(\.isPaused).map(\.id)
         func promises(of node: NodeID) -> String? {
             let replica = cluster.world.servers[cluster.world.index(of: node)].replica
-            guard let raft = replica.node?.raft else { return nil }
+            guard let raft = replica.memory.node?.raft else { return nil }
             // A paused node hasn't learned yet that its new snapshot is on the disk.
             let snapshot = paused.contains(node) ? nil : raft.snapshot?.last
             return "\(raft.currentTerm) \(raft.votedFor as Any) \(snapshot as Any) \(raft.log.base) "

@@ -69,14 +69,14 @@ struct BootstrapTests {
         var driver = driver()
         let turns = driver.happen(input(heartbeat, of: 5, Self.bound))
         #expect(turns.first?.identity?.configuration == Configuration(count: 5))
-        #expect(driver.replica.node?.raft.configuration == Configuration(count: 5))
+        #expect(driver.replica.memory.node?.raft.configuration == Configuration(count: 5))
     }
 
     @Test("an emptied node that once began the cluster alone doesn't become its own majority")
     func formerFounder() {
         var driver = driver()
         driver.happen(input(heartbeat, of: 1, Self.bound, areInForce: false))
-        #expect(driver.replica.node?.raft.configuration == Configuration(count: 3))
+        #expect(driver.replica.memory.node?.raft.configuration == Configuration(count: 3))
     }
 
     @Test(
@@ -98,7 +98,7 @@ struct BootstrapTests {
     func twoCallers() {
         var driver = driver()
         driver.happen(input(heartbeat, of: 3, Self.bound), input(heartbeat, from: n3, of: 3, ClusterID(rawValue: 45)))
-        #expect(driver.replica.standing == .voter && driver.replica.node?.raft.leader == n2)
+        #expect(driver.replica.memory.standing == .voter && driver.replica.memory.node?.raft.leader == n2)
     }
 
     @Test("a late heartbeat from before the first entry isn't reported as one of another cluster")
@@ -107,7 +107,7 @@ struct BootstrapTests {
         let append = AppendEntries(
             previous: .zero, entries: [Entry(term: Term(1), payload: .noop)], commit: LogIndex(1), round: .zero)
         driver.happen(input(.append(append), of: 3, Self.bound), input(heartbeat, of: 3, ClusterID()))
-        #expect(driver.replica.clusterID == Self.bound && !driver.replica.hasMetStrangers)
+        #expect(driver.replica.clusterID == Self.bound && !driver.replica.memory.hasMetStrangers)
     }
 
     @Test("a removal ends when an empty node joins another cluster", arguments: [43, 45] as [UInt64])
@@ -115,7 +115,7 @@ struct BootstrapTests {
         var driver = driver()
         let notice = RemovalNotice(index: LogIndex(50), clusterID: Self.bound)
         driver.happen(.notice(notice), input(heartbeat, of: 3, ClusterID(rawValue: caller)))
-        #expect(driver.replica.standing == (caller == 43 ? .removed(notice) : .voter))
+        #expect(driver.replica.memory.standing == (caller == 43 ? .removed(notice) : .voter))
     }
 
     @Test("a node stores that it has lost its disk, and doesn't vote after a restart")
@@ -127,7 +127,7 @@ struct BootstrapTests {
         var second = driver(loss: try Identity(decoding: stored.encoded()).loss)
         let request = VoteRequest(poll: .preVote, last: .zero, ignoresLeader: false)
         #expect(second.happen(input(.voteRequest(request), of: 3, Self.bound)).flatMap(\.messages).isEmpty)
-        #expect(second.replica.standing == .halted && second.replica.deadline == nil)
+        #expect(second.replica.memory.standing == .halted && second.replica.deadline == nil)
     }
 
     @Test("a node with a snapshot doesn't claim that its first members were never changed")

@@ -10,9 +10,9 @@ struct CountedDiskTests {
     @Test("a node has no vote for as long as its leader addresses another disk")
     mutating func leader() {
         driver.receive(.entries([]), addressing: Incarnation(7))
-        #expect(driver.replica.standing == .nonVoter && driver.replica.otherCountedDisk == Incarnation(7))
+        #expect(driver.replica.memory.standing == .nonVoter && driver.replica.otherCountedDisk == Incarnation(7))
         driver.receive(.entries([]), addressing: .first)
-        #expect(driver.replica.standing == .voter && driver.replica.otherCountedDisk == nil)
+        #expect(driver.replica.memory.standing == .voter && driver.replica.otherCountedDisk == nil)
     }
 
     @Test("without a leader, a node believes only a candidate with a newer log", arguments: [1, 2, 3] as [UInt64])
@@ -20,6 +20,6 @@ struct CountedDiskTests {
         let last = LogPosition(term: Term(1), index: LogIndex(length))
         let request = VoteRequest(poll: .preVote, last: last, ignoresLeader: false)
         driver.receive(.voteRequest(request), addressing: Incarnation(7))
-        #expect(driver.replica.standing == (length == 3 ? .nonVoter : .voter))
+        #expect(driver.replica.memory.standing == (length == 3 ? .nonVoter : .voter))
     }
 }

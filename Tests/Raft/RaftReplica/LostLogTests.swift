@@ -21,7 +21,7 @@ struct LostLogTests {
         driver.writeAll()
         driver.receive(body, knowing: [.init(id: n1)])
         #expect(driver.happen(.written).flatMap(\.messages).first?.message.incarnation == Incarnation(2))
-        #expect(driver.replica.standing == .nonVoter && driver.replica.node?.raft.votedFor == nil)
+        #expect(driver.replica.memory.standing == .nonVoter && driver.replica.memory.node?.raft.votedFor == nil)
     }
 
     @Test("the new incarnation is above the lost one, and at least the spare one", arguments: [(9, 5, 10), (1, 5, 5)])
@@ -30,14 +30,14 @@ struct LostLogTests {
         driver.replica.spareIncarnation = Incarnation(UInt32(spare))
         driver.receive(.entries([]), knowing: [.init(id: n1, incarnation: Incarnation(UInt32(lost)))])
         driver.writeAll()
-        #expect(driver.replica.node?.raft.incarnation == Incarnation(UInt32(expected)))
+        #expect(driver.replica.memory.node?.raft.incarnation == Incarnation(UInt32(expected)))
     }
 
     @Test("a first member that starts late votes")
     func lateMember() {
         var driver = Driver.standalone()
         driver.receive(Self.voteRequest, knowing: peers)
-        #expect(driver.replica.node?.raft.votedFor == n2)
+        #expect(driver.replica.memory.node?.raft.votedFor == n2)
     }
 
     @Test("a node stores its leader's list with its first entry, and lists itself only when that entry is on disk")

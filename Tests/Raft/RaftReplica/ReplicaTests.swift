@@ -45,7 +45,7 @@ struct Driver {
     /// Starts the node and lets it win the election in a cluster of one.
     mutating func lead() {
         start()
-        while replica.node?.raft.commitIndex == .zero {
+        while replica.memory.node?.raft.commitIndex == .zero {
             if let deadline = replica.deadline { now = max(now, deadline) }
             if happen(.time).contains(where: { !$0.writes.isEmpty }) { writeAll() }
         }
@@ -120,6 +120,22 @@ struct ReplicaTests {
         #expect(driver.replica.term == Term(1))
     }
 
+    @Test("only settings, faults, counters and facts about the disk are outside the memory that a crash replaces")
+    func survivors() {
+        let settings = [
+            "id", "settings", "firstSettings", "isInMemory", "drawsClusterID", "checksFirstMembers", "probesNewVoters",
+            "appliesLater", "holdsTurns",
+        ]
+        let faults = ["isTimerHeld", "disk", "isFrozen", "links", "_diskOperation", "orders"]
+        let counters = ["runCount", "messageCount", "random"]
+        let ofDisk = ["identity", "spareIncarnation", "_diskIdentity", "knownLogs", "diskTerm", "wipedTerm"]
+        // A stop clears these with dropTurn, but keeps the events and replies that report it.
+        let ofTurn = ["turn", "effects", "waitsForViewer", "wasSeen"]
+        let known = Set([settings, faults, counters, ofDisk, ofTurn, ["memory"]].joined())
+        let properties = Set(Mirror(reflecting: Driver(of: 1).replica).children.compactMap { $0.label })
+        #expect(properties == known, "move a new property to Memory, or list it here if it must survive a crash")
+    }
+
     @Test("commands that arrive while the disk opens are carried out in order")
     func orders() {
         var driver = Driver(of: 3)
@@ -141,7 +157,7 @@ struct ReplicaTests {
         #expect(diskOperations(driver.happen(.diskOperationEnded(failure: nil))) == ["open"])
         #expect(diskOperations(driver.open()) == [])
         #expect(driver.replica.isSettled)
-        #expect(driver.replica.isRunning && driver.replica.isPaused)
+        #expect(driver.replica.isRunning && driver.replica.memory.isPaused)
     }
 
     @Test("a node whose disk fails answers the waiting requests and closes the disk")

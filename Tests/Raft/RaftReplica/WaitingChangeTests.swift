@@ -9,7 +9,7 @@ struct WaitingChangeTests {
 
     private mutating func acknowledge(by peers: Int...) {
         driver.writeAll()
-        let outcome = AppendResponse.Outcome.accepted(match: driver.replica.node?.raft.log.lastIndex ?? .zero)
+        let outcome = AppendResponse.Outcome.accepted(match: driver.replica.memory.node?.raft.log.lastIndex ?? .zero)
         for peer in peers {
             driver.receive(.appendResponse(AppendResponse(outcome: outcome, round: .zero)), from: NodeID(peer))
         }
@@ -29,9 +29,9 @@ struct WaitingChangeTests {
         driver.happen(.intervention(.changeMembers(adding: [NodeID(4)], removing: [])))
         acknowledge(by: 4)
         for _ in 1...3 { acknowledge(by: 2) }
-        #expect(driver.replica.node?.raft.configuration.description == "n1,n2,n3 +n4")
+        #expect(driver.replica.memory.node?.raft.configuration.description == "n1,n2,n3 +n4")
         acknowledge(by: 3)
-        #expect(driver.replica.node?.raft.configuration.description == "n1,n2,n3,n4")
+        #expect(driver.replica.memory.node?.raft.configuration.description == "n1,n2,n3,n4")
     }
 
     @Test("a standalone leader delays a change whose new voters have lost their majority while a learner caught up")
@@ -42,13 +42,13 @@ struct WaitingChangeTests {
         acknowledge(by: 2, 3, 4, 5)
 
         for _ in 1...3 { acknowledge(by: 4, 5, 6) }
-        #expect(driver.replica.node?.raft.membersAwaitedByChange == [n2, n3])
+        #expect(driver.replica.memory.node?.raft.membersAwaitedByChange == [n2, n3])
 
         // When n2 returns, n6 may have failed.
         driver.now = driver.now + .seconds(5)
         for _ in 1...3 { acknowledge(by: 2) }
-        #expect(driver.replica.node?.raft.configuration.description == "n1,n2,n3,n4,n5 +n6")
+        #expect(driver.replica.memory.node?.raft.configuration.description == "n1,n2,n3,n4,n5 +n6")
         acknowledge(by: 6)
-        #expect(driver.replica.node?.raft.configuration.description == "n1,n2,n3,n6 with n1,n2,n3,n4,n5")
+        #expect(driver.replica.memory.node?.raft.configuration.description == "n1,n2,n3,n6 with n1,n2,n3,n4,n5")
     }
 }

@@ -68,7 +68,7 @@ struct Session {
 
     /// The memory of the running nodes.
     var memories: [NodeID: Raft] {
-        cluster.world.servers.reduce(into: [:]) { $0[$1.id] = $1.replica.node?.raft }
+        cluster.world.servers.reduce(into: [:]) { $0[$1.id] = $1.replica.memory.node?.raft }
     }
 
     private mutating func takeEvents() {

@@ -14,7 +14,7 @@ package struct EventWitness {
     /// Returns the false events among those that have happened since the last call.
     package mutating func falsehoods(among events: [Event], in cluster: SimulatedCluster) -> [String] {
         before = after
-        after = cluster.world.servers.reduce(into: [:]) { $0[$1.id] = $1.replica.node?.raft }
+        after = cluster.world.servers.reduce(into: [:]) { $0[$1.id] = $1.replica.memory.node?.raft }
         return events.compactMap { event in
             guard case .node(let node, let term, .raft(let observation)) = event.kind else { return nil }
             guard let earlier = before[node], let later = after[node], later.violation == nil else { return nil }

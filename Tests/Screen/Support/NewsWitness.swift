@@ -14,7 +14,7 @@ package struct NewsWitness {
 
     package mutating func observe(_ cluster: SimulatedCluster) {
         if turns.count > 2_000 { turns.removeFirst(1_000) }
-        turns.append(cluster.world.servers.reduce(into: [:]) { $0[$1.id] = $1.replica.node?.raft })
+        turns.append(cluster.world.servers.reduce(into: [:]) { $0[$1.id] = $1.replica.memory.node?.raft })
     }
 
     /// True also for news about clients and links, which the nodes' memory doesn't show.

@@ -121,7 +121,7 @@ extension Truth {
     private func holds(_ reason: Absence.Reason, of node: NodeID) -> Bool {
         switch reason {
         case .down: raft(node) == nil
-        case .paused: replicas[node]?.isPaused == true
+        case .paused: replicas[node]?.memory.isPaused == true
         case .halted: raft(node)?.violation != nil
         case .unreachable, .foreignDisk: false
         case .disk(let condition): replicas[node]?.disk == condition

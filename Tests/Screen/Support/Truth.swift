@@ -33,9 +33,9 @@ package struct Truth {
         }
     }
 
-    func raft(_ node: NodeID) -> Raft? { replicas[node]?.node?.raft }
+    func raft(_ node: NodeID) -> Raft? { replicas[node]?.memory.node?.raft }
 
-    func isAwake(_ node: NodeID) -> Bool { raft(node) != nil && replicas[node]?.isPaused == false }
+    func isAwake(_ node: NodeID) -> Bool { raft(node) != nil && replicas[node]?.memory.isPaused == false }
 
     func isCut(_ from: NodeID, _ to: NodeID) -> Bool { replicas[from]?.links[to].isCut == true }
 
@@ -67,7 +67,7 @@ package struct Truth {
             default: nil
             }
         }
-        let known = replicas.values.map { $0.node?.raft.configuration ?? $0.identity.configuration }
+        let known = replicas.values.map { $0.memory.node?.raft.configuration ?? $0.identity.configuration }
         // The disk of a node that is down may have any that was logged.
         return known + (replicas.keys.allSatisfy { raft($0) != nil } ? [] : logged)
     }
@@ -201,7 +201,7 @@ package struct Truth {
     }
 
     private func holds(_ row: Picture.Row, _ logs: Picture.Logs) -> Bool {
-        guard let node = replicas[row.node]?.node else {
+        guard let node = replicas[row.node]?.memory.node else {
             let isFilled = row.cells.contains { if case .entry(let entry) = $0 { entry.isCommitted } else { false } }
             return row.commit == nil && row.store == nil && !isFilled
         }
@@ -283,7 +283,7 @@ package struct Truth {
             }
         case .lag(let lag):
             // The committed entries that the log has, and its other entries, make up the whole log.
-            replicas.values.compactMap { $0.node?.raft.commitIndex }.allSatisfy {
+            replicas.values.compactMap { $0.memory.node?.raft.commitIndex }.allSatisfy {
                 Int($0.rawValue) - lag.missing <= Int(raft.log.lastIndex.rawValue) - lag.uncommitted
             }
         case .compares(let index): raft.role.name == .leader && index <= raft.log.lastIndex

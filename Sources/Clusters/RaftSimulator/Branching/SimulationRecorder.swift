@@ -65,7 +65,7 @@ final class SimulationRecorder {
 
     func beginChapter(with cluster: SimulatedCluster) {
         guard cluster.hasStarted else { return }
-        let nodes = cluster.world.servers.compactMap { $0.replica.node }
+        let nodes = cluster.world.servers.compactMap { $0.replica.memory.node }
         let size = nodes.reduce(DataSize()) { $0 + DataSize($1.raft.log) + DataSize($1.machine) }
         stepCount = cluster.stepCount
         obstacle = size.bytes > PastLimit.dataBytes ? .size : nil
