@@ -1,5 +1,5 @@
+import Basics
 import RaftCore
-import RaftEvents
 
 // Explanations of what happens in a node's Raft state machine.
 

@@ -1,3 +1,4 @@
+import Basics
 import RaftCore
 
 // A proof that the leader of a term T can't have been elected, although the board has an entry of term T.
@@ -51,7 +52,7 @@ extension Board {
         func lastEntry(of log: [Term]) -> String { entry(at: log.count - 1, of: log).words }
         let rivals = branches.map { "\(lastEntry(of: earlier[$0])) (now on \([$0].names))" }
         let newer = refusers.map { "\([$0].names), which is still in that term" } + rivals.map { "a node with \($0)" }
-        let count = newer.count == 1 ? "one log was" : "\(newer.count) different logs were"
+        let count = newer.count.word("one log was", "\(newer.count) different logs were")
         return "no majority can have voted in term \(term)"
             + (behind.isEmpty ? "" : ", which \(behind.doing("hasn't", "haven't")) reached")
             + ". The candidate's log \(candidate.isEmpty ? "was empty" : "ended with \(lastEntry(of: candidate))"), "

@@ -1,3 +1,4 @@
+import Basics
 import RaftCore
 
 // Slides often show only some logs of a cluster, such as a leader's and one follower's.
@@ -39,10 +40,10 @@ extension Origin {
     package var explanation: String {
         guard let rule else { return sentence }
         let verdict =
-            "These logs can't exist in a cluster of \(given.rows.count) node\(given.rows.count == 1 ? "" : "s")"
+            "These logs can't exist in a cluster of \(given.rows.count.of("node", "nodes"))"
         guard given.malformation == nil else { return "\(verdict), or in a larger one: \(rule)." }
         let remedy = largerBoard.map { larger in
-            let more = larger.rows.count - given.rows.count == 1 ? "one more node" : "two more nodes"
+            let more = (larger.rows.count - given.rows.count).word("one more node", "two more nodes")
             return " They can exist beside \(more): \(larger.line)"
         }
         return "\(verdict): \(rule)." + (remedy ?? "")

@@ -1,3 +1,4 @@
+import Basics
 import RaftCore
 
 /// The disks of a cluster with fixed members, as an exam draws them: each log is the list of its entries' terms.
@@ -124,13 +125,10 @@ extension [[Term]] {
 
 extension [Int] {
     /// The nodes as in `n1, n2 and n3`.
-    var names: String {
-        let names = map { "n\($0 + 1)" }
-        return count < 2 ? names.joined() : names.dropLast().joined(separator: ", ") + " and " + names[count - 1]
-    }
+    var names: String { map { "n\($0 + 1)" }.inWords }
 
     /// Returns the nodes with the form of a verb that fits them.
-    func doing(_ one: String, _ many: String) -> String { "\(names) \(count == 1 ? one : many)" }
+    func doing(_ one: String, _ many: String) -> String { "\(names) \(count.word(one, many))" }
 }
 
 extension LogPosition {

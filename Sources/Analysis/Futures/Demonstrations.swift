@@ -1,3 +1,4 @@
+import Basics
 import RaftCore
 
 // Scripts that show an answer on running nodes.
@@ -75,7 +76,7 @@ extension Outlook {
         for node in writer.down { present.rows[node].isDown = true }
         let outcome = voters.count >= board.majority ? "wins" : "can't win"
         return
-            "\([node].names) \(outcome) term \(writer.terms[node]) with the vote\(voters.count == 1 ? "" : "s") of \(voters.names)."
+            "\([node].names) \(outcome) term \(writer.terms[node]) with the \(voters.count.word("vote", "votes")) of \(voters.names)."
             + (voters.count == board.rows.count ? " No log is more up to date (§5.4.1)." : "")
             + (board.rows[node].hiddenEnd == nil ? Outlook(present).refusals(to: node) : "")
     }

@@ -1,3 +1,4 @@
+import Basics
 import RaftCore
 
 /// Writes a script in which nodes play leaderships. It controls every election and every copy, so that no timing matters.
@@ -115,7 +116,7 @@ struct ScriptWriter {
         var sentence = "n\(leader) wins term \(term) with the votes of \(voters.names)"
         if let first = appended.first {
             sentence +=
-                ", and appends " + (appended.count == 1 ? "entry \(first)" : "entries \(first) to \(step.log.count)")
+                ", and appends " + appended.count.word("entry \(first)", "entries \(first) to \(step.log.count)")
         }
         let copies = Set(followers.map { step.copies[$0] }).sorted().map { count in
             "\(followers.filter { step.copies[$0] == count }.names) up to entry \(count)"

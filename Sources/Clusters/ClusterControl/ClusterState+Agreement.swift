@@ -1,3 +1,4 @@
+import Canvas
 import RaftCore
 import RaftEvents
 
@@ -24,11 +25,7 @@ extension ClusterState {
                 "\(node.applied)", (node.log.terms.count > 24 ? "…," : "") + Array(node.log.terms.suffix(24)).listed,
             ]
         }
-        let widths = header.indices.map { column in ([header] + rows).map { $0[column].count }.max() ?? 0 }
-        return ([header] + rows).map { row in
-            zip(row, widths).map { text, width in text + String(repeating: " ", count: width - text.count) }
-                .joined(separator: "  ")
-        }
+        return ([header] + rows).aligned.map { $0.joined(separator: "  ") }
     }
 }
 

@@ -1,3 +1,4 @@
+import Canvas
 import ClusterControl
 import Explanations
 import KeyValue
@@ -53,24 +54,24 @@ package struct LogListing {
     private mutating func list(_ segment: Segment, size: Int) {
         lines.append("\(segment.name), \(size) bytes")
         for frame in segment.frames {
-            var place = "\(padded(frame.offset))  frame \(frame.number)"
+            var place = "\(column(frame.offset))  frame \(frame.number)"
             for record in frame.records {
                 for text in list(record) {
-                    lines.append(place + String(repeating: " ", count: max(2, 24 - place.count)) + text)
+                    lines.append(place.padded(to: 24, gap: 2) + text)
                     place = ""
                 }
             }
         }
         switch segment.end {
-        case .clean(let offset): if offset < size { lines.append("\(padded(offset))  \(size - offset) zeros") }
+        case .clean(let offset): if offset < size { lines.append("\(column(offset))  \(size - offset) zeros") }
         case .torn(let offset, let reason):
-            lines.append("\(padded(offset))  incomplete write: \(reason). The node removes it at its next start")
+            lines.append("\(column(offset))  incomplete write: \(reason). The node removes it at its next start")
         case .damaged(let offset, let reason):
             isDamaged = true
-            lines.append("\(padded(offset))  DAMAGED: \(reason)")
+            lines.append("\(column(offset))  DAMAGED: \(reason)")
         case .unknownVersion(let version):
             isDamaged = true
-            lines.append("\(padded(0))  unknown format \(version)")
+            lines.append("\(column(0))  unknown format \(version)")
         }
     }
 
@@ -123,5 +124,5 @@ package struct LogListing {
         return "\(entry.summary)  (\(command.client) #\(command.sequence))"
     }
 
-    private func padded(_ number: Int) -> String { formatted("%10ld", [number]) }
+    private func column(_ offset: Int) -> String { String(offset).rightAligned(in: 10) }
 }

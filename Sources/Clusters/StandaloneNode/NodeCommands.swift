@@ -1,3 +1,4 @@
+import Basics
 import ClusterControl
 import ClusterTime
 import KeyValue
@@ -188,7 +189,7 @@ extension Configuration {
     fileprivate func cancellation(byRemoving removed: NodeSet) -> String? {
         let kept = votersKept(byRemoving: removed)
         guard !kept.isEmpty else { return nil }
-        let outcome = kept.count == 1 ? "stays a voter" : "stay voters"
+        let outcome = kept.count.word("stays a voter", "stay voters")
         return "removing \(removed.intersection(learners)) cancels the removal of \(kept), which \(outcome)"
     }
 }

@@ -1,3 +1,4 @@
+import Basics
 import HashTreeCollections
 import KeyValue
 

@@ -48,7 +48,7 @@ package struct HistoryPainter {
         let wrapped = wordings.lazy.map { $0.width <= width ? [$0] : Glyph.wrapped($0, columns: width) }
         let parts = wrapped.first { $0.count <= limit } ?? []
         let time = line.time
-        let padded = String(repeating: " ", count: max(0, timeWidth - time.count)) + time
+        let padded = time.rightAligned(in: timeWidth)
         let blank = String(repeating: " ", count: padded.count)
         return parts.enumerated().map {
             Row(line: line, time: $0 == 0 ? padded : blank, isFirst: $0 == 0, text: $1, style: style)

@@ -44,7 +44,6 @@ extension [String] {
 }
 
 extension String {
-    package var width: Int { Glyph.width(of: self) }
 
     /// Returns the text in at most `columns`. A text that is cut ends with an ellipsis.
     package func cut(to columns: Int) -> String {
@@ -55,13 +54,6 @@ extension String {
             return room >= 0
         }
         return columns < 1 ? "" : kept.map { $0.text }.joined().withEllipsis
-    }
-
-    var withoutTrailingSpaces: String { String(dropLast(reversed().prefix { $0 == " " }.count)) }
-
-    /// Returns the text with spaces after it, up to this width.
-    package func padded(to columns: Int) -> String {
-        self + String(repeating: " ", count: Swift.max(0, columns - width))
     }
 
     /// Returns the text in the middle of `columns`.

@@ -1,3 +1,4 @@
+import Basics
 import RaftCore
 import RaftEvents
 
@@ -23,7 +24,7 @@ package struct LinkWords: Hashable, Sendable, CustomStringConvertible {
         let many = links.count == state.nodes.count * (state.nodes.count - 1) ? "all links" : number
         label = count == 1 ? names[0] : common.map { "\($0)'s links" } ?? many
         if senders.count == 1 || receivers.count == 1 {
-            description = "the \(count == 1 ? "link" : "links") from \(senders.inWords) to \(receivers.inWords)"
+            description = "the \(count.word("link", "links")) from \(senders.inWords) to \(receivers.inWords)"
         } else if count == 1 {
             description = "the link between \(senders.inWords)"
         } else if let hub {
@@ -44,8 +45,8 @@ package struct LinkWords: Hashable, Sendable, CustomStringConvertible {
     var brief: LinkWords { description == "all links" ? self : LinkWords(count: count, number: number) }
 
     /// The beginning of a sentence, up to its verb.
-    var were: String { "\(subject) \(count == 1 ? "was" : "were")" }
-    var are: String { "\(subject) \(count == 1 ? "is" : "are")" }
+    var were: String { "\(subject) \(count.word("was", "were"))" }
+    var are: String { "\(subject) \(count.word("is", "are"))" }
 
     private var subject: String { description.prefix(1).uppercased() + description.dropFirst() }
 }

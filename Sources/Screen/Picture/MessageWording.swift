@@ -1,3 +1,4 @@
+import Basics
 import Explanations
 import KeyValue
 import RaftCore

@@ -1,5 +1,5 @@
+import Basics
 import RaftCore
-import RaftEvents
 
 // A tally as marks, and in sentences. Each list has the same content in several lengths, the longest first.
 

@@ -1,3 +1,4 @@
+import Basics
 import ClusterControl
 import Dashboard
 import EffectRunner

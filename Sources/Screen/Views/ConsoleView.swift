@@ -1,9 +1,9 @@
+import Basics
 import Canvas
 import ClusterControl
 import Moment
 import Painter
 import RaftCore
-import RaftEvents
 
 /// The console's commands and answers, between the picture and the prompt.
 package struct ConsoleView: View {

@@ -1,3 +1,4 @@
+import Canvas
 import Painter
 import Picture
 import RaftCore

@@ -1,3 +1,4 @@
+import Canvas
 import Essentials
 import Explanations
 import OutsideView
@@ -34,7 +35,7 @@ package struct ExamResult: Codable {
 
     /// The lines about it in the terminal.
     package var lines: [String] {
-        let heading = name + String(repeating: " ", count: max(1, 18 - name.count)) + verdict.word
+        let heading = name.padded(to: 18, gap: 1) + verdict.word
         let details =
             Finding.lines(about: rules) + (verdict == .broken && dialect != nil ? [GivenDialect.reservation] : [])
             + commands
@@ -65,9 +66,7 @@ package struct ExamSheet {
                 let counts = ExamResult.Verdict.allCases.map { verdict in
                     sheet.results.count { $0.verdict == verdict }
                 }
-                let cells = zip(counts, [4, 6, 9, 11]).map { count, width in
-                    String(repeating: " ", count: max(0, width - "\(count)".count)) + "\(count)"
-                }
+                let cells = zip(counts, [4, 6, 9, 11]).map { String($0).rightAligned(in: $1) }
                 let line = cells.joined(separator: "  ") + "  \(sheet.program)"
                 return [line + (sheet.failure == nil ? "" : ": can't be run")] + sheet.hints
             }

@@ -1,7 +1,7 @@
+import Basics
 import Canvas
 import Essentials
 import Homework
-import RaftEvents
 import Script
 import Shell
 
@@ -120,11 +120,7 @@ struct GradeBook {
                     "\(row.mark.sum)/\(goals.count)", row.result, Glyph.line(String(row.remark.prefix(120))),
                 ]
             }
-        let widths = cells[0].indices.map { column in cells.map { Glyph.width(of: $0[column]) }.max() ?? 0 }
-        let lines = cells.map { row in
-            let padded = zip(row, widths).map { $0 + String(repeating: " ", count: $1 - Glyph.width(of: $0)) }
-            return String(padded.joined(separator: "  ").reversed().drop { $0 == " " }.reversed())
-        }
+        let lines = cells.tableLines
         let counts = Mark.Status.allCases.map { status in (rows.count { $0.mark.status == status }, status.rawValue) }
         let sums = (counts + [(rows.count(where: \.isLate), "late")]).filter { $0.0 > 0 }.map { "\($0) \($1)" }
         let doubts = rows.count { !$0.doubts.isEmpty }

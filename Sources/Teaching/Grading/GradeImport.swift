@@ -1,4 +1,4 @@
-import RaftEvents
+import Basics
 import Script
 import Shell
 

@@ -1,5 +1,5 @@
+import Basics
 import ClusterControl
-import RaftEvents
 import Script
 
 extension Player {

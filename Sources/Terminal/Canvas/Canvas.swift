@@ -138,11 +138,7 @@ package struct Canvas: Hashable, Sendable {
 
     /// The grid as lines of text, without styles and without trailing blanks.
     package var text: String {
-        (0..<size.rows).map { row in
-            var line = self.row(row).map { $0.text }.joined()
-            while line.last == " " { line.removeLast() }
-            return line + "\n"
-        }.joined()
+        (0..<size.rows).map { row($0).map { $0.text }.joined().withoutTrailingSpaces + "\n" }.joined()
     }
 
     /// Writes a glyph (a letter with its marks) into a cell. If it overwrites half of a wide letter, the other half

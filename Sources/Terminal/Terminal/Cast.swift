@@ -61,8 +61,7 @@ package struct Cast: Sendable {
     }
 
     private static func line(_ time: Int64, _ kind: String, _ text: String) -> String {
-        let digits = String(time % 1_000_000)
-        let fraction = String(repeating: "0", count: 6 - digits.count) + digits
+        let fraction = String(time % 1_000_000).rightAligned(in: 6, filler: "0")
         return "[\(time / 1_000_000).\(fraction),\"\(kind)\",\(quoted(text))]\n"
     }
 

@@ -1,3 +1,4 @@
+import Canvas
 import Effort
 import Painter
 import Platform

@@ -1,3 +1,4 @@
+import Canvas
 import HTTP
 import NodeForHTTP
 import RaftCore
@@ -79,11 +80,7 @@ package struct StatusTable: Hashable, Sendable {
         var cells = [heading] + rows.map(cells(of:))
         // Most clusters have no faults: omit the column.
         if !hasFaults { for row in cells.indices { cells[row].remove(at: heading.count - 2) } }
-        let widths = cells[0].indices.map { column in cells.map { $0[column].count }.max() ?? 0 }
-        return cells.map { row in
-            let padded = zip(row, widths).dropLast().map { $0 + String(repeating: " ", count: $1 - $0.count) }
-            return (padded + row.suffix(1)).joined(separator: "  ")
-        }
+        return cells.tableLines
     }
 
     private func role(of status: NodeStatus) -> String {

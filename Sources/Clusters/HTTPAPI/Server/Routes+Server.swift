@@ -1,3 +1,4 @@
+import Canvas
 import HTTP
 import KeyValue
 import NIOCore
@@ -11,13 +12,11 @@ import RaftEvents
 extension HTTPHandler {
     /// Lists all routes and options.
     func index(_ request: APIRequest) -> Response {
-        func line(_ example: String, _ help: String) -> String {
-            example + String(repeating: " ", count: max(1, 45 - example.count)) + help
-        }
+        func line(_ example: String, _ help: String) -> String { example.padded(to: 45, gap: 1) + help }
         let routes = Route.all.map { route in
             let method = route.methods[0].rawValue
             let path = route.path.replacing("{key}", with: "x") + route.example
-            return line(method + String(repeating: " ", count: 7 - method.count) + path, route.help)
+            return line(method.padded(to: 7) + path, route.help)
         }
         let options = [
             line("?read=" + ReadMode.allCases.map(\.rawValue).joined(separator: "|"), "consistency of a read"),

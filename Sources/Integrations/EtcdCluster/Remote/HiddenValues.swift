@@ -1,5 +1,5 @@
+import Basics
 import KeyValue
-import RaftEvents
 
 /// Shows values as their length and a digest, like `12 bytes, 5f3a91c2`.
 ///

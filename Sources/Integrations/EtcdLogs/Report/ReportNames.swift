@@ -1,3 +1,5 @@
+import Basics
+
 /// The names of members and files in a report. In an anonymous one, they are numbers.
 struct ReportNames {
     let isAnonymous: Bool
@@ -28,11 +30,7 @@ struct ReportNames {
         return isShared ? "\(timeline.name) (\(id))" : timeline.name
     }
 
-    func list(_ ids: [String]) -> String {
-        let names = ids.map(name).sorted()
-        return names.count < 2
-            ? names.joined() : names.dropLast().joined(separator: ", ") + " and " + names[names.count - 1]
-    }
+    func list(_ ids: [String]) -> String { ids.map(name).sorted().inWords }
 
     /// Returns a member's host for a command. Only plain names are used, because a log can have any text there.
     func host(_ id: String?) -> String {

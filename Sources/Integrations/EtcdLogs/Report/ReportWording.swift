@@ -1,3 +1,5 @@
+import Basics
+
 /// Puts statements into words.
 struct ReportWording {
     let names: ReportNames
@@ -85,7 +87,7 @@ struct ReportWording {
                 + time(of: election, onDayOf: nil)
         case .noElection: return "These logs show no election that has a winner"
         case .leaderless(let members):
-            return "\(names.list(members)) last wrote that \(members.count == 1 ? "it" : "they") had no leader"
+            return "\(names.list(members)) last wrote that \(members.count.word("it", "they")) had no leader"
         case .outage(let line, let seconds):
             return
                 "\(names.name(line.writer)) had written \(ReportWording.duration(seconds)) earlier that it had no leader"
@@ -107,7 +109,7 @@ struct ReportWording {
                 $0.value[0].time.seconds < $1.value[0].time.seconds
             }
             let parts = groups.map { "\($0.key) (\(names.list($0.value.map(\.member))))" }
-            return (ends.count == 1 ? "The log ends at " : "The logs end at ") + parts.joined(separator: ", ")
+            return ends.count.word("The log ends at ", "The logs end at ") + parts.joined(separator: ", ")
         }
     }
 

@@ -1,3 +1,4 @@
+import Basics
 import RaftCore
 import RaftEvents
 
@@ -61,8 +62,5 @@ extension Instant {
 
 extension Collection where Element == NodeID {
     /// The nodes in order, as in `n1, n2 and n4`.
-    var inWords: String {
-        let names = sorted().map(\.description)
-        return names.count < 2 ? names.joined() : names.dropLast().joined(separator: ", ") + " and " + names[count - 1]
-    }
+    var inWords: String { sorted().map { $0.description }.inWords }
 }

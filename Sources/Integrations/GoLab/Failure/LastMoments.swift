@@ -1,3 +1,4 @@
+import Basics
 import RaftCore
 import RaftEvents
 
@@ -137,7 +138,7 @@ struct LastMoments {
         let asked = elections.values.reduce(0) { $0 + $1.asked }
         let granted = elections.values.reduce(0) { $0 + $1.granted }
         let refused = elections.values.reduce(0) { $0 + $1.refused }
-        let count = elections.count == 1 ? "an election" : "\(elections.count) elections"
+        let count = elections.count.word("an election", "\(elections.count) elections")
         return "\(head ?? "no node has led \(since)"), in spite of \(count) up to term \(last): "
             + "\(granted) votes were granted, \(refused) refused and \(asked - granted - refused) requests not answered"
     }

@@ -1,3 +1,4 @@
+import Basics
 import OutsideView
 import RaftCore
 import RaftEvents
@@ -237,6 +238,6 @@ extension RecordedMessage {
         if kind == .snapshot { return "a snapshot up to \(lastIndex)" }
         let place = previous.map { " after \($0.words)" } ?? ""
         guard let count = entries?.count, count > 0 else { return "heartbeats\(place)" }
-        return (count == 1 ? "entry \(end)" : "entries up to \(end)") + place
+        return count.word("entry \(end)", "entries up to \(end)") + place
     }
 }

@@ -1,3 +1,4 @@
+import Basics
 import Shell
 
 /// Options on the command line that have no effect. They are accepted, because scripts may have them.
@@ -28,7 +29,7 @@ struct IgnoredOptions {
     /// `--nodes has no effect: the lesson has 5 nodes`; `nil` if no such option was given.
     var sentence: String? {
         guard !names.isEmpty else { return nil }
-        return "\(names.joined(separator: ", ")) \(names.count == 1 ? "has" : "have") no effect\(explanation)"
+        return "\(names.joined(separator: ", ")) \(names.count.word("has", "have")) no effect\(explanation)"
     }
 
     /// Prints the sentence on standard error.

@@ -77,8 +77,7 @@ struct ShowHelp: ParsableCommand {
             group.rows(left: 26, right: 50).map { row in
                 if row.isHeading { return "\(row.left.uppercased())\n" }
                 guard !row.right.isEmpty else { return "  \(row.left)\n" }
-                return "  " + row.left + String(repeating: " ", count: 28 - Glyph.width(of: row.left)) + row.right
-                    + "\n"
+                return "  \(row.left.padded(to: 28))\(row.right)\n"
             }.joined()
         }.joined(separator: "\n")
     }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Basics
 import Explanations
 import Platform
 import RaftAudit

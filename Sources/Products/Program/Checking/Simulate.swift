@@ -1,4 +1,5 @@
 import ArgumentParser
+import Basics
 import Platform
 import RaftCore
 import RaftEvents
@@ -149,7 +150,7 @@ private struct Progress {
         let elapsed = max(line.elapsed, 1e-6)
         let failed = failures == 0 ? "all passed" : "\(failures) failed"
         Console.print(
-            "\(done) seed\(done == 1 ? "" : "s"), \(failed); \(Int(simulated)) simulated seconds in \((elapsed * 10).rounded() / 10) s, \(Int(simulated / elapsed)) a second; \(steps) steps"
+            "\(done.of("seed", "seeds")), \(failed); \(Int(simulated)) simulated seconds in \((elapsed * 10).rounded() / 10) s, \(Int(simulated / elapsed)) a second; \(steps) steps"
         )
         if undecided > 0 { Console.print("linearizability is undecided in \(undecided) of them: too many open calls") }
         return failures

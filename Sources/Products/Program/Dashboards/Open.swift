@@ -1,4 +1,5 @@
 import ArgumentParser
+import Basics
 import CSupport
 import ClusterControl
 import EffectRunner

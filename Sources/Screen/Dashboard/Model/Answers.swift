@@ -1,3 +1,4 @@
+import Basics
 import Picture
 import RaftCore
 import RaftEvents
@@ -81,7 +82,7 @@ extension NodeAction {
         let exceptions = NodeSet(nodes.filter { state[$0].flatMap { special?.test($0) } ?? false })
         guard let special, !exceptions.isEmpty else { return usualEffect(on: nodes) }
         let others = nodes.subtracting(exceptions)
-        return "\(exceptions.inWords) \(exceptions.count == 1 ? special.one : special.many)"
+        return "\(exceptions.inWords) \(exceptions.count.word(special.one, special.many))"
             + (others.isEmpty ? "" : "; " + usualEffect(on: others))
     }
 
@@ -104,7 +105,7 @@ extension NodeAction {
             case .holdTimer: ("starts no election", "start no election")
             case .freeTimer: ("can start an election", "can start elections")
             }
-        return "\(nodes.inWords) \(nodes.count == 1 ? one : many)"
+        return "\(nodes.inWords) \(nodes.count.word(one, many))"
     }
 }
 

@@ -1,5 +1,5 @@
+import Basics
 import Moment
-import RaftEvents
 import Script
 import Views
 

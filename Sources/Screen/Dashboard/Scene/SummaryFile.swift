@@ -1,9 +1,9 @@
+import Basics
 import Canvas
 import ClusterControl
 import Lessons
 import Moment
 import RaftCore
-import RaftEvents
 import Script
 import Views
 

@@ -1,3 +1,4 @@
+import Basics
 import ClusterControl
 import Dashboard
 import Homework
@@ -216,7 +217,7 @@ package final class Workbench {
         guard let way = wayBack(), let question = way.step?.nudge else {
             return Hint("Which of your moves didn't bring you closer to the goals?", move: .undo)
         }
-        let time = way.moves == 1 ? "before your last move" : "\(way.moves) moves ago"
+        let time = way.moves.word("before your last move", "\(way.moves) moves ago")
         return Hint("Think back to the position \(time). \(question)", move: .undo)
     }
 

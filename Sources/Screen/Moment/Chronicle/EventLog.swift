@@ -200,11 +200,9 @@ extension Instant {
     /// The moment as minutes, seconds and milliseconds: `12:41.203`.
     package var clockText: String {
         let milliseconds = nanoseconds / 1_000_000
-        func padded(_ number: Int64, _ width: Int) -> String {
-            let text = String(number)
-            return String(repeating: "0", count: max(0, width - text.count)) + text
-        }
-        return
-            "\(padded(milliseconds / 60_000, 2)):\(padded(milliseconds / 1_000 % 60, 2)).\(padded(milliseconds % 1_000, 3))"
+        let minutes = String(milliseconds / 60_000).rightAligned(in: 2, filler: "0")
+        let seconds = String(milliseconds / 1_000 % 60).rightAligned(in: 2, filler: "0")
+        let fraction = String(milliseconds % 1_000).rightAligned(in: 3, filler: "0")
+        return "\(minutes):\(seconds).\(fraction)"
     }
 }

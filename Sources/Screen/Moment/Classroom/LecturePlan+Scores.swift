@@ -1,5 +1,5 @@
+import Basics
 import Lessons
-import RaftEvents
 import Script
 
 // The scores of lessons and tests.

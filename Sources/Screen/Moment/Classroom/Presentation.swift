@@ -1,3 +1,4 @@
+import Basics
 import ClusterControl
 import Futures
 import Lessons
@@ -144,7 +145,7 @@ package struct Presentation: Sendable {
     package static func farewell(_ state: ClusterState) -> String {
         let down = NodeSet(state.nodes.filter { $0.standing == .down && !$0.hasLeft }.map { $0.id })
         guard !down.isEmpty else { return "the lesson ended, and its faults are undone" }
-        return "the lesson ended, and \(down) \(down.count == 1 ? "stays" : "stay") down"
+        return "the lesson ended, and \(down) \(down.count.word("stays", "stay")) down"
     }
 
     /// Whether the next slide is a question, whose answer the screen must not give away.

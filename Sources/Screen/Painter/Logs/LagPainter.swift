@@ -36,7 +36,7 @@ struct LagPainter {
         let text = forms.fitting(bars.count / 2) ?? ""
         // A cell stands for the entries of a quarter of a second, as in the pane Clients.
         let width = min(bars.count, max(text.count + 2, bars.count - max(0, lag.missing - 1) / lag.usual))
-        let padded = text + String(repeating: " ", count: width - 2 - text.count)
+        let padded = text.padded(to: width - 2)
         let place = Rect(row: row, columns: bars.prefix(width))
         let look: BoxPainter.Look = band.isCommitted ? .filled : log.commit == nil ? .broken : .hollow
         box.draw(padded, "", look, Ink(band.term), at: place, on: &canvas)

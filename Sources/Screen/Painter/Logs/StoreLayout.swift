@@ -1,3 +1,4 @@
+import Canvas
 import Picture
 
 /// The screen's columns for the keys of the stores.

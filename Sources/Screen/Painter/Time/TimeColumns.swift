@@ -1,3 +1,4 @@
+import Canvas
 import Picture
 import RaftCore
 

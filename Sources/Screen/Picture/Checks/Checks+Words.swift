@@ -1,6 +1,6 @@
+import Basics
 import Explanations
 import RaftCore
-import RaftEvents
 
 // The words of a check. The node speaks of itself.
 

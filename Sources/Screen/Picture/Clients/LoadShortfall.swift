@@ -1,3 +1,4 @@
+import Basics
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -38,7 +39,7 @@ package struct LoadShortfall: Sendable {
 
     package var reason: String {
         guard hasTooFewClients || areAllWaiting else { return "its clients can't send faster" }
-        return load.clients == 1 ? "its only client waits" : "all \(load.clients) clients wait"
+        return load.clients.word("its only client waits", "all \(load.clients) clients wait")
     }
 
     /// The shortfall in several lengths, the longest first.

@@ -1,3 +1,4 @@
+import Basics
 import RaftCore
 import RaftEvents
 
@@ -69,11 +70,11 @@ extension Claim {
         case .changesMembers(let learners, let reason):
             let wait = "The change of members waits for"
             let cause = reason.map { ": \($0.forms(of: learners)[1])" } ?? " to catch up"
-            let noun = learners.count == 1 ? "learner" : "learners"
+            let noun = learners.count.word("learner", "learners")
             return ["\(wait) the \(noun) \(learners.inWords)\(cause).", "\(wait) \(learners.inWords)."]
         case .handsOver(let leader, let target): return ["\(leader) hands over to \(target)."]
         case .repairs(let leader, let followers):
-            let logs = followers.count == 1 ? "log" : "logs"
+            let logs = followers.count.word("log", "logs")
             return ["\(leader) repairs the \(logs) of \(followers.inWords).", "\(leader) repairs \(followers)."]
         case .areBehind(let followers): return [followers.doing("is behind.", "are behind.")]
         case .sendsSnapshot(let leader, let nodes): return ["\(leader) sends \(nodes.inWords) its snapshot."]
@@ -160,15 +161,15 @@ extension Absence.Reason {
         case .unreachable: return forms("\(nodes.inWords) can't be reached", "unreachable")
         case .disk(let condition):
             let word = condition.word
-            let clause = nodes.count == 1 ? "\(nodes)'s disk is \(word)" : "\(nodes.inWords) have \(word) disks"
+            let clause = nodes.count.word("\(nodes)'s disk is \(word)", "\(nodes.inWords) have \(word) disks")
             return forms(clause, "disk \(word)")
         case .lostDisk:
             let clause = "\(nodes.inWords) can't vote"
-            let cause = nodes.count == 1 ? "it lost its disk" : "they lost their disks"
+            let cause = nodes.count.word("it lost its disk", "they lost their disks")
             return ["\(clause) since \(cause)", "\(clause) (disk lost)", "\(nodes) disk lost"]
         case .otherDisk:
-            let clause = nodes.count == 1 ? "\(nodes)'s disk doesn't count" : "the disks of \(nodes) don't count"
-            let restart = nodes.count == 1 ? "restart it on the right disk" : "restart them on the right disks"
+            let clause = nodes.count.word("\(nodes)'s disk doesn't count", "the disks of \(nodes) don't count")
+            let restart = nodes.count.word("restart it on the right disk", "restart them on the right disks")
             let numbers = nodes.map { "\($0.rawValue)" }.joined(separator: " ")
             let lastResort =
                 hasMajority ? "type remove \(numbers) and then add \(numbers)" : "see raft-tui salvage --help"
@@ -221,12 +222,8 @@ extension Claim.Wait {
 
 extension NodeSet {
     /// Returns the nodes with the words for one node, or for several.
-    func doing(_ one: String, _ many: String) -> String { "\(inWords) \(count == 1 ? one : many)" }
+    func doing(_ one: String, _ many: String) -> String { "\(inWords) \(count.word(one, many))" }
 
     /// `n1, n2 and n4`.
-    package var inWords: String {
-        let names = map { $0.description }
-        guard let last = names.last, names.count > 1 else { return names.joined() }
-        return names.dropLast().joined(separator: ", ") + " and " + last
-    }
+    package var inWords: String { map { $0.description }.inWords }
 }

@@ -1,5 +1,5 @@
+import Basics
 import KeyValue
-import RaftEvents
 
 /// The results of a run of calls.
 package struct CallTally: Hashable, Sendable {

@@ -1,3 +1,4 @@
+import Basics
 import Explanations
 import RaftCore
 import RaftEvents
@@ -92,7 +93,7 @@ package enum FaultNews: Hashable, Sendable {
         case .left(let node): return "\(node) stopped, because it was removed."
         case .started(let nodes, []): return "\(nodes.inWords) started again."
         case .started(let nodes, let empty):
-            let disks = empty.count == 1 ? "an empty disk" : "empty disks"
+            let disks = empty.count.word("an empty disk", "empty disks")
             return "\(nodes.inWords) started again, \(empty == nodes ? "" : empty.inWords + " ")with \(disks)."
         case .salvaged(let node): return "\(node) was salvaged, and became the only member of a new cluster."
         case .gotDiskBack(let nodes): return nodes.doing("got its disk back.", "got their disks back.")
@@ -103,7 +104,7 @@ package enum FaultNews: Hashable, Sendable {
         case .disk(let node, .full): return "\(node)'s disk became full."
         case .disk(let node, .fail): return "\(node)'s disk began to fail."
         case .timers(let nodes, let areHeld):
-            let timers = nodes.count == 1 ? "timer of \(nodes.inWords) was" : "timers of \(nodes.inWords) were"
+            let timers = nodes.count.word("timer of \(nodes.inWords) was", "timers of \(nodes.inWords) were")
             return "The election \(timers) \(areHeld ? "stopped" : "released")."
         case .rule(let name, let isOn):
             return "A rule was switched \(isOn ? "on" : "off"): \"\(RuleLine.sentence(ofRule: name))\"."
@@ -138,7 +139,8 @@ package enum FaultNews: Hashable, Sendable {
                 ? "Paper mode was switched off." : "Paper mode was switched on: no PreVote, no CheckQuorum."
         }
         return changes.map { names, word in
-            let subject = names.count == 1 ? "option \(names[0]) was" : "options \(names.joined(separator: ", ")) were"
+            let subject =
+                "\(names.count.word("option", "options")) \(names.joined(separator: ", ")) \(names.count.word("was", "were"))"
             return "The \(subject) switched \(word)."
         }.joined(separator: " ")
     }

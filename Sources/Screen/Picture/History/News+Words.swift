@@ -1,3 +1,4 @@
+import Basics
 import Explanations
 import KeyValue
 import RaftCore
@@ -11,7 +12,7 @@ extension News {
         case .fault(let fault): fault.text
         case .lost(let noun, let sender, let receivers, let others, _):
             "\(sender)'s \(noun) was lost on its way to \(receivers.inWords)"
-                + (others == 0 ? "." : ", as \(others == 1 ? "was 1 other message" : "were \(others) other messages").")
+                + (others == 0 ? "." : ", as \(others.word("was 1 other message", "were \(others) other messages")).")
         case .lostWithSender(let nodes):
             (nodes.count == 1
                 ? "\(nodes)'s messages died with it." : "The messages of \(nodes.inWords) died with them.")

@@ -1,3 +1,4 @@
+import Basics
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -214,7 +215,7 @@ extension ObservedEntry {
         case .payload(.noop): "an empty entry: no-op"
         case .payload(.configuration(let members)) where members.isJoint: "the joint list of old and new voters"
         case .payload(.configuration(let members)) where !members.learners.isEmpty:
-            "the list with the \(members.learners.count == 1 ? "learner" : "learners") \(members.learners)"
+            "the list with the \(members.learners.count.word("learner", "learners")) \(members.learners)"
         case .payload(.configuration(let members)): "the list of \(members.voters.count.of("voter", "voters"))"
         case .payload(.command), .text: words.brief
         }

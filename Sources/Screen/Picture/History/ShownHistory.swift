@@ -1,5 +1,5 @@
+import Basics
 import RaftCore
-import RaftEvents
 
 /// The history in the words and colours of the screen.
 package struct ShownHistory: Sendable {
@@ -52,7 +52,7 @@ package struct ShownHistory: Sendable {
         guard case .calls = news else {
             return [texts[0] + " Stale read: it missed a finished write."] + texts.map { $0 + " Stale read." }
         }
-        return texts.map { $0.dropLast() + (count == 1 ? ", with a stale read." : ", with stale reads.") }
+        return texts.map { $0.dropLast() + count.word(", with a stale read.", ", with stale reads.") }
     }
 
     package func tone(of line: History.Line) -> Tone {

@@ -1,3 +1,4 @@
+import Basics
 import Moment
 import Painter
 import Picture

@@ -1,6 +1,6 @@
+import Basics
 import Canvas
 import Moment
-import RaftEvents
 
 /// The address of the audience's web page, and what the audience may do there.
 struct AudiencePage: View {

@@ -19,9 +19,9 @@ struct EntriesPage: View {
         let shown = max(first + 1, last > Self.entriesMax ? last - Self.entriesMax + 1 : 1)
         var lines = [
             Page.Line(
-                Page.padded("index", to: 8) + Page.padded("term", to: 6)
-                    + Page.padded(clusterState.shows(.disks) ? "on disk at" : "in the log of", to: 22)
-                    + Page.padded("committed at", to: 22) + "command", .faint)
+                "index".padded(to: 8) + "term".padded(to: 6)
+                    + (clusterState.shows(.disks) ? "on disk at" : "in the log of").padded(to: 22)
+                    + "committed at".padded(to: 22) + "command", .faint)
         ]
         for raw in (shown...last).reversed() { lines += variants(at: LogIndex(raw)) }
         return lines + (shown == first + 1 ? compacted : [])
@@ -46,9 +46,9 @@ struct EntriesPage: View {
                 names(clusterState.shows(.disks) ? holders.filter { $0.durable >= index } : holders)
                 + (waiting.isEmpty ? "" : " (+\(waiting.count) not yet)")
             return Page.Line([
-                (Page.padded("\(index)", to: 8), .plain), (" \(term) ", style), (Page.padded("", to: 3), .plain),
-                (Page.padded(stored, to: 22), .plain),
-                (Page.padded(committed.isEmpty ? "none" : names(committed), to: 22), .plain),
+                ("\(index)".padded(to: 8, gap: 1), .plain), (" \(term) ", style), ("   ", .plain),
+                (stored.padded(to: 22, gap: 1), .plain),
+                ((committed.isEmpty ? "none" : names(committed)).padded(to: 22, gap: 1), .plain),
                 (what, committed.isEmpty ? .plain : .plain.bold),
             ])
         }

@@ -1,3 +1,4 @@
+import Basics
 import Canvas
 import Moment
 import RaftEvents
@@ -26,7 +27,7 @@ extension MessagePages {
             let row = bytes[start..<min(start + width, bytes.count)]
             let listed = row.map { $0.map { Self.hex(Int($0), digits: 2) } ?? unknownByte }.joined(separator: " ")
             return Page.Line([
-                (Self.hex(start, digits: 4) + "  ", .faint), (Page.padded(listed, to: width * 3 + 1), .plain),
+                (Self.hex(start, digits: 4) + "  ", .faint), (listed.padded(to: width * 3 + 1, gap: 1), .plain),
                 (row.map(Self.letter).joined(), .faint),
             ])
         }
@@ -40,8 +41,7 @@ extension MessagePages {
     private static let listingRows = 16
 
     private static func hex(_ number: Int, digits: Int) -> String {
-        let text = String(number, radix: 16)
-        return String(repeating: "0", count: max(0, digits - text.count)) + text
+        String(number, radix: 16).rightAligned(in: digits, filler: "0")
     }
 
     private static func letter(_ byte: UInt8?) -> String {

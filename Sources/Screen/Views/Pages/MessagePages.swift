@@ -26,7 +26,7 @@ package struct MessagePages: View {
             let message = flight.sent.message
             return Page.Line(
                 [
-                    (Page.padded("#\(flight.sent.number)", to: 9), .plain.bold),
+                    ("#\(flight.sent.number)".padded(to: 9, gap: 1), .plain.bold),
                     ("\(message.from) \(symbols.arrow) \(message.to)  ", .plain), (message.summary, .plain),
                     ("  " + arrival(of: flight), .faint),
                 ], link: .inspect(flight.sent.number))

@@ -48,8 +48,8 @@ struct OptionsPage: View {
     ) -> Page.Line {
         Page.Line(
             [
-                (Page.padded(name, to: 19), .plain.bold),
-                (Page.padded(value, to: 14), isOn ? .plain.bold : .faint),
+                (name.padded(to: 19, gap: 1), .plain.bold),
+                (value.padded(to: 14, gap: 1), isOn ? .plain.bold : .faint),
                 (sentence, .plain),
             ], link: moment.run.limits[.options] == nil ? link : nil)
     }

@@ -48,17 +48,13 @@ package enum Page: Hashable, Sendable {
         }
 
         /// The line without styles and trailing blanks.
-        package var text: String {
-            var text = pieces.map { $0.text }.joined()
-            while text.last == " " { text.removeLast() }
-            return text
-        }
+        package var text: String { pieces.map { $0.text }.joined().withoutTrailingSpaces }
 
         static func heading(_ text: String) -> Line { Line(text, .plain.bold) }
 
         /// Returns a line with a name and its value.
         static func fact(_ name: String, _ value: String, _ style: Style = .plain, link: Link? = nil) -> Line {
-            Line([(Page.padded(name, to: 18), .faint), (value, style)], link: link)
+            Line([(name.padded(to: 18, gap: 1), .faint), (value, style)], link: link)
         }
     }
 
@@ -97,10 +93,6 @@ package enum Page: Hashable, Sendable {
         case .why(let indices): WhyPage(moment).lines(of: indices, columns: columns)
         case .reasons(let line, let indices): WhyPage(moment).lines(of: indices, columns: columns, explaining: line)
         }
-    }
-
-    static func padded(_ text: String, to width: Int) -> String {
-        text + String(repeating: " ", count: max(1, width - Glyph.width(of: text)))
     }
 
     /// Returns `text`, cut or padded to exactly `width` columns, of which at least the last one is blank.

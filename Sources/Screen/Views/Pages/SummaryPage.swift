@@ -1,7 +1,7 @@
+import Basics
 import Canvas
 import Moment
 import RaftCore
-import RaftEvents
 import Script
 
 /// The summary at the end of a lecture: counts of the cluster's events, and the main rules.
@@ -59,7 +59,7 @@ package struct SummaryPage: View {
         let facts = facts.flatMap { subject, fact, isTrouble in
             Glyph.wrapped(fact, columns: columns - 12).enumerated().map { line, text in
                 Page.Line([
-                    (Page.padded(line == 0 ? subject : "", to: 12), .faint),
+                    ((line == 0 ? subject : "").padded(to: 12, gap: 1), .faint),
                     (text, isTrouble ? .fault : .plain.bold),
                 ])
             }

@@ -1,3 +1,4 @@
+import Basics
 import Canvas
 import KeyValue
 import Moment

@@ -1,3 +1,4 @@
+import Basics
 import Canvas
 import KeyValue
 import Moment
@@ -139,7 +140,7 @@ package struct HistoryView: View {
         if let first = calls.first {
             let others = calls.count > 1 ? " and \(calls.count - 1) more" : ""
             note += [
-                (" \(first)\(others) ", .plain.bold), (calls.count > 1 ? " wait " : " waits ", .plain.bold.filled),
+                (" \(first)\(others) ", .plain.bold), (calls.count.word(" waits ", " wait "), .plain.bold.filled),
             ]
         }
         if calls.isEmpty, pane == nil, let answer = moment.answerOfLesson { note.append((" \(answer) ", .plain)) }

@@ -1,3 +1,4 @@
+import Basics
 import Canvas
 import KeyValue
 import Moment
@@ -25,7 +26,7 @@ struct ServiceFigures: View {
         let second = moment.run.chronicle.service.lastSecond(before: now)
         let wait = second.wait.map { $0 < 1 ? "<1" : Int($0.rounded()).grouped }
         let waitFigure = Figure(number: wait ?? "–", words: ["ms wait", "ms"])
-        let noun = second.answered == 1 ? "answer" : "answers"
+        let noun = second.answered.word("answer", "answers")
         // After the traffic, slow motion stretches its last second, and a rate would seem to go on.
         let hasEnded = second.answered > 0 && !moment.run.shownRecent.demand.hasTraffic(at: now)
         let words = (hasEnded ? ["\(noun) in the last 1 s"] : []) + ["\(noun)/s", "/s"]
@@ -49,7 +50,7 @@ struct ServiceFigures: View {
 
     private var writes: Figure {
         let count = clusterState.acknowledgedWrites
-        let noun = count == 1 ? "write" : "writes"
+        let noun = count.word("write", "writes")
         return Figure(number: count.grouped, words: ["\(noun) acknowledged", "acknowledged", noun])
     }
 

@@ -1,3 +1,5 @@
+import Canvas
+
 /// A page of Markdown that also reads well as plain text.
 package struct MarkdownPage {
     static let columnsMax = 80
@@ -30,15 +32,11 @@ package struct MarkdownPage {
 
     /// Adds rows of cells, the first of which is the heading.
     mutating func addTable(_ rows: [[String]]) {
-        guard let heading = rows.first else { return }
-        let rows = rows.map { $0.map(escaped) }
-        let widths = heading.indices.map { column in max(2, rows.map { $0[column].count }.max() ?? 0) }
-        func line(_ cells: [String]) -> String {
-            let padded = zip(cells, widths).map { $0 + String(repeating: " ", count: $1 - $0.count) }
-            return "| " + padded.joined(separator: " | ") + " |"
-        }
-        let rule = line(widths.map { String(repeating: "-", count: $0) })
-        blocks.append(([line(rows[0]), rule] + rows.dropFirst().map(line)).joined(separator: "\n"))
+        // The rule below the heading needs two dashes.
+        var cells = rows.map { $0.map { escaped($0).padded(to: 2) } }.aligned
+        guard let heading = cells.first else { return }
+        cells.insert(heading.map { String(repeating: "-", count: $0.width) }, at: 1)
+        blocks.append(cells.map { "| " + $0.joined(separator: " | ") + " |" }.joined(separator: "\n"))
     }
 
     /// `prose` in lines of at most ``columnsMax``, the first after `mark`.

@@ -1,3 +1,4 @@
+import Basics
 import ClusterControl
 import Futures
 import KeyValue
