@@ -67,7 +67,7 @@ struct CauseSearch {
     let event: Event
     /// The events before ``event``, in order.
     let events: UnsafeBufferPointer<Event>
-    /// Whether the nodes run another program, like etcd.
+    /// False if the nodes run another program, like etcd.
     let showsDecisions: Bool
 
     init(_ event: Event, in events: UnsafeBufferPointer<Event>, showsDecisions: Bool = true) {
