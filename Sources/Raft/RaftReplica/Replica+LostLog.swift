@@ -16,7 +16,6 @@ import RaftStorage
 
 /// A running node's state for noticing lost logs.
 struct LostLogCheck: Sendable {
-
     /// The incarnation that the node will use once it is on disk.
     var pendingIncarnation: Incarnation?
     var witnesses = NodeSet()

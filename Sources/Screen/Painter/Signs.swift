@@ -44,7 +44,6 @@ extension [String] {
 }
 
 extension String {
-
     /// Returns the text in at most `columns`. A text that is cut ends with an ellipsis.
     package func cut(to columns: Int) -> String {
         guard width > columns else { return self }

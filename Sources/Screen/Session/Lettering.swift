@@ -27,7 +27,7 @@ package struct Lettering {
         }
     }
 
-    /// Sets the locale of the C library, which knows the widths of characters only where they are UTF-8.
+    /// Sets the locale of the C library. ncurses knows the widths of characters only in a UTF-8 locale.
     package static func prepare() -> Lettering {
         setlocale(LC_ALL, "")
         let codeset = String(cString: nl_langinfo(Int32(CODESET)))

@@ -1,6 +1,5 @@
 import TestSupport
 import Canvas
-import Foundation
 import HTTP
 import Testing
 
@@ -49,8 +48,6 @@ import Testing
     }
 
     private func canvas(_ text: String) -> Canvas {
-        // The C library knows the widths of characters only in such a locale.
-        _ = setlocale(LC_CTYPE, "C.UTF-8")
         var canvas = Canvas(Size(rows: 2, columns: 10))
         canvas.write(text, row: 0, column: 0, style: Style(.sky, isBold: true))
         return canvas

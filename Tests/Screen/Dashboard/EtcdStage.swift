@@ -1,6 +1,5 @@
 import Canvas
 import ClusterControl
-import Foundation
 import KeyValue
 import RaftEvents
 
@@ -21,7 +20,6 @@ struct EtcdStage {
     init(
         rows: Int = 24, columns: Int = 80, isASCII: Bool = false, limits: [Capability: String] = [:]
     ) {
-        _ = setlocale(LC_CTYPE, "C.UTF-8")
         let traits = ClusterTraits(limits: limits.merging([.goingBack: "real processes can't go back"]) { $1 })
         model = Model(Setup(size: Size(rows: rows, columns: columns), speed: ClockSpeed(rate: 1)), traits)
         model.setup.isASCII = isASCII

@@ -2,7 +2,6 @@ import Canvas
 import ClusterControl
 import EffectRunner
 import Picture
-import Platform
 import RaftCore
 import RaftEvents
 import RaftSimulator
@@ -25,7 +24,6 @@ struct Film {
 
     /// Starts the nodes, and waits until they have committed their first entry.
     init(nodes: Int = 5, seed: UInt64 = 1) {
-        _ = setlocale(LC_CTYPE, "C.UTF-8")
         let timing = ClusterTiming.textbook
         let settings = timing.applied(to: Settings())
         cluster = SimulatedCluster(.init(nodes: nodes, seed: seed, latency: timing.latency, settings: settings))

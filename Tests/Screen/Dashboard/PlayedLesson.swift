@@ -1,6 +1,5 @@
 import Canvas
 import ClusterControl
-import Foundation
 import Lessons
 import RaftCore
 import RaftEvents
@@ -18,7 +17,6 @@ struct PlayedLesson {
     private(set) var model: Model
 
     init(_ lesson: Lesson, rows: Int, columns: Int, seed: UInt64 = 3, choices: [Int: Int] = [:]) throws {
-        _ = setlocale(LC_CTYPE, "C.UTF-8")
         let script = try lesson.script()
         cluster = SimulatedCluster(
             .init(nodes: script.nodes ?? 5, seed: seed, latency: .milliseconds(10) ... .milliseconds(30)))

@@ -2,7 +2,6 @@ import TestSupport
 import Canvas
 import ClusterControl
 import ClusterTime
-import Foundation
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -27,7 +26,6 @@ struct Stage {
         _ nodes: Int, rows: Int = 24, columns: Int = 80, isASCII: Bool = false, settings: Settings = Settings(),
         canBranch: Bool = false, limits: [Capability: String] = [:], showsDetails: Bool = true
     ) {
-        _ = setlocale(LC_CTYPE, "C.UTF-8")
         bench = NodeBench(nodes, settings: settings)
         let traits = ClusterTraits(limits: canBranch ? limits : limits.merging([.goingBack: "it can't go back"]) { $1 })
         model = Model(Setup(size: Size(rows: rows, columns: columns), speed: ClockSpeed(rate: 0.1)), traits)

@@ -4,7 +4,6 @@ import ClusterTime
 import EffectRunner
 import Lessons
 import Moment
-import Platform
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -49,7 +48,6 @@ final class SimulatedSession: EffectRunner {
         seed: UInt64 = 1, nodes: Int = 5, age: Int = 0, size: Size = Size(rows: 24, columns: 80), isPaced: Bool = false,
         standsInForReal: Bool = true, hasFixedPlace: Bool = false, pastBytes: Int = PastLimit.nodeBytes
     ) {
-        _ = setlocale(LC_CTYPE, "C.UTF-8")
         self.seed = seed
         self.isPaced = isPaced
         let timing: ClusterTiming = isPaced ? .textbook : .standard

@@ -1,13 +1,10 @@
 import Canvas
 import Effort
 import Painter
-import Platform
 import TestSupport
 import Testing
 
 struct AbbreviationTests {
-    init() { _ = setlocale(LC_CTYPE, "C.UTF-8") }
-
     @Test(
         "a text keeps its difference, and then whole words",
         arguments: [

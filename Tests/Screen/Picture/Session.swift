@@ -1,5 +1,4 @@
 import ClusterControl
-import Foundation
 import RaftCore
 import RaftEvents
 import Script
@@ -20,7 +19,6 @@ struct Session {
     private var random: Generator
 
     init(nodes: Int = 5, seed: UInt64 = 1) {
-        _ = setlocale(LC_CTYPE, "C.UTF-8")
         cluster = SimulatedCluster(.init(nodes: nodes, seed: seed, latency: .milliseconds(10) ... .milliseconds(30)))
         random = Generator(seed: seed)
         cluster.start()

@@ -1,3 +1,4 @@
+import Canvas
 import Effort
 import RaftSimulator
 import Testing
@@ -186,6 +187,17 @@ struct WorksheetTests {
             default: break
             }
         }
+    }
+
+    @Test("a table with wide letters is aligned, and fits the page")
+    func wideLetters() throws {
+        let log = Array(repeating: "1:键=值值", count: 9).joined(separator: ",")
+        let text =
+            "cluster 2\nboot 1 term=1 log=\(log)\nboot 2 term=1\nsleep 1ms\nsay \"Look.\"\nask \"Who?\" \"a\" \"b\" answer 1"
+        let rows = try sheet(of: Script(parsing: text, nodes: 2)).split(separator: "\n").prefix { !$0.contains("Who?") }
+        let widths = Set(rows.filter { $0.hasPrefix("|") }.map { String($0).width })
+        #expect(rows.contains { $0.contains("值值") })
+        #expect(widths.count == 1 && widths.allSatisfy { $0 <= 80 }, "\(widths)")
     }
 
     @Test("a script without sentences, or one that stops early, has no worksheet")

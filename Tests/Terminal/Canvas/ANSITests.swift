@@ -6,8 +6,6 @@ import Testing
 
 /// Canvases as text for a terminal, and the recordings made of it.
 struct ANSITests {
-    init() { _ = setlocale(LC_CTYPE, "C.UTF-8") }
-
     /// A terminal that understands only the sequences that canvases emit.
     private struct Interpreter {
         var canvas: Canvas

@@ -1,13 +1,7 @@
 import Canvas
-import Platform
 import Testing
 
-/// Whether the UTF-8 locale is set, which determines the widths of characters.
-private let hasLocale = setlocale(LC_CTYPE, "C.UTF-8") != nil
-
 struct GlyphTests {
-    init() { #expect(hasLocale) }
-
     @Test(
         "any text takes exactly its width in columns, and contains no control characters",
         arguments: [
@@ -29,8 +23,6 @@ struct GlyphTests {
 }
 
 struct CanvasTests {
-    init() { #expect(hasLocale) }
-
     private func grid(_ rows: Int, _ columns: Int) -> Canvas { Canvas(Size(rows: rows, columns: columns)) }
 
     @Test("text beyond an edge is cut off")

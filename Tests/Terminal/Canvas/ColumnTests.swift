@@ -1,10 +1,7 @@
 import Canvas
-import Foundation
 import Testing
 
 struct ColumnTests {
-    init() { _ = setlocale(LC_CTYPE, "C.UTF-8") }
-
     @Test("padding counts a wide letter twice, and never cuts a text")
     func padding() {
         #expect(["", "王", "long"].map { $0.padded(to: 3) } == ["   ", "王 ", "long"])

@@ -83,8 +83,6 @@ struct ThemeTableTests {
 
     @Test("an image positions the text after several spaces, and centres each symbol in its cells")
     func positions() {
-        // The locale determines the widths of characters.
-        _ = setlocale(LC_CTYPE, "C.UTF-8")
         var canvas = Canvas(Size(rows: 1, columns: 20))
         canvas.write("  a <  c⠁★日d", row: 0, column: 0)
         let texts = canvas.svg().matches(of: /x="([0-9.]+)"[^>]*>([^<]+)<\/text>/).map { "\($0.2) at \($0.1)" }

@@ -1,3 +1,4 @@
+import Canvas
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -85,7 +86,7 @@ struct LogTable: Equatable {
 
     private static func width(of table: [[String]]) -> Int {
         let columns = table.first?.indices ?? 0..<0
-        return 1 + columns.reduce(0) { sum, column in sum + 3 + max(2, table.map { $0[column].count }.max() ?? 0) }
+        return 1 + columns.reduce(0) { sum, column in sum + 3 + max(2, table.map { $0[column].width }.max() ?? 0) }
     }
 
     private static func entries(of node: NodeState, in clusterState: ClusterState) -> [UInt64: Cell] {
