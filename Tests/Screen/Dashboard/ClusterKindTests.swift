@@ -1,7 +1,6 @@
 import Canvas
 import ClusterControl
 import EffectRunner
-import Foundation
 import RaftCore
 import RaftEvents
 import RaftSimulator
@@ -51,9 +50,18 @@ struct ClusterKindTests {
         try GoldenTests.check(screens.joined(separator: "\n"), "kind-\(kind.rawValue)")
     }
 
+    @Test("the time diagram shows no crash at the start of a healthy cluster", arguments: Kind.allCases)
+    func healthyStart(kind: Kind) throws {
+        var model = Self.model(Size(rows: 24, columns: 200))
+        let (events, now) = try Self.events(of: [], as: kind)
+        _ = model.update(.events(events, now: now))
+        _ = model.update(.key(.character("D")))
+        let lanes = model.view().text.split(separator: "\n").filter { $0.prefix(5).contains("n") && $0.contains("t1") }
+        #expect(lanes.count == 3 && !lanes.contains { $0.contains("✕") }, "\(model.view().text)")
+    }
+
     static func model(_ size: Size) -> Model {
-        _ = setlocale(LC_CTYPE, "C.UTF-8")
-        return Model(Setup(size: size, speed: ClockSpeed(rate: 1)), ClusterTraits(limits: [.goingBack: "it can't"]))
+        Model(Setup(size: size, speed: ClockSpeed(rate: 1)), ClusterTraits(limits: [.goingBack: "it can't"]))
     }
 
     /// Returns the events of three simulated nodes that get a command each second, and the time at their end.

@@ -126,7 +126,10 @@ package struct DiagramLog: Sendable {
 
     private mutating func notePhase(of id: NodeID, at moment: TimeDiagram.Moment, isForced: Bool = false) {
         guard let node = state[id] else { return }
-        let phase = TimeDiagram.Phase(start: moment, role: TimeDiagram.Role(node), term: node.term)
+        // A node that ran before the cluster's first event isn't down: it only hasn't reported yet.
+        let isYetToReport = !state.shows(.start) && node.standing == .down && node.term == .zero
+        let role = isYetToReport ? .unknown : TimeDiagram.Role(node)
+        let phase = TimeDiagram.Phase(start: moment, role: role, term: node.term)
         if let last = phases[id]?.last, last.role == phase.role, last.term == phase.term, !isForced { return }
         phases[id, default: []].append(phase)
     }

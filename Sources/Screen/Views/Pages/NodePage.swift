@@ -73,7 +73,7 @@ struct NodePage: View {
         if let incoming = node.incoming {
             lines.append(.fact("", "receiving the leader's: \(incoming.received) of \(incoming.size) bytes"))
         }
-        lines.append(.fact("incarnation", "\(node.incarnation)"))
+        if clusterState.shows(.algorithm) { lines.append(.fact("incarnation", "\(node.incarnation)")) }
         if node.disk != .ok { lines.append(.fact("disk", node.disk.rawValue, .fault)) }
         return lines
     }
