@@ -36,6 +36,7 @@ struct TermTests {
         "heartbeat": "small messages", "CheckQuorum": "hears no majority", "ReadIndex": "asks a majority",
         " lease": "promise to elect no other", "configuration": "list of members",
         "joint consensus": "a majority of the old",
+        "consensus": "must agree", "deterministic": "the same result", "Byzantine": "liar",
         "2f+1": "survive two failures", "is safety": "nothing bad happens", "liveness": "something good happens",
     ]
 
