@@ -6,6 +6,12 @@ extension Moment {
     /// True while the headline and the history would give away the answer to a question, or a typed board's setup.
     package var hidesWords: Bool { keepsSecrets || presentation?.isBeforeQuestion == true }
 
+    /// True while the history has no lines. They stay hidden at a question's answer, unless the user asks for them:
+    /// nothing has happened since the question, so its old lines would look like the answer's events.
+    package var hidesHistory: Bool {
+        hidesWords || (presentation?.restsAtQuestion == true && run.viewport.focus != .history)
+    }
+
     /// The lines that the screen shows beside the picture. The automatic pace may still hold back the newest ones.
     package var history: ShownHistory { shown(display.hasSentence ? pacedHistory : History()) }
 
@@ -32,7 +38,7 @@ extension Moment {
     var pacedHistory: History { run.past?.narrator.history ?? run.pace.heldHistory ?? run.chronicle.narrator.history }
 
     private func shown(_ history: History) -> ShownHistory {
-        let lines = hidesWords ? [] : visible(history.lines)
+        let lines = hidesHistory ? [] : visible(history.lines)
         // A lesson's later lines would answer its questions.
         let showsLater = isPast && !isStaged && !lines.isEmpty
         let later = showsLater ? visible(run.chronicle.narrator.history.lines).filter { $0.index > run.shownIndex } : []

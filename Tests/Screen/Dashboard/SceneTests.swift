@@ -3,6 +3,7 @@ import ClusterControl
 import Foundation
 import Lessons
 import PageLinks
+import Picture
 import RaftCore
 import RaftEvents
 import Script
@@ -44,6 +45,18 @@ struct SceneTests {
         )
         _ = played.next()
         #expect(played.model.screen.scene.step?.choices.map(\.isRight) == [false, false, false, true])
+    }
+
+    @Test("a revealed answer brings no old line back to the history, unless the user opens the history")
+    func historyAtAnswer() throws {
+        var played = try question()
+        _ = played.next()
+        var model = played.model
+        #expect(model.moment.history.lines.isEmpty)
+        _ = model.update(.key(.character("L")))
+        #expect(!model.moment.history.lines.isEmpty)
+        while played.next() != nil {}
+        #expect(!played.model.moment.history.lines.isEmpty)
     }
 
     @Test("the audience's phones get the step and the nodes, but leave a vote's question to their own buttons")

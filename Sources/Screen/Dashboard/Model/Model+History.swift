@@ -14,7 +14,7 @@ extension Model {
     /// True if the screen shows the history's newest line, so that a notice needn't repeat it.
     var showsHistory: Bool {
         let moment = moment
-        guard moment.showsPicture, overlays.visible == nil, !moment.hidesWords, !moment.isPast else { return false }
+        guard moment.showsPicture, overlays.visible == nil, !moment.hidesHistory, !moment.isPast else { return false }
         return setup.display.hasButtons ? setup.display.hasSentence : moment.layout.hasHistory
     }
 

@@ -153,6 +153,11 @@ package struct Presentation: Sendable {
         if case .question? = allSlides.dropFirst(slides.isEmpty ? 0 : step).first { !isDisturbed } else { false }
     }
 
+    /// True if the screen shows a question or its answer, and the cluster is as it was when the question was asked.
+    var restsAtQuestion: Bool {
+        if case .question? = slide { !isWorking && !isOffCourse && ending == nil } else { false }
+    }
+
     /// The timeline index of the slide before the open question; `nil` if the screen shows none. Later events are
     /// hidden, because they would reveal the answer.
     var indexBeforeQuestion: Int? {
