@@ -121,12 +121,14 @@ struct FirstMinuteTests {
         #expect(cells.filter { $0.style.isUnderlined }.map { $0.text }.joined() == argument)
     }
 
-    @Test("the help begins with the keys of the README")
+    @Test("the README teaches each of the keys with which the help begins, and none twice")
     func lectureKeys() throws {
         let file = URL(filePath: #filePath).appending(path: "../../../../README.md").standardized
-        let rows = try String(contentsOf: file, encoding: .utf8).matches(of: /(?m)^\| `\\?([^`]+)` \|/)
+        let taught = try String(contentsOf: file, encoding: .utf8).matches(of: /`([^`\n]+)`/).map { String($0.1) }
         let names = ActionList().buttons(at: stage().model.moment).map(\.name)
-        #expect(rows.count == 13 && rows.allSatisfy { names.contains(String($0.1)) })
+        for key in ["=", "&", ">", "x", "X", "|", "H", "M", "Space", "Left", "e", "s"] {
+            #expect(names.contains(key) && taught.count { $0 == key } == 1, "\(key)")
+        }
     }
 
     @Test("the help opens on one screen of actions, and Enter does the one that an arrow has chosen")

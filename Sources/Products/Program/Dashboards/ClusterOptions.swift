@@ -36,11 +36,7 @@ struct ClusterOptions: ParsableArguments {
     @Option(help: "How long messages take, like 20ms or 10ms..30ms.")
     var latency: Latency?
 
-    @Flag(
-        help: """
-            Run Raft as in the paper: no PreVote, no CheckQuorum, refused candidates stay, and a leader goes back one entry \
-            for each refusal.
-            """)
+    @Flag(help: "Start in paper mode: Raft without the extensions PreVote and CheckQuorum.")
     var paper = false
 
     @OptionGroup var dialect: DialectOption

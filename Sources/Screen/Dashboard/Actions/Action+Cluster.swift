@@ -89,8 +89,8 @@ extension Action {
         Action(
             "cut", keys: "c", shownAs: "c 1-9", needs: .faults,
             does: """
-                Cut the node's link to another. The same digit again: cut in one direction, in the other, restored. \
-                Another key ends that, and so does a pause of five seconds.
+                Cut the link to the node with this number. Repeat the digit within five seconds to cut only one \
+                direction, then only the other, and then to heal the link.
                 """
         ) { if $0.moment.pastRefusal != nil { $0.rejectPast() } else { $0.overlays.show(LinkChoice()) } }
         .label(.bar) {

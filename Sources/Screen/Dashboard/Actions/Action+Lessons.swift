@@ -133,7 +133,7 @@ extension Action {
         Action(
             "end-lesson", keys: "q q",
             does:
-                "Leave a what-if or a lesson for your own cluster. If you have none, keep the lesson's. n returns to the lesson.",
+                "End a what-if or a lesson. Your earlier cluster returns, if you had one. n resumes the lesson.",
             while: { $0.exit != .quit && !$0.isInClients },
             warning: {
                 if $0.exit == .newCluster { return "press q again to leave the task; s returns to it" }

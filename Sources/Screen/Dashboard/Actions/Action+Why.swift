@@ -60,8 +60,7 @@ extension Action {
         },
         Action(
             "mode", keys: "M", needs: .options,
-            does:
-                "Switch paper mode on or off: no PreVote, no CheckQuorum, refused candidates stay, and logs are repaired entry by entry."
+            does: "Switch paper mode on or off: Raft without the extensions PreVote and CheckQuorum."
         ) { switchMode(in: &$0) }
         .giving { _ in .option(.checkQuorum(false)) }
         .label(.bar) { $0.isLive ? "paper mode" : nil }

@@ -107,7 +107,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         "slower", "faster",
     ]
 
-    /// The keys that a lecture needs. The README lists the same ones.
+    /// The keys that a lecture needs. The README teaches the same ones.
     private static let lectureKeys = [
         "write", "traffic", "console", "next-node", "kill", "kill-leader", "partition", "heal", "mode", "freeze",
         "earlier", "explain", "lessons",
