@@ -37,7 +37,7 @@ struct TermTests {
         " lease": "promise to elect no other", "configuration": "list of members",
         "joint consensus": "a majority of the old",
         "consensus": "must agree", "deterministic": "the same result", "Byzantine": "liar",
-        "2f+1": "survive two failures", "is safety": "nothing bad happens", "liveness": "something good happens",
+        "2f+1": "survive two crashes", "is safety": "nothing bad happens", "liveness": "something good happens",
     ]
 
     @Test(
