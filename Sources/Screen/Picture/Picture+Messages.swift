@@ -196,7 +196,8 @@ extension ClusterView {
             let time = Double(timeToWall(on: link).nanoseconds)
             return .blocked(time > 0 ? min(1, Double((context.now - loss.flight.at).nanoseconds) / time) : 1)
         case .unreachable: return state[loss.link.to]?.isRunning == true ? nil : .undeliverable
-        case .chance, .dropped, .full, .senderStopped: return .dropped
+        case .senderStopped: return state[loss.link.from]?.isRunning == true ? nil : .dropped
+        case .chance, .dropped, .full: return .dropped
         }
     }
 }

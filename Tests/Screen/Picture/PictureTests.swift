@@ -91,6 +91,18 @@ struct PictureTests {
         #expect(writes.first { $0.to == nodes[3] }?.progress == .undeliverable)
     }
 
+    @Test("a message that died with its sender leaves the picture when the sender is back")
+    func lostWithSender() throws {
+        var session = try Session.led()
+        try session.run("hold 2>1", "set y 7 via 1")
+        try session.perform("kill 2")
+        session.pass(.milliseconds(1))
+        #expect(session.picture.messages.contains { $0.from == nodes[1] && $0.progress == .dropped })
+        try session.perform("revive 2")
+        session.pass(.milliseconds(5))
+        #expect(!session.picture.messages.contains { $0.from == nodes[1] && $0.progress == .dropped })
+    }
+
     @Test("an overwritten entry is named for a while, and the history keeps it")
     func overwritten() throws {
         var session = try twoLeaders()
