@@ -80,10 +80,9 @@ package enum Surface: Hashable, Sendable, CaseIterable {
 
     /// The keys of lessons, scripts, replays and the past.
     private static let usualBar = [
-        "answer", "next", "back", "revive", "futures", "console", "write", "kill", "partition", "heal", "traffic",
-        "cut",
-        "lessons", "mode", "freeze", "earlier", "later", "first", "now", "earlier-sentence", "chaos", "picture",
-        "diagram", "slower", "faster", "resize", "node-view", "checks", "reset", "filter", "undo", "command",
+        "answer", "next", "back", "revive", "futures", "show-history", "console", "write", "kill", "partition", "heal",
+        "traffic", "cut", "lessons", "mode", "freeze", "earlier", "later", "first", "now", "earlier-sentence", "chaos",
+        "picture", "diagram", "slower", "faster", "resize", "node-view", "checks", "reset", "filter", "undo", "command",
     ]
 
     private static let pastBar = ["kill-leader", "kill", "earlier", "later", "message", "earlier-sentence"]
