@@ -21,6 +21,8 @@ package struct Plain: Sendable {
     package private(set) var transcript: Transcript = Transcript()
     private(set) var openCommands = OpenCommands()
     private var reportedFindings = 0
+    /// The properties that the running lesson breaks on purpose. Their violations aren't errors.
+    private var tolerated: Set<Property> = []
     private var votersOnOtherDisks = NodeSet()
     private var preVoteRepeats = PreVoteRepeats()
     private var slide: Slide?
@@ -59,7 +61,10 @@ package struct Plain: Sendable {
                 lines.append(Plain.error("\(outcome.command): \(outcome.text)"))
             }
             let findings = audit.findings
-            if findings.count > reportedFindings { lines += findings[reportedFindings...].map { Plain.error("\($0)") } }
+            for finding in findings.dropFirst(reportedFindings) {
+                let isIntended = tolerated.contains(finding.property) && !isLessonOver
+                lines.append(isIntended ? "\(event.at.clockText)  \(finding)" : Plain.error("\(finding)"))
+            }
             reportedFindings = findings.count
         }
         return events.isEmpty ? lines : lines + reportOtherDisks()
@@ -92,6 +97,9 @@ package struct Plain: Sendable {
     package mutating func begin(_ script: Script, named name: String) -> [String] {
         restart()
         transcript.origin = Transcript.Origin(script)
+        if lessons.contains(where: { $0.name == name }) {
+            for case .tolerate(let property) in script.statements.lazy.map(\.kind) { tolerated.insert(property) }
+        }
         let board = Board(line: name).map { StagedBoard($0) }
         if board?.isLed == true { prologue = script }
         let introduction = board.map { [$0.introduction] } ?? []

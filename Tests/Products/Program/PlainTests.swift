@@ -180,6 +180,15 @@ struct PlainTests {
         #expect(ending.output.hasPrefix("\(lesson.title): "))
     }
 
+    @Test("a violation that a lesson intends is printed, but doesn't fail --strict", .long)
+    func intendedViolation() throws {
+        let ending = try Program.run(
+            ["lesson", "basics", "--step", "23", "--plain", "--strict"],
+            input: String(repeating: "\n", count: 5))
+        #expect(ending.output.contains("election-safety: n1 and n2 both lead term 4"))
+        #expect(ending.status == 0 && !ending.output.contains("\n! "))
+    }
+
     @Test("a session can be saved and played again, and save doesn't overwrite other files")
     func save() throws {
         let directory = try TemporaryDirectory()
