@@ -14,7 +14,7 @@ extension Moment {
         if let typed, presentation?.ending == nil { return Outlook(typed.board) }
         var board = try Board(disksOf: clusterState, from: run.look?.first ?? 1)
         for node in board.rows.indices { board.rows[node].name = run.names[NodeID(node + 1)] }
-        if run.audit.safety.findings.contains(where: isShown) { throw BoardError("a safety property was broken") }
+        if run.shownAudit.safety.findings.contains(where: isShown) { throw BoardError("a safety property was broken") }
         board.omitted += omittedEntries
         return Outlook(board)
     }

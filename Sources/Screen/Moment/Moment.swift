@@ -89,7 +89,7 @@ package final class Moment: Sendable {
 
     /// Whether a node's entry is part of a violation.
     package func isAtFault(_ index: LogIndex, of node: NodeID) -> Bool {
-        run.audit.safety.findings.contains { $0.entry == index && $0.nodes.contains(node) && isShown($0) }
+        run.shownAudit.safety.findings.contains { $0.entry == index && $0.nodes.contains(node) && isShown($0) }
     }
 
     // MARK: - The picture and the lenses
@@ -123,7 +123,7 @@ package final class Moment: Sendable {
         context.keepsVotes = activity.isScript || activity.isTask
         context.keepsSecrets = keepsSecrets
         context.hidesComparisons = presentation?.isTest == true
-        context.findings = run.audit.findings.filter(isShown)
+        context.findings = run.shownAudit.findings.filter(isShown)
         context.staleReads = run.staleReads.map { $0.call }
         context.removalsSince = presentation.flatMap { $0.isSilent || $0.isDisturbed ? nil : $0.indexOfChanges }
         context.firstIndex = run.prologueEnd

@@ -17,7 +17,7 @@ extension View {
     package var symbols: Symbols { moment.symbols }
     package var timeline: Timeline { moment.run.chronicle.timeline }
     var viewport: Viewport { moment.run.viewport }
-    var audit: Audit { moment.run.audit }
+    var audit: Audit { moment.run.shownAudit }
     var now: Instant { moment.run.now }
 
     /// Returns the time until a moment; zero if it has passed.

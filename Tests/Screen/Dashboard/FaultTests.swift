@@ -6,6 +6,7 @@ import RaftEvents
 import Testing
 
 @testable import Dashboard
+@testable import Moment
 
 /// The marks on the screen when a property is broken.
 struct FaultTests {
@@ -36,6 +37,17 @@ struct FaultTests {
         stage.press(.escape, .left, .left, .left)
         #expect(isMarked("1", inRowWith: "n2   ▐", stage) == false, "it was well before")
         #expect(!stage.screen.contains("NOT SAFE"))
+    }
+
+    @Test("the notice of a violation ends with its cluster")
+    func noticeAfterReset() {
+        var stage = Stage(3)
+        stage.act { $0.elect(NodeID(1)) }
+        stage.write(1...3)
+        stage.emit(.node(NodeID(2), Term(1), .applied(Applied(index: LogIndex(2), key: "z".bytes, value: "9".bytes))))
+        #expect(stage.model.run.notice.text.hasPrefix("state-machine-safety: n2"))
+        stage.emit(.began(ClusterBegan(running: (1...3).map { NodeID($0) }, settings: SettingsChanged(Settings()))))
+        #expect(stage.model.run.notice.text.isEmpty)
     }
 
     @Test("a call with an impossible result is marked in the list of calls")

@@ -43,6 +43,25 @@ struct LessonScreenTests {
     }
 
     @Test(
+        "going back to a step before a reset shows the violation of that step's cluster",
+        arguments: ["basics", "figure-8"])
+    func violationBeforeReset(name: String) throws {
+        var played = try PlayedLesson(try #require(Lesson.all.first { $0.name == name }), rows: 24, columns: 80)
+        var brokenSteps: Set<Int> = []
+        while played.next() != nil {
+            let moment = played.model.moment
+            if Verdict(moment).safety == .broken { brokenSteps.insert(try #require(moment.presentation).step) }
+        }
+        var model = played.model
+        #expect(!brokenSteps.isEmpty && Verdict(model.moment).safety == .holds)
+        for step in (1..<(try #require(model.moment.presentation).step)).reversed() {
+            _ = model.update(.key(.character("p")))
+            #expect(model.moment.presentation?.step == step)
+            #expect(model.view().text.contains("NOT SAFE") == brokenSteps.contains(step), "step \(step)")
+        }
+    }
+
+    @Test(
         "nothing moves between a question and its answer, and no sentence gives it away", .long, arguments: Lesson.all,
         sizes)
     func questions(lesson: Lesson, size: Size) throws {

@@ -112,6 +112,9 @@ extension Model {
             }
             say("\(event.at.clockText) " + run.spokenNames.put(into: step.sentence))
         case .began:
+            // A violation of the earlier cluster must not seem to be one of the new cluster.
+            if run.reportedFindings > 0, run.notice.isTrouble { say("") }
+            run.reportedFindings = 0
             run.openCall = nil
             run.staleReads = []
             run.unseenSkip = nil

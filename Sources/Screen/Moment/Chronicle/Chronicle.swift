@@ -9,6 +9,8 @@ import ScriptPlayer
 package struct Chronicle: Sendable {
     /// The cluster's current state, and the audit of its events.
     package private(set) var auditedState: AuditedState = AuditedState()
+    /// The audits of the clusters that resets have ended, each with the timeline index of its reset.
+    private var endedAudits: [(endIndex: Int, audit: Audit)] = []
     /// The lines of the events pane, before filtering.
     package var log: EventLog = EventLog()
     /// The latest events, from which earlier states can be rebuilt.
@@ -49,6 +51,9 @@ package struct Chronicle: Sendable {
         copy.diagramLog = nil
         return copy
     }
+
+    /// Returns the audit of the cluster that ran at a timeline index.
+    func audit(at index: Int) -> Audit { endedAudits.first { index < $0.endIndex }?.audit ?? auditedState.audit }
 
     /// Drops the events up to the one with this number.
     package mutating func forget(upTo sequence: UInt64) { timeline.forget(upTo: sequence) }
@@ -133,6 +138,10 @@ package struct Chronicle: Sendable {
     /// clock at every step.
     mutating func fold(_ event: Event, isInLesson: Bool) {
         let index = timeline.append(event)
+        if case .began = event.kind {
+            endedAudits.append((index, auditedState.audit))
+            endedAudits = endedAudits.filter { $0.endIndex > timeline.startIndex }
+        }
         service.apply(event, index: index, before: recent)
         recent.apply(event, index: index, before: auditedState.clusterState)
         auditedState.apply(event)

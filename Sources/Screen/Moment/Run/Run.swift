@@ -96,6 +96,8 @@ package struct Run: Sendable {
 
     /// The cluster's state at the moment on the screen.
     package var clusterState: ClusterState { past?.clusterState ?? present }
+    /// The audit of the cluster on the screen, which a reset may have ended since. It includes later findings.
+    package var shownAudit: Audit { past.map { chronicle.audit(at: $0.index) } ?? audit }
     /// The clients' calls at the moment on the screen.
     package var shownCalls: CallHistory { past?.calls ?? chronicle.calls }
     package var shownRecent: RecentEvents { past?.recent ?? chronicle.recent }

@@ -55,7 +55,7 @@ extension Moment {
             let alarms = Set(clusterState.nodes.flatMap { $0.report?.alarms ?? [] }).sorted()
             return alarms.isEmpty ? .unchecked : .alarms(alarms)
         }
-        let audit = run.audit.safety
+        let audit = run.shownAudit.safety
         if audit.findings.contains(where: isShown) { return .broken }
         let isJudged = audit.unchecked == 0 && !audit.judged.isEmpty && !clusterState.nodes.isEmpty
         return isJudged ? .holds : .unproven(uncheckedPart)
@@ -63,7 +63,7 @@ extension Moment {
 
     fileprivate var calls: Verdict.Calls {
         guard clusterState.shows(.messages) else { return .unproven }
-        let audit = run.audit.clients
+        let audit = run.shownAudit.clients
         if audit.findings.contains(where: isShown) { return .notLinearizable }
         if let stale = run.staleReads.first, stale.sequence <= clusterState.sequence {
             return showsStaleRead ? .staleRead : .earlierStaleRead
@@ -74,7 +74,7 @@ extension Moment {
 
     /// The part of the run whose safety the audit couldn't check.
     var uncheckedPart: String {
-        let audit = run.audit
+        let audit = run.shownAudit
         if audit.isMidway { return "start wasn't seen" }
         if clusterState.droppedEvents > 0 { return "events were dropped" }
         if audit.safety.unchecked == 0 { return "nothing checked yet" }
