@@ -69,7 +69,7 @@ struct LogTable: Equatable {
 
     /// An empty table of the nodes in `nodes`, for students to fill in, with room for more entries than `drawn` has.
     static func empty(after drawn: LogTable?, nodes: LogTable) -> [[String]] {
-        let count = max(emptyEntriesMin, (drawn?.last ?? 0) + 2)
+        let count = max(emptyEntriesMin, (drawn?.last ?? 0) + 2, nodes.last)
         let blank = String(repeating: " ", count: max(2, min(7, Int((MarkdownPage.columnsMax - 9) / Int(count)) - 3)))
         var table = [["node"] + (1...count).map(String.init)]
         for row in nodes.rows { table.append([row.label[0]] + (1...count).map { _ in blank }) }
