@@ -42,7 +42,10 @@ extension World {
             failure = "\(servers[index].id) can't start: \(error)"
             startFailure = failure
         }
+        // The node now carries out the commands that have waited for its disk.
+        let condition = servers[index].replica.disk
         handle(.diskOperationEnded(failure: failure), on: index)
+        if servers[index].replica.disk != condition { setDiskCondition(of: index) }
     }
 
     private mutating func open(_ index: Int, as identity: Identity) throws(StorageError) {

@@ -41,6 +41,23 @@ struct RestoringTests {
         }
     }
 
+    @Test("a disk that is repaired while its node starts takes writes again")
+    func repairDuringStart() throws {
+        var watched = Watched(cluster: SimulatedCluster(.init(nodes: 3, seed: 1)), clusterState: ClusterState())
+        func perform(_ lines: String...) throws {
+            for line in lines {
+                guard case .command(let command) = try Statement.Kind(parsing: line, nodes: nil) else { continue }
+                try watched.perform(command)
+            }
+        }
+        watched.cluster.start()
+        #expect(watched.wait { $0.leader != nil && $0.isConverged })
+        try perform("kill 3", "disk 3 fail")
+        #expect(watched.wait { $0[NodeID(3)]?.disk == .fail })
+        try perform("revive 3", "disk 3 ok", "set x 1 &")
+        #expect(watched.wait { $0.nodes.allSatisfy { $0.isRunning && !$0.store.isEmpty } })
+    }
+
     @Test(
         "the restored cluster elects a new leader after every step of a lesson, and after its end",
         arguments: Effort.sample(of: Lesson.all))

@@ -124,6 +124,7 @@ struct RecordedDisk {
         if let task { world.begin(task, of: index) }
         if isOpening, isOpen {
             world.step(.diskOperationEnded(failure: nil), on: index)
+            world.setDiskCondition(of: index)
         } else if let operation {
             world.scheduleEnd(of: operation, on: index)
         }
