@@ -20,8 +20,11 @@ package struct Released: Sendable, CustomStringConvertible {
     package static let ninth = Released(description: "56198f6")
     /// Version 0.7.0, with samples of wire version 11, `setnx`, the tests' scores, and faults to undo after `--resume`.
     package static let tenth = Released(description: "55d324d")
+    /// Version 0.8.0, with samples of links with arrows, and a saved run that has broken a safety property.
+    package static let eleventh = Released(description: "9cab974")
     package static let all =
-        [first, Released(description: "7f972f3")] + withHomework + [fifth, sixth, seventh, eighth, ninth, tenth]
+        [first, Released(description: "7f972f3")] + withHomework
+        + [fifth, sixth, seventh, eighth, ninth, tenth, eleventh]
 
     /// The versions that have links, homework, folders of results and a list of the fields of `why --json`.
     package static let withHomework = [Released(description: "eaea8c3"), fourth]

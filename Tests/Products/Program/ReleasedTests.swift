@@ -86,7 +86,7 @@ import Testing
     @Test("a copy of a released version's lesson still passes", .long, arguments: [[], ["--paper"]] as [[String]])
     func lesson(options: [String]) throws {
         try Program.run(["run", "--simulated", "\(Released.fourth.directory)/split-vote.raft"] + options)
-        for version in [Released.sixth, .seventh, .eighth, .ninth, .tenth] {
+        for version in [Released.sixth, .seventh, .eighth, .ninth, .tenth, .eleventh] {
             try Program.run(["run", "--simulated", "\(version.directory)/figure-7.raft"] + options)
         }
     }

@@ -156,6 +156,7 @@ struct SlipsInTmux {
         [
             (Released.fifth, "150ms..300ms"), (.sixth, "150ms..900ms"), (.seventh, "150ms..900ms"),
             (.eighth, "150ms..900ms"), (.ninth, "150ms..900ms"), (.tenth, "150ms..900ms"),
+            (.eleventh, "150ms..900ms"),
         ])
     func releasedRun(kind: String, saved: (version: Released, timeouts: String)) throws {
         let file = "\(saved.version.directory)/last-run-\(kind).json.gz"
