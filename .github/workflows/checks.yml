@@ -31,5 +31,5 @@ jobs:
       - uses: actions/checkout@v7
       - run: make build
       - name: Start real nodes, and read what was written
-        run: printf 'wait leader\nset x 1\nget x\n' | .build/release/raft-tui --plain
+        run: printf 'set x 1\nget x\nexpect result = ok 1\n' | .build/release/raft-tui --plain --strict
       - run: make test

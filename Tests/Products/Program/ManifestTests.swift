@@ -12,9 +12,29 @@ struct ManifestTests {
             let type: String
         }
 
+        struct Dependency: Decodable {
+            struct Repository: Decodable {
+                struct Requirement: Decodable { let exact: [String]? }
+
+                let identity: String
+                let requirement: Requirement
+            }
+
+            let sourceControl: [Repository]
+        }
+
         let targets: [Target]
+        let dependencies: [Dependency]
 
         func names(ofType type: String) -> [String] { targets.filter { $0.type == type }.map(\.name) }
+    }
+
+    @Test("each package that the page compiles has an exact version, so that no later release can break the page")
+    func pinnedForPage() throws {
+        let script = try String(contentsOfFile: Page.root.path + "/Sources/Products/WebPage/build.mjs", encoding: .utf8)
+        let repositories = try manifest().dependencies.flatMap(\.sourceControl)
+        let compiled = repositories.filter { script.contains("checkouts/\($0.identity)") }
+        #expect(!compiled.isEmpty && compiled.allSatisfy { $0.requirement.exact != nil })
     }
 
     private func manifest(with variables: String...) throws -> Manifest {
