@@ -81,7 +81,7 @@ struct FuturesView: View {
 
     private func mark(of fate: Outlook.Fate?) -> String {
         switch fate {
-        case .safe: symbols.isASCII ? "+" : "✓"
+        case .safe: "✓"
         case .open: "?"
         case .doomed: symbols.cross
         case nil: ""

@@ -22,11 +22,11 @@ package struct Symbols {
     /// Returns the sign and the style of a mark on the timeline bar.
     package func sign(of mark: TimelineMarks.Kind) -> (String, Style) {
         switch mark {
-        case .fault: (isASCII ? "#" : "■", Style(.red))
+        case .fault: ("■", Style(.red))
         case .violation: ("!", .fault.filled)
         }
     }
 
     /// The timeline's mark for the start of a what-if.
-    var whatIf: String { isASCII ? ">" : "»" }
+    package var whatIf: String { isASCII ? "Y" : "»" }
 }

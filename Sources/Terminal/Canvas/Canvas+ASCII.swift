@@ -14,6 +14,11 @@ extension Canvas {
         return canvas
     }
 
+    /// Returns a text as ``inASCII()`` shows it.
+    package static func inASCII(_ text: String) -> String {
+        text.map { $0.isASCII ? String($0) : ascii(String($0)) ?? "?" }.joined()
+    }
+
     /// Returns the ASCII character that is most like a letter or sign; `nil` if there is none.
     private static func ascii(_ text: String) -> String? {
         if let likeness = likenesses[text] { return likeness }
@@ -26,11 +31,12 @@ extension Canvas {
     private static let likenesses: [String: String] = Dictionary(
         uniqueKeysWithValues: signsByLikeness.flatMap { likeness, signs in signs.map { (String($0), likeness) } })
 
-    /// ASCII characters, each with the signs that it stands for.
+    /// ASCII characters, each with the signs that it stands for. Signs with different meanings must not share one, unless
+    /// their neighbours tell them apart.
     private static let signsByLikeness: KeyValuePairs<String, String> = [
         ">": "→»≥►›▸", "<": "«≤◄‹", "^": "▲↑", "v": "▼", "-": "–—─", "=": "←‖━", "~": "…≈",
-        "|": "│┃┫", ":": "╎║░", "/": "╱▒", ".": "·╌", "_": "▏▁▂▃",
-        "+": "╭╮╰╯┴▷◁△▽□", "#": "≠■█▀▄▅▆▇▌▐▖▗▘▝", "*": "★", "@": "●",
+        "|": "│┃┫", ":": "╎", ";": "░", "H": "║", "/": "╱▒", ".": "·╌", "_": "▏▁▂▃",
+        "+": "╭╮╰╯┴▷◁△▽", "#": "▌▐▖▗▘▝", "X": "█▀▄▅▆▇", "%": "≠", "F": "■", "R": "□", "*": "★", "@": "●",
         "y": "✓", "n": "✗", "x": "×✕", "o": "○•œ", "S": "§", "s": "ß", "a": "æ", "A": "Æ", "O": "Œ",
     ]
 }

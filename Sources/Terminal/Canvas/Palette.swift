@@ -1,6 +1,7 @@
 /// The colours and attributes of styles, for terminals, recordings, pictures and browsers.
 ///
-/// With 256 colours, text has a contrast of at least 4.5:1 on its background (WCAG 2, level AA).
+/// With 256 colours, text has a contrast of at least 4.5:1 on its background (WCAG 2, level AA). With eight
+/// colours, or on an unknown background, it has at least 3:1.
 package struct Palette: Sendable {
     /// The number of colours that a terminal has.
     package enum Depth: Sendable { case full, eight, none }
@@ -18,22 +19,36 @@ package struct Palette: Sendable {
 
     private let theme: Theme
     private let depth: Depth
-    private let colors: Colors
+    /// The colours of fills, and of text without a fill.
+    private let fills: Colors
+    private let inks: Colors
 
-    /// - Parameter isOnLight: True if the terminal is known to be light. No colour is readable on both black and white,
-    ///   so the theme `contrast` has a set for each.
-    package init(_ theme: Theme, depth: Depth = .full, isOnLight: Bool = false) {
-        self.theme = theme
+    /// The palette of a picture, which has the theme's own background.
+    package init(_ theme: Theme, depth: Depth = .full) {
+        self.init(chosen: theme, depth: depth, on: theme.isLight ? .light : .dark)
+    }
+
+    /// The palette of a terminal. No strong colour is readable on both black and white, so text has medium ones until the
+    /// terminal or the user has said which background it is on.
+    ///
+    /// - Parameters:
+    ///   - chosen: The user's theme; `nil` to follow the background.
+    ///   - background: The terminal's answer; `nil` if there is none.
+    package init(chosen: Theme?, depth: Depth, on background: Background?) {
+        let paper = chosen?.paper ?? background
+        theme = chosen ?? (paper == .light ? .light : .dark)
         self.depth = theme == .mono ? .none : depth
-        let isLight = theme == .light || theme == .contrast && isOnLight
         let darkColors: Colors = theme == .contrast ? .strong : .dark
-        colors = isLight ? .light : darkColors
+        fills = paper == .light ? .light : darkColors
+        inks = paper == nil ? .medium : fills
     }
 
     package func look(of style: Style) -> Look {
-        let hasBackgrounds = depth == .full && theme != .contrast
-        var look = hasBackgrounds ? lookWithBackground(of: style) : lookWithAttributes(of: style)
-        look.isBold = look.isBold || style.isBold
+        let hasAllFills = depth == .full && theme != .contrast
+        var look = hasAllFills ? lookWithAllFills(of: style) : lookWithFewFills(of: style)
+        // With eight colours, bold is another shade, and it turns black into grey.
+        let hasFixedWeight = depth == .eight && look.background != nil
+        if !hasFixedWeight { look.isBold = look.isBold || style.isBold }
         look.isUnderlined = look.isUnderlined || style.isUnderlined
         return look
     }
@@ -46,9 +61,9 @@ package struct Palette: Sendable {
         return look.isReversed ? (background, foreground) : (foreground, background)
     }
 
-    private func lookWithBackground(of style: Style) -> Look {
-        guard let surface = colors.surface(style.fill, style.ink) else {
-            return Look(foreground: colors.color(of: style.ink))
+    private func lookWithAllFills(of style: Style) -> Look {
+        guard let surface = fills.surface(style.fill, style.ink) else {
+            return Look(foreground: inks.color(of: style.ink))
         }
         switch style.part {
         case .edge: return Look(foreground: surface.background, background: surface.background)
@@ -59,19 +74,37 @@ package struct Palette: Sendable {
         }
     }
 
-    private func lookWithAttributes(of style: Style) -> Look {
+    /// Only the strongest fills remain. The others become attributes.
+    private func lookWithFewFills(of style: Style) -> Look {
         var ink = style.fill == .faulty ? .red : style.ink
         if ink == .grey { ink = .plain }
-        var look = Look()
-        if depth != .none { look.foreground = depth == .full ? colors.color(of: ink) : colors.basicColor(of: ink) }
-        look.isDim = ink == .shade && depth != .full
         let isStrong = theme == .contrast && ink != .plain && ink != .shade
+        let isFilled = style.fill == .bright || style.fill == .deep
+        // Reversed colours would save a pair, but PuTTY and the Linux console draw them wrongly.
+        if isFilled, depth != .none {
+            let surface = depth == .full ? fills.brightSurface(ink) : fills.basicSurface(ink)
+            guard style.part != .rim else { return Look(foreground: surface.background) }
+            let isBold = depth == .full ? isStrong : surface.text == Colors.basicWhite
+            return Look(foreground: surface.text, background: surface.background, isBold: isBold)
+        }
+        var look = Look()
+        if depth != .none { look.foreground = depth == .full ? inks.color(of: ink) : inks.basicColor(of: ink) }
+        look.isDim = ink == .shade && depth != .full
         look.isBold = isStrong || style.fill == .badge || style.fill == .faulty
-        look.isReversed = (style.fill == .bright || style.fill == .deep) && style.part != .rim
-        // With eight colours, bold is another shade, which would make a fill patchy.
-        if look.isReversed, depth == .eight { look.isBold = true }
+        look.isReversed = isFilled && style.part != .rim
         look.isUnderlined = style.fill == .tab
         return look
+    }
+}
+
+extension Theme {
+    /// The background that a user of this theme has; `nil` if the theme suits both.
+    fileprivate var paper: Background? {
+        switch self {
+        case .dark: .dark
+        case .light: .light
+        case .contrast, .mono: nil
+        }
     }
 }
 

@@ -8,7 +8,7 @@ struct ColorPairs {
     /// The number of each pair, by its foreground and background.
     private var pairs: [[Color?]: Int16] = [[nil, nil]: 0]
 
-    init(theme: Theme, on background: Background?) {
+    init(theme: Theme?, on background: Background?) {
         let count = cn_colors()
         let depth: Palette.Depth =
             switch count {
@@ -16,7 +16,7 @@ struct ColorPairs {
             case 8...: .eight
             default: .none
             }
-        palette = Palette(theme, depth: depth, isOnLight: background == .light)
+        palette = Palette(chosen: theme, depth: depth, on: background)
         hasDirectColors = count >= 1 << 24
     }
 
@@ -39,9 +39,10 @@ struct ColorPairs {
         return pair
     }
 
-    /// A direct colour's number is its red, green and blue, but the numbers below 8 are the basic colours (user_caps(5)).
+    /// A direct colour's number is its red, green and blue, but numbers up to 255 may be indexed colours (user_caps(5)). No
+    /// colour of the palette is that dark.
     private func number(of color: Color?) -> Int32 {
         guard let color else { return -1 }
-        return hasDirectColors ? max(8, color.rgb) : Int32(color.number)
+        return hasDirectColors ? color.rgb : Int32(color.number)
     }
 }

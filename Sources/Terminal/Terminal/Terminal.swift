@@ -23,14 +23,14 @@ package final class Terminal {
     private var lastMouseReportAt: Int64?
     private var modesBefore = termios()
     package private(set) var size: Size
-    /// The colours of canvases. After a change, the next canvas is redrawn completely.
-    package var theme: Theme {
+    /// The colours of canvases; `nil` to follow the background. After a change, the next canvas is redrawn completely.
+    package var theme: Theme? {
         didSet { if theme != oldValue { changePalette() } }
     }
 
     /// The terminal's background; `nil` if it is unknown. It may change when the terminal's answer arrives with the keys.
     package private(set) var background: Background? {
-        didSet { if (background == .light) != (oldValue == .light) { changePalette() } }
+        didSet { if background != oldValue { changePalette() } }
     }
 
     private func changePalette() {
@@ -55,7 +55,7 @@ package final class Terminal {
     /// Opens the screen.
     ///
     /// - Throws: ``Failure`` if standard input or output isn't a terminal, or if `TERM` is unknown.
-    package init(theme: Theme, measuresSymbols: Bool) throws(Failure) {
+    package init(theme: Theme?, measuresSymbols: Bool) throws(Failure) {
         try Terminal.require()
         self.theme = theme
         tcgetattr(STDIN_FILENO, &modesBefore)

@@ -116,7 +116,7 @@ struct GoldenTests {
     }
 
     /// The characters at the left and right edges of a frame.
-    private static let frame = Set("║:│╭╮╰╯|+".map(String.init))
+    private static let frame = Set("║H│╭╮╰╯|+".map(String.init))
 
     /// The first word in each row below the status line.
     private func firstWords(_ stage: Stage) -> [Substring?] {

@@ -42,8 +42,53 @@ struct ThemeTableTests {
     func terminals(theme: Theme, isOnLight: Bool) {
         let (text, paper) = isOnLight ? ("#000000", "#ffffff") : ("#ffffff", "#000000")
         for style in styles {
-            let look = Palette(theme, isOnLight: isOnLight).look(of: style)
+            let look = Palette(chosen: theme, depth: .full, on: isOnLight ? .light : .dark).look(of: style)
             #expect(contrast(look.foreground?.css ?? text, look.background?.css ?? paper) >= 4.5, "\(style)")
+        }
+    }
+
+    /// The palettes for these colours, with every theme and on every background.
+    private func palettes(_ depth: Palette.Depth) -> [Palette] {
+        let (themes, backgrounds): ([Theme?], [Background?]) = ([nil] + Theme.allCases, [nil, .dark, .light])
+        return themes.flatMap { theme in backgrounds.map { Palette(chosen: theme, depth: depth, on: $0) } }
+    }
+
+    @Test("no colour is one that base16 themes redefine, or that a terminal with direct colours takes for an index")
+    func redefinedColors() {
+        for look in palettes(.full).flatMap({ styles.map($0.look) }) {
+            for case let color? in [look.foreground, look.background] { #expect(color.number > 21 && color.rgb > 255) }
+        }
+    }
+
+    @Test("a terminal with colours never has to reverse them", arguments: [Palette.Depth.full, .eight])
+    func reversal(depth: Palette.Depth) {
+        for look in palettes(depth).flatMap({ styles.map($0.look) }) where look.isReversed {
+            #expect(look.foreground == nil && look.background == nil)
+        }
+    }
+
+    /// Returns a look's colours in PuTTY, in which bold text has the bright form of a basic colour.
+    private func inPuTTY(_ look: Palette.Look, text: String, paper: String) -> (String, String) {
+        func css(_ color: Color, isBold: Bool) -> String {
+            guard color.number < 8 else { return color.css }
+            let (off, on) = isBold ? ("55", "ff") : ("00", "bb")
+            return "#" + (0..<3).map { color.number >> $0 & 1 == 1 ? on : off }.joined()
+        }
+        let foreground = look.foreground.map { css($0, isBold: look.isBold) }
+        return (foreground ?? text, look.background.map { css($0, isBold: false) } ?? paper)
+    }
+
+    @Test(
+        "in PuTTY's colours, text has a contrast of at least 3, on both black and white while the background is unknown",
+        arguments: [nil, Theme.dark, .light, .contrast], [Palette.Depth.eight, .full])
+    func putty(theme: Theme?, depth: Palette.Depth) {
+        let (black, white) = ((text: "#bbbbbb", paper: "#000000"), (text: "#000000", paper: "#ffffff"))
+        let palette = Palette(chosen: theme, depth: depth, on: nil)
+        for terminal in theme == .dark ? [black] : theme == .light ? [white] : [black, white] {
+            for style in styles {
+                let (text, paper) = inPuTTY(palette.look(of: style), text: terminal.text, paper: terminal.paper)
+                #expect(contrast(text, paper) >= 3, "\(style) on \(terminal.paper)")
+            }
         }
     }
 
