@@ -46,7 +46,7 @@ struct LayoutTests {
         }
     }
 
-    @Test("five nodes are tiles at 80x24, in every state of free use", arguments: ["=", "X", "||", "i", ">", " ", "3"])
+    @Test("five nodes are tiles at 80x24, in every state of free use", arguments: ["=", "X", "||", "i", " ", "3"])
     func usualWindow(keys: String) {
         let session = SimulatedSession()
         let ring = session.model.moment.layout.ring?.seats
@@ -54,7 +54,16 @@ struct LayoutTests {
         #expect(ring != nil && session.model.moment.layout.ring?.seats == ring, "\(session.screen)")
     }
 
-    @Test("opening the console doesn't move the ring", arguments: [3, 5])
+    @Test("with the console at 80x24, five nodes are still tiles, and History says who has won")
+    func historyBesideConsole() {
+        let session = SimulatedSession(isPaced: true)
+        session.type(">kill leader\n")
+        session.wait(atMost: 60) { session.present.leader?.term == Term(2) }
+        #expect(session.wait(atMost: 5) { session.screen.contains("won term 2") }, "\(session.screen)")
+        #expect(session.model.moment.layout.ring != nil && session.screen.contains("> kill leader"))
+    }
+
+    @Test("opening the console doesn't move the ring, unless History needs one of its rows", arguments: [3, 5])
     func console(nodes: Int) {
         var needs = Layout.Needs(nodes: nodes)
         for size in (24...60).flatMap({ rows in [80, 100, 120, 200].map { Size(rows: rows, columns: $0) } }) {
@@ -62,7 +71,8 @@ struct LayoutTests {
             let closed = Layout(size, needs)
             needs.hasConsole = true
             let open = Layout(size, needs)
-            #expect(open.network == closed.network && open.ring?.seats == closed.ring?.seats, "\(size)")
+            let isInPlace = open.network == closed.network && open.ring?.seats == closed.ring?.seats
+            #expect(open.hasPlace(for: .history) && (isInPlace || open.strip.size.rows == 1 && open.hasRing), "\(size)")
         }
     }
 

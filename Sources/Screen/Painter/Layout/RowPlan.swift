@@ -205,6 +205,8 @@ struct RowPlan {
         guard usual.form == form else { return }
         grow(.text, to: usual[.text])
         grow(.headline, to: usual[.headline])
+        // History's newest line says what a command has led to, so it is worth a row of the ring.
+        if hasHistoryBelow, !needs.hasClients { grow(.strip, to: 1) }
         grow(.cluster, to: usual[.cluster])
     }
 
