@@ -80,10 +80,10 @@ struct KeyboardTests {
     @Test("x after a key that has waited acts on that key's effect")
     func afterWaiting() {
         var typist = Typist()
-        typist.type("wx")
-        typist.stage.emit(.node(NodeID(1), Term(1), .stopped(NodeStopped(how: .wipe))))
+        typist.type("ix")
+        typist.stage.emit(.node(NodeID(1), Term(1), .stopped(NodeStopped(how: .kill))))
         typist.wait(100)
-        #expect(typist.commands == ["wipe 1", "revive 1"])
+        #expect(typist.commands == ["isolate 1", "revive 1"])
     }
 
     @Test(
@@ -105,8 +105,8 @@ struct KeyboardTests {
     }
 
     @Test(
-        "w, i, t and u wait for 300 ms",
-        arguments: [("w", "wipe 1"), ("i", "isolate 1"), ("t", "timeout 1"), ("u", "undo")])
+        "i, t and u wait for 300 ms",
+        arguments: [("i", "isolate 1"), ("t", "timeout 1"), ("u", "undo")])
     func waiting(key: String, command: String) {
         var typist = Typist()
         typist.type(key)

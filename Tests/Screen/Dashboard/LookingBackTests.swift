@@ -124,7 +124,7 @@ struct LookingBackTests {
     func untouchable() {
         var stage = stage()
         stage.press(.left)
-        for keys in ["x", "X", "P", "w", "z", "t", "i", "H", "u", "M", "=", "c2"] {
+        for keys in ["x", "X", "P", "ww", "z", "t", "i", "H", "u", "M", "=", "c2"] {
             let effects = stage.type(keys)
             guard effects.count == 1, case .branch(let branch)? = effects[0].successor else {
                 Issue.record("\(keys): \(effects)")

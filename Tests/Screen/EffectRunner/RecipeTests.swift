@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import EffectRunner
+import Effort
 import Moment
 import Picture
 import RaftCore
@@ -27,7 +28,7 @@ struct RecipeTests {
         }
         switch goal {
         case .write: return Scene(prepare: keys("w")) { $0.present.acknowledgedWrites == 1 }
-        case .undo: return Scene(prepare: keys("w")) { $0.present.nodes.allSatisfy { $0.isRunning && !$0.isWiped } }
+        case .undo: return Scene(prepare: keys("ww")) { $0.present.nodes.allSatisfy { $0.isRunning && !$0.isWiped } }
         case .revival: return Scene(prepare: keys("x", after: "kill 3")) { $0.present[NodeID(3)]?.isRunning == true }
         case .oldCluster:
             return Scene(prepare: keys("rr", after: "set a 1")) { $0.present.hasUserWrites }
@@ -60,7 +61,9 @@ struct RecipeTests {
         }
     }
 
-    @Test("a hint's keys lead from the state in which it appears to its goal", arguments: Recipe.Goal.allCases)
+    @Test(
+        "a hint's keys lead from the state in which it appears to its goal",
+        arguments: Effort.sample(of: Recipe.Goal.allCases))
     func follows(goal: Recipe.Goal) throws {
         let (session, scene) = (SimulatedSession(), RecipeTests.scene(of: goal))
         scene.prepare(session)
@@ -92,7 +95,7 @@ struct RecipeTests {
     }
 
     @Test(
-        "the hint for two leaders works at once and much later, whichever node was cut off",
+        "the hint for two leaders works at once and much later, whichever node was cut off", .long,
         arguments: [3, 5], [0.4, 20])
     func twoLeaders(nodes: Int, pause: Double) throws {
         for seed in UInt64(1)...6 {
@@ -113,10 +116,11 @@ struct RecipeTests {
 
     @Test(
         "a refused command works after the command that its error names",
-        arguments: [
-            ([], "salvage 2"), (["kill 2"], "snapshot 2"), (["pause 2"], "snapshot 2"), ([], "step"),
-            (["hold-timer 2"], "align 2 3"), ([], "get x lease"), (["remove 2", "kill 2"], "add 2"),
-        ] as [([String], String)])
+        arguments: Effort.sample(
+            of: [
+                ([], "salvage 2"), (["kill 2"], "snapshot 2"), (["pause 2"], "snapshot 2"), ([], "step"),
+                (["hold-timer 2"], "align 2 3"), ([], "get x lease"), (["remove 2", "kill 2"], "add 2"),
+            ] as [([String], String)]))
     func remedy(before: [String], line: String) throws {
         let session = SimulatedSession()
         for earlier in ["transfer 1", "set x 1"] + before { session.command(earlier) }

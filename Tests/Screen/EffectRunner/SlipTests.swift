@@ -59,7 +59,7 @@ struct SlipTests {
 
     @Test(
         "a notice names what can't be undone",
-        arguments: [("tim", "except an election"), ("wri", "except a restart"), ("iso", "keys: undone\n")])
+        arguments: [("tim", "except an election"), ("iso", "keys: undone\n")])
     func lasting(word: String, notice: String) {
         let session = SimulatedSession()
         session.command("speed 1/10")

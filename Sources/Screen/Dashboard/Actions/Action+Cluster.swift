@@ -52,7 +52,10 @@ extension Action {
             "power", key: "P", needs: .powerCuts, does: "Cut the node's power. Writes that were not synced are lost."
         ) { _ in .power },
         onNode(
-            "wipe", key: "w", does: "Wipe the node's disk. Until the node starts again, u brings it back.",
+            "wipe", key: "w",
+            does:
+                "Wipe the node's disk; outside a task, at the second press. Until the node starts again, u undoes it.",
+            warning: { $0.activity.isTask ? nil : $0.warningOfWipe },
             hint: { $0.activity.isTask || $0.isPast ? nil : $0.hintOnWipe }
         ) { _ in .wipe }
         .label(.bar) { $0.isAdvised(.wipe) && $0.selectedNode?.isWiped == false ? "wipe \($0.selected)" : nil }
@@ -189,9 +192,10 @@ extension Action {
 
     private static func onNode(
         _ id: String, key: String, needs capability: Capability = .faults, does sentence: String,
-        hint: @escaping Reading<Advice?> = { _ in nil }, _ action: @escaping Reading<NodeAction>
+        warning: @escaping Reading<Advice?> = { _ in nil }, hint: @escaping Reading<Advice?> = { _ in nil },
+        _ action: @escaping Reading<NodeAction>
     ) -> Action {
-        Action(id, keys: key, needs: capability, does: sentence) {
+        Action(id, keys: key, needs: capability, does: sentence, warning: warning) {
             let command = Command.nodes(action($0.moment), [.node($0.moment.selected)])
             if $0.order(command) == .accepted, let hint = hint($0.moment) { $0.advise(hint) }
         }

@@ -106,7 +106,7 @@ extension Action {
             does: "Let five phones be the nodes. Once they are: free the node's seat for another phone.",
             warning: {
                 $0.run.traits.hasPhones
-                    ? "press N again to free the seat of \($0.selected) for another phone"
+                    ? "press N again to free the seat of \($0.run.name(of: $0.selected)) for another phone"
                     : "press N again to replace this cluster: five phones become its nodes"
             }
         ) {

@@ -24,7 +24,7 @@ extension Action {
         Action(
             "undo", keys: "u", needs: .faults, in: .pages(areClosed: true),
             does: "Undo the last fault. Twice after r r or #: bring the old cluster back, until the next write.",
-            warning: { $0.undoesReplacement ? Model.offerOfOldCluster : nil }
+            warning: { $0.undoesReplacement ? "\(Model.offerOfOldCluster)" : nil }
         ) {
             $0.undo()
         }
@@ -46,7 +46,7 @@ extension Action {
                 if $0.activity.isTask { return "press r again to take back all your moves" }
                 let advice = $0.killOrRevive == .revive ? "; x revives \($0.run.name(of: $0.selected))" : ""
                 if $0.run.isWhatIf { return "press r again to leave the what-if, and delete the real nodes' data" }
-                return "press r again to delete all data and restart the cluster" + advice
+                return "press r again to delete all data and restart the cluster\(advice)"
             }
         ) { $0.moment.isPast ? $0.reject(Run.pastNotice) : $0.perform(.reset) }
         .label(.bar) { $0.activity.isTrace && !$0.isPast ? "to the beginning" : nil }

@@ -31,7 +31,7 @@ struct Action: Sendable {
     /// The condition under which the action exists. Actions that share a key exclude each other.
     let exists: Reading<Bool>
     /// The notice after the first press, if the action needs two in a row now.
-    let warning: Reading<String?>
+    let warning: Reading<Advice?>
     private let body: Body
     private(set) var labels: [Surface: Reading<Button?>] = [:]
     /// The command that the action gives. A task that forbids it doesn't offer the action.
@@ -43,7 +43,7 @@ struct Action: Sendable {
     init(
         _ id: String, keys: String..., shownAs form: String? = nil, needs capability: Capability? = nil,
         in reach: Reach = .cluster, does sentence: String = "", while exists: @escaping Reading<Bool> = { _ in true },
-        warning: @escaping Reading<String?> = { _ in nil }, body: @escaping Body
+        warning: @escaping Reading<Advice?> = { _ in nil }, body: @escaping Body
     ) {
         self.keys = keys.compactMap { Key(named: $0) ?? Key(named: String($0.prefix(1))) }
         // Many laptops have no Page Down.

@@ -47,8 +47,8 @@ struct Keyboard: Sendable {
     fileprivate static let doubleClickGap: Int64 = 400_000_000
     /// The keys whose effect depends on the state of the node.
     fileprivate static let toggles: [Key] = [.character("x"), .character("z")]
-    /// The keys for wipe, isolate, timeout and undo. They wait, because they are among the first two letters of commands.
-    fileprivate static let waitingLetters = "witu"
+    /// The keys for isolate, timeout and undo. They wait, because they are among the first two letters of commands.
+    fileprivate static let waitingLetters = "itu"
 
     /// Forgets what concerns the screen of a cluster that was replaced.
     mutating func forgetScreen() { (unconfirmed, lastClick) = (nil, nil) }

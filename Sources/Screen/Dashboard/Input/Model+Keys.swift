@@ -83,7 +83,7 @@ extension Model {
             defer { isSecondPress = false }
             return action.attempt(in: &self)
         }
-        say(warning)
+        advise(warning)
         keyboard.unconfirmed = key
     }
 

@@ -72,10 +72,13 @@ extension Moment {
         }
     }
 
-    /// The hint for `w`, which people press in order to write.
+    /// The answer to the first `w`, which people press in order to write.
+    var warningOfWipe: Advice {
+        "press w again to wipe the disk of \(run.name(of: selected)); \(recipe(for: .write)) writes a value"
+    }
+
     var hintOnWipe: Advice {
-        let undo: Advice = "\(recipe(for: .undo)) undoes that, until you revive it"
-        return "w wiped the disk of \(run.name(of: selected)): \(undo). \(recipe(for: .write)) writes."
+        "the disk of \(run.name(of: selected)) is wiped: \(recipe(for: .undo)) undoes that, until you revive it"
     }
 
     /// The hint for a moment in the past, if traffic in the present will soon cost the timeline that moment.
