@@ -22,7 +22,8 @@ struct StepTests {
         try bench.freezeWithLeader()
         try bench.begin("set x 1 &")
         for round in 1...60 {
-            let dues = bench.clusterState.inFlight.all.compactMap(\.sent.due)
+            let inFlight = bench.clusterState.inFlight
+            let dues = inFlight.all.compactMap(\.sent.due)
             let before = bench.cluster.now
             let events = try bench.perform("step")
             let step = try #require(steps(in: events).first)
@@ -31,7 +32,11 @@ struct StepTests {
             #expect(bench.cluster.now >= before && step.at == bench.cluster.now)
             // In the first round the client's request wasn't on its way yet when `dues` was read.
             guard round > 1 else { continue }
-            #expect(dues.allSatisfy { $0 >= bench.cluster.now }, "what is due earlier comes first")
+            // On a busy machine, several messages were overdue when the clock froze. Each takes a step, but no time.
+            #expect(dues.allSatisfy { max($0, before) >= bench.cluster.now }, "the clock passes nothing that is due")
+            if let due = told.message.flatMap({ inFlight[$0]?.sent.due }) {
+                #expect(due == dues.min(), "what is due earlier comes first")
+            }
             #expect(deliveries(in: events) == (told.message.map { [$0] } ?? []))
             // Only the message's receiver emits events, or the node whose timer expired.
             let acting = told.to ?? told.from
