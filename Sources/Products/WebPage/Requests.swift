@@ -165,6 +165,7 @@ struct Requests {
         options.nodes = script.nodes ?? options.nodes
         let cluster = SimulatedCluster(options)
         var player = Player(script)
+        player.requiresEffects = true
         let outcome = cluster.run { events in
             player.handle(events)
             return player.advance(on: cluster)

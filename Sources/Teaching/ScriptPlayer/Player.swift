@@ -44,6 +44,10 @@ package struct Player {
 
     /// Whether the script continues after a failed `expect`.
     var continuesAfterFailures = false
+    /// True if the script fails when a fault is refused, or when a call gets no answer and no line expects that.
+    package var requiresEffects: Bool = false
+    /// The first such failure.
+    private var missedEffect: Outcome?
     /// The results of the `expect` lines so far.
     package private(set) var checks: [Check] = []
     /// Rejected commands, and `when` lines that never ran.
@@ -74,6 +78,11 @@ package struct Player {
     package private(set) var warnings: [String] = []
     /// The number of calls for which the script has waited, and that got an error or no answer.
     package private(set) var failedCalls: Int = 0
+    /// The number of those whose result the next line doesn't check.
+    private(set) var uncheckedFailedCalls = 0
+    /// The number of all refusals and warnings so far.
+    private(set) var refusalCount = 0
+    private(set) var warningCount = 0
     /// The number of transfers and changes of members that have failed. The script doesn't wait for them.
     package private(set) var failedCommands: Int = 0
     package private(set) var openCommands: OpenCommands = OpenCommands()
@@ -201,7 +210,7 @@ package struct Player {
             if let finding = auditedState.audit.firstFinding(besides: tolerated) {
                 return .finished(.failed(line: max(1, line), "\(finding)"))
             }
-            if let end = ownEnd { return .finished(end) }
+            if let end = ownEnd ?? missedEffect { return .finished(end) }
             // Nodes needn't wait for the player once no line is armed and all triggered commands have taken effect.
             if cluster.holdsTurns, armed.isEmpty, cluster.isSettled { cluster.holdsTurns = false }
             fire(on: cluster)
@@ -294,6 +303,7 @@ package struct Player {
             if let warning = script.bootWarning(nodes: clusterState.nodes.count) {
                 lines.append(warning)
                 warnings.append(warning)
+                warningCount += 1
             }
             cluster.start()
             state = .starting
@@ -424,14 +434,34 @@ package struct Player {
     }
 
     private mutating func refuse(_ text: String, _ command: Command? = nil, for refusal: CommandError) {
-        note(refusal, of: text)
+        note(refusal, of: text, command)
         let sentence = "line \(line): \(text) was refused: \(refusal)"
         omissions.append(Omission(rejected: command, sentence: sentence, line: line, refusal: refusal))
     }
 
-    private mutating func note(_ refusal: CommandError, of line: String) {
-        refusals.append("\(line) → refused: \(refusal)")
+    private mutating func note(_ refusal: CommandError, of text: String, _ command: Command?) {
+        refusals.append("\(text) → refused: \(refusal)")
         lines += refusals.suffix(1)
+        refusalCount += 1
+        if command?.name.isRequiredFault == true { miss("\(text) was refused: \(refusal)") }
+    }
+
+    /// Counts a command that the cluster has accepted at first, and refused later.
+    package mutating func noteLate(_ refusal: CommandError) {
+        lines.append("refused: \(refusal)")
+        refusalCount += 1
+    }
+
+    private mutating func miss(_ reason: String) {
+        if requiresEffects, missedEffect == nil { missedEffect = .failed(line: max(1, line), reason) }
+    }
+
+    /// True if the next line checks the result of the last call.
+    private var isResultChecked: Bool {
+        switch script.statements.dropFirst(index).first?.kind {
+        case .expect(let condition)?, .wait(let condition, _)?: condition.checksResult
+        default: false
+        }
     }
 
     /// Runs a command of the script, and notes whether the script has frozen the clock.
@@ -472,8 +502,14 @@ package struct Player {
         }
         guard case .returned(let answer) = event.kind, answer.call == call else { return }
         lines.append("\(text) → \(answer.result)")
-        if !answer.result.isAnswer { failedCalls += 1 }
         state = .ready
+        guard !answer.result.isAnswer else { return }
+        failedCalls += 1
+        guard !isResultChecked else { return }
+        uncheckedFailedCalls += 1
+        if answer.result == .unknown {
+            miss("\(text) got no answer: if that is intended, add the line expect result = unknown")
+        }
     }
 
     /// Runs the commands of triggered lines before the nodes continue.
@@ -484,7 +520,7 @@ package struct Player {
                 try order(trigger.command, on: cluster)
                 lines.append(line)
             } catch {
-                note(error, of: line)
+                note(error, of: line, trigger.command)
             }
         }
     }

@@ -23,7 +23,8 @@ struct Run: ParsableCommand {
         discussion: """
             It prints each command with its result, and at the end whether all expectations held. raft-tui help scripts, \
             help commands and help conditions list the lines that a script can have. Exit status: 0 passed, 1 an expectation \
-            failed or a property was broken (with --strict, also after a refusal), 2 the script can't be read or the cluster can't start, 64 usage, 130 interrupted.
+            failed, a property was broken, a fault was refused, or a call without & got no answer that the next line \
+            expects, 2 the script can't be read or the cluster can't start, 64 usage, 130 interrupted.
             """)
 
     @Argument(help: "The script; - for standard input.", completion: .file(extensions: ["raft"]))
@@ -35,7 +36,7 @@ struct Run: ParsableCommand {
     @Flag(help: "Use simulated nodes, or with --on simulated time. The same --seed gives the same events.")
     var simulated = false
 
-    @Flag(help: "Exit with 1 also if a command was refused, or a call without & got an error or no answer.")
+    @Flag(help: "Exit with 1 also after any other refusal, and after any call without & that has failed.")
     var strict = false
 
     @OptionGroup var engine: EngineOption
@@ -56,10 +57,9 @@ struct Run: ParsableCommand {
         let signals = SignalPipe()
         let cluster = try openCluster(for: script)
         defer { (cluster as? any RunningCluster)?.close() }
-        let (outcome, hasProblems) = try play(script, on: cluster, writer, signals)
+        let hasPassed = try play(script, on: cluster, writer, signals)
         try writer?.close()
-        if case .failed = outcome { throw ExitCode(1) }
-        if strict, hasProblems { throw ExitCode(1) }
+        if !hasPassed { throw ExitCode(1) }
     }
 
     private func reportIgnoredOptions(for script: Script) {
@@ -92,55 +92,42 @@ struct Run: ParsableCommand {
             file ?? "-", nodes: clusterOptions.nodes ?? (clusterOptions.dataDir == nil ? LiveCluster.defaultSize : nil))
     }
 
-    private func play(
-        _ script: Script, on cluster: any Cluster, _ writer: TraceWriter?, _ signals: SignalPipe
-    ) throws -> (Player.Outcome, hasProblems: Bool) {
+    /// Returns true if the script has passed.
+    private func play(_ script: Script, on cluster: any Cluster, _ writer: TraceWriter?, _ signals: SignalPipe) throws
+        -> Bool
+    {
         var player = Player(script)
-        var (refusalCount, warningCount) = (0, 0)
+        player.requiresEffects = true
         let outcome = try cluster.run(until: signals) { events in
             player.handle(events)
             try writer?.write(events, player.auditedState.audit)
             let step = player.advance(on: cluster)
-            warningCount += player.warnings.count
-            refusalCount += player.refusals.count
+            for refusal in (cluster as? any RunningCluster)?.takeRefusals() ?? [] { player.noteLate(refusal) }
             Console.print(player.takeLines())
-            // Some commands fail only after they have begun.
-            let refusals = (cluster as? any RunningCluster)?.takeRefusals() ?? []
-            Console.print(refusals.map { "refused: \($0)" })
-            refusalCount += refusals.count
             try Console.flush()
             return step
         }
         if case .unstartable(let reason) = outcome { throw Failure(reason) }
-        var report = player.report(of: outcome)
-        var failedCommands = 0
-        if strict, case .passed = outcome {
-            failedCommands = try countFailedCommands(of: player, on: cluster, writer, signals)
+        guard case .passed = outcome else {
+            Console.print(player.report(of: outcome))
+            return false
         }
-        let counts = [
-            refusalCount > 0 ? refusalCount.of("refusal", "refusals") : nil,
-            warningCount > 0 ? warningCount.of("warning", "warnings") : nil,
-            strict && player.failedCalls > 0 ? player.failedCalls.of("failed call", "failed calls") : nil,
-            failedCommands > 0 ? failedCommands.of("failed command", "failed commands") : nil,
-        ].compactMap { $0 }
-        if case .passed = outcome, !counts.isEmpty { report[0] += ", with " + counts.joined(separator: " and ") }
-        Console.print(report)
-        return (outcome, !counts.isEmpty)
+        if strict { try finishCommands(of: &player, on: cluster, writer, signals) }
+        Console.print(player.report(of: outcome, isStrict: strict))
+        return !strict || !player.hasProblems && player.unfinishedCommands.isEmpty
     }
 
     /// Waits for the commands that are still open after the script's last line, such as a transfer.
-    private func countFailedCommands(
-        of player: Player, on cluster: any Cluster, _ writer: TraceWriter?, _ signals: SignalPipe
-    ) throws -> Int {
-        guard !player.openCommands.commands.isEmpty, player.clusterState.rate > 0 else { return player.failedCommands }
-        var player = player
+    private func finishCommands(
+        of player: inout Player, on cluster: any Cluster, _ writer: TraceWriter?, _ signals: SignalPipe
+    ) throws {
+        guard !player.unfinishedCommands.isEmpty else { return }
         let end = cluster.now + .seconds(10)
         try cluster.run(until: signals) { events in
             player.handle(events)
             try writer?.write(events, player.auditedState.audit)
-            return player.openCommands.commands.isEmpty || cluster.now >= end ? .finished(()) : .waiting(until: end)
+            return player.unfinishedCommands.isEmpty || cluster.now >= end ? .finished(()) : .waiting(until: end)
         }
-        Console.print(player.takeLines() + player.openCommands.commands.map { "\($0) → not finished in 10 s" })
-        return player.failedCommands + player.openCommands.commands.count
+        Console.print(player.takeLines() + player.unfinishedCommands.map { "\($0) → not finished in 10 s" })
     }
 }
