@@ -12,7 +12,7 @@ import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 
-# Suites whose tests take so long that each gets a process. They start first.
+# Suites that start first. With the long tests, they take so long that each test gets a process.
 SLOW = r"InTmux$|OnBoth$"
 # The longest of each kind, which would otherwise end last and leave a core idle.
 FIRST = r"Lesson|^(EffectRunner|RaftSimulator)Tests"
@@ -25,7 +25,8 @@ def batches(tests, by_module):
     """Returns the tests of each process, by the beginning that their names share."""
     found = {}
     for test in sorted(tests, key=lambda test: (not is_slow(test), not re.search(FIRST, test))):
-        start = test.split(".")[0] + "." if by_module else test if is_slow(test) else test.split("/")[0] + "/"
+        is_alone = RUNS_ALL and is_slow(test)
+        start = test.split(".")[0] + "." if by_module else test if is_alone else test.split("/")[0] + "/"
         found.setdefault(start, []).append(test)
     return found
 

@@ -39,7 +39,7 @@ stop() {
     exit "$1"
 }
 
-names=() processes=() process='' name='' earlier='' after='' ending=''
+names=() all_logs=() processes=() process='' name='' earlier='' after='' ending=''
 # Each part is a process group of its own, which ends with this script.
 set -m
 trap 'stop 130' HUP INT QUIT TERM
@@ -55,7 +55,7 @@ while [ $# -gt 0 ]; do
     rm -f "$logs/$name.seconds"
     : >"$logs/$name.log"
     run_part "$name" "${part#*=}" "$after $earlier" >"$logs/$name.log" 2>&1 </dev/null &
-    names+=("$name") processes+=($!) earlier=
+    names+=("$name") all_logs+=("$logs/$name.log") processes+=($!) earlier=
 done
 # With job control, Ctrl-C would reach only the command that runs at that moment.
 set +m
@@ -102,6 +102,14 @@ report() {
     echo "the whole output is in $log"
 }
 
+# Prints the five Swift tests that took longest. Tests run beside each other, so a time includes waiting for a core.
+print_slowest() {
+    local slowest
+    slowest=$(sed -nE 's/^✔ Test (".*")( with .*)? passed after ([0-9]+\.[0-9])[0-9]* seconds\.$/\3 s  \1/p' "${all_logs[@]}" |
+        LC_ALL=C sort -rn | head -n 5 | sed 's/^/  /')
+    [ -z "$slowest" ] || printf 'slowest:\n%s\n' "$slowest"
+}
+
 # Prints the counts so far.
 progress() {
     local good=$passed bad=$failed name log
@@ -130,6 +138,7 @@ while [ ${#names[@]} -gt 0 ]; do
 done
 # An error of the shell ends only the loop.
 [ ${#names[@]} -eq 0 ] || stop 1
+print_slowest
 echo "total: $passed passed, $failed failed"
 [ -z "$ending" ] || echo "$ending"
 exit $status

@@ -84,7 +84,7 @@ struct CutRequestTests {
         }
     }
 
-    @Test("the answer doesn't depend on the cuts, and a connection never holds more than its limits")
+    @Test("the answer doesn't depend on the cuts, and a connection never holds more than its limits", .long)
     func cuts() throws {
         let alphabet = Array("\r\n\r\n0:; G".utf8)
         for seed in Effort.rounds(3_000, thorough: 30_000) {

@@ -1,3 +1,4 @@
+import Effort
 import NIOCore
 import Testing
 
@@ -92,7 +93,9 @@ struct FramingTests {
         (chunked + "0\r\n", "A", ":\r\n\r\n", 50),
     ]
 
-    @Test("headers, extensions and trailers have 256 KiB together, wherever the bytes are", arguments: runs.indices)
+    @Test(
+        "headers, extensions and trailers have 256 KiB together, wherever the bytes are", .long, arguments: runs.indices
+    )
     func longHeaders(index: Int) throws {
         let (before, character, after, counted) = FramingTests.runs[index]
         let longest = before + String(repeating: character, count: 262_144 - counted)
@@ -110,7 +113,8 @@ struct FramingTests {
         try expectRefusal(of: longest + character + after + "\r\n", 414, naming: "135168 bytes")
     }
 
-    @Test("a header's bytes that aren't UTF-8 count as the three that replace them", arguments: [87_000, 88_000])
+    @Test(
+        "a header's bytes that aren't UTF-8 count as the three that replace them", .long, arguments: [87_000, 88_000])
     func damagedHeader(size: Int) throws {
         let connection = try EmbeddedConnection()
         connection.send(start + "A: ")

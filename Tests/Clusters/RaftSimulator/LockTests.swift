@@ -94,7 +94,7 @@ struct LockTests {
         #expect(unawareWinners > 0, "no winner needed its retry")
     }
 
-    @Test("a second winner that is planted in the events is flagged")
+    @Test("a second winner that is planted in the events is flagged", .long)
     func twoWinners() throws {
         for seed in Effort.rounds(10, thorough: 200) {
             let race = try Race(seed: seed)

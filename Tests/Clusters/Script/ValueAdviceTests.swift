@@ -62,7 +62,7 @@ struct ValueAdviceTests {
         #expect(String(decoding: stored, as: UTF8.self) == value)
     }
 
-    @Test("whatever follows set, an error's proposal is accepted")
+    @Test("whatever follows set, an error's proposal is accepted", .long)
     func garbage() throws {
         var random = Generator(seed: 5)
         let words = [

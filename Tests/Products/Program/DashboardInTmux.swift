@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import Testing
 
@@ -27,7 +28,7 @@ struct DashboardInTmux {
         #expect(screen.contains("LIVE 1") && !screen.contains("LIVE 1/"), "the [ in a key's code is no key")
     }
 
-    @Test("the pace is automatic, and save records the paper's mode")
+    @Test("the pace is automatic, and save records the paper's mode", .long)
     func paceAndPaper() throws {
         let tmux = try Tmux()
         _ = try start(tmux, "--paper")

@@ -88,6 +88,15 @@ struct MakefileTests {
         #expect(ending.output.hasSuffix("total: 2 passed, 1 failed\nbye\n"), "\(ending.output)")
     }
 
+    @Test("a run names its five slowest tests, the slowest first")
+    func slowest() throws {
+        let tests =
+            #"for s in 3 10 1 7 2 5; do echo "✔ Test \"t$s\" with 2 test cases passed after $s.250 seconds."; done"#
+        let output = try shell("Tests/Tools/run.sh 'a=\(tests)'").output
+        let lines = [10, 7, 5, 3, 2].map { "  \($0).2 s  \"t\($0)\"\n" }.joined()
+        #expect(output.contains("slowest:\n\(lines)total"), "\(output)")
+    }
+
     @Test("a run fails if its own script has an error")
     func errorOfRunner() throws {
         #expect(try shell("PROGRESS_SECONDS=0.5 Tests/Tools/run.sh a=false").status == 1)

@@ -72,7 +72,7 @@ import Testing
         #expect(ending.output.contains("get x → ok 2\n"))
     }
 
-    @Test("a session that a released version saved with a lock, an undo, traffic and chaos has the same answers")
+    @Test("a session that a released version saved with a lock, an undo, traffic and chaos has the same answers", .long)
     func sessionWithChaos() throws {
         let script = Released.tenth.directory + "/session.raft"
         let output = try Program.run(["run", "--simulated", "--strict", script]).output

@@ -1,3 +1,4 @@
+import Effort
 import RaftCore
 import Testing
 
@@ -28,7 +29,8 @@ struct SegmentFormatTests {
             })
     }
 
-    @Test("a flipped bit in a last frame of zeros is damage, and only the older format takes it for a torn write")
+    @Test(
+        "a flipped bit in a last frame of zeros is damage, and only the older format takes it for a torn write", .long)
     func flippedBit() throws {
         for format in [SegmentFormat.marked, .plain] {
             var (log, _) = try Log.open(on: MemoryDisk(), format: format)

@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import EffectRunner
+import Effort
 import RaftCore
 import RaftEvents
 import RaftSimulator
@@ -36,7 +37,7 @@ struct ClusterKindTests {
 
     private static func keys(_ text: String) -> [Key] { text.map { $0 == "\n" ? .enter : .character($0) } }
 
-    @Test("each kind of cluster shows only what can be seen of it", arguments: Kind.allCases)
+    @Test("each kind of cluster shows only what can be seen of it", .long, arguments: Kind.allCases)
     func screens(kind: Kind) throws {
         let lines = ["set x 1", "isolate 1", "set y 2", "heal", "kill leader", "set x 3"]
         var model = Self.model(Size(rows: 24, columns: 80))

@@ -28,7 +28,7 @@ struct LensTests {
         #expect(stage.screen == before)
     }
 
-    @Test("the diagram stays while keys act, and follows Left and Right")
+    @Test("the diagram stays while keys act, and follows Left and Right", .long)
     mutating func follows() throws {
         stage.type("D2x:screenshot a.svg\n")
         #expect(stage.effects.contains(.screen(.screenshot("a.svg"))) && stage.model.moment.lens == .time)

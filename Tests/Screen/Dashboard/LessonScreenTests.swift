@@ -25,7 +25,7 @@ struct LessonScreenTests {
     static let answers = [2, 3, 7, 8, 9, 10, 11, 17, 19, 23, 24, 25].map { FrequentQuestion.all[$0 - 1].answer }
 
     @Test(
-        "at every step, the screen shows what the sentence speaks of",
+        "at every step, the screen shows what the sentence speaks of", .long,
         arguments: Effort.sample(of: Lesson.all + answers), sizes)
     func complete(lesson: Lesson, size: Size) throws {
         var played = try PlayedLesson(lesson, rows: size.rows, columns: size.columns)
@@ -43,7 +43,7 @@ struct LessonScreenTests {
     }
 
     @Test(
-        "going back to a step before a reset shows the violation of that step's cluster",
+        "going back to a step before a reset shows the violation of that step's cluster", .long,
         arguments: ["basics", "figure-8"])
     func violationBeforeReset(name: String) throws {
         var played = try PlayedLesson(try #require(Lesson.all.first { $0.name == name }), rows: 24, columns: 80)

@@ -38,7 +38,9 @@ struct MouseTests {
         stage.press(.mouse(Mouse(action, row: position.row, column: position.column)))
     }
 
-    @Test("a click on a node selects it, and a second one opens its page", arguments: [(24, 80), (40, 120), (60, 200)])
+    @Test(
+        "a click on a node selects it, and a second one opens its page",
+        arguments: Effort.sample(of: [(24, 80), (40, 120), (60, 200)]))
     func nodes(rows: Int, columns: Int) throws {
         var stage = Stage.scene(rows: rows, columns: columns)
         for (text, node) in [("n2 follower", 2), ("n3 ★ LEADER", 3), ("n5 down", 5), ("n4 follower", 4)] {

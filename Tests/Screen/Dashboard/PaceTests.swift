@@ -188,7 +188,7 @@ struct PaceTests {
         }
     }
 
-    @Test("snapshots and changes of members have their sentences")
+    @Test("snapshots and changes of members have their sentences", .long)
     func snapshotsAndMembers() {
         var film = Film(nodes: 3)
         film.type("=", andWait: 10)

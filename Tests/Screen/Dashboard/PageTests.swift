@@ -30,7 +30,7 @@ struct PageTests {
         #expect(stage.screen.contains("Volatile state: lost"))
     }
 
-    @Test("Esc returns from a page to the one that it was opened from")
+    @Test("Esc returns from a page to the one that it was opened from", .long)
     func nested() {
         var stage = stage()
         stage.type("3\n")

@@ -1,4 +1,5 @@
 import Canvas
+import Effort
 import KeyValue
 import Lessons
 import Picture
@@ -30,7 +31,7 @@ struct PictureViewTests {
 
     @Test(
         "after a key of the panes, Esc returns to the usual screen",
-        arguments: [Key.tab, .backTab, .character("+"), .character("/"), .pageUp, .character("b")])
+        arguments: Effort.sample(of: [Key.tab, .backTab, .character("+"), .character("/"), .pageUp, .character("b")]))
     func details(key: Key) {
         var stage = stage
         let usual = stage.model.view()
@@ -106,7 +107,7 @@ struct PictureViewTests {
         #expect(stage.screen.contains(/k+…k+ +5…/) && stage.screen.contains("n9"), "\(stage.screen)")
     }
 
-    @Test("a stale read keeps its mark after later reads")
+    @Test("a stale read keeps its mark after later reads", .long)
     func stale() throws {
         var played = try PlayedLesson(try #require(Lesson(named: "split-brain")), rows: 24, columns: 120)
         while played.next() != nil {}

@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import Effort
 import Foundation
 import Lessons
 import PageLinks
@@ -47,7 +48,7 @@ struct SceneTests {
         #expect(played.model.screen.scene.step?.choices.map(\.isRight) == [false, false, false, true])
     }
 
-    @Test("a revealed answer brings no old line back to the history, unless the user opens the history")
+    @Test("a revealed answer brings no old line back to the history, unless the user opens the history", .long)
     func historyAtAnswer() throws {
         var played = try question()
         _ = played.next()
@@ -80,7 +81,7 @@ struct SceneTests {
         #expect(model.update(.pointed(.choice(2))).isEmpty)
     }
 
-    @Test("the first lesson explains the picture's parts one after the other, and other lessons show them all")
+    @Test("the first lesson explains the picture's parts one after the other, and other lessons show them all", .long)
     func unexplained() throws {
         var played = try PlayedLesson(try #require(Lesson(named: "basics")), rows: 24, columns: 80)
         var counts: [Int] = []

@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import Moment
 import Painter
 import Picture
@@ -16,7 +17,7 @@ struct BarTests {
         session.model.view().row(row).map(\.text).joined()
     }
 
-    @Test("the verdict is shown in every width, also in the past of a what-if")
+    @Test("the verdict is shown in every width, also in the past of a what-if", .long)
     func verdict() {
         let session = SimulatedSession()
         session.command("loss 1-2 5%")
@@ -40,7 +41,7 @@ struct BarTests {
         #expect(line(0, of: session).contains(" safe "))
     }
 
-    @Test("in free use, a key of the bar has the same place in every state", arguments: [60, 80, 100, 120, 200])
+    @Test("in free use, a key of the bar has the same place in every state", .long, arguments: [60, 80, 100, 120, 200])
     func slots(columns: Int) {
         let session = SimulatedSession(size: Size(rows: 24, columns: columns))
         var places: [String: Set<Int>] = [:]
@@ -66,7 +67,7 @@ struct BarTests {
     }
 
     @Test(
-        "the keys that revive a node are also in the narrowest bar, on typed logs, in a lesson and in a task",
+        "the keys that revive a node are also in the narrowest bar, on typed logs, in a lesson and in a task", .long,
         arguments: [
             (40, ""), (80, ":futures 1 1 1\n"), (80, ":lesson commit\n"), (80, ":lesson exercise new-leader\n\n"),
         ])
@@ -79,7 +80,8 @@ struct BarTests {
     }
 
     @Test(
-        "the help's first page has all its keys and the signs at 80x24, without a cut", arguments: ["", "b", " ", "M"])
+        "the help's first page has all its keys and the signs at 80x24, without a cut", .long,
+        arguments: ["", "b", " ", "M"])
     func help(keys: String) {
         let session = SimulatedSession()
         session.type(keys + "?", every: 0.5)
@@ -93,7 +95,7 @@ struct BarTests {
 
     @Test(
         "the message that the user points at has a fill, in the ring and in rows",
-        arguments: [(24, 80), (18, 80), (12, 40), (38, 44)])
+        arguments: Effort.sample(of: [(24, 80), (18, 80), (12, 40), (38, 44)]))
     func chosenMessage(rows: Int, columns: Int) throws {
         let session = SimulatedSession(size: Size(rows: rows, columns: columns))
         session.type("=*")

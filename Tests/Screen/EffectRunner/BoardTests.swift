@@ -55,7 +55,7 @@ struct BoardTests {
         #expect(!session.screen.contains("has just won"), "the introduction makes room")
     }
 
-    @Test("Kleppmann: B can win now, and its first election wins term 4")
+    @Test("Kleppmann: B can win now, and its first election wins term 4", .long)
     func kleppmann() {
         let session = open("A: 1 1; B: 1 2 2 2; C: 1 2 3")
         #expect(session.screen.contains("Timers are held. To start an election, select a node, and press t."))
@@ -129,7 +129,7 @@ struct BoardTests {
         for board in boards { #expect(heading(of: open(board)).count == 12, "\(open(board).screen)") }
     }
 
-    @Test("commands accept the typed names, and keys and values stay as they are")
+    @Test("commands accept the typed names, and keys and values stay as they are", .long)
     func names() {
         let session = open("S0: 1; S1: 1; S2: 1")
         session.command("timeout s0")

@@ -45,7 +45,7 @@ struct ChaosTests {
         #expect(!saved.contains("chaos") && (try? Script(parsing: saved, nodes: nil)) != nil, "\(saved)")
     }
 
-    @Test("chaos off repairs only its own fault", arguments: [CommandName.kill, .pause, .partition])
+    @Test("chaos off repairs only its own fault", .long, arguments: [CommandName.kill, .pause, .partition])
     func ownFaults(name: CommandName) throws {
         let session = try session(with: name)
         let other = try #require(session.present.nodes.last { $0.isRunning && !$0.isPaused }).id
@@ -92,7 +92,7 @@ struct ChaosTests {
         #expect(!session.present.hasFaults && session.present.nodes.allSatisfy(\.isRunning))
     }
 
-    @Test("leaving a script repairs the fault of its chaos")
+    @Test("leaving a script repairs the fault of its chaos", .long)
     func leftScript() throws {
         let session = SimulatedSession()
         let text = "wait leader\nchaos on\nwait role 1 down within 300s\nsay \"Down.\"\nsay \"End.\""
@@ -118,7 +118,7 @@ struct ChaosTests {
         #expect(session.screen.contains("chaos stops at a violation"))
     }
 
-    @Test("a what-if gets the repair of its random fault and no further one, and the real nodes get more")
+    @Test("a what-if gets the repair of its random fault and no further one, and the real nodes get more", .long)
     func whatIf() throws {
         let session = try session(with: .partition)
         session.type("(")

@@ -36,7 +36,7 @@ struct ChartTests {
     }
 
     @Test(
-        "from 80x24 on, the answers have five rows, and each node has its lane and its numbers",
+        "from 80x24 on, the answers have five rows, and each node has its lane and its numbers", .long,
         arguments: sizes, [1, 3, 5])
     func rows(size: Size, nodes: Int) throws {
         let session = SimulatedSession(nodes: nodes, size: size)
@@ -66,7 +66,7 @@ struct ChartTests {
         }
     }
 
-    @Test("an outage is a hole of its length, below the label of its fault", arguments: sizes)
+    @Test("an outage is a hole of its length, below the label of its fault", .long, arguments: sizes)
     func hole(size: Size) throws {
         let session = SimulatedSession(nodes: 3, size: size)
         session.type("&", every: 2)
@@ -86,7 +86,7 @@ struct ChartTests {
         #expect(place.faults.contains { cells(session, row: $0, above).contains("■") }, "\(session.screen)")
     }
 
-    @Test("under chaos, each fault has its sign in its column", arguments: 1...4)
+    @Test("under chaos, each fault has its sign in its column", .long, arguments: 1...4)
     func labels(seed: Int) throws {
         let session = SimulatedSession(seed: UInt64(seed), size: ChartTests.sizes[seed % 2 * 4])
         session.type("&%")
@@ -101,7 +101,7 @@ struct ChartTests {
         }
     }
 
-    @Test("the words of a harmless fault aren't just above the length of a later outage")
+    @Test("the words of a harmless fault aren't just above the length of a later outage", .long)
     func foreignLabel() throws {
         let session = SimulatedSession()
         session.type("&", every: 3)
@@ -116,7 +116,7 @@ struct ChartTests {
         #expect(session.screen.contains("killed") && above.allSatisfy { $0 == " " }, "\(session.screen)")
     }
 
-    @Test("a cut-off leader keeps its lane, and the entries that it removes get one line with their number")
+    @Test("a cut-off leader keeps its lane, and the entries that it removes get one line with their number", .long)
     func twoLeaders() throws {
         let session = SimulatedSession()
         session.type("M&", every: 1)
@@ -135,7 +135,7 @@ struct ChartTests {
         #expect(lines == ["n\(old) removed its \(count) conflicting entries, from \(conflict) to \(node.log.last)."])
     }
 
-    @Test("three presses of Left reach the fault, with the chart, its cursor and the entries", arguments: sizes)
+    @Test("three presses of Left reach the fault, with the chart, its cursor and the entries", .long, arguments: sizes)
     func left(size: Size) throws {
         let session = SimulatedSession(size: size)
         session.type("&X", every: 3)
@@ -150,7 +150,7 @@ struct ChartTests {
         #expect(!session.model.moment.isPast)
     }
 
-    @Test("in the details, Left goes by single events, and no older line is named for them")
+    @Test("in the details, Left goes by single events, and no older line is named for them", .long)
     func leftInDetails() {
         let session = SimulatedSession()
         // With equal latencies, the followers append an entry at the same time.
@@ -179,7 +179,7 @@ struct ChartTests {
         #expect(session.screen.contains("no longer kept"), "\(session.screen)")
     }
 
-    @Test("the chart moves while all nodes are down, and shows the unfinished column at every zoom")
+    @Test("the chart moves while all nodes are down, and shows the unfinished column at every zoom", .long)
     func unfinished() {
         let session = SimulatedSession()
         session.type("&", every: 5)
@@ -193,7 +193,7 @@ struct ChartTests {
         #expect(session.model.moment.isMoving)
     }
 
-    @Test("in slow motion, HTTP calls that are seconds apart are no traffic")
+    @Test("in slow motion, HTTP calls that are seconds apart are no traffic", .long)
     func slowHTTP() {
         let session = SimulatedSession(isPaced: true)
         writeOverHTTP(8, every: 20, in: session)
@@ -212,7 +212,7 @@ struct ChartTests {
         #expect(!session.screen.prefix(80).contains("chaos on"))
     }
 
-    @Test("a load that misses its rate says why, and the command that it offers reaches the rate")
+    @Test("a load that misses its rate says why, and the command that it offers reaches the rate", .long)
     func shortfall() throws {
         let session = SimulatedSession(nodes: 3)
         session.command("latency 30ms", "load 600/s")
@@ -224,7 +224,7 @@ struct ChartTests {
         #expect(session.screen.contains(/(59\d|60\d) answers\/s/) && !session.screen.contains("of 600/s"))
     }
 
-    @Test("in Store and in its list, the user's keys come before those of the traffic")
+    @Test("in Store and in its list, the user's keys come before those of the traffic", .long)
     func userKeys() {
         let session = SimulatedSession()
         session.command("set zebra 1")
@@ -249,7 +249,7 @@ struct ChartTests {
         }
     }
 
-    @Test("a burst of HTTP writes leaves the chart closed, and only long traffic keeps it open")
+    @Test("a burst of HTTP writes leaves the chart closed, and only long traffic keeps it open", .long)
     func burst() {
         let session = SimulatedSession()
         for (count, opens, stays) in [(10, false, false), (40, true, false), (130, true, true)] {

@@ -38,7 +38,7 @@ struct ClientsPaneTests {
     }
 
     @Test(
-        "the end of the traffic brings back the earlier pace, whatever was chosen meanwhile",
+        "the end of the traffic brings back the earlier pace, whatever was chosen meanwhile", .long,
         arguments: ["", "[", "]", ":speed 2\n", ":speed auto\n"], ["&", ":load off\n"])
     func earlierPace(change: String, end: String) {
         let session = SimulatedSession(isPaced: true)
@@ -164,7 +164,7 @@ struct ClientsPaneTests {
         }
     }
 
-    @Test("a click on an outage, or a and Left, lead to the fault, from where the steps reach the election")
+    @Test("a click on an outage, or a and Left, lead to the fault, from where the steps reach the election", .long)
     func past() throws {
         for usesMouse in [true, false] {
             let session = failover()
@@ -192,7 +192,7 @@ struct ClientsPaneTests {
         #expect(session.model.moment.isPast && session.screen.contains("killed"), "\(session.screen)")
     }
 
-    @Test("a what-if has the chart up to its beginning, and the real nodes keep theirs")
+    @Test("a what-if has the chart up to its beginning, and the real nodes keep theirs", .long)
     func whatIf() {
         let session = failover()
         session.type("a")
@@ -208,7 +208,8 @@ struct ClientsPaneTests {
     }
 
     @Test(
-        "under traffic in a tall window, the columns of Logs and Store keep their places, and say how far a node is behind"
+        "under traffic in a tall window, the columns of Logs and Store keep their places, and say how far a node is behind",
+        .long
     )
     func steadyPanes() {
         let session = SimulatedSession(size: Size(rows: 60, columns: 120))

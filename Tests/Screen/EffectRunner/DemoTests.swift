@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import Moment
 import Picture
 import RaftCore
@@ -24,7 +25,7 @@ struct DemoTests {
 
     @Test("the first minute works whichever node leads", arguments: [3, 5], paces)
     func firstMinute(nodes: Int, pace: Double) throws {
-        for seed in UInt64(1)...4 {
+        for seed in Effort.rounds(4, thorough: 4) {
             let session = session(nodes: nodes, seed: seed)
             func expect(_ what: Comment, _ isDone: () -> Bool) throws {
                 let isReached = session.wait(atMost: 120, until: isDone)
@@ -56,7 +57,7 @@ struct DemoTests {
         }
     }
 
-    @Test("under traffic, the clients get answers exactly while a majority runs", arguments: [3, 5], paces)
+    @Test("under traffic, the clients get answers exactly while a majority runs", .long, arguments: [3, 5], paces)
     func traffic(nodes: Int, pace: Double) {
         let session = session(nodes: nodes, seed: 1)
         func isServed() -> Bool {

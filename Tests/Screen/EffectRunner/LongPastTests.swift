@@ -59,7 +59,7 @@ struct LongPastTests {
         }
     }
 
-    @Test("a branch keeps its moment if Left follows the letter that asks for it at once")
+    @Test("a branch keeps its moment if Left follows the letter that asks for it at once", .long)
     func leftAfterLetter() {
         let session = SimulatedSession()
         session.type("&X", every: 3)

@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import Moment
 import Picture
 import RaftCore
@@ -46,7 +47,7 @@ struct NodeNameTests {
         return screens
     }
 
-    @Test("a key or a value that looks like a node stays as it is", arguments: [false, true])
+    @Test("a key or a value that looks like a node stays as it is", .long, arguments: [false, true])
     func usersText(inConsole: Bool) {
         let expected = screens(using: "q3", inConsole: inConsole).map { $0.replacing("q3", with: "n3") }
         for (screen, expected) in zip(screens(using: "n3", inConsole: inConsole), expected) where screen != expected {
@@ -55,7 +56,7 @@ struct NodeNameTests {
         }
     }
 
-    @Test("the notice after any key or refused command has the names")
+    @Test("the notice after any key or refused command has the names", .long)
     func notices() {
         let keys = [
             "x", "w", "z", "P", "t", "i", "<", "@", "c", "c2", "|", "|1", "r", "Xx", "XH", "2x3x", "*", "xt", "iu",

@@ -43,7 +43,7 @@ struct OutageTests {
         #expect(told == expected.map(\.upperBound))
     }
 
-    @Test("slow links hide no time without a leader", arguments: ["latency 5s", "latency 1 5s"])
+    @Test("slow links hide no time without a leader", .long, arguments: ["latency 5s", "latency 1 5s"])
     func slowLinks(line: String) throws {
         let session = SimulatedSession()
         session.command("transfer 1", "load 40/s")
@@ -81,7 +81,7 @@ struct OutageTests {
         #expect(lines[(place + 1)...].contains { $0.news.isFault } && lines.map(\.at) == lines.map(\.at).sorted())
     }
 
-    @Test("every zoom shows the same totals, and the labels add up to them")
+    @Test("every zoom shows the same totals, and the labels add up to them", .long)
     func zoom() throws {
         let session = SimulatedSession(size: Size(rows: 40, columns: 120))
         session.type("&XX", every: 2)

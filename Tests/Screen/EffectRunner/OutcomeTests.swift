@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import Moment
 import Picture
 import RaftCore
@@ -28,10 +29,10 @@ struct OutcomeTests {
 
     @Test(
         "only a write whose condition has failed has a cross",
-        arguments: [
+        arguments: Effort.sample(of: [
             ("setnx a 2", true), ("setnx b 2", false), ("cas a 2 3", true), ("cas a one 3", false),
             ("cas a one one", false), ("cas b 1 2", true), ("incr a", true), ("set a one", false),
-        ])
+        ]))
     func cross(line: String, hasFailed: Bool) throws {
         session.command("set a one", line)
         let entries = try #require(logs.rows.first).cells.compactMap(\.entry).filter { $0.kind == .command }
@@ -68,7 +69,7 @@ struct OutcomeTests {
         #expect(!session.model.run.console.entries.contains { $0.detail.contains("overlapped") })
     }
 
-    @Test("the answer to a retry is called the earlier one only if the store has skipped the retry")
+    @Test("the answer to a retry is called the earlier one only if the store has skipped the retry", .long)
     func retry() {
         session.command("incr c as a", "incr c as a retry")
         #expect(session.screen.contains("repeated the earlier answer to incr c: 1."), "\(session.screen)")

@@ -84,7 +84,7 @@ struct ReplacementTests {
         #expect(session.clusters.map(\.isClosed) == [true, false])
     }
 
-    @Test("keys that follow the start of a what-if act on its nodes", arguments: ["tz", "ti", "t2x"])
+    @Test("keys that follow the start of a what-if act on its nodes", .long, arguments: ["tz", "ti", "t2x"])
     func keysDuringReplacement(keys: String) {
         let session = SimulatedSession(at: .used)
         session.command("back 1")

@@ -1,4 +1,5 @@
 import EffectRunner
+import Effort
 import Moment
 import Picture
 import RaftCore
@@ -11,16 +12,18 @@ import Testing
 struct SlowNodeTests {
     @Test(
         "a node is marked while all links from it or to it are slow or lossy",
-        arguments: [
-            (["latency 3 200ms"], ["n3 slow"]), (["loss 2 10%", "latency 2 90ms"], ["n2 slow lossy"]),
-            (["latency 2 50ms", "latency 3 50ms", "latency 4 50ms"], ["n2 slow", "n3 slow", "n4 slow"]),
-            (["latency 3 200ms", "undo"], []), (["latency 3 200ms", "add 6"], ["n3 slow"]),
-            (["nodes 3", "latency 2 60ms", "latency 3 60ms"], ["n2 slow", "n3 slow"]),
-            (["nodes 3", "latency 2 60ms", "latency 3 60ms", "undo"], ["n2 slow"]), (["latency 50ms"], []),
-            (["latency 1ms", "undo"], []),
-            (["latency 1-2 1ms"], []), (["latency 1-2 90ms"], []), (["latency 5ms", "latency 3 20ms"], ["n3 slow"]),
-            (["latency 60ms", "undo", "latency 3 50ms"], ["n3 slow"]),
-        ] as [([String], [String])])
+        arguments: Effort.sample(
+            of: [
+                (["latency 3 200ms"], ["n3 slow"]), (["loss 2 10%", "latency 2 90ms"], ["n2 slow lossy"]),
+                (["latency 2 50ms", "latency 3 50ms", "latency 4 50ms"], ["n2 slow", "n3 slow", "n4 slow"]),
+                (["latency 3 200ms", "undo"], []), (["latency 3 200ms", "add 6"], ["n3 slow"]),
+                (["nodes 3", "latency 2 60ms", "latency 3 60ms"], ["n2 slow", "n3 slow"]),
+                (["nodes 3", "latency 2 60ms", "latency 3 60ms", "undo"], ["n2 slow"]), (["latency 50ms"], []),
+                (["latency 1ms", "undo"], []),
+                (["latency 1-2 1ms"], []), (["latency 1-2 90ms"], []),
+                (["latency 5ms", "latency 3 20ms"], ["n3 slow"]),
+                (["latency 60ms", "undo", "latency 3 50ms"], ["n3 slow"]),
+            ] as [([String], [String])]))
     func marks(lines: [String], marked: [String]) {
         let session = SimulatedSession()
         for line in lines { session.command(line) }
@@ -30,7 +33,7 @@ struct SlowNodeTests {
         #expect(session.screen.ranges(of: "│slow ").count == marked.count, "\(session.screen)")
     }
 
-    @Test("under traffic, a slow node's lane says so")
+    @Test("under traffic, a slow node's lane says so", .long)
     func lane() {
         let session = SimulatedSession()
         session.type("&")
@@ -78,7 +81,7 @@ struct SlowNodeTests {
         #expect(session.leader > 1 && !history.contains { $0.contains("matched") }, "\(history)")
     }
 
-    @Test("a victory with a slow vote never names fewer voters than a majority needs")
+    @Test("a victory with a slow vote never names fewer voters than a majority needs", .long)
     func slowVote() {
         let session = SimulatedSession()
         session.command("transfer 1", "latency 2 200ms", "latency 4 200ms", "kill 1")
@@ -90,7 +93,7 @@ struct SlowNodeTests {
         #expect(victories.count > 2 && !victories.contains { $0.contains(/from n\d\.$/) }, "\(victories)")
     }
 
-    @Test("a slow follower is behind, and only one that has refused entries is repaired")
+    @Test("a slow follower is behind, and only one that has refused entries is repaired", .long)
     func repair() {
         #expect(headlines(after: "latency 3 140ms", endedBy: nil) == ["n3 is behind."])
         #expect(headlines(after: "cut 1>3", endedBy: "heal").contains("n1 repairs the log of n3."))

@@ -109,7 +109,7 @@ struct StorePaneTests {
             session.screen.contains("Store a   b   c") && session.screen.contains("100 200 300"), "\(session.screen)")
     }
 
-    @Test("a long value shows its own end, and the place where a stale copy differs")
+    @Test("a long value shows its own end, and the place where a stale copy differs", .long)
     func longValues() throws {
         let session = start(Self.sizes[2])
         let padding = String(repeating: "é ", count: 300)

@@ -78,7 +78,7 @@ struct SuspensionTests {
     }
 
     @Test(
-        "a speed that is chosen on one cluster holds on the next, and on the one that returns",
+        "a speed that is chosen on one cluster holds on the next, and on the one that returns", .long,
         arguments: [("lesson election", "qq"), ("reset", "uu"), ("back 1\n:pause 1", "qq")])
     func speed(line: String, wayBack: String) {
         session.command("speed 2", line)

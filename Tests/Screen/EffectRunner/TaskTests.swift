@@ -70,7 +70,7 @@ struct TaskTests {
     ]
 
     @Test(
-        "each task is solved with the ordinary keys, and grade passes its file",
+        "each task is solved with the ordinary keys, and grade passes its file", .long,
         arguments: Effort.sample(of: HomeworkTask.names))
     func solved(name: String) throws {
         open(name)

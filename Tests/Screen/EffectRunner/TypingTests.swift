@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import Moment
 import RaftCore
 import RaftEvents
@@ -12,7 +13,7 @@ struct TypingTests {
     private let session = SimulatedSession()
 
     @Test(
-        "a word in the course's list finds its lesson, also if its first letter is a key there",
+        "a word in the course's list finds its lesson, also if its first letter is a key there", .long,
         arguments: [
             ("availability", "availability"), ("/avail", "availability"), ("basics", "basics"), ("commit", "commit"),
             ("stale", "stale-read"), ("snap", "snapshot"), ("member", "membership"), ("Split", "split-vote"),
@@ -29,10 +30,10 @@ struct TypingTests {
 
     @Test(
         "a second after s, a word of the course is a search, and a slowly typed command is still a command",
-        arguments: [
+        arguments: Effort.sample(of: [
             ("leader", true), ("election", true), ("test", true), ("quorum", true), ("sync", true), ("et x 1", false),
             ("tatus", false), ("ave a", false), ("peed 1", false),
-        ])
+        ]))
     func afterKey(text: String, isSearch: Bool) {
         session.command("kill 3")
         session.type("s", every: 1)

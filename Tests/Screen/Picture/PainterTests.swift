@@ -14,7 +14,9 @@ struct PainterTests {
         Painter(picture, size: Size(rows: rows, columns: columns)).paint().text
     }
 
-    @Test("in every size, each node is on the screen or is counted as left out", arguments: Effort.sample(of: 1...9))
+    @Test(
+        "in every size, each node is on the screen or is counted as left out", .long,
+        arguments: Effort.sample(of: 1...9))
     func sizes(count: Int) {
         var session = Session(nodes: count, seed: UInt64(count))
         for _ in 1...12 {
@@ -119,7 +121,7 @@ struct PainterTests {
 
     @Test(
         "the commit mark never stands at an earlier index, and a short log isn't drawn as empty",
-        arguments: pictureSizes)
+        arguments: Effort.sample(of: pictureSizes))
     func gaps(size: Size) throws {
         var session = try Session.led()
         try session.run(

@@ -73,7 +73,7 @@ struct TimeDiagramTests {
     }
 
     @Test(
-        "under random faults, each part is that of its event, and the columns keep their order",
+        "under random faults, each part is that of its event, and the columns keep their order", .long,
         arguments: Effort.sample(of: 1...8))
     func truth(seed: UInt64) throws {
         var session = Session(nodes: [3, 5, 7][Int(seed % 3)], seed: seed)

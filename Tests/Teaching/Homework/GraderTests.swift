@@ -19,7 +19,7 @@ struct GraderTests {
         try grade(Script(parsing: task, nodes: 5), student)
     }
 
-    @Test("every task has a solution that passes", arguments: Effort.sample(of: Solution.all))
+    @Test("every task has a solution that passes", .long, arguments: Effort.sample(of: Solution.all))
     func solutions(solution: Solution) throws {
         let task = try #require(HomeworkTask(named: solution.task)).script()
         for seed in 1...20 as ClosedRange<UInt64> {

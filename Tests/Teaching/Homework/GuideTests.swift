@@ -32,7 +32,7 @@ struct GuideTests {
     }
 
     @Test(
-        "the hints lead to a script that grade passes, also in a variant",
+        "the hints lead to a script that grade passes, also in a variant", .long,
         arguments: Effort.sample(of: HomeworkTask.all))
     func tasks(task: HomeworkTask) throws {
         for script in [try task.script(), try TaskVariant("spring").of(task)] {

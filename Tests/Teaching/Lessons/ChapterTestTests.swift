@@ -1,3 +1,4 @@
+import Effort
 import Lessons
 import RaftSimulator
 import Script
@@ -16,7 +17,9 @@ struct ChapterTestTests {
         SimulatedCluster(.init(nodes: try #require(script.nodes)))
     }
 
-    @Test("the nodes do what the right choice says, and nothing that a wrong one says", arguments: Course.tests)
+    @Test(
+        "the nodes do what the right choice says, and nothing that a wrong one says",
+        arguments: Effort.sample(of: Course.tests))
     func answers(name: String) throws {
         let script = try script(name)
         var count = 0
