@@ -53,6 +53,18 @@ package struct Audit: Sendable {
 
     private static let earlierMax = 40
 
+    /// Returns the audit of a cluster's whole life. An earlier run without proof counts as one unchecked event or call.
+    package func including(_ earlier: EarlierVerdict?) -> Audit {
+        guard let earlier else { return self }
+        var whole = self
+        let findings = earlier.breaches.map { $0.finding }
+        whole.nodes.verdict.findings = findings.filter { $0.property != .linearizability } + nodes.verdict.findings
+        whole.clients.findings = findings.filter { $0.property == .linearizability } + clients.findings
+        if !earlier.isSafetyProven { whole.nodes.verdict.unchecked += 1 }
+        if !earlier.areCallsProven { whole.clients.unchecked += 1 }
+        return whole
+    }
+
     /// All violations in the present cluster, starting with those of the nodes.
     package var findings: [Finding] { safety.findings + clients.findings }
 

@@ -14,6 +14,13 @@ package struct AuditedState: Sendable {
         audit.check(event.kind, sequence: event.sequence)
     }
 
+    /// Returns the state with the audit of the cluster's whole life.
+    package func including(_ earlier: EarlierVerdict?) -> AuditedState {
+        var whole = self
+        whole.audit = audit.including(earlier)
+        return whole
+    }
+
     /// Ends the audit. No events follow.
     package mutating func finish() { audit.finish() }
 }

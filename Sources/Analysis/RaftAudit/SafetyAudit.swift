@@ -126,6 +126,7 @@ struct SafetyAudit: Sendable {
     }
 
     private mutating func check(_ observation: Observation, of node: NodeID, in term: Term) {
+        if case .skipped = observation { verdict.hasSkippedRule = true }
         switch observation {
         case .roleChanged(let change):
             servers[node].isLeader = change.role == .leader

@@ -6,6 +6,8 @@ package struct SafetyVerdict: Sendable {
     package internal(set) var findings: [Finding] = []
     /// The number of events that couldn't be judged.
     package internal(set) var unchecked = 0
+    /// True if a node has done something that a rule would have prevented.
+    package internal(set) var hasSkippedRule: Bool = false
     /// The reasons why a rule can't be checked in another program.
     package internal(set) var gaps: Set<String> = []
     /// The rules that nearly all messages of a cluster that works would break, each with the reason that names their

@@ -32,8 +32,9 @@ extension LiveCluster {
     ) throws(CommandError) -> UInt64? {
         let before = planner
         let (orders, done) = try planner.plan(command, by: owner, given: clusterState)
-        if orders.contains(where: { if case .create = $0 { true } else { false } }) {
-            do { try LiveCluster.requireOpenFiles(nodes: nodes.count + 1) } catch {
+        let added = orders.count { if case .create(let node) = $0 { hosts[node] == nil } else { false } }
+        if added > 0 {
+            do { try openFiles.reserve(nodes: nodes.count + added) } catch {
                 planner = before
                 throw error
             }

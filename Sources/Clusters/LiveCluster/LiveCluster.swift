@@ -48,7 +48,7 @@ package final class LiveCluster: RunningCluster {
         /// The parent of the temporary directory; `nil` for the system's default.
         package var temporaryParent: String?
         /// The initial contents of the temporary directory.
-        package var disks: DataDirectory.Copy = [:]
+        package var disks: DataDirectory.Source?
         /// The last entry that an earlier run has committed on these disks; `nil` if that is unknown.
         package var committed: LogPosition?
         /// That run's ``ClusterState/lastBareTerm``.
@@ -77,6 +77,7 @@ package final class LiveCluster: RunningCluster {
     package let directory: DataDirectory
     /// The disks that have made way for a successor.
     var vacancies: [DataDirectory.Vacancy] = []
+    let openFiles = OpenFilesShare()
     let seed: UInt64
     var nodes: [NodeID]
     /// The nodes with which the cluster was created. Commands can add more to ``nodes``.
@@ -106,7 +107,7 @@ package final class LiveCluster: RunningCluster {
     var stepping: Stepping?
 
     /// Whether no node had a disk when the cluster was created.
-    let isNew: Bool
+    package let isNew: Bool
     /// The state that all commands so far lead to. The nodes follow with a delay.
     var planner: CommandPlanner
     /// `nil` without ``Options/pastBytes``.
@@ -130,10 +131,16 @@ package final class LiveCluster: RunningCluster {
     ///   of nodes than `options` ask for.
     package init(_ options: Options) throws {
         directory = try DataDirectory(path: options.dataDirectory, temporaryParent: options.temporaryParent)
-        if directory.isTemporary { try directory.fill(with: options.disks) }
-        let plan = try ClusterPlan(directory: directory, options: options)
+        let plan: ClusterPlan
+        do {
+            if let disks = options.disks, directory.isTemporary { try directory.fill(from: disks) }
+            plan = try ClusterPlan(directory: directory, options: options)
+            try openFiles.reserve(nodes: plan.identities.count)
+        } catch {
+            directory.removeIfTemporary()
+            throw error
+        }
         nodes = plan.identities.map(\.node)
-        try LiveCluster.requireOpenFiles(nodes: nodes.count)
         firstNodes = nodes
         seed = options.seed
         isNew = plan.isNew
@@ -209,6 +216,7 @@ package final class LiveCluster: RunningCluster {
     /// Removes the nodes that commands have added, because a new cluster starts without them.
     func dropJoined() {
         guard !joined.isEmpty else { return }
+        for (node, host) in hosts where !firstNodes.contains(node) { host.execute { $0.setPeers([:]) } }
         hosts = hosts.filter { firstNodes.contains($0.key) }
         nodes = firstNodes
         shareHosts()
@@ -323,9 +331,11 @@ package final class LiveCluster: RunningCluster {
         // The result of a snapshot that was still being written goes to its node's loop, and from there to the disk's.
         try? snapshots.syncShutdownGracefully()
         for host in hosts.values { try? host.flatSubmit { $0.drainDisk() }.wait() }
+        for host in hosts.values { try? host.submit { $0.leaveCluster() }.wait() }
         for group in joined + spare { try? group.syncShutdownGracefully() }
         try? servers.syncShutdownGracefully()
         try? disks.syncShutdownGracefully()
+        openFiles.release()
     }
 
     deinit { close() }

@@ -74,6 +74,8 @@ package enum StorageError: Error, Hashable, Sendable, CustomStringConvertible {
     case inUse(path: String)
     /// Synced data is missing or wrong.
     case damaged(file: String, offset: Int, reason: String)
+    /// The directory of a node that has run on it is gone or empty.
+    case missing(path: String)
     /// The directory belongs to another node or cluster.
     case foreign(path: String, reason: String)
     /// The file has a format that this version doesn't know.
@@ -92,6 +94,8 @@ package enum StorageError: Error, Hashable, Sendable, CustomStringConvertible {
             "\(file) is damaged at byte \(offset): \(reason). Don't restore a copy, which lacks later votes and writes: "
                 + Violation.diskAdvice + ". Unless a majority of other nodes has the keys, "
                 + "this may be their only copy: use raft-tui salvage instead"
+        case .missing(let path):
+            "its disk is missing: put it back at \(path) and revive the node, or wipe the node to go on without it"
         case .foreign(let path, let reason):
             "\(path) \(reason): correct --id, --cluster or --data-dir"
         case .unknownVersion(let file, let version):

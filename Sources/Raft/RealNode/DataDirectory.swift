@@ -59,5 +59,8 @@ package struct DataDirectory: Sendable {
 
     package var isTemporary: Bool { scratch != nil }
 
+    /// Protects a temporary directory from removal, also after a crash, or ends that protection.
+    package func setKept(_ isKept: Bool) { scratch?.isKept = isKept }
+
     package func removeIfTemporary() { scratch?.remove() }
 }

@@ -22,6 +22,10 @@ final class DiskHost {
     private let isInMemory: Bool
     /// If the log is in memory: the node's directory, and the last entry in the snapshot there.
     private var snapshots: (disk: DirectoryDisk, last: LogPosition)?
+    /// True if the node has opened its disk, and no wipe has followed.
+    private var hasDisk = false
+    /// The backup of the last wipe; `nil` if the node had no disk then.
+    private var wipedDisk: Int?
 
     init(directory: NodeDirectory, power: SharedSwitch, isInMemory: Bool = false) {
         self.directory = directory
@@ -30,7 +34,12 @@ final class DiskHost {
     }
 
     /// Opens the disk, checks that it is this node's, and returns its contents. A new disk gets `identity`.
-    func open(_ identity: Identity) throws(StorageError) -> (contents: OpenedDisk, opening: Int) {
+    ///
+    /// - Parameter mayBeLost: True if the node asks its peers whether it has had a log. Any other node would take an empty
+    ///   disk for the one on which it has voted, and break its promises.
+    func open(_ identity: Identity, mayBeLost: Bool = false) throws(StorageError) -> (
+        contents: OpenedDisk, opening: Int
+    ) {
         log = nil
         openings += 1
         power.isOn = true
@@ -41,10 +50,12 @@ final class DiskHost {
             snapshots = (disk, .zero)
             return (OpenedDisk(identity: identity, recovered: Recovered(), machine: StateMachine()), openings)
         }
+        if hasDisk, !mayBeLost, !directory.hasIdentity { throw .missing(path: directory.path) }
         if let parent = directory.unsyncedParent { try DirectoryDisk.syncName(of: parent) }
         var machine = StateMachine()
         let (found, log, recovered) = try identity.open(try DirectoryDisk(path: directory.path), loading: &machine)
         self.log = log
+        hasDisk = true
         return (OpenedDisk(identity: found, recovered: recovered, machine: machine), openings)
     }
 
@@ -106,7 +117,10 @@ final class DiskHost {
         if how == .power { try log?.losePower() }
         openings += 1
         (log, snapshots) = (nil, nil)
-        if how == .wipe { try directory.wipe() }
+        guard how == .wipe else { return }
+        let backup = try directory.wipe()
+        wipedDisk = hasDisk || directory.hasBackup(backup) ? backup : nil
+        hasDisk = false
     }
 
     /// Copies the closed disk, and makes its node the only member of a new cluster.
@@ -118,7 +132,12 @@ final class DiskHost {
     }
 
     /// Restores the disk that was wiped last.
-    func unwipe() throws(StorageError) { try directory.unwipe() }
+    func unwipe() throws(StorageError) {
+        guard let backup = wipedDisk.take() else { return }
+        hasDisk = true
+        guard directory.hasBackup(backup) else { throw .missing(path: directory.path) }
+        try directory.restore(backup)
+    }
 }
 
 /// A switch whose state other threads see at once, such as a disk's power. When the power is cut, writes that are not

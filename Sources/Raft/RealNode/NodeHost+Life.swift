@@ -36,9 +36,10 @@ extension NodeHost {
             secret: secret, delegate: self)
         let parts = NIOLoopBound((host: self, endpoint: endpoint), eventLoop: loop)
         endpoint.isReadingDisk = replica.checksFirstMembers && isDiskUsed
+        let mayBeLost = replica.checksFirstMembers
         let earlyPort = endpoint.isReadingDisk ? listen(with: endpoint) : nil
         return (earlyPort?.map { _ in } ?? loop.makeSucceededVoidFuture())
-            .flatMap { [disk, loop] in disk.submit(on: loop) { try $0.open(identity) } }
+            .flatMap { [disk, loop] in disk.submit(on: loop) { try $0.open(identity, mayBeLost: mayBeLost) } }
             .flatMap { opened in
                 (earlyPort ?? parts.value.host.listen(with: parts.value.endpoint)).map { port in
                     let (host, endpoint) = parts.value
@@ -160,6 +161,14 @@ extension NodeHost {
         self.peers = peers
         addresses = addresses.filter { peers[$0.key] != nil }
         resources?.endpoint.members = Set(peers.keys)
+    }
+
+    /// Drops the references to other hosts and to clients, which would keep each other alive after the cluster's end.
+    package func leaveCluster() {
+        peers = [:]
+        listener = nil
+        onCrash = nil
+        dropChannels()
     }
 
     /// Sends this node's address to another node.

@@ -51,8 +51,8 @@ package final class NodeHost {
     let isPortFixed: Bool
     /// The number of the last event in the turn that waits for the viewer (the caller that takes the cluster's events).
     private var lastUnseen: UInt64 = 0
-    private var wake: (task: Scheduled<Void>, at: NIODeadline, moment: Instant)?
-    private var isGraceGiven = false
+    /// The next wake-up, with the number of graces that have postponed it.
+    private var wake: (task: Scheduled<Void>, at: NIODeadline, moment: Instant, graces: Int)?
     /// The actions of the current turn.
     var actions = Replica.Actions()
     private var isCarryingOut = false
@@ -65,6 +65,8 @@ package final class NodeHost {
     private var eventsSinceState = 0
     /// Changes whenever this node is active.
     package private(set) var actionCount = 0
+
+    func dropChannels() { channels = [] }
 
     /// The endpoint and the disk of one run.
     struct Resources {
@@ -80,6 +82,9 @@ package final class NodeHost {
     /// If a timer fires later than this, assume that the process was suspended.
     private static let latenessMax = TimeAmount.milliseconds(10)
     private static let grace = TimeAmount.milliseconds(1)
+    /// The event loop reads its sockets only when no task is due. If its thread stalls again, one grace may pass without
+    /// that.
+    private static let graceCount = 2
 
     init(
         _ replica: Replica, loop: any EventLoop, disk: DiskReference, events: EventQueue, clock: ClusterClock,
@@ -287,7 +292,7 @@ package final class NodeHost {
         // An earlier wake-up is good enough, because it schedules the next one.
         if let wake, wake.at <= at { return }
         wake?.task.cancel()
-        wake = (scheduleWakeUp(at: at), at, moment)
+        wake = (scheduleWakeUp(at: at), at, moment, 0)
     }
 
     private func scheduleWakeUp(at deadline: NIODeadline) -> Scheduled<Void> {
@@ -304,14 +309,13 @@ package final class NodeHost {
             NIODeadline.now() - $0.at > NodeHost.latenessMax
                 || clock.rate == 1 && (now - $0.moment).nanoseconds > NodeHost.latenessMax.nanoseconds
         }
+        let graces = wake?.graces ?? 0
         wake = nil
-        if isLate == true, !isGraceGiven {
-            isGraceGiven = true
+        if isLate == true || graces > 0, graces < NodeHost.graceCount {
             let at = NIODeadline.now() + NodeHost.grace
-            wake = (scheduleWakeUp(at: at), at, now)
+            wake = (scheduleWakeUp(at: at), at, now, graces + 1)
             return
         }
-        isGraceGiven = false
         handle(.time)
     }
 }

@@ -8,10 +8,12 @@ import Phones
 /// Serves the audience's page over HTTP. It accepts only the requests of the page, not those of the nodes' API.
 package struct AudienceService: Sendable {
     private let audience: Audience
+    private let code: AudienceCode
     private let options: ServiceOptions
 
-    package init(_ audience: Audience, options: ServiceOptions) {
+    package init(_ audience: Audience, code: AudienceCode, options: ServiceOptions) {
         self.audience = audience
+        self.code = code
         self.options = options
     }
 
@@ -24,7 +26,8 @@ package struct AudienceService: Sendable {
     /// - Throws: ``ListeningFailure`` if the port can't be used.
     package func run(onListening: @escaping @Sendable (Int) async -> Void) async throws {
         let options = options.withinOpenFiles
-        let server = GuardedServer(PageResponder(audience: audience, guards: ServerGuards(options)), options: options)
+        let responder = PageResponder(audience: audience, code: code, guards: ServerGuards(options))
+        let server = GuardedServer(responder, options: options)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {
                 for await _ in audience.frames() {
@@ -47,6 +50,7 @@ package struct AudienceService: Sendable {
 /// Answers the page's requests.
 private struct PageResponder: Responder {
     let audience: Audience
+    let code: AudienceCode
     let guards: ServerGuards
 
     func bodyMax(of head: HTTPRequestHead) -> Int { guards.limits.body }
@@ -61,9 +65,10 @@ private struct PageResponder: Responder {
 
     private func respond(to request: WebRequest, on channel: any Channel) async throws -> Response {
         do { try guards.hosts.check(request) } catch { return PageResponder.wrongName }
+        let path = request.target.split(separator: "?", omittingEmptySubsequences: false)
+        guard let route = code.route(of: path[0]) else { return PageResponder.wrongCode }
         do {
-            let path = request.target.split(separator: "?", omittingEmptySubsequences: false)
-            switch (request.head.method, path[0]) {
+            switch (request.head.method, route) {
             case (.GET, "/"), (.HEAD, "/"): return page
             case (.GET, "/events"): return events(request, isStage: path.last == "view=stage", on: channel)
             case (.POST, "/vote"):
@@ -89,7 +94,7 @@ private struct PageResponder: Responder {
             case (.GET, "/try"):
                 guard let own = audience.ownCluster, audience.room.room.play.ownCluster != nil else { fallthrough }
                 return own.response(acceptsGzip: request.header("Accept-Encoding")?.contains("gzip") == true)
-            default: throw HTTPError(.notFound, "There is only one page here: open /")
+            default: throw HTTPError(.notFound, "There is only one page here: use the address on the lecturer's screen")
             }
         } catch let refused as Refusal {
             return HTTPError(.conflict, refused.reason).response
@@ -111,6 +116,15 @@ private struct PageResponder: Responder {
                 <p>The presentation's page doesn't open by this name. Use the address in digits on the lecturer's screen.
                 <p>For the lecturer: the key A shows that address. A tunnel works if it is opened by its own address in \
                 digits, or as localhost. Other names are refused, so that no foreign web page can read your screen.
+                """))
+
+    private static let wrongCode = Response(
+        status: .notFound, headers: ["Content-Type": "text/html; charset=utf-8", "Cache-Control": "no-store"],
+        body: ByteBuffer(
+            string: """
+                <!doctype html><meta name="viewport" content="width=device-width"><title>raft-tui</title>
+                <p>This address lacks the right code. Type the whole address from the lecturer's screen, with the part \
+                after the last slash.
                 """))
 
     private var page: Response {

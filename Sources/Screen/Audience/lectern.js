@@ -45,6 +45,6 @@ for (const [id, isForward] of [['pageUp', false], ['pageDown', true]]) {
 function receiveOwnCluster(offer) {
   $('ownCluster').hidden = !offer
   if (!offer) return
-  $('ownCluster').href = `/try?${offer.version}`
+  $('ownCluster').href = `${room}/try?${offer.version}`
   $('ownCluster').textContent = `Try it yourself: a cluster of your own (${(offer.bytes / 1e6).toFixed(1)} MB)`
 }

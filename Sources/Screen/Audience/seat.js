@@ -62,7 +62,7 @@ function leaveSeat() {
   if (mine === null || run % 2 === 0) return
   run++
   showSeat('paused', 'PAUSED', 'This page was hidden.')
-  fetch('/turn', {method: 'POST', body: '{"isAway":true}', keepalive: true}).catch(() => {})
+  fetch(`${room}/turn`, {method: 'POST', body: '{"isAway":true}', keepalive: true}).catch(() => {})
 }
 document.addEventListener('visibilitychange', () => { if (document.hidden) leaveSeat() })
 document.addEventListener('freeze', leaveSeat)

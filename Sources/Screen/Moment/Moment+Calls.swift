@@ -41,6 +41,12 @@ extension Moment {
         return max(run.lastWritten, numbers.max() ?? 0) + 1
     }
 
+    /// Returns true if `=` or `@` has made this write, or one like it.
+    package func isCountedWrite(_ request: Request) -> Bool {
+        guard case .write(.set(Self.writtenKey, let value)) = request else { return false }
+        return Int64(String(decoding: value, as: UTF8.self)).map { $0 >= 1 && $0 <= run.lastWritten } ?? false
+    }
+
     /// A read of a node's own copy of the key that was written last. In a task: the read that its hints advise, or else an
     /// ordinary one of the key that is written.
     package var offeredRead: Request {

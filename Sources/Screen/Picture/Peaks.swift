@@ -1,3 +1,4 @@
+import RaftAudit
 import RaftCore
 import RaftEvents
 
@@ -6,7 +7,7 @@ package struct Peaks: Sendable {
     package private(set) var term: Term = .zero
     private var committed = LogPosition.zero
     /// A committed entry without which a leader has committed others.
-    private var overwritten: LogPosition?
+    package private(set) var overwritten: LogPosition?
 
     /// Applies a node's event that `state` doesn't include yet.
     mutating func apply(_ event: NodeEvent, of id: NodeID, in term: Term, before state: ClusterState) {
@@ -19,6 +20,15 @@ package struct Peaks: Sendable {
             overwritten = overwritten ?? committed
         }
         if commit.to > committed.index { committed = LogPosition(term: entryTerm, index: commit.to) }
+    }
+
+    /// Takes over the commits of an earlier run, once the nodes have read their disks.
+    mutating func resume(after earlier: EarlierVerdict, in state: ClusterState) {
+        overwritten = overwritten ?? earlier.overwrittenEntry
+        // Another run may have replaced the disks of a data directory since then.
+        let held = state.began?.committed.flatMap { entry in state.nodes.contains { $0.log.holds(entry) } ? entry : nil
+        }
+        if let entry = earlier.missingEntry ?? held, entry.index > committed.index { committed = entry }
     }
 
     /// Returns a committed entry that is lost. That takes a rule that is off, or wiped disks.

@@ -1,4 +1,5 @@
 import KeyValue
+import RaftAudit
 import RaftCore
 import RaftEvents
 
@@ -58,6 +59,10 @@ package struct RecentEvents: Sendable {
     private var forgottenCommit = LogIndex.zero
 
     package init() {}
+
+    package mutating func resume(after earlier: EarlierVerdict, in state: ClusterState) {
+        peaks.resume(after: earlier, in: state)
+    }
 
     /// Returns the last entry that any node has known to be committed.
     package func committed(in state: ClusterState) -> LogIndex {

@@ -20,6 +20,7 @@ import WebPicture
 @MainActor
 final class AudienceHost {
     private let audience: Audience
+    private let code: AudienceCode
     private let pipe: WakingPipe
     /// The port of the page, or why there is none.
     private let results = Inbox<Result<Int, Failure>>()
@@ -43,7 +44,8 @@ final class AudienceHost {
     private static let networkPause: Int64 = 2_000_000_000
     private static let voteTime = Duration.seconds(20)
 
-    init(seats: PhoneSeats) {
+    init(code: AudienceCode, seats: PhoneSeats) {
+        self.code = code
         let pipe = WakingPipe()
         self.pipe = pipe
         let page = PageFile.local.flatMap { try? Files.bytes($0.path) }
@@ -53,7 +55,7 @@ final class AudienceHost {
 
     /// Opens the page's port, after closing the present one.
     private func serve() {
-        let (audience, results, former) = (audience, results, serving)
+        let (audience, code, results, former) = (audience, code, results, serving)
         former?.cancel()
         port = nil
         serving = Task.detached {
@@ -61,7 +63,8 @@ final class AudienceHost {
             for port in AudienceHost.ports where !Task.isCancelled {
                 do {
                     let options = ServiceOptions(besideDashboard: port, isShared: true)
-                    try await AudienceService(audience, options: options).run { _ in results.put(.success(port)) }
+                    let service = AudienceService(audience, code: code, options: options)
+                    try await service.run { _ in results.put(.success(port)) }
                     return
                 } catch {
                     if port == AudienceHost.ports.upperBound { results.put(.failure(Failure("\(error)"))) }
@@ -177,7 +180,7 @@ final class AudienceHost {
             network = (HTTPServers.addresses, .now)
             if network.hosts.areIPv6 != hadOnlyIPv6 { serve() }
         }
-        if let port { status.move(to: network.hosts, port: port) }
+        if let port { status.move(to: network.hosts, port: port, path: code.text) }
     }
 
     // MARK: - The audience's calls
@@ -220,9 +223,9 @@ final class AudienceHost {
 
 extension AudienceStatus {
     /// Sets the page's addresses for a machine with these hosts, the likeliest first.
-    mutating func move(to hosts: [String], port: Int, drawing: (String) -> [String] = QRCode.rows) {
-        let (addresses, before) = (hosts.map { "http://\($0):\(port)" }, address)
-        address = addresses.first ?? "http://127.0.0.1:\(port)"
+    mutating func move(to hosts: [String], port: Int, path: String, drawing: (String) -> [String] = QRCode.rows) {
+        let (addresses, before) = (hosts.map { "http://\($0):\(port)/\(path)" }, address)
+        address = addresses.first ?? "http://127.0.0.1:\(port)/\(path)"
         (otherAddresses, isOffline) = (Array(addresses.dropFirst()), hosts.isEmpty)
         if address != before { code = isOffline ? [] : drawing(address) }
     }

@@ -19,6 +19,8 @@ package struct Plain: Sendable {
     package private(set) var auditedState: AuditedState = AuditedState()
     /// The commands since the cluster's start or last reset, as a script that repeats them.
     package private(set) var transcript: Transcript = Transcript()
+    /// The verdict on the cluster's earlier runs; `nil` for a new cluster.
+    var earlierVerdict: EarlierVerdict?
     private(set) var openCommands = OpenCommands()
     private var reportedFindings = 0
     /// The properties that the running lesson breaks on purpose. Their violations aren't errors.
@@ -51,6 +53,7 @@ package struct Plain: Sendable {
     package mutating func apply(_ events: [Event]) -> [String] {
         var lines: [String] = []
         for event in events {
+            if case .began = event.kind, clusterState.began != nil { earlierVerdict = nil }
             auditedState.apply(event)
             transcript.apply(event, given: clusterState)
             if case .clock(let rate) = event.kind, rate > 0 { speed = rate }
@@ -143,16 +146,16 @@ package struct Plain: Sendable {
     /// out.
     package mutating func enter(_ text: String) -> (lines: [String], effects: [Effect]) {
         do throws(ScriptError) {
-            guard
-                let line = try PromptLine(
-                    parsing: text, nodes: clusterState.highestNodeNumber, names: look?.nodeNames ?? [:])
-            else {
-                return ([], text.contains("#") ? [] : [.turnPage])
-            }
+            guard let line = try meaning(of: text) else { return ([], text.contains("#") ? [] : [.turnPage]) }
             return carryOut(line)
         } catch {
             return ([Plain.error(error.description)], [])
         }
+    }
+
+    /// Returns `nil` for an empty line or a comment.
+    func meaning(of text: String) throws(ScriptError) -> PromptLine? {
+        try PromptLine(parsing: text, nodes: clusterState.highestNodeNumber, names: look?.nodeNames ?? [:])
     }
 
     private mutating func carryOut(_ line: PromptLine) -> (lines: [String], effects: [Effect]) {
@@ -165,7 +168,7 @@ package struct Plain: Sendable {
             clusterState.hasUserData
                 ? ([Plain.error("a new cluster deletes all data: run reset first")], [])
                 : replace(by: .newCluster(count))
-        case .expect(let condition): ([condition.answer(for: auditedState)], [])
+        case .expect(let condition): ([condition.answer(for: auditedState.including(earlierVerdict))], [])
         case .say(let sentence): (["» \(sentence)"], [])
         case .lesson(let name?): replace(by: .lesson(name, step: Lesson.firstStep(of: name)))
         case .lesson(nil): (lessons.map { "\($0.name)  \($0.title)" }, [])

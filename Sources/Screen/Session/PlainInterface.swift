@@ -8,6 +8,7 @@ import Platform
 import RaftAudit
 import RaftCore
 import RaftEvents
+import Script
 import ScriptPlayer
 import Shell
 
@@ -43,6 +44,8 @@ final class PlainInterface: UserInterface {
     private var problemCount = 0
     /// Whether the last line has that number. Other scripts rely on their last answer being the last line.
     private let endsWithCount: Bool
+    private let isStrict: Bool
+    private var missedEffects = MissedEffects()
     /// The line that was answered with a question, and runs if it is entered again.
     private var unconfirmed: String?
 
@@ -52,6 +55,7 @@ final class PlainInterface: UserInterface {
 
     init(_ options: Session.Options, _ signals: SignalPipe) {
         endsWithCount = options.countsProblems
+        isStrict = options.isStrict
         plain = Plain(lessons: options.lessons)
         self.signals = signals
     }
@@ -60,6 +64,8 @@ final class PlainInterface: UserInterface {
     var clusterState: ClusterState { plain.clusterState }
     var transcript: Transcript { plain.transcript }
     var dashboard: Model? { nil }
+    var earlierVerdict: EarlierVerdict? { plain.earlierVerdict }
+    var isAttended: Bool { !waitsForResponses }
 
     func effect(for successor: Successor) throws(CommandError) -> Effect { try Plain.effect(for: successor) }
     func keepPace() -> Int { 1 }
@@ -72,7 +78,9 @@ final class PlainInterface: UserInterface {
         if endsWithCount, problemCount > 0 {
             Console.print("ended with \(problemCount.of("refusal or problem", "refusals or problems"))")
         }
-        return problemCount > 0
+        guard waitsForResponses, let failure = missedEffects.failure else { return isStrict && problemCount > 0 }
+        Console.report("failed: \(failure)")
+        return true
     }
 
     func close() {}
@@ -85,10 +93,12 @@ final class PlainInterface: UserInterface {
             print(plain.apply(events))
             for case .returned(let answer) in events.lazy.map(\.kind) where ownCalls.remove(answer.call) != nil {
                 if !answer.result.isAnswer { problemCount += 1 }
+                if answer.call == openCall { missedEffects.note(answer.result) }
             }
             if hasResponse(in: events) { openCall = nil }
         case .refused(let error):
             print([Plain.error(error.description)])
+            missedEffects.noteRefusal(error.description)
             openChange = nil
         case .done(let sentence): Console.print(sentence)
         case .called(let call, _):
@@ -100,8 +110,10 @@ final class PlainInterface: UserInterface {
             return [.play(script, start, pace: nil)]
         case .progress(let progress): print(plain.apply(progress))
         case .replaced: plain.restart()
+        case .resumed(let earlier): plain.earlierVerdict = earlier.verdict
+        case .foundDisks: plain.earlierVerdict = .unknown
         case .key, .action, .pointed, .typed, .silence, .resized, .restarted, .foundMoves, .forgot, .obstacle,
-            .faultControl, .audience, .planned, .task, .skipped, .resumed:
+            .faultControl, .audience, .planned, .task, .skipped:
             break
         }
         return []
@@ -169,6 +181,11 @@ final class PlainInterface: UserInterface {
         guard let line else {
             print([Plain.error("this line is longer than 4 MiB, or isn't valid UTF-8")])
             return []
+        }
+        do {
+            if let meaning = try plain.meaning(of: line) { missedEffects.begin(line, meaning: meaning) }
+        } catch {
+            missedEffects.begin(line, failure: error)
         }
         let (answers, effects) = plain.enter(line)
         print(answers)

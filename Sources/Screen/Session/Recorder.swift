@@ -12,11 +12,8 @@ final class Recorder {
 
     var path: String { file.path }
 
-    /// Starts a recording.
-    ///
-    /// - Throws: ``Failure`` if the file can't be written, or exists and isn't a recording.
+    /// Starts a recording. It replaces the file's content.
     init(path: String, size: Size, theme: Theme) throws {
-        try Files.requireReplaceable(path, beginningWith: Cast.mark, "a recording")
         file = try LineFile(path)
         let terminal = getenv("TERM").map { String(cString: $0) } ?? ""
         cast = Cast(size: size, timestamp: time(nil), terminal: terminal, theme: theme)

@@ -1,3 +1,4 @@
+import Audience
 import Canvas
 import ClusterControl
 import Dashboard
@@ -23,6 +24,7 @@ final class ScreenInterface: UserInterface {
     private(set) var writeError: WriteError?
     /// The audience's web page; `nil` while it is closed.
     private var audience: AudienceHost?
+    private let audienceCode: AudienceCode
     private let seats: PhoneSeats
     private let replay: Replay?
     private var isTraceOver = true
@@ -51,8 +53,9 @@ final class ScreenInterface: UserInterface {
         savesHistory = options.savesHistory
         replay = options.replay
         seats = options.seats
+        audienceCode = options.audienceCode
         var display = options.display
-        terminal = try Terminal(theme: display.theme, measuresSymbols: !options.isASCII && asciiReason == nil)
+        terminal = try Terminal(theme: display.chosenTheme, measuresSymbols: !options.isASCII && asciiReason == nil)
         display.mouse = terminal.hasMouse ? .on : .none
         display.background = terminal.background
         if !options.isASCII { display.asciiReason = asciiReason }
@@ -72,6 +75,9 @@ final class ScreenInterface: UserInterface {
     var auditedState: AuditedState { model.auditedState }
     var transcript: Transcript { model.run.chronicle.transcript }
     var dashboard: Model? { model }
+
+    var earlierVerdict: EarlierVerdict? { model.run.chronicle.earlierVerdict }
+    var isAttended: Bool { true }
 
     func finish() -> Bool { false }
 
@@ -191,7 +197,7 @@ final class ScreenInterface: UserInterface {
         model.animate(at: RealTime.now)
         let screen = model.screen
         let canvas = screen.draw()
-        terminal.theme = model.setup.display.theme
+        terminal.theme = model.setup.display.chosenTheme
         terminal.reportsMouse = model.setup.display.mouse == .on
         terminal.draw(canvas)
         audience?.show(canvas, of: screen)
@@ -240,31 +246,25 @@ final class ScreenInterface: UserInterface {
     }
 
     private func saveScreen(to path: String) throws {
-        let mark = path.hasSuffix(".svg") ? Canvas.svgMark : nil
-        try Files.requireReplaceable(path, beginningWith: mark, "a picture that screenshot made")
-        try Files.write(model.screen.screenshot(named: path), to: path)
-        show(.done("screenshot saved to \(path)"))
+        let renaming = try Files.writeKeepingOld(model.screen.screenshot(named: path), to: path)
+        show(.done("screenshot saved to \(path)" + (renaming?.remark ?? "")))
     }
 
     private func saveSummary(to path: String) throws {
-        let html = try SummaryFile(model.moment).html()
-        try Files.requireReplaceable(path, beginningWith: SummaryFile.mark, "a page that summary made")
-        try Files.write(html, to: path)
-        show(.done("summary saved to \(path)"))
+        let renaming = try Files.writeKeepingOld(SummaryFile(model.moment).html(), to: path)
+        show(.done("summary saved to \(path)" + (renaming?.remark ?? "")))
     }
 
     /// Starts to record the screen in the file at `path`. If `path` is `nil`, stops the recording.
     private func record(to path: String?) throws {
-        // A second take replaces the first one, whose ending must not get into the new file.
-        if let path, let old = recorder?.path, (try? Files.realPath(path)) == (try? Files.realPath(old)) {
-            recorder = nil
-        }
         let former = recorder
         if let path {
+            let isSecondTake = former.map { (try? Files.realPath($0.path)) == (try? Files.realPath(path)) } ?? false
+            let renaming = try Renaming.makeRoom(at: path)
             recorder = try Recorder(path: path, size: model.setup.size, theme: model.setup.display.theme)
             try former?.close()
-            let ended = former.map { "recording saved to \($0.path); " } ?? ""
-            show(.done("\(ended)recording to \(path): record off stops it"))
+            let ended = former.flatMap { isSecondTake ? nil : "recording saved to \($0.path); " } ?? ""
+            show(.done("\(ended)recording to \(path)\(renaming?.remark ?? ""): record off stops it"))
         } else if let former {
             recorder = nil
             try former.close()
@@ -277,7 +277,7 @@ final class ScreenInterface: UserInterface {
     /// Carries out the lecturer's command for the audience's web page.
     private func carryOut(_ order: AudienceOrder) throws {
         switch order {
-        case .open: audience = audience ?? AudienceHost(seats: seats)
+        case .open: audience = audience ?? AudienceHost(code: audienceCode, seats: seats)
         case .close:
             audience?.close()
             audience = nil

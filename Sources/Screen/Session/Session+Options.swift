@@ -1,3 +1,4 @@
+import Audience
 import ClusterControl
 import Lessons
 import LiveCluster
@@ -27,7 +28,7 @@ package struct ClusterRequest {
     /// True if a cluster that is set aside has the ports that the user has chosen.
     package var needsOtherPorts: Bool = false
     /// The contents of a resumed cluster, and its last committed entry.
-    package var contents: LastRun.Contents?
+    package var contents: SavedRun.Contents?
     package var committed: LogPosition?
     package var lastBareTerm: Term?
 
@@ -101,6 +102,8 @@ extension Session {
         package var http: HTTPServers.Options?
         /// Whether the audience's page opens at the start.
         package var opensAudience = false
+        /// The code in that page's address.
+        var audienceCode = AudienceCode()
         /// Whether phones become the nodes: in the lesson `phones`, or at once without a lesson.
         package var wantsPhones = false
         /// `nil` if the session can't be resumed.

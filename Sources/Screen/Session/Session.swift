@@ -25,7 +25,7 @@ import TraceFiles
 package final class Session: @MainActor EffectRunner {
     package var stage: Stage
     private var cluster: (any RunningCluster)? { stage.cluster }
-    private let interface: any UserInterface
+    let interface: any UserInterface
     let options: Options
     /// The scripts of the lecture that the program was started with, by name: lessons, and the user's own scripts.
     private let scripts: [String: Script]
@@ -63,15 +63,35 @@ package final class Session: @MainActor EffectRunner {
             // Check the terminal and the files first, because opening a cluster takes time.
             if !options.isPlain { try Terminal.require() }
             let lettering = options.isPlain ? nil : Lettering.prepare()
-            let trace = try options.tracePath.map { try TraceWriter(path: $0) }
             // Without a screen, signals are handled from here on. The terminal handles them otherwise.
             let signals = options.isPlain ? SignalPipe() : nil
-            let cluster = try options.open(options.firstRequest())
+            let (cluster, trace, renamings) = try openClusterAndFiles(options)
             let interface: any UserInterface =
                 if let signals { PlainInterface(options, signals) } else {
                     try ScreenInterface(for: cluster, options, lettering?.reason)
                 }
-            try Session(options, cluster, interface, trace).run()
+            try Session(options, cluster, interface, trace).run(reporting: renamings)
+        }
+    }
+
+    /// The files come after the cluster, so that they stay as they are if it can't be opened.
+    private static func openClusterAndFiles(
+        _ options: Options
+    ) throws -> (any RunningCluster, TraceWriter?, [Renaming]) {
+        let cluster = try options.open(options.firstRequest())
+        do {
+            if let run = options.launch?.resumed { try RunStore.requireWhole(run) }
+            let paths = [options.tracePath, options.recordingPath.map(Files.expanded)].compactMap { $0 }
+            let renamings = try paths.compactMap { path in
+                let renaming = try Renaming.makeRoom(at: path)
+                // A notice on the screen is gone at the next key, and this line returns when the dashboard closes.
+                if let renaming { Console.report(renaming.sentence) }
+                return renaming
+            }
+            return (cluster, try options.tracePath.map { try TraceWriter(path: $0) }, renamings)
+        } catch {
+            cluster.close()
+            throw error
         }
     }
 
@@ -89,14 +109,30 @@ package final class Session: @MainActor EffectRunner {
         httpServers = options.http.map { HTTPServers($0, of: options.realNodes(cluster)) }
     }
 
-    private func run() throws {
-        defer {
-            interface.close()
-            httpServers?.close()
-            if let launch = options.launch, !isStarting { keepRun(launch) }
-            stage.close()
+    private func run(reporting renamings: [Renaming]) throws {
+        let ending = Result {
+            try begin()
+            if !options.isPlain, let last = renamings.last { update(.done(last.sentence)) }
+            try loop()
         }
-        try begin()
+        let isKept = close()
+        try ending.get()
+        guard isKept else { throw ReportedFailure() }
+    }
+
+    /// Closes the screen and the clusters. Returns false if the user's values weren't saved.
+    private func close() -> Bool {
+        interface.close()
+        defer { stage.close() }
+        // A second Ctrl-C must not interrupt the saving.
+        let signals = [SIGINT, SIGQUIT, SIGTERM, SIGHUP].map { ($0, signal($0, SIG_IGN)) }
+        defer { for (number, action) in signals { signal(number, action) } }
+        httpServers?.close()
+        guard let launch = options.launch, !isStarting else { return true }
+        return keepRun(launch)
+    }
+
+    private func loop() throws {
         var standardInput: Int16 = 0
         while true {
             try handleEvents()
@@ -115,11 +151,11 @@ package final class Session: @MainActor EffectRunner {
             trimMemory()
             standardInput = wait()
         }
-        let hasProblems = interface.finish()
+        let hasFailed = interface.finish()
         try interface.show()
         try trace?.close()
         guard let error = traceError ?? saveError ?? interface.writeError else {
-            if hasProblems, options.isStrict { throw ReportedFailure(status: 1) }
+            if hasFailed { throw ReportedFailure(status: 1) }
             return
         }
         // An error on the screen disappears with it, and is repeated.
@@ -133,7 +169,9 @@ package final class Session: @MainActor EffectRunner {
             options.isPlan ? parts : [], among: options.lessons, encores: options.encores,
             progress: options.guest == nil && !options.isPlain ? ProgressFiles.lines : [], isTraced: trace != nil)
         update(.planned(plan))
-        if let launch = options.launch, launch.resumed == nil, !options.isPlain, LastRun.isRecent {
+        if let launch = options.launch, launch.resumed == nil, !options.isPlain,
+            (try? RunStore.standard())?.hasRecentRun == true
+        {
             update(.done("to continue your previous run, press q, and start with --resume"))
         }
         if let warning = options.warning { update(.refused(CommandError(warning))) }
@@ -145,6 +183,7 @@ package final class Session: @MainActor EffectRunner {
             let subject = isLecture ? Subject(named: first.name) : Subject(of: first.script, named: first.name)
             update(.presenting(first.script, Start(subject, step: options.firstStep)))
         } else {
+            if realNodes?.isNew == false { update(.foundDisks) }
             cluster?.start()
             if let item = options.firstItem { try open(.lesson(item, step: options.firstStep)) }
         }

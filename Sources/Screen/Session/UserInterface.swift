@@ -15,6 +15,10 @@ protocol UserInterface: AnyObject {
     var transcript: Transcript { get }
     /// The dashboard's state; `nil` without a screen.
     var dashboard: Model? { get }
+    /// The verdict on the cluster's earlier runs; `nil` for a new cluster.
+    var earlierVerdict: EarlierVerdict? { get }
+    /// False if the input comes from a file or a program.
+    var isAttended: Bool { get }
     /// The reason why the last picture, summary or recording wasn't written; `nil` if it was.
     var writeError: WriteError? { get }
 
@@ -39,7 +43,7 @@ protocol UserInterface: AnyObject {
     func takeSignals() throws -> [UserInput]
     /// Carries out an action that concerns only the screen.
     func carryOut(_ effect: ScreenEffect) throws
-    /// Ends the output. Returns true if it has reported a problem that a script should notice.
+    /// Ends the output. Returns true if the program must exit with status 1.
     func finish() -> Bool
     func close()
 }

@@ -1,6 +1,7 @@
 import Dispatch
 import Essentials
 import Platform
+import Synchronization
 
 /// A new directory for temporary files.
 ///
@@ -9,6 +10,7 @@ import Platform
 package final class ScratchDirectory: Sendable {
     package let path: String
     private let lock: DirectoryLock?
+    private let keeps = Atomic<Bool>(false)
 
     /// The reason why a directory can't be created, as a sentence for the user.
     package struct CreationError: Error, CustomStringConvertible {
@@ -34,13 +36,24 @@ package final class ScratchDirectory: Sendable {
         path = String(decoding: template.dropLast().map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
         lock = DirectoryLock(path)
         // The mark comes after the lock, so that no other process takes a new directory for an abandoned one.
-        if lock != nil, !isReport { close(open(Self.mark(of: path), O_WRONLY | O_CREAT | O_CLOEXEC, 0o600)) }
+        if lock != nil, !isReport { addMark() }
         // Removing a large directory takes seconds. If the program ends before that, its next start continues.
         DispatchQueue.global().async { Self.removeAbandoned(in: parent) }
     }
 
+    private func addMark() { close(open(Self.mark(of: path), O_WRONLY | O_CREAT | O_CLOEXEC, 0o600)) }
+
+    /// True while neither ``remove()`` nor a later start removes the directory.
+    package var isKept: Bool {
+        get { keeps.load(ordering: .relaxed) }
+        set {
+            keeps.store(newValue, ordering: .relaxed)
+            if newValue { Self.keep(path) } else { addMark() }
+        }
+    }
+
     /// Removes the directory with its contents.
-    package func remove() { Self.remove(path) }
+    package func remove() { if !isKept { Self.remove(path) } }
 
     /// Protects the directory of a killed process from later starts, because the user continues with its files.
     package static func keep(_ path: String) { unlink(mark(of: path)) }

@@ -1,13 +1,10 @@
 extension Canvas {
-    /// The beginning of every picture. A new picture replaces an existing file only if it is empty or begins with this.
-    package static let svgMark = "<svg id=\"raft-tui-screen\""
-
     /// Returns the grid as a picture, in the colours of a theme.
     package func svg(_ theme: Theme = .dark) -> String {
         let (width, height) = (Int(Double(size.columns) * SVG.cellWidth) + 24, size.rows * SVG.cellHeight + 24)
         var lines = [
             """
-            \(Canvas.svgMark) xmlns="http://www.w3.org/2000/svg" width="\(width)" height="\(height)" viewBox="0 0 \(width) \(height)" \
+            <svg xmlns="http://www.w3.org/2000/svg" width="\(width)" height="\(height)" viewBox="0 0 \(width) \(height)" \
             font-family="'DejaVu Sans Mono', Menlo, Consolas, monospace" font-size="\(SVG.fontSize)">
             """,
             "<rect width=\"100%\" height=\"100%\" rx=\"8\" fill=\"\(theme.background)\"/>",

@@ -61,22 +61,25 @@ package enum Files {
         try InputFile(path).rest(max: max)
     }
 
-    /// Checks that writing to `path` destroys nothing of value: the file doesn't exist, is empty, or begins with
-    /// `mark`. A pipe is rejected, because writing to it blocks until it is read.
+    /// Returns true for a regular file that isn't empty, and false for a device or an unused name.
     ///
-    /// - Throws: ``Failure`` if the file has other content, or isn't a regular file. The error says that it isn't
-    ///   `what`.
-    package static func requireReplaceable(_ path: String, beginningWith mark: String?, _ what: String) throws {
+    /// - Throws: ``Failure`` for anything else, such as a pipe: writing to that would block until it is read.
+    static func hasContent(_ path: String) throws -> Bool {
         var status = stat()
-        guard stat(path, &status) == 0 else { return }
+        guard stat(path, &status) == 0 else { return false }
         switch status.st_mode & S_IFMT {
-        case S_IFREG where status.st_size > 0: break
-        case S_IFREG, S_IFCHR: return
+        case S_IFREG: return status.st_size > 0
+        case S_IFCHR: return false
         default: throw Failure("\(path) is not a regular file: choose another name")
         }
-        guard let mark, try InputFile(path).next().starts(with: mark.utf8) else {
-            throw Failure("\(path) exists and is not \(what): choose another name, or delete it")
-        }
+    }
+
+    /// Checks that writing to `path` destroys nothing of value: the file has no content, or begins with `mark`.
+    ///
+    /// - Throws: ``Failure``, which says that the file isn't `what`.
+    package static func requireReplaceable(_ path: String, beginningWith mark: String, _ what: String) throws {
+        guard try hasContent(path), try !InputFile(path).next().starts(with: mark.utf8) else { return }
+        throw Failure("\(path) exists and is not \(what): choose another name, or delete it")
     }
 
     /// Replaces a file's content. After a failure, the file is as it was before.

@@ -12,10 +12,6 @@ package struct Cast: Sendable {
     private var shown: Canvas?
     private var theme: Theme
 
-    /// The beginning of every header. A new recording replaces an existing file only if it is empty or begins with
-    /// this.
-    package static let mark = "{\"version\":2,"
-
     /// - Parameters:
     ///   - timestamp: The start of the recording, in seconds since 1970.
     ///   - terminal: The terminal's type, from `TERM`.
@@ -24,7 +20,7 @@ package struct Cast: Sendable {
         self.theme = theme
         isLight = theme.isLight
         header =
-            "\(Cast.mark)\"width\":\(size.columns),\"height\":\(size.rows),\"timestamp\":\(timestamp),"
+            "{\"version\":2,\"width\":\(size.columns),\"height\":\(size.rows),\"timestamp\":\(timestamp),"
             + "\"env\":{\"TERM\":\(Cast.quoted(terminal))},\"theme\":\(Cast.colors(of: theme))}\n"
     }
 

@@ -9,13 +9,15 @@ import Testing
 @Suite(.ownThreads, .timeLimit(.minutes(1))) struct AudienceTests {
     private static let host = ["Host: localhost", "Origin: http://localhost"]
 
+    private static let code = AudienceCode()
+
     /// Serves an audience while `body` runs.
     private func serve(_ audience: Audience, _ body: @Sendable (Int) async throws -> Void) async throws {
         let (ports, port) = AsyncStream<Int>.makeStream()
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {
                 defer { port.finish() }
-                try await AudienceService(audience, options: ServiceOptions()).run { port.yield($0) }
+                try await AudienceService(audience, code: Self.code, options: ServiceOptions()).run { port.yield($0) }
             }
             for await port in ports {
                 try await body(port)
@@ -26,13 +28,14 @@ import Testing
         }
     }
 
-    private func ask(_ port: Int, _ method: String, _ path: String, _ headers: [String] = [], body: String = "")
-        async throws -> Answer
-    {
+    private func ask(
+        _ port: Int, _ method: String, _ path: String, _ headers: [String] = [], body: String = "",
+        after prefix: String = "/" + code.text
+    ) async throws -> Answer {
         let wire = try await Wire.connect(port)
         defer { wire.close() }
         let lines =
-            ["\(method) \(path) HTTP/1.1"] + Self.host + headers
+            ["\(method) \(prefix)\(path) HTTP/1.1"] + Self.host + headers
             + ["Content-Length: \(body.utf8.count)", "Connection: close", "", body]
         try await wire.send(lines.joined(separator: "\r\n"))
         return try await wire.answer()
@@ -41,7 +44,7 @@ import Testing
     /// Opens the event stream like a page does. Returns the connection and the page's seat.
     private func open(_ port: Int, _ view: String) async throws -> (wire: Wire, seat: String) {
         let wire = try await Wire.connect(port)
-        try await wire.send("GET /events?view=\(view) HTTP/1.1\r\nHost: localhost\r\n\r\n")
+        try await wire.send("GET /\(Self.code.text)/events?view=\(view) HTTP/1.1\r\nHost: localhost\r\n\r\n")
         let head = try await wire.until("\r\n\r\n")
         let cookie = try #require(head.firstRange(of: "seat="))
         return (wire, String(head[cookie.lowerBound...].prefix { $0 != ";" }))
@@ -51,6 +54,25 @@ import Testing
         var canvas = Canvas(Size(rows: 2, columns: 10))
         canvas.write(text, row: 0, column: 0, style: Style(.sky, isBold: true))
         return canvas
+    }
+
+    @Test("without the room's code, nothing is served, and a phone may type the code in capitals")
+    func accessCode() async throws {
+        let code = Self.code.text
+        try await serve(Audience {}) { port in
+            let routes = [("GET", "/"), ("GET", "/events"), ("GET", "/try"), ("POST", "/vote"), ("POST", "/call")]
+            for prefix in ["", "/aaaaaa", "/\(code.dropLast())", "/\(code)x", "/x/\(code)"] {
+                for (method, path) in routes {
+                    let answer = try await ask(port, method, path, after: prefix)
+                    #expect(answer.code == 404 && answer.text.contains("lacks the right code"), "\(prefix)\(path)")
+                    #expect(!answer.text.contains(code))
+                }
+            }
+            for prefix in ["/\(code)", "/\(code)/", "/\(code.uppercased())", "/\(code)?from=chat"] {
+                #expect(try await ask(port, "GET", "", after: prefix).code == 200, "\(prefix)")
+            }
+        }
+        #expect(Set((1...20).map { _ in AudienceCode() }).count > 15)
     }
 
     @Test("candidates that ask together split the room, and a voter can vote only for the first", arguments: [7, 60])
@@ -85,7 +107,7 @@ import Testing
     func nextPort() async throws {
         let audience = Audience {}
         try await serve(Audience {}) { taken in
-            let service = AudienceService(audience, options: ServiceOptions(port: taken))
+            let service = AudienceService(audience, code: Self.code, options: ServiceOptions(port: taken))
             await #expect(throws: ListeningFailure.self) { try await service.run { _ in } }
         }
         try await serve(audience) { port in

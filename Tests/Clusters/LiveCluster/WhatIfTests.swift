@@ -1,5 +1,6 @@
 import ClusterControl
 import Effort
+import Foundation
 import KeyValue
 import NIOCore
 import NodeForHTTP
@@ -28,7 +29,7 @@ struct WhatIfTests {
         let whatIfs = try whatIfs(during: run, seed: seed)
         try run.bench.perform("freeze")
         try run.bench.perform("step")
-        let disks = try live.directory.copy(bytesMax: .max)
+        let disks = try files(in: live.directory.path)
         for (round, (whatIf, event)) in whatIfs.enumerated() {
             let place: Comment = "seed \(seed), after \(event)"
             #expect(whatIf.callsWithoutRequest.isEmpty, place)
@@ -43,8 +44,15 @@ struct WhatIfTests {
             #expect(whatIf.convergesOnceHealed(), "\(place) \(whatIf.state.table)")
             #expect(whatIf.audited.audit.findings.isEmpty, place)
         }
-        #expect(try live.directory.copy(bytesMax: .max) == disks)
+        #expect(try files(in: live.directory.path) == disks)
         #expect(live.takeEvents().isEmpty)
+    }
+
+    /// Returns the contents of all files in a folder, by their paths.
+    private func files(in folder: String) throws -> [String: Data?] {
+        let paths = try FileManager.default.subpathsOfDirectory(atPath: folder)
+        return Dictionary(
+            uniqueKeysWithValues: paths.map { ($0, FileManager.default.contents(atPath: "\(folder)/\($0)")) })
     }
 
     /// Begins what-ifs at random moments that the past still has, while it rolls over.

@@ -12,7 +12,7 @@ struct PlainTests {
     func story() throws {
         let directory = try TemporaryDirectory()
         let ending = try Program.run(
-            ["--plain", "--nodes", "3"], input: "set x 5\n# nothing\nfrobnicate\nkill 4\nexpect leader\nget x",
+            ["--plain", "--nodes", "3"], input: "set x 5\n# nothing\nfrobnicate\nrevive 4\nexpect leader\nget x",
             environment: ["TMPDIR": directory.path])
         #expect(ending.errors.isEmpty)
         let lines = ending.output.split(separator: "\n").map(String.init)
@@ -30,8 +30,8 @@ struct PlainTests {
     func strict() throws {
         let commands: [[String]] = [["--plain", "--simulated", "-n", "3"], ["run", "--simulated", "-"]]
         for command in commands {
-            try Program.run(command, input: "kill 1\nkill 1\n")
-            let output = try Program.run(command + ["--strict"], input: "kill 1\nkill 1\nkill 1\n", status: 1).output
+            try Program.run(command, input: "heal\n")
+            let output = try Program.run(command + ["--strict"], input: "heal\nheal\n", status: 1).output
             #expect(output.split(separator: "\n").last?.contains("2 refusals") == true, "\(output)")
             try Program.run(command + ["--strict"], input: "kill 1\nset x 1\n")
         }
@@ -79,7 +79,7 @@ struct PlainTests {
     }
 
     @Test(
-        "store lists the first keys of a large store, unless those would hide a difference",
+        "store lists the first keys of a large store, unless those would hide a difference", .long,
         arguments: [("set z 1", "n3: k10=1 k11=1"), ("set k31 2", "n3: k31=1 k10=1")])
     func largeStore(write: String, expected: String) throws {
         let input = (10...31).map { "set k\($0) 1\n" }.joined()
@@ -189,7 +189,7 @@ struct PlainTests {
         #expect(ending.status == 0 && !ending.output.contains("\n! "))
     }
 
-    @Test("a session can be saved and played again, and save doesn't overwrite other files")
+    @Test("a session can be saved and played again, and save renames the file that it would replace")
     func save() throws {
         let directory = try TemporaryDirectory()
         let (script, other) = (directory.path + "/demo.raft", directory.path + "/other")
@@ -197,8 +197,8 @@ struct PlainTests {
         let ending = try Program.run(
             ["--plain", "--nodes", "3"],
             input: "set x 1\nkill leader\nrevive 9\nsave \(other)\nsave \(script)\nundo\nsave \(script)\n")
-        #expect(ending.output.contains("! \(other) "))
-        #expect(try String(contentsOfFile: other, encoding: .utf8) == "mine")
+        #expect(ending.output.contains("saved to \(other) (the old one is now other.1)"))
+        #expect(try String(contentsOfFile: other + ".1", encoding: .utf8) == "mine")
         let text = try String(contentsOfFile: script, encoding: .utf8)
         let commands = text.split(separator: "\n").filter { ["set", "kill", "undo"].contains($0.prefix { $0 != " " }) }
         #expect(commands == ["set x 1", "kill leader", "undo"])
@@ -212,7 +212,7 @@ struct PlainTests {
         let directory = try TemporaryDirectory()
         let trace = directory.path + "/trace"
         try Program.run(["simulate", "--seed", "1", "--without", "voteOncePerTerm", "--trace", trace], status: 1)
-        let ending = try Program.run(["replay", trace, "--plain"], input: "kill 1\n")
+        let ending = try Program.run(["replay", trace, "--plain"], input: "kill 1\n", status: 1)
         #expect(ending.output.contains("\n! promise: "))
         #expect(ending.output.contains(" votes for n"))
         let last = ending.output.split(separator: "\n").last ?? ""

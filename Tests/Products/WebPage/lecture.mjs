@@ -14,7 +14,7 @@ let votes = 0
 
 async function startVoter() {
   const stream = await fetch(`${room.address}events?view=stage`, { signal: ending.signal })
-  const headers = { cookie: stream.headers.get('set-cookie').split(';')[0], origin: room.address.slice(0, -1) }
+  const headers = { cookie: stream.headers.get('set-cookie').split(';')[0], origin: new URL(room.address).origin }
   for await (const text of stream.body.pipeThrough(new TextDecoderStream())) {
     const poll = JSON.parse(text.match(/event: poll\ndata: (.*)\n/)?.[1] ?? '{}')
     if (!poll.isOpen || poll.mine || poll.asker === 0) continue

@@ -36,7 +36,7 @@ export async function openRoom(command, [columns, rows] = [100, 36]) {
     },
   }
   if (command.some(word => ['--audience', '--phones'].includes(word))) {
-    room.address = `http://127.0.0.1:${(await room.sees(/:(808\d)/))[1]}/`
+    room.address = `http://127.0.0.1:${(await room.sees(/:(808\d\/\w{6})/))[1]}/`
   }
   return room
 }

@@ -66,7 +66,7 @@ struct VoteTests {
             stage.slide == .question(LectureTests.question, isAnswered: true),
             "a remote leaves the summary with Page Up")
         let page = try SummaryFile(stage.model.moment).html()
-        #expect(page.hasPrefix(SummaryFile.mark))
+        #expect(page.hasPrefix("<!doctype html>"))
         #expect(page.contains("<li class=\"right\">n2 (9 votes)"))
         #expect(page.contains("&lt;b&gt;") && !page.contains("<b>"), "a user's text stays text")
         // The sentence, the question and its answer are two steps.

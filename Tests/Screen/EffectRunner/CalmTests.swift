@@ -1,5 +1,6 @@
 import Canvas
 import EffectRunner
+import Effort
 import Moment
 import Picture
 import RaftCore
@@ -14,7 +15,7 @@ struct CalmTests {
         Size(rows: 24, columns: 80), Size(rows: 30, columns: 100), Size(rows: 40, columns: 120),
     ]
 
-    @Test("through a write, a crash and a partition, fields, pace and keys keep their places", arguments: sizes)
+    @Test("through a write, a crash and a partition, fields, pace and keys keep their places", .long, arguments: sizes)
     func places(size: Size) {
         let session = SimulatedSession(size: size, isPaced: true)
         session.wait(1)
@@ -38,7 +39,7 @@ struct CalmTests {
         #expect(places.filter { $0.value.count > 1 || $0.value == [[-1, -1]] }.isEmpty)
     }
 
-    @Test("a hint leaves the history its rows, and goes by itself")
+    @Test("a hint leaves the history its rows, and goes by itself", .long)
     func hint() {
         let session = SimulatedSession(isPaced: true)
         session.type("||", every: 0.5)
@@ -49,7 +50,7 @@ struct CalmTests {
         #expect(!session.screen.contains("In paper mode") && session.screen.contains("History"))
     }
 
-    @Test("no line of the history is cut off", arguments: [40, 60, 80])
+    @Test("no line of the history is cut off", .long, arguments: [40, 60, 80])
     func wholeLines(columns: Int) {
         let session = SimulatedSession(size: Size(rows: 16, columns: columns), isPaced: true)
         var cut: Set<Substring> = []
@@ -64,7 +65,7 @@ struct CalmTests {
         #expect(cut.isEmpty)
     }
 
-    @Test("| | leaves the other side a working majority, whichever follower is down", arguments: 1...4)
+    @Test("| | leaves the other side a working majority, whichever follower is down", .long, arguments: 1...4)
     func partition(distance: Int) {
         let session = SimulatedSession()
         let old = session.leader
@@ -78,7 +79,7 @@ struct CalmTests {
         #expect(session.wait(atMost: 10) { ![0, old].contains(session.leader) }, "\(session.screen)")
     }
 
-    @Test("| | doesn't count on a node whose links lose all messages", arguments: 1...4)
+    @Test("| | doesn't count on a node whose links lose all messages", .long, arguments: 1...4)
     func partitionWithLoss(distance: Int) {
         let session = SimulatedSession()
         let old = session.leader
@@ -120,7 +121,7 @@ struct CalmTests {
         #expect(hasLines())
     }
 
-    @Test("a double click on a line of the enlarged history reaches nothing behind it", arguments: 4...10)
+    @Test("a double click on a line of the enlarged history reaches nothing behind it", .long, arguments: 4...10)
     func doubleClick(row: Int) {
         for column in [14, 24, 40, 56] {
             let session = SimulatedSession()
@@ -132,7 +133,8 @@ struct CalmTests {
     }
 
     @Test(
-        "Alt in a half-typed line keeps the line, and leaves the cluster alone", arguments: [".", "x", "X", "=", "q"])
+        "Alt in a half-typed line keeps the line, and leaves the cluster alone",
+        arguments: Effort.sample(of: [".", "x", "X", "=", "q"]))
     func alt(letter: Character) {
         let session = SimulatedSession()
         session.type(">set name alice", every: 0.1)
@@ -174,7 +176,7 @@ struct CalmTests {
     func resume() {
         let session = SimulatedSession()
         session.command("kill \(session.leader % 5 + 1)")
-        session.send(.resumed(ConsoleLog(), ended: nil, hasOwnWrite: true, look: nil))
+        session.send(.resumed(Resumption()))
         #expect(session.screen.contains("is down") && !session.screen.contains("was killed"))
         session.press(.home)
         #expect(!session.screen.contains("was killed"))

@@ -9,6 +9,7 @@ import RaftEvents
 import RaftSimulator
 import Script
 import ScriptPlayer
+import Session
 import Testing
 
 @testable import ClusterControl
@@ -80,7 +81,7 @@ struct OwnerTests {
         #expect(session.storeTable.contains("mine=7"), "\(session.screen)")
     }
 
-    @Test("only the user's values make a new size ask first", arguments: [true, false])
+    @Test("only the user's values make a new size ask first", .long, arguments: [true, false])
     func question(hasValue: Bool) {
         let session = SimulatedSession()
         if hasValue { session.command("set mine 7") }
@@ -102,11 +103,11 @@ struct OwnerTests {
     }
 
     @Test(
-        "whatever the user does beside traffic and chaos, exactly the user's faults and values remain",
+        "whatever the user does beside traffic, chaos and other dashboards, exactly the user's faults and values remain",
         arguments: Effort.rounds(40, thorough: 400))
     func property(seed: UInt64) throws {
-        var user = BusyUser(seed: seed)
-        for _ in 1...30 { try user.move() }
+        var user = try BusyUser(seed: seed)
+        for _ in 1...(Effort.isWhole ? 30 : 6) { try user.move() }
         try user.finish()
     }
 }
@@ -127,6 +128,9 @@ private struct BusyUser {
     private var work = BusyUser.newWork
     private var replaced: [Work] = []
     private var moves: [String] = []
+    private let folder: StateFolder
+    /// The saved run that the session continues.
+    private var resumed: SavedRun?
 
     private static var newWork: Work {
         var planner = CommandPlanner(
@@ -135,7 +139,9 @@ private struct BusyUser {
         return Work(planner: planner)
     }
 
-    init(seed: UInt64) {
+    init(seed: UInt64) throws {
+        folder = try StateFolder()
+        try folder.save(folder.runWithDisk(hasValues: true, isChosen: true), continuing: nil)
         self.seed = seed
         random = Generator(seed: seed, stream: 1)
         session = SimulatedSession(seed: seed)
@@ -157,6 +163,7 @@ private struct BusyUser {
         case 18: try resume()
         default: try checkSavedScript()
         }
+        if random.chance(0.5) { try quitOtherDashboard() }
         if !session.model.run.faultControl.hasChaos, random.chance(0.7) { press("%") }
         session.wait(.random(in: 0...2, using: &random))
         try expectUserFaults(session.present.userFaults)
@@ -266,10 +273,30 @@ private struct BusyUser {
         let own = try #require(session.model.moment.ownRun, story)
         // Real nodes get these faults back, and simulated ones replay the script.
         try expectUserFaults(session.model.moment.userFaults(in: own))
-        session = try open(own.scriptToResume(savedAt: "noon"))
+        let run = folder.run(with: SavedRun.Cluster(of: own, at: session.model.moment, contents: nil))
+        try quit(run, continuing: resumed)
+        for _ in 0..<random.below(3) { try quit(otherRun(), continuing: nil) }
+        resumed = try folder.resume(run)
+        session = try open(#require(resumed?.cluster))
         try #require(session.present.load == nil && !session.model.run.faultControl.hasChaos, story)
         try expectUserFaults(Faults(session.present))
         excuseWritesThatTimedOut()
+    }
+
+    /// Ends a dashboard that has run beside the user's. It may have continued the same saved run.
+    private mutating func quitOtherDashboard() throws {
+        let isTwin = resumed != nil && random.chance(0.3)
+        let run = try isTwin ? folder.runWithDisk(hasValues: true, isChosen: true) : otherRun()
+        try quit(run, continuing: isTwin ? resumed : nil)
+    }
+
+    private mutating func otherRun() throws -> SavedRun {
+        try folder.runWithDisk(hasValues: random.chance(0.8), isChosen: random.chance(0.5))
+    }
+
+    private mutating func quit(_ run: SavedRun, continuing earlier: SavedRun?) throws {
+        if random.chance(0.3) { try folder.saveWhileFull(run, continuing: earlier) }
+        try folder.save(run, continuing: earlier)
     }
 
     /// A replay may elect a leader too late for a write, or one that a one-way cut keeps from committing. The screen must
@@ -293,12 +320,11 @@ private struct BusyUser {
         try #require(faults.lastingFaults == Faults(session.present).lastingFaults, report)
     }
 
-    private func open(_ text: String) throws -> SimulatedSession {
-        let replay = SimulatedSession(opening: try Script(parsing: text, nodes: nil), seed: seed + 1, isRestoring: true)
-        replay.wait { replay.model.run.activity.isFreeUse }
+    private func open(_ saved: SavedRun.Cluster) throws -> SimulatedSession {
+        let replay = try SimulatedSession(resuming: saved, seed: seed + 1)
         replay.wait(0.01)
         let refusals = replay.model.run.chronicle.log.lines.map(\.text).filter { $0.contains("refused:") }
-        try #require(replay.failures.isEmpty && refusals.isEmpty, "\(text)\n\(replay.screen)\n\(story)")
+        try #require(replay.failures.isEmpty && refusals.isEmpty, "\(saved.contents)\n\(replay.screen)\n\(story)")
         return replay
     }
 

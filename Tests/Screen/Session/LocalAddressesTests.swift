@@ -28,10 +28,11 @@ struct LocalAddressesTests {
     @Test("the audience's address and its code follow the machine to another network")
     func anotherNetwork() {
         var status = AudienceStatus()
-        status.move(to: ["192.0.2.7"], port: 8_080) { [$0] }
-        status.move(to: [], port: 8_080) { [$0] }
+        status.move(to: ["192.0.2.7"], port: 8_080, path: "k7fq2m") { [$0] }
+        status.move(to: [], port: 8_080, path: "k7fq2m") { [$0] }
         #expect(status.isOffline && status.code.isEmpty)
-        status.move(to: ["198.51.100.4"], port: 8_080) { [$0] }
-        #expect(!status.isOffline && status.address == "http://198.51.100.4:8080" && status.code == [status.address])
+        status.move(to: ["198.51.100.4"], port: 8_080, path: "k7fq2m") { [$0] }
+        #expect(
+            !status.isOffline && status.address == "http://198.51.100.4:8080/k7fq2m" && status.code == [status.address])
     }
 }

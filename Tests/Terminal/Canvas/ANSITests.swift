@@ -123,7 +123,7 @@ struct ANSITests {
         var cast = Cast(size: Size(rows: 2, columns: 9), timestamp: 1_700_000_000, terminal: "xterm\"", theme: .dark)
         let start = #"{"version":2,"width":9,"height":2,"timestamp":1700000000,"env":{"TERM":"xterm\""},"theme":{"#
         #expect(cast.header.hasPrefix(start) && cast.header.hasSuffix("}}\n"))
-        #expect(cast.header.hasPrefix(Cast.mark))
+        #expect(cast.header.hasPrefix(#"{"version":2,"#))
         var canvas = Canvas(Size(rows: 2, columns: 9))
         canvas.write("a\\", row: 0, column: 0)
         let first = cast.record(canvas, at: 12)

@@ -22,7 +22,7 @@ extension RaftTUI {
         for (old, new) in zip(pasted, arguments) where old != new { Console.report("\(old) is read as \(new)") }
         arguments.compactMap(PastedArguments.warning).forEach(Console.report)
         do {
-            try run(arguments)
+            try run(DashboardOptions.numberingResume(in: arguments))
         } catch let interruption as Interruption {
             fflush(nil)
             interruption.endProcess()

@@ -4,6 +4,7 @@ import LiveCluster
 import LoadMeter
 import Platform
 import RaftCore
+import Scratch
 import Shell
 import TraceFiles
 
@@ -13,7 +14,7 @@ struct Soak: ParsableCommand {
         abstract: "Run real nodes under random faults, and check Raft's properties.",
         discussion: """
             Nodes are killed, paused and lose power, links are cut, slow and lossy, and in the second half a minority loses its \
-            disks. After the faults the cluster must recover. Exit status: 0 passed, 1 if a property was broken or the \
+            disks. After the faults the cluster must recover. With --data-dir, the disks are in a new folder there. Exit status: 0 passed, 1 if a property was broken or the \
             cluster did not recover, 2 if it can't start, 64 usage, 130 interrupted.
             """)
 
@@ -36,7 +37,8 @@ struct Soak: ParsableCommand {
         IgnoredOptions("--dialect", because: "soak runs raft-tui's own nodes").report()
         let writer = try trace.writer()
         let signals = SignalPipe()
-        let options = clusterOptions.live(nodes: clusterOptions.nodes)
+        var options = clusterOptions.live(nodes: clusterOptions.nodes)
+        options.dataDirectory = try clusterOptions.dataDir.map(newFolder)
         let cluster = try LiveCluster(options)
         defer { cluster.close() }
         cluster.start()
@@ -44,6 +46,14 @@ struct Soak: ParsableCommand {
         try writer?.close()
         Console.print(verdict.lines)
         if !verdict.isGood { throw ExitCode(1) }
+    }
+
+    /// The faults wipe disks and overwrite keys, so they must not reach a cluster that the directory already has.
+    private func newFolder(in directory: String) throws -> String {
+        mkdir(directory, 0o755)
+        let path = try ScratchDirectory(for: "soak", in: directory, isReport: true).path
+        Console.report("the nodes' disks are in \(path)")
+        return path
     }
 
     private func causeFaults(

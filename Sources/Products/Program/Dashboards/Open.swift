@@ -10,6 +10,7 @@ import ProgramCluster
 import RaftCore
 import RaftEvents
 import RaftSimulator
+import RealNode
 import Script
 import ScriptPlayer
 import Session
@@ -50,8 +51,12 @@ struct DashboardOptions: ParsableArguments {
     @Flag(help: "Open that page, and let five phones be the nodes: in a lecture, at its encore.")
     var phones = false
 
-    @Flag(help: "Continue the last run that did something: its disks, faults and options, or its lesson's step.")
-    var resume = false
+    @Option(
+        defaultAsFlag: 1, parsing: .next,
+        help: ArgumentHelp(
+            "Continue the last run: its disks, faults and options, or its lesson's step. 2 is the run before it.",
+            valueName: "n"))
+    var resume: Int? = nil
 
     /// Not an option: ``DashboardCommand/launched(with:)`` sets it.
     var launch: Launch? = nil
@@ -160,8 +165,9 @@ struct DashboardOptions: ParsableArguments {
         options.lastBareTerm = request.lastBareTerm
         switch request.contents {
         case .disks(let disks):
-            (options.dataDirectory, options.disks) = (nil, disks)
+            (options.dataDirectory, options.disks) = (nil, .files(disks))
             if !disks.isEmpty { options.nodes = nil }
+        case .folder(let path): (options.dataDirectory, options.disks, options.nodes) = (nil, .folder(path), nil)
         case .directory(let path): (options.dataDirectory, options.nodes) = (path, nil)
         case .script, nil: break
         }
@@ -180,6 +186,8 @@ struct DashboardOptions: ParsableArguments {
         if audience || phones, screen.plain {
             throw ValidationError("--plain has no page for an audience: leave out --\(phones ? "phones" : "audience").")
         }
-        if share, http == nil { throw ValidationError("--share needs --http with the first port.") }
+        // With --resume, the saved run may have --http. Its options are checked together with these.
+        if share, http == nil, resume == nil { throw ValidationError("--share needs --http with the first port.") }
+        if let resume, resume < 1 { throw ValidationError("--resume counts from 1, the last run, not from \(resume).") }
     }
 }

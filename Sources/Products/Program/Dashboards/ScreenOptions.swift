@@ -23,7 +23,7 @@ struct ScreenOptions: ParsableArguments {
     @Flag(help: "Run without a screen: print a line for each event, and read commands from standard input.")
     var plain = false
 
-    @Flag(help: "With --plain: exit with 1 if a command was refused or has failed, or a problem was printed.")
+    @Flag(help: "With --plain: exit with 1 if any command was refused or has failed, or a problem was printed.")
     var strict = false
 
     func validate() throws {

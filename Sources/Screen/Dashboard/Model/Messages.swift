@@ -2,6 +2,7 @@ import Canvas
 import ClusterControl
 import Futures
 import Moment
+import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
@@ -34,8 +35,10 @@ package enum DashboardMessage: Sendable {
     case forgot(upTo: UInt64)
     /// The reason why the cluster can't continue from the earlier moment on the screen; `nil` if it can.
     case obstacle(PastObstacle?)
-    /// The cluster continues an earlier run, which had this console, and had left this lesson.
-    indirect case resumed(ConsoleLog, ended: EndedLesson?, hasOwnWrite: Bool, look: BoardLook?)
+    /// The cluster continues an earlier run.
+    indirect case resumed(Resumption)
+    /// The nodes start with disks whose past is unknown.
+    case foundDisks
     /// A task's script begins again. Its events replace all earlier ones.
     indirect case restarted(TaskState)
     /// A task continues with the moves of an earlier session.
@@ -50,6 +53,19 @@ package enum DashboardMessage: Sendable {
     /// A script starts on a fresh cluster. Its steps before the first shown one run without waiting for the presenter.
     indirect case presenting(Script, Start)
     indirect case progress(PresentationProgress)
+}
+
+/// What a resumed cluster takes over from its earlier run, besides its disks and faults.
+package struct Resumption: Sendable {
+    package var console: ConsoleLog = ConsoleLog()
+    /// The lesson that the run had left.
+    package var ended: EndedLesson?
+    package var hasOwnWrite: Bool = true
+    package var hasChosenValue: Bool = true
+    package var look: BoardLook?
+    package var verdict: EarlierVerdict = .unknown
+
+    package init() {}
 }
 
 /// A request for the program to carry out, returned by ``Model/update(_:)``.

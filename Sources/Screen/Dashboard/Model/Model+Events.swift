@@ -73,6 +73,7 @@ extension Model {
     private mutating func note(_ event: Event) {
         switch event.kind {
         case .returned(let answer):
+            noteOwnWrite(answeredBy: answer)
             guard let call = run.openCall, call.call == answer.call else { return }
             run.openCall = nil
             let isInHistory = call.hint == nil && answer.result.fitsIntoHistory && showsHistory
@@ -87,7 +88,8 @@ extension Model {
             let isTrouble = isStale || !answer.result.isOK && !answer.result.isRedirect
             show(Notice(words + (isStale ? ": STALE" : "") + overlap + hint, isTrouble: isTrouble), asEndOf: call.line)
             showKeys(answer.result)
-        case .called(let call) where call.owner == .user && !call.request.isRead: noteOwnWrite(call)
+        case .called(let call) where call.owner == .user && !call.request.isRead:
+            noteOwnWrite(call.request, via: call.via)
         case .node(let node, _, .raft(.skipped(let skipped))): noteSkip(skipped, of: node)
         case .node(let node, _, .failed(let reason)):
             reject("\(run.name(of: node)): \(reason)")
@@ -124,13 +126,20 @@ extension Model {
     }
 
     /// Makes the cluster the one to save, in preference to those of earlier runs and resets.
-    private mutating func noteOwnWrite(_ call: ClientCall) {
+    private mutating func noteOwnWrite(_ request: Request, via node: NodeID?) {
         guard run.activity.savesCluster, !run.isWhatIf else { return }
         run.isUsed = true
         // A node that doesn't lead rejects the write, which must not cost the user an earlier cluster.
-        if let via = call.via, !present.leaders.contains(where: { $0.id == via }) { return }
+        if let node, !present.leaders.contains(where: { $0.id == node }) { return }
         run.hasOwnWrite = true
+        if !run.hasChosenValue { run.hasChosenValue = !moment.isCountedWrite(request) }
         if run.activity.isFreeUse { discard(.replaced) }
+    }
+
+    /// A node that didn't lead at the time of the call may have forwarded the write, or have won an election since.
+    private mutating func noteOwnWrite(answeredBy answer: ClientReturn) {
+        guard answer.owner == .user, answer.result.isOK, let request = present.lastAnswered else { return }
+        if !request.isRead { noteOwnWrite(request, via: nil) }
     }
 
     private mutating func note(_ outcome: OpenCommands.Outcome) {

@@ -3,6 +3,7 @@ import Explanations
 import Lessons
 import Moment
 import Picture
+import RaftAudit
 import RaftEvents
 import Script
 import Views
@@ -59,7 +60,8 @@ extension Model {
         case .futures(let board): open(board)
         case .nodes(let count): resize(to: count)
         case .expect(let condition):
-            show(Notice(condition.answer(for: auditedState), isTrouble: !condition.holds(for: auditedState)))
+            let whole = auditedState.including(run.chronicle.earlierVerdict)
+            show(Notice(condition.answer(for: whole), isTrouble: !condition.holds(for: whole)))
         case .say(let sentence):
             run.chronicle.log.add("» \(sentence)", at: run.presentNow, weight: .important)
             if !setup.display.showsDetails { say("» \(sentence)") }

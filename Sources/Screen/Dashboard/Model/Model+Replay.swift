@@ -2,6 +2,7 @@ import Canvas
 import ClusterControl
 import Moment
 import Picture
+import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
@@ -36,6 +37,7 @@ extension Model {
         guard case .restoring(_, let step, let remark) = run.presentation?.subject else { return }
         run.isUsed = true
         run.hasOwnWrite = present.hasUserWrites || present.hadDisks
+        if let earlier = run.verdictBeforeReplay.take() { run.chronicle.inherit(earlier.afterReplay(with: run.audit)) }
         closePresentation(at: 0)
         run.pace = Pace()
         effects += [.endLesson, .perform(.speed(speed.rate))]

@@ -81,10 +81,8 @@ package struct Model: Sendable {
         case .forgot(let sequence): run.chronicle.forget(upTo: sequence)
         case .obstacle(let obstacle): run.past?.obstacle = obstacle
         case .faultControl(let control): run.faultControl = control
-        case .resumed(let console, let ended, let hasOwnWrite, let look):
-            run.chronicle.transcript.origin.look = run.look ?? look
-            run.hasOwnWrite = hasOwnWrite
-            resume(with: console, after: ended)
+        case .resumed(let resumption): resume(resumption)
+        case .foundDisks: run.chronicle.inherit(.unknown)
         case .replaced(let replacement, let traits, let faults): complete(replacement, traits, faults: faults)
         case .events(let events, let now): apply(events, at: now)
         case .resized(let size): setup.size = size

@@ -4,6 +4,7 @@ import Picture
 import RaftAudit
 import RaftEvents
 import Script
+import ScriptPlayer
 
 // Continuing on the cluster that has replaced the one on the screen.
 
@@ -109,9 +110,12 @@ extension Model {
     }
 
     /// Continues with the cluster of an earlier session.
-    mutating func resume(with console: ConsoleLog, after ended: EndedLesson?) {
-        (run.console, run.ended) = (console, ended)
-        guard !run.activity.isScript else { return }
+    mutating func resume(_ earlier: Resumption) {
+        run.chronicle.transcript.origin.look = run.look ?? earlier.look
+        (run.console, run.ended) = (earlier.console, earlier.ended)
+        (run.hasOwnWrite, run.hasChosenValue) = (earlier.hasOwnWrite, earlier.hasChosenValue)
+        guard !run.activity.isScript else { return run.verdictBeforeReplay = earlier.verdict }
+        run.chronicle.inherit(earlier.verdict)
         run.isUsed = true
         // The faults that were just restored are no news.
         run.chronicle.endResume()
@@ -120,10 +124,13 @@ extension Model {
         defer { if notice.isTrouble { run.notice = notice } }
         // The clock would otherwise slow down only for a leader.
         if !present.hasMajority, run.awaitsFirstLeader { order(.speed(setup.speed.rate)) }
-        let hasGap = run.audit.safety.unchecked > 0
-        let remark =
-            hasGap ? "the audit can't check the entries in its snapshots" : "for Raft, its nodes have restarted"
-        advise("your cluster is back; \(remark)\(wayToLesson)")
+        advise("your cluster is back; \(remark(after: earlier.verdict))\(wayToLesson)")
+    }
+
+    private func remark(after verdict: EarlierVerdict) -> String {
+        if let breach = verdict.breaches.first { return "it has broken \(breach.property.title)" }
+        if run.audit.safety.unchecked > 0 { return "the audit can't check the entries in its snapshots" }
+        return "for Raft, its nodes have restarted"
     }
 
     private var wayToLesson: Advice? {

@@ -13,14 +13,11 @@ package struct SummaryFile: View {
 
     package init(_ moment: Moment) { self.moment = moment }
 
-    /// The beginning of every page. A new page replaces an existing file only if it is empty or begins with this.
-    package static let mark: String = "<!doctype html><!-- raft-tui summary -->"
-
     package func html() throws(CommandError) -> String {
         if moment.plan.story.chapters.isEmpty { throw CommandError("no lesson was presented yet: s lists them") }
         let facts = SummaryPage(moment).facts.map { "<tr><th>\($0.subject.inHTML)<td>\($0.fact.inHTML)" }
         return """
-            \(Self.mark)
+            <!doctype html>
             <html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
             <title>Raft: what happened in this room</title>
             <style>
@@ -53,9 +50,7 @@ package struct SummaryFile: View {
     }
 
     private func html(of step: LectureStory.Step) -> String {
-        let picture = step.picture.dropFirst(step.picture.hasPrefix(Canvas.svgMark) ? Canvas.svgMark.count : 0)
-        return "<div><p>\(step.slide.text.inHTML)</p>\(choices(of: step.slide))"
-            + (picture.isEmpty ? "" : "<svg\(picture)") + "</div>"
+        "<div><p>\(step.slide.text.inHTML)</p>\(choices(of: step.slide))\(step.picture)</div>"
     }
 
     /// Returns the choices of a question with their votes.

@@ -37,6 +37,9 @@ package struct Chronicle: Sendable {
     private(set) var prologueEnd = 0
     /// The timeline index at which a resumed cluster had its faults back; otherwise 0.
     package private(set) var resumeEnd: Int = 0
+    /// The verdict on the cluster's earlier runs, and the timeline index from which it applies; `nil` for a new cluster.
+    private var inherited: (verdict: EarlierVerdict, index: Int)?
+    package var earlierVerdict: EarlierVerdict? { inherited?.verdict }
 
     package init() {}
 
@@ -52,8 +55,26 @@ package struct Chronicle: Sendable {
         return copy
     }
 
+    /// The audit of the present cluster, with its earlier runs.
+    package var wholeAudit: Audit { auditedState.audit.including(earlierVerdict) }
+
     /// Returns the audit of the cluster that ran at a timeline index.
-    func audit(at index: Int) -> Audit { endedAudits.first { index < $0.endIndex }?.audit ?? auditedState.audit }
+    func audit(at index: Int) -> Audit { endedAudits.first { index < $0.endIndex }?.audit ?? wholeAudit }
+
+    /// The verdict that a later run takes over.
+    package var verdict: EarlierVerdict {
+        var verdict = EarlierVerdict(of: wholeAudit)
+        verdict.overwrittenEntry = recent.peaks.overwritten
+        if verdict.overwrittenEntry == nil {
+            verdict.missingEntry = recent.peaks.lostCommit(in: auditedState.clusterState)
+        }
+        return verdict
+    }
+
+    package mutating func inherit(_ verdict: EarlierVerdict) {
+        inherited = (verdict, timeline.endIndex)
+        recent.resume(after: verdict, in: auditedState.clusterState)
+    }
 
     /// Drops the events up to the one with this number.
     package mutating func forget(upTo sequence: UInt64) { timeline.forget(upTo: sequence) }
@@ -70,6 +91,7 @@ package struct Chronicle: Sendable {
             fold(event, isInLesson: isInLesson)
             if timeline.endIndex == later.prologueEnd { endPrologue() }
             if timeline.endIndex == later.resumeEnd { endResume() }
+            if let earlier = later.inherited, timeline.endIndex == earlier.index { inherit(earlier.verdict) }
         }
         transcript.origin = later.transcript.origin
         transcript.noteBranch(after: moment.clusterState.sequence)
@@ -139,7 +161,8 @@ package struct Chronicle: Sendable {
     mutating func fold(_ event: Event, isInLesson: Bool) {
         let index = timeline.append(event)
         if case .began = event.kind {
-            endedAudits.append((index, auditedState.audit))
+            endedAudits.append((index, wholeAudit))
+            inherited = nil
             endedAudits = endedAudits.filter { $0.endIndex > timeline.startIndex }
         }
         service.apply(event, index: index, before: recent)

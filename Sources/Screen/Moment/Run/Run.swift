@@ -54,6 +54,10 @@ package struct Run: Sendable {
     package var isUsed: Bool = false
     /// True if that change includes a write of the user, also one before a resume.
     package var hasOwnWrite: Bool = false
+    /// True if one of those writes has a value that the user has chosen, and not just the next one of `=` or `@`.
+    package var hasChosenValue: Bool = false
+    /// The verdict of the earlier run, while simulated nodes repeat its commands.
+    package var verdictBeforeReplay: EarlierVerdict?
 
     @Indirect package var activity: Activity = .freeUse
     /// True if traffic was running after the latest events.
@@ -97,7 +101,7 @@ package struct Run: Sendable {
     /// The cluster's state at the moment on the screen.
     package var clusterState: ClusterState { past?.clusterState ?? present }
     /// The audit of the cluster on the screen, which a reset may have ended since. It includes later findings.
-    package var shownAudit: Audit { past.map { chronicle.audit(at: $0.index) } ?? audit }
+    package var shownAudit: Audit { past.map { chronicle.audit(at: $0.index) } ?? chronicle.wholeAudit }
     /// The clients' calls at the moment on the screen.
     package var shownCalls: CallHistory { past?.calls ?? chronicle.calls }
     package var shownRecent: RecentEvents { past?.recent ?? chronicle.recent }

@@ -77,6 +77,7 @@ extension Moment {
         let audit = run.shownAudit
         if audit.isMidway { return "start wasn't seen" }
         if clusterState.droppedEvents > 0 { return "events were dropped" }
+        if run.chronicle.earlierVerdict?.isSafetyProven == false { return "earlier run unchecked" }
         if audit.safety.unchecked == 0 { return "nothing checked yet" }
         if !clusterState.shows(.decisions) { return audit.safety.unchecked.of("step", "steps") + " unchecked" }
         let namesResume = run.chronicle.resumeEnd > 0 && sizeClass == .large
