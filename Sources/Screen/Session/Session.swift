@@ -183,7 +183,11 @@ package final class Session: @MainActor EffectRunner {
             let subject = isLecture ? Subject(named: first.name) : Subject(of: first.script, named: first.name)
             update(.presenting(first.script, Start(subject, step: options.firstStep)))
         } else {
-            if realNodes?.isNew == false { update(.foundDisks) }
+            if realNodes?.isNew == false {
+                // The cluster's first event would discard the verdict.
+                readEvents()
+                update(.foundDisks)
+            }
             cluster?.start()
             if let item = options.firstItem { try open(.lesson(item, step: options.firstStep)) }
         }

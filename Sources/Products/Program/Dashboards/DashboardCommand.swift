@@ -15,7 +15,7 @@ extension DashboardCommand {
     /// Returns the command to run. With `--resume` it is that of the saved run, followed by the present options.
     func launched(with arguments: [String]) throws -> any DashboardCommand {
         let program = Launch.currentProgram
-        guard let place = dashboard.resume else {
+        guard let place = dashboard.resume.flatMap({ Int($0) }) else {
             var command = self
             command.dashboard.launch = Launch(arguments: Self.repeatable(arguments), program: program, resumed: nil)
             return command

@@ -52,11 +52,11 @@ struct DashboardOptions: ParsableArguments {
     var phones = false
 
     @Option(
-        defaultAsFlag: 1, parsing: .next,
+        defaultAsFlag: "1", parsing: .next,
         help: ArgumentHelp(
             "Continue the last run: its disks, faults and options, or its lesson's step. 2 is the run before it.",
             valueName: "n"))
-    var resume: Int? = nil
+    var resume: String? = nil
 
     /// Not an option: ``DashboardCommand/launched(with:)`` sets it.
     var launch: Launch? = nil
@@ -188,6 +188,9 @@ struct DashboardOptions: ParsableArguments {
         }
         // With --resume, the saved run may have --http. Its options are checked together with these.
         if share, http == nil, resume == nil { throw ValidationError("--share needs --http with the first port.") }
-        if let resume, resume < 1 { throw ValidationError("--resume counts from 1, the last run, not from \(resume).") }
+        if let resume, Int(resume) ?? 0 < 1 {
+            throw ValidationError(
+                "--resume takes 1 for the last run, 2 for the one before it, and so on, not \(resume).")
+        }
     }
 }
