@@ -12,7 +12,7 @@ const browser = startChromium(), room = await openRoom([process.argv[2], '--simu
 const tabs = []
 while (tabs.length < 6) tabs.push(await browser.open(room.address, phone))
 const spare = tabs.pop(), role = (tab, pattern) => tab.until(`${pattern}.test($('seatRole').textContent)`)
-const status = (tab, path) => tab.evaluate(`fetch('${path}', { method: 'POST', body: '{"isForward":true}' }).then(answer => answer.status)`)
+const status = (tab, path) => tab.evaluate(`fetch(room + '${path}', { method: 'POST', body: '{"isForward":true}' }).then(answer => answer.status)`)
 
 /** Returns the only leader on the wall, and its term. It must not be this one. */
 async function leader(other = 0) {

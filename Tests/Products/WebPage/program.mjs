@@ -18,8 +18,7 @@ for (const file of [...scripts, ...lessons]) {
   await test(`${file} prints what the native program prints`, () => {
     for (const seed of process.env.THOROUGH ? ['1', '2'] : ['1']) {
       const lines = program.ask(`run ${seed}`, readFileSync(file, 'utf8'))
-      // The subcommand adds the number of refusals to the player's last line.
-      const expected = native('run', '--simulated', '--seed', seed, file).replace(/(\npassed.*), with .*\n$/, '$1\n')
+      const expected = native('run', '--simulated', '--seed', seed, file)
       assert.equal(`${lines.error ?? lines.join('\n')}\n`, expected)
     }
   })
