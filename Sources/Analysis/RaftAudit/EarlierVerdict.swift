@@ -37,6 +37,13 @@ package struct EarlierVerdict: Hashable, Sendable, Codable {
         areCallsProven = clients.unchecked == 0 && clients.staleReads.isEmpty
     }
 
+    /// The verdict after a further run that wasn't seen. What was broken stays broken.
+    package var afterUnseenRun: EarlierVerdict {
+        var rest = EarlierVerdict.unknown
+        (rest.breaches, rest.overwrittenEntry) = (breaches, overwrittenEntry)
+        return rest
+    }
+
     /// Returns what remains after a replay of the run's commands, which has an audit of its own: the violations that the
     /// replay hasn't repeated.
     package func afterReplay(with audit: Audit) -> EarlierVerdict {

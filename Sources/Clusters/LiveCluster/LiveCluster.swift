@@ -47,6 +47,8 @@ package final class LiveCluster: RunningCluster {
         package var pastBytes: Int?
         /// The parent of the temporary directory; `nil` for the system's default.
         package var temporaryParent: String?
+        /// The number of open files that the cluster's user needs besides.
+        package var otherFiles: Int = 0
         /// The initial contents of the temporary directory.
         package var disks: DataDirectory.Source?
         /// The last entry that an earlier run has committed on these disks; `nil` if that is unknown.
@@ -135,7 +137,7 @@ package final class LiveCluster: RunningCluster {
         do {
             if let disks = options.disks, directory.isTemporary { try directory.fill(from: disks) }
             plan = try ClusterPlan(directory: directory, options: options)
-            try openFiles.reserve(nodes: plan.identities.count)
+            try openFiles.reserve(nodes: plan.identities.count, besides: options.otherFiles)
         } catch {
             directory.removeIfTemporary()
             throw error

@@ -1,6 +1,5 @@
 import Basics
 import ClusterControl
-import Essentials
 import Platform
 import Synchronization
 
@@ -13,26 +12,27 @@ final class OpenFilesShare {
     /// The shares of all clusters together.
     private static let total = Mutex(0)
     /// The files for everything else, such as the terminal and a trace.
-    private static let others = 40
+    private static let others = 28
 
     deinit { release() }
 
-    /// Enlarges the share to what a cluster of this size needs: for each node its event loops, its port, its disk and two
-    /// connections to each other node.
-    func reserve(nodes: Int, limit: Int = System.raiseOpenFilesLimit()) throws(CommandError) {
-        let more = max(0, 9 * nodes + 2 * nodes * (nodes - 1) - count)
-        let refusal: String? = Self.total.withLock { total in
-            let needed = max(Self.others + total, Self.openCount) + more
-            if needed <= limit {
-                total += more
-                return nil
-            }
-            let hasOtherCluster = total > count
-            let need = hasOtherCluster ? "another cluster needs" : nodes.of("node needs", "nodes need")
-            return "only \(limit) open files are allowed, and \(need) \(needed)\(hasOtherCluster ? " in all" : ""): "
-                + "raise the limit with ulimit -n \(max(1_024, needed)), or start fewer nodes"
+    /// Enlarges the share to what a cluster of this size needs: its own event loops, and for each node two more, its port,
+    /// its disk, and two connections to each other node.
+    ///
+    /// - Parameter extra: The files that its user needs besides, as for HTTP servers.
+    func reserve(nodes: Int, besides extra: Int = 0) throws(CommandError) {
+        let more = max(0, 12 + 9 * nodes + 2 * nodes * (nodes - 1) + extra - count)
+        let limit = System.raiseOpenFilesLimit()
+        let total = Self.total.withLock { $0 }
+        let needed = Self.others + total + more
+        guard needed <= limit else {
+            let need = total > count ? "all clusters need" : nodes.of("node needs", "nodes need")
+            throw CommandError(
+                "only \(limit) open files are allowed, and \(need) \(needed): "
+                    + "raise the limit with ulimit -n \(max(1_024, needed)), or start fewer nodes")
         }
-        if let refusal { throw CommandError(refusal) }
+        guard SpareFiles.suffice(for: more) else { throw CommandError(SpareFiles.shortage(for: "more nodes")) }
+        Self.total.withLock { $0 += more }
         count += more
     }
 
@@ -40,7 +40,4 @@ final class OpenFilesShare {
         Self.total.withLock { $0 -= count }
         count = 0
     }
-
-    /// The number of open files. It includes the connections of HTTP clients, which have no share.
-    private static var openCount: Int { (try? FileManager.default.contentsOfDirectory(atPath: "/dev/fd").count) ?? 0 }
 }

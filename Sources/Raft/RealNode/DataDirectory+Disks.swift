@@ -31,7 +31,7 @@ extension DataDirectory {
         }
     }
 
-    private static let allNodes = NodeID.range.map { NodeID(Int($0)) }
+    static let allNodes = NodeID.range.map { NodeID(Int($0)) }
 
     /// Renames all disks as a wipe does. After an error, `vacancies` has those that were renamed.
     package func vacate(into vacancies: inout [Vacancy]) throws(StorageError) {

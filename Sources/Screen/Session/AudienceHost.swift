@@ -26,7 +26,9 @@ final class AudienceHost {
     private let results = Inbox<Result<Int, Failure>>()
     private var serving: Task<Void, Never>?
     /// The port of the page; `nil` until it is open.
-    private var port: Int?
+    private(set) var port: Int?
+    /// The ports to try, in this order.
+    private let ports: [Int]
     /// This machine's addresses, and the time at which they were read.
     private var network = (hosts: HTTPServers.addresses, readAt: ContinuousClock.now)
     private let opened = ContinuousClock.now
@@ -36,15 +38,16 @@ final class AudienceHost {
     private var calls: [UInt64: Int] = [:]
     private var question = ""
 
-    /// The ports to try, in this order.
-    private nonisolated static let ports = 8_080...8_089
+    private static let usualPorts = 8_080...8_089
     /// If no browser has opened the page after this time, the audience's devices probably can't reach this machine.
     private static let warningDelay = Duration.seconds(20)
     /// The time between two checks whether this machine has joined another network, in nanoseconds.
     private static let networkPause: Int64 = 2_000_000_000
     private static let voteTime = Duration.seconds(20)
 
-    init(code: AudienceCode, seats: PhoneSeats) {
+    /// - Parameter port: The port that the room's phones know from an earlier run.
+    init(code: AudienceCode, port: Int?, seats: PhoneSeats) {
+        ports = Self.usualPorts.filter { $0 == port } + Self.usualPorts.filter { $0 != port }
         self.code = code
         let pipe = WakingPipe()
         self.pipe = pipe
@@ -58,16 +61,16 @@ final class AudienceHost {
         let (audience, code, results, former) = (audience, code, results, serving)
         former?.cancel()
         port = nil
-        serving = Task.detached {
+        serving = Task.detached { [ports] in
             await former?.value
-            for port in AudienceHost.ports where !Task.isCancelled {
+            for port in ports where !Task.isCancelled {
                 do {
                     let options = ServiceOptions(besideDashboard: port, isShared: true)
                     let service = AudienceService(audience, code: code, options: options)
                     try await service.run { _ in results.put(.success(port)) }
                     return
                 } catch {
-                    if port == AudienceHost.ports.upperBound { results.put(.failure(Failure("\(error)"))) }
+                    if port == ports.last { results.put(.failure(Failure("\(error)"))) }
                 }
             }
         }

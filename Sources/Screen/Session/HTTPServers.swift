@@ -28,6 +28,9 @@ package final class HTTPServers {
         case refusing
     }
 
+    /// The open files of a server's event loops, the ports of nine nodes, and a few connections.
+    package nonisolated static let filesMin: Int = 16 + 2 * ProcessInfo.processInfo.activeProcessorCount
+
     private let options: Options
     private var cluster: LiveCluster?
     private var changes: [NodeID: AsyncStream<Use>.Continuation] = [:]

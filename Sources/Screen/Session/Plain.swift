@@ -21,6 +21,8 @@ package struct Plain: Sendable {
     package private(set) var transcript: Transcript = Transcript()
     /// The verdict on the cluster's earlier runs; `nil` for a new cluster.
     var earlierVerdict: EarlierVerdict?
+    /// True if the user has written to this cluster, also before a resume.
+    var hasOwnWrite = false
     private(set) var openCommands = OpenCommands()
     private var reportedFindings = 0
     /// The properties that the running lesson breaks on purpose. Their violations aren't errors.
@@ -53,7 +55,7 @@ package struct Plain: Sendable {
     package mutating func apply(_ events: [Event]) -> [String] {
         var lines: [String] = []
         for event in events {
-            if case .began = event.kind, clusterState.began != nil { earlierVerdict = nil }
+            if case .began = event.kind, clusterState.began != nil { (earlierVerdict, hasOwnWrite) = (nil, false) }
             auditedState.apply(event)
             transcript.apply(event, given: clusterState)
             if case .clock(let rate) = event.kind, rate > 0 { speed = rate }

@@ -64,8 +64,9 @@ final class PlainInterface: UserInterface {
     var clusterState: ClusterState { plain.clusterState }
     var transcript: Transcript { plain.transcript }
     var dashboard: Model? { nil }
-    var earlierVerdict: EarlierVerdict? { plain.earlierVerdict }
-    var isAttended: Bool { !waitsForResponses }
+    var audiencePort: Int? { nil }
+    /// The state to save; `nil` if the input comes from a file or a program, whose runs must not replace the user's.
+    var attended: Plain? { waitsForResponses ? nil : plain }
 
     func effect(for successor: Successor) throws(CommandError) -> Effect { try Plain.effect(for: successor) }
     func keepPace() -> Int { 1 }
@@ -93,7 +94,7 @@ final class PlainInterface: UserInterface {
             print(plain.apply(events))
             for case .returned(let answer) in events.lazy.map(\.kind) where ownCalls.remove(answer.call) != nil {
                 if !answer.result.isAnswer { problemCount += 1 }
-                if answer.call == openCall { missedEffects.note(answer.result) }
+                missedEffects.note(answer)
             }
             if hasResponse(in: events) { openCall = nil }
         case .refused(let error):
@@ -101,7 +102,9 @@ final class PlainInterface: UserInterface {
             missedEffects.noteRefusal(error.description)
             openChange = nil
         case .done(let sentence): Console.print(sentence)
-        case .called(let call, _):
+        case .called(let call, let command):
+            if case .client(let client) = command, !client.request.isRead { plain.hasOwnWrite = true }
+            if awaitsCall { missedEffects.noteCall(call) }
             ownCalls.insert(call)
             openCall = awaitsCall ? call : nil
         case .presenting(let script, let start):
@@ -110,7 +113,7 @@ final class PlainInterface: UserInterface {
             return [.play(script, start, pace: nil)]
         case .progress(let progress): print(plain.apply(progress))
         case .replaced: plain.restart()
-        case .resumed(let earlier): plain.earlierVerdict = earlier.verdict
+        case .resumed(let earlier): (plain.earlierVerdict, plain.hasOwnWrite) = (earlier.verdict, earlier.hasOwnWrite)
         case .foundDisks: plain.earlierVerdict = .unknown
         case .key, .action, .pointed, .typed, .silence, .resized, .restarted, .foundMoves, .forgot, .obstacle,
             .faultControl, .audience, .planned, .task, .skipped:
@@ -183,7 +186,9 @@ final class PlainInterface: UserInterface {
             return []
         }
         do {
-            if let meaning = try plain.meaning(of: line) { missedEffects.begin(line, meaning: meaning) }
+            if let meaning = try plain.meaning(of: line) {
+                missedEffects.begin(line, meaning: meaning, in: auditedState)
+            }
         } catch {
             missedEffects.begin(line, failure: error)
         }

@@ -25,6 +25,8 @@ final class ScreenInterface: UserInterface {
     /// The audience's web page; `nil` while it is closed.
     private var audience: AudienceHost?
     private let audienceCode: AudienceCode
+    /// The port that the page had in the resumed run.
+    private let formerPort: Int?
     private let seats: PhoneSeats
     private let replay: Replay?
     private var isTraceOver = true
@@ -54,6 +56,7 @@ final class ScreenInterface: UserInterface {
         replay = options.replay
         seats = options.seats
         audienceCode = options.audienceCode
+        formerPort = options.launch?.resumed?.audiencePort
         var display = options.display
         terminal = try Terminal(theme: display.chosenTheme, measuresSymbols: !options.isASCII && asciiReason == nil)
         display.mouse = terminal.hasMouse ? .on : .none
@@ -76,8 +79,7 @@ final class ScreenInterface: UserInterface {
     var transcript: Transcript { model.run.chronicle.transcript }
     var dashboard: Model? { model }
 
-    var earlierVerdict: EarlierVerdict? { model.run.chronicle.earlierVerdict }
-    var isAttended: Bool { true }
+    var audiencePort: Int? { audience?.port }
 
     func finish() -> Bool { false }
 
@@ -277,7 +279,13 @@ final class ScreenInterface: UserInterface {
     /// Carries out the lecturer's command for the audience's web page.
     private func carryOut(_ order: AudienceOrder) throws {
         switch order {
-        case .open: audience = audience ?? AudienceHost(code: audienceCode, seats: seats)
+        case .open where audience != nil: break
+        case .open where SpareFiles.suffice(for: HTTPServers.filesMin):
+            audience = AudienceHost(code: audienceCode, port: formerPort, seats: seats)
+        case .open:
+            var status = AudienceStatus()
+            status.error = SpareFiles.shortage(for: "a server")
+            show(.audience(status))
         case .close:
             audience?.close()
             audience = nil

@@ -15,10 +15,8 @@ protocol UserInterface: AnyObject {
     var transcript: Transcript { get }
     /// The dashboard's state; `nil` without a screen.
     var dashboard: Model? { get }
-    /// The verdict on the cluster's earlier runs; `nil` for a new cluster.
-    var earlierVerdict: EarlierVerdict? { get }
-    /// False if the input comes from a file or a program.
-    var isAttended: Bool { get }
+    /// The port of the audience's page; `nil` unless that is open.
+    var audiencePort: Int? { get }
     /// The reason why the last picture, summary or recording wasn't written; `nil` if it was.
     var writeError: WriteError? { get }
 

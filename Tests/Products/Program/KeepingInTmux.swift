@@ -90,12 +90,53 @@ struct KeepingInTmux {
         try expectValue("precious")
     }
 
-    @Test("--plain in a terminal saves its values, too", .long)
-    func plain() throws {
-        try tmux.shell("\(Program.path) --plain -n 1", until: "becomes leader")
-        try tmux.type("set mine spoken\n", until: "c1: ok")
-        try tmux.type("quit\n", until: "To continue where you were")
-        try tmux.shell("clear; echo get mine | \(Program.path) --resume", until: "c1: ok spoken")
+    @Test("--plain in a terminal saves its values too, also after a resume", .long, arguments: ["", "--simulated"])
+    func plain(arguments: String) throws {
+        for (options, key) in [("--plain -n 1 \(arguments)", "first"), ("--resume", "second")] {
+            try tmux.shell(
+                "clear; \(Program.path) \(options)",
+                until: options.contains("resume") && !arguments.isEmpty ? "The end." : "becomes leader")
+            try tmux.type("set \(key) 1\nkeys\n", until: key == "first" ? "ok first" : "ok first second")
+            try tmux.type("quit\n", until: "To continue where you were")
+        }
+        try tmux.shell("clear; \(Program.path) --resume", until: arguments.isEmpty ? "becomes leader" : "The end.")
+        try tmux.type("keys\n", until: "ok first second")
+    }
+
+    @Test("a reset and a key in a resumed run leave its earlier values saved", .long)
+    func resetAfterResume() throws {
+        try startAndWrite("yesterday")
+        try quit()
+        try start("--resume")
+        try tmux.type("rr", until: "brings the old one back")
+        try tmux.type("=", until: "x←1▌")
+        #expect(try quit().contains(/--resume 2 .*\(mine\)/))
+    }
+
+    @Test("a data directory that another program has used since has no proof", .long)
+    func changedDirectory() throws {
+        try startAndWrite("1", "-n 1 --data-dir ~/d")
+        try quit()
+        try start("--resume")
+        #expect(try tmux.wait(for: "your cluster is back").contains("safe ✓"))
+        try quit()
+        try Program.run(["run", "-", "--data-dir", tmux.homePath + "/d"], input: "set other 2\n")
+        try start("--resume")
+        #expect(try tmux.wait(for: "your cluster is back").contains("safe ?"))
+    }
+
+    @Test("while others hold all files, a reset and the audience's page are refused, and the run is saved", .long)
+    func filesOfOthers() throws {
+        // Inherited files stand for the connections of HTTP clients.
+        let holder = #"bash -c 'for i in $(seq 150); do exec {f}</dev/null; done; exec "$0" "$@"'"#
+        try tmux.shell("\(holder) \(Program.path) --speed 1 -n 1", until: "★ leader")
+        try tmux.type("=", until: "x←1▌")
+        let process = try tmux.process()
+        let count = try FileManager.default.contentsOfDirectory(atPath: "/proc/\(process)/fd").count
+        try #require(Program.command(["prlimit", "--pid", "\(process)", "--nofile=\(count)"]).status == 0)
+        try tmux.type("rr", until: "too many files are open for more nodes")
+        try tmux.type("A", until: "too many files are open for a server")
+        try tmux.press("C-c", until: "To continue where you were")
     }
 
     @Test("real nodes that weren't safe aren't after --resume, and a data directory alone has no proof", .long)
@@ -109,7 +150,7 @@ struct KeepingInTmux {
         try tmux.wait { $0.contains("your cluster is back") && $0.contains("NOT SAFE") }
         try quit()
         try start("--data-dir ~/d")
-        try tmux.wait(for: "safe ?")
+        #expect(try tmux.wait(for: "★ leader").contains("safe ?"))
     }
 
     @Test("a run of a released version has no verdict, so it isn't called safe")

@@ -26,13 +26,14 @@ struct MissedEffectsTests {
     @Test("so is the refused fault of a when line, and of a node that doesn't exist")
     func otherFaults() throws {
         try play("kill 2\nwhen leader do kill 2\nsleep 2s\n", with: Self.commands[0], status: 1)
-        try play("kill 7\nset x 1\n", with: Self.commands[1], status: 1)
+        for name in ["kill", "crash"] { try play("\(name) 7\nset x 1\n", with: Self.commands[1], status: 1) }
     }
 
     @Test(
         "a call without an answer is a failure, unless it ends with & or the next line checks its result", .long,
         arguments: [
-            ("set x 1", 1), ("set x 1\nexpect safe", 1), ("set x 1 &", 0),
+            ("set x 1", 1), ("set x 1\nexpect safe", 1), ("set x 1 &", 0), ("set x 1\nexpect result = ok", 1),
+            ("freeze\nset x 1", 1), ("freeze\nset x 1\nthaw", 1),
             ("set x 1\n# No majority.\nexpect result = unknown", 0), ("set x 1\nexpect safe and result != ok", 0),
         ] as [(String, Int32)], commands)
     func call(script: (lines: String, status: Int32), command: String) throws {

@@ -97,7 +97,9 @@ struct PlainTests {
 
     @Test("a command that would wait for ever on a frozen clock doesn't block the next one")
     func frozen() throws {
-        let ending = try Program.run(["--plain", "--nodes", "3"], input: "freeze\nset x 1\nhelp thaw\nset y 2\n")
+        let ending = try Program.run(
+            ["--plain", "--nodes", "3"], input: "freeze\nset x 1\nhelp thaw\nset y 2\n", status: 1)
+        #expect(ending.errors.contains("set x 1 got no answer, because the clock is frozen"))
         #expect(ending.output.contains("\nthaw  "))
         #expect(ending.output.contains("c1: set y 2"))
     }

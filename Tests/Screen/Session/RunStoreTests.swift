@@ -51,6 +51,16 @@ struct RunStoreTests {
         #expect(names == "xBca")
     }
 
+    @Test("after a reset, the resumed run stays while there is room, and then costs no other run its place")
+    func reset() throws {
+        try save(run("a", isChosen: false), run("b"), run("c"), run("d"))
+        _ = try store.save(run("x", isChosen: false), continuing: store.run(at: 1), wasReset: true)
+        #expect(names == "xdcba")
+        let outcome = try store.save(run("y"), continuing: store.run(at: 3), wasReset: true)
+        guard case .saved(let evicted) = outcome else { throw CancellationError() }
+        #expect(names == "yxdba" && evicted.flatMap(\.arguments) == ["c"])
+    }
+
     @Test("a run without values takes no place, and leaves its lesson and its audience's code with the latest run")
     func withoutValues() throws {
         try save(run("a", hasValues: false), run("b", hasValues: false))

@@ -161,6 +161,7 @@ struct DashboardOptions: ParsableArguments {
         }
         if request.needsOtherPorts { options.basePort = nil }
         if !screen.plain, trace.path == nil { options.pastBytes = PastLimit.nodeBytes }
+        if http != nil, !request.needsOtherPorts { options.otherFiles = HTTPServers.filesMin }
         options.committed = request.committed
         options.lastBareTerm = request.lastBareTerm
         switch request.contents {

@@ -20,19 +20,19 @@ struct Farewell {
         switch outcome {
         case .saved(let evicted):
             for old in evicted {
-                let remark = old.directory == nil ? "" : "; its disks stay there"
-                Console.report(
-                    "only \(RunStore.runsMax) runs are kept, so this one replaces that of \(old.label)\(remark)")
+                let remark = old.directory == nil ? "" : ", where its disks stay"
+                Console.report("only \(RunStore.runsMax) runs are kept, so this one replaces that of")
+                Console.writeError("  \(old.label)\(remark)\n")
             }
-            printEarlierRuns(among: entries)
+            Farewell.printRuns(entries)
             printWayBack(to: 1)
         case .addedToLatest:
-            Console.report("this run wrote nothing of your own, so the earlier run's cluster is kept")
-            printEarlierRuns(among: entries)
+            Console.report("this run wrote nothing of your own, so the earlier cluster is kept")
+            Farewell.printRuns(entries)
             guard run.step == nil else { return printWayBack(to: 1) }
             let isShared = entries.first?.run?.arguments.contains { $0.hasPrefix("--http") } == true
             let options = networkOptions.filter { isShared || $0 != "--share" }
-            Console.writeError("To open that cluster:\n\(command(resuming: 1, with: options))\n")
+            Console.writeError("To open the latest cluster with your values:\n\(command(resuming: 1, with: options))\n")
         }
     }
 
@@ -67,9 +67,10 @@ struct Farewell {
         ([program, place == 1 ? "--resume" : "--resume \(place)"] + options).joined(separator: " ")
     }
 
-    private func printEarlierRuns(among entries: [RunStore.Entry]) {
-        let lines = entries.enumerated().dropFirst().map { "  --resume \($0 + 1)  \($1.run?.label ?? "damaged")\n" }
-        if !lines.isEmpty { Console.writeError("Earlier runs:\n" + lines.joined()) }
+    /// Lists the saved runs with their numbers, if there is a choice.
+    static func printRuns(_ entries: [RunStore.Entry]) {
+        let lines = entries.enumerated().map { "  --resume \($0 + 1)  \($1.run?.label ?? "damaged")\n" }
+        if lines.count > 1 { Console.writeError("Saved runs:\n" + lines.joined()) }
     }
 }
 

@@ -10,7 +10,7 @@ struct RetentionPlan {
     private(set) var evicted: [Int] = []
 
     /// - Parameter earlier: The saved runs; `nil` for one that can't be read.
-    init(for new: SavedRun, continuing resumed: SavedRun?, among earlier: [SavedRun?]) {
+    init(for new: SavedRun, continuing resumed: SavedRun?, wasReset: Bool, among earlier: [SavedRun?]) {
         run = new
         // A data directory keeps its values, and the faults of an earlier run no longer describe it.
         let sharesDirectory = earlier.map { new.directory != nil && $0?.directory == new.directory }
@@ -24,17 +24,18 @@ struct RetentionPlan {
             addsToLatest = true
             return
         }
-        let predecessor = run.hasValues ? resumed?.cluster?.savedAt : nil
+        let origin = run.hasValues ? resumed?.cluster?.savedAt : nil
+        let predecessor = origin.flatMap { time in earlier.firstIndex { $0?.cluster?.savedAt == time } }
         var kept: [Int] = []
         for case (let index, let other?) in earlier.enumerated() {
-            let isPredecessor = predecessor != nil && other.cluster?.savedAt == predecessor
-            let isSuperseded = isPredecessor || sharesDirectory[index] || !other.hasValues
+            let isContinued = index == predecessor && !wasReset
+            let isSuperseded = isContinued || sharesDirectory[index] || !other.hasValues
             if isSuperseded { superseded.append(index) } else { kept.append(index) }
         }
         guard run.hasValues else { return }
-        let oldestFirst = kept.reversed()
-        let counted = oldestFirst.filter { earlier[$0]?.hasChosenValue == false }
-        let victims = counted + oldestFirst.filter { !counted.contains($0) }
+        // After a reset, the resumed run stays only while there is room, so that it never costs another run its place.
+        func rank(_ index: Int) -> Int { index == predecessor ? 0 : earlier[index]?.hasChosenValue == false ? 1 : 2 }
+        let victims = kept.reversed().sorted { rank($0) < rank($1) }
         evicted = Array(victims.prefix(max(0, kept.count + 1 - RunStore.runsMax)))
     }
 }

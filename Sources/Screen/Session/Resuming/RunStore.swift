@@ -77,11 +77,13 @@ package struct RunStore {
         }
         let file = files[place - 1]
         let remedy = place < files.count ? "try --resume \(place + 1)" : "start without --resume"
-        guard let run = read(file) else { throw Failure("\(file) is damaged, or from a later version: \(remedy)") }
+        guard var run = read(file) else { throw Failure("\(file) is damaged, or from a later version: \(remedy)") }
         switch run.cluster?.contents {
         case .directory(let path)? where access(path, F_OK) != 0, .folder(let path)? where access(path, F_OK) != 0:
             throw Failure("that run's disks were in \(path), which is gone: \(remedy)")
-        default: return run
+        default:
+            run.checkStamp()
+            return run
         }
     }
 
@@ -108,16 +110,18 @@ package struct RunStore {
 
     /// Saves a run. After an error, all runs are as they were.
     ///
-    /// - Parameter resumed: The run that this one has continued. If another dashboard has continued it too and has ended
-    ///   first, both successors are kept.
-    package func save(_ run: SavedRun, continuing resumed: SavedRun?) throws -> Outcome {
+    /// - Parameters:
+    ///   - resumed: The run that this one has continued. If another dashboard has continued it too and has ended first,
+    ///     both successors are kept.
+    ///   - wasReset: True if a new cluster has replaced the resumed one, so this run lacks its values.
+    package func save(_ run: SavedRun, continuing resumed: SavedRun?, wasReset: Bool = false) throws -> Outcome {
         let mask = umask(0o077)
         defer { umask(mask) }
         let lock = try lockFolder()
         defer { close(lock) }
         try tidy()
         let earlier = entries
-        let plan = RetentionPlan(for: run, continuing: resumed, among: earlier.map(\.run))
+        let plan = RetentionPlan(for: run, continuing: resumed, wasReset: wasReset, among: earlier.map(\.run))
         if plan.addsToLatest {
             try write(plan.run, to: earlier[0].file)
             return .addedToLatest
@@ -129,9 +133,8 @@ package struct RunStore {
 
     /// Waits until no other dashboard is saving. Returns the descriptor that holds the lock.
     private func lockFolder() throws -> Int32 {
-        do { try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true) } catch {
-            throw WriteError(path: folder)
-        }
+        try? FileManager.default.createDirectory(atPath: stateDirectory, withIntermediateDirectories: true)
+        guard mkdir(folder, 0o700) == 0 || errno == EEXIST else { throw WriteError(path: folder) }
         let descriptor = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         guard descriptor >= 0 else { throw WriteError(path: folder) }
         // Some network file systems have no locks. A dashboard must still be able to save there.
@@ -152,6 +155,7 @@ package struct RunStore {
         let file = file(numbered: nextNumber)
         var run = run
         run.cluster?.savedAt = Date.now.timeIntervalSince1970
+        if let directory = run.directory { run.cluster?.stamp = DataDirectory.Stamp(of: directory) }
         do {
             if case .folder(let source)? = run.cluster?.contents {
                 guard mkdir(disks(of: file), 0o700) == 0 else { throw WriteError(path: disks(of: file)) }

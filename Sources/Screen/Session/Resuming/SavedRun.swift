@@ -31,6 +31,8 @@ package struct SavedRun: Codable {
         /// The arguments of the run that this cluster is from, if a later run has added its lesson.
         var arguments: [String]?
         var verdict: EarlierVerdict?
+        /// The state of the user's data directory, to which that verdict applies.
+        var stamp: DataDirectory.Stamp?
         /// The first of the user's keys, by which the user can tell the saved clusters apart.
         var keys: [String]?
         /// The time of saving, in seconds since 1970. It also identifies the cluster among the saved ones.
@@ -59,8 +61,9 @@ package struct SavedRun: Codable {
     var theme: String?
     /// `nil` in a run that began with version 0.2.0. It keeps the timing of that version.
     var allowsTextbookTiming: Bool?
-    /// The code in the address of the audience's page; `nil` if that page was never open.
+    /// The code and the port in the address of the audience's page; `nil` if that page was never open.
     var audienceCode: String?
+    var audiencePort: Int?
 
     private static let currentFormat = 1
 
@@ -86,6 +89,14 @@ package struct SavedRun: Codable {
 
     package func needs(script name: String) -> Bool { cluster == nil && step?.lesson == name }
 
+    /// Weakens the verdict if the data directory has changed since, as after SIGKILL or `run --data-dir`.
+    mutating func checkStamp() {
+        guard let directory, let saved = cluster else { return }
+        let stamp = DataDirectory.Stamp(of: directory)
+        guard stamp != saved.stamp else { return }
+        cluster?.verdict = stamp.cluster == saved.stamp?.cluster ? saved.verdict?.afterUnseenRun : nil
+    }
+
     /// Returns this run with the lesson of a later one, which has no values of its own.
     func followed(by later: SavedRun) -> SavedRun {
         var run = later.step == nil ? self : later
@@ -94,6 +105,7 @@ package struct SavedRun: Codable {
         run.cluster = cluster
         run.cluster?.arguments = clusterArguments
         run.audienceCode = later.audienceCode ?? audienceCode
+        run.audiencePort = later.audiencePort ?? audiencePort
         return run
     }
 }

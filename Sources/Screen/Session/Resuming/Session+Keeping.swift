@@ -19,8 +19,13 @@ import Shell
 // Saving the run when the session ends.
 
 extension Session {
-    /// The user's cluster, with its real nodes; `nil` for simulated ones.
-    private typealias OwnCluster = (saved: SavedRun.Cluster, live: LiveCluster?)
+    private struct OwnCluster {
+        var saved: SavedRun.Cluster
+        /// `nil` for simulated nodes.
+        let live: LiveCluster?
+        /// True if it has the disks of an earlier run, and no reset has followed.
+        let isContinued: Bool
+    }
 
     /// Saves the run if it has done something, and prints how to resume it. The nodes can't be used afterwards.
     ///
@@ -29,14 +34,22 @@ extension Session {
         while let effect = dashboard?.endOfDetour { execute(effect) }
         settle()
         var farewell = Farewell(program: launch.program, networkOptions: networkOptions)
+        let plain = (interface as? PlainInterface)?.attended
+        guard dashboard != nil || plain != nil else { return true }
         // The file still has the whole session that was being restored.
-        if stage.presenter?.subject.isRestoring == true, dashboard != nil {
+        if let presenter = stage.presenter, presenter.subject.isRestoring, !presenter.isOver {
             farewell.printWayBack(to: launch.place)
             return true
         }
-        guard dashboard != nil || interface.isAttended else { return true }
-        let own = dashboard.map { ownCluster(at: $0.moment) } ?? clusterWithoutScreen
-        guard let run = describeRun(launch, with: own?.saved) else { return true }
+        var own = dashboard.map { ownCluster(at: $0.moment) } ?? plain.flatMap(ownCluster)
+        // Stores are empty until the restarted nodes have a leader.
+        if own?.isContinued == true, own?.saved.keys?.isEmpty != false {
+            own?.saved.keys = launch.resumed?.cluster?.keys
+        }
+        guard let run = describeRun(launch, with: own?.saved) else {
+            Farewell.printRuns((try? RunStore.standard().entries) ?? [])
+            return true
+        }
         // Saving may take a while, and nothing must remove the only copy of the disks meanwhile.
         let directory = own?.live?.directory
         directory?.setKept(run.hasValues)
@@ -44,7 +57,7 @@ extension Session {
             let store = try RunStore.standard()
             own?.live?.stop()
             if directory?.isTemporary == true { try directory?.unwipe(own?.saved.faults.wipedNodes ?? []) }
-            let outcome = try store.save(run, continuing: launch.resumed)
+            let outcome = try store.save(run, continuing: launch.resumed, wasReset: own?.isContinued == false)
             directory?.setKept(false)
             farewell.hasLostTypedLogs = dashboard.map(hasUnsavedTypedLogs) ?? false
             farewell.print(outcome, of: run, among: store.entries)
@@ -61,7 +74,7 @@ extension Session {
         return (options.http?.isShared == true ? ["--share"] : []) + (hasAudience ? [audience] : [])
     }
 
-    private var hasAudience: Bool { dashboard?.classroom.audience != nil }
+    private var hasAudience: Bool { interface.audiencePort != nil }
 
     /// Returns `nil` if the run has done nothing.
     private func describeRun(_ launch: Launch, with cluster: SavedRun.Cluster?) -> SavedRun? {
@@ -72,6 +85,7 @@ extension Session {
         run.theme = dashboard?.setup.display.chosenTheme?.rawValue
         run.allowsTextbookTiming = launch.allowsTextbookTiming ? true : nil
         run.audienceCode = hasAudience ? options.audienceCode.text : launch.resumed?.audienceCode
+        run.audiencePort = interface.audiencePort ?? launch.resumed?.audiencePort
         if let moment = dashboard?.moment {
             let isClusterOnScreen = run.hasValues && moment.activity.savesCluster && !moment.hasOwnCluster
             run.step = isClusterOnScreen ? nil : step(at: moment)
@@ -112,20 +126,20 @@ extension Session {
         let live = realNodes(of: run)
         var saved = SavedRun.Cluster(of: run, at: moment, contents: live.map(Session.contents))
         saved.undoStack = live?.undoStack
-        return (saved, live)
+        return OwnCluster(saved: saved, live: live, isContinued: run.chronicle.earlierVerdict != nil)
     }
 
-    /// The cluster of `--plain`; `nil` unless it has the user's values.
-    private var clusterWithoutScreen: OwnCluster? {
-        guard options.guest == nil, stage.presenter == nil, present.hasUserData else { return nil }
+    /// Returns the cluster of `--plain`; `nil` unless it has the user's values.
+    private func ownCluster(of plain: Plain) -> OwnCluster? {
+        guard options.guest == nil, plain.hasOwnWrite else { return nil }
         let contents =
             realNodes.map(Session.contents)
             ?? .script(
-                interface.transcript.textToResume(for: "Your cluster", savedAt: "at its end", endingIn: auditedState))
-        let verdict = EarlierVerdict(of: auditedState.audit.including(interface.earlierVerdict))
+                plain.transcript.textToResume(for: "Your cluster", savedAt: "at its end", endingIn: auditedState))
+        let verdict = EarlierVerdict(of: auditedState.audit.including(plain.earlierVerdict))
         var saved = SavedRun.Cluster(present, faults: present.userFaults, contents: contents, verdict: verdict)
         saved.undoStack = realNodes?.undoStack
-        return (saved, realNodes)
+        return OwnCluster(saved: saved, live: realNodes, isContinued: plain.earlierVerdict != nil)
     }
 
     private func realNodes(of run: Run) -> LiveCluster? { stage.occupant(of: run).cluster.flatMap(options.realNodes) }
